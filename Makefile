@@ -79,8 +79,9 @@ sensitivity: build ## Each planted defect over SEEDS, and a sound node beside it
 	@$(JEPSEN) sensitivity --seeds "$(SEEDS)" $(if $(SHARD),--shard $(SHARD)) $(if $(ONLY),--only "$(ONLY)") $(if $(RESULTS),--results $(RESULTS)) $(if $(REPORT),--report $(REPORT)) \
 	  $(if $(DRIVER),--driver $(DRIVER)) $(if $(STORE),--store $(STORE))
 
-mutants: ## Plant small mistakes in the checker, one at a time, and see whether its tests notice; AREA=Disks/Nonces, SAMPLE=600, SEED; leaves artifacts/mutants
-	@.ci/mutants artifacts/mutants "$(AREA)" $(or $(SAMPLE),600) $(or $(SEED),1)
+mutants: ## Plant small mistakes in the checker, one at a time, and see whether its tests notice; AREA=Disks/Nonces, SAMPLE=600, SURVIVORS=1; leaves artifacts/mutants/report.html
+	@.ci/mutants artifacts/mutants $(if $(AREA),--area $(AREA)) $(if $(SAMPLE),--sample $(SAMPLE)) $(if $(SEED),--seed $(SEED)) $(if $(PATIENCE),--patience $(PATIENCE)) \
+	  $(if $(TESTS),--filter '$(TESTS)') $(if $(SURVIVORS),--survivors)
 
 soak: build ## Clean runs over SEEDS; every one must be judged valid
 	@bad=0; for seed in $(SEEDS); do code=0; $(JEPSEN) rollout --seed $$seed --name soak $(if $(DRIVER),--driver $(DRIVER)) $(if $(STORE),--store $(STORE)) >/dev/null 2>&1 || code=$$?; \

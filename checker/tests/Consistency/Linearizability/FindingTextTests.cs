@@ -1,7 +1,7 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Linearizability;
 using Elastickv.Jepsen.Checker.Histories;
-using Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Checker.Verdicts;
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Limits;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Histories.Formats;
-using Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Checker.Verdicts;
 

@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
-using Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 

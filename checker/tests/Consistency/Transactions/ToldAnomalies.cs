@@ -1,5 +1,5 @@
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
-using Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 

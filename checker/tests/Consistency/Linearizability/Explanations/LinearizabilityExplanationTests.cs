@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Elastickv.Jepsen.Checker.Benchmarks;
 using Elastickv.Jepsen.Checker.Consistency.Linearizability;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Checker.Verdicts;
 

@@ -1,7 +1,7 @@
 using Elastickv.Jepsen.Checker.Consistency.Limits;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
-using Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using Elastickv.Jepsen.Checker.Verdicts;
 
-namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
+namespace Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 /// <summary>Texts that a person has read and found right, under Fixtures/explanations.</summary>
 internal static class VerifiedText
@@ -36,7 +36,7 @@ internal static class VerifiedText
 
     private static string Read(string name)
     {
-        using var stream = typeof(VerifiedText).Assembly.GetManifestResourceStream($"explanations/{name}.txt")!;
+        using var stream = typeof(VerifiedText).Assembly.GetManifestResourceStream($"explanations/{name}.txt") ?? Stream.Null;
         using var text = new StreamReader(stream);
         return text.ReadToEnd();
     }

@@ -1,0 +1,29 @@
+namespace Elastickv.Jepsen.Mutants.Planting;
+
+/// <summary>One small mistake that dotnet-stryker planted.</summary>
+/// <param name="Number">What switches it on; another one with every planting.</param>
+/// <param name="Id">Eight hexadecimal digits that stay the same as long as its file keeps its name and its line its text.</param>
+/// <param name="File">Below <c>checker/src</c>, with <c>/</c>.</param>
+/// <param name="Line">Where it begins, from 1.</param>
+/// <param name="Original">What the source says.</param>
+/// <param name="Replacement">What the mutant does instead.</param>
+internal sealed record Mutant(int Number, string Id, string File, int Line, string Original, string Replacement)
+{
+    private const int Context = 24;
+    private const int Longest = 110;
+
+    /// <summary>Both texts in one short line, from a little before the place where they part.</summary>
+    public string Change
+    {
+        get
+        {
+            var same = Math.Max(0, Original.AsSpan().CommonPrefixLength(Replacement) - Context);
+            return $"{Cut(Original, same)} → {Cut(Replacement, same)}";
+        }
+    }
+
+    /// <param name="area">A folder or a file below <c>checker/src</c>; empty for all of it.</param>
+    public bool IsIn(string area) => area.Length == 0 || File == area || File.StartsWith(area.TrimEnd('/') + "/", StringComparison.Ordinal);
+
+    private static string Cut(string text, int from) => (from > 0 ? "…" : "") + (text.Length - from > Longest ? text[from..(from + Longest)] + "…" : text[from..]);
+}

@@ -1,0 +1,37 @@
+using System.Text.RegularExpressions;
+
+namespace Elastickv.Jepsen.Mutants.Reports;
+
+/// <summary>Why a mutant survives, as whoever looked at it has written it down.</summary>
+/// <param name="Kind">One of <see cref="Kinds"/>.</param>
+/// <param name="Text">Why no test can notice it, or which test would.</param>
+internal sealed partial record Reason(string Kind, string Text)
+{
+    /// <summary>No input tells it from the original; only time or memory do; a test is missing.</summary>
+    public static readonly string[] Kinds = ["equivalent", "cost", "untested"];
+
+    /// <summary>The reasons by id, from lines <c>ID [ID …] KIND: TEXT</c> in the text files of a folder. Empty lines and those that begin with <c>#</c> are passed over.</summary>
+    /// <exception cref="InvalidDataException">A line is something else.</exception>
+    public static Dictionary<string, Reason> Read(string folder)
+    {
+        var reasons = new Dictionary<string, Reason>();
+        foreach (var file in Directory.EnumerateFiles(folder, "*.txt").Order(StringComparer.Ordinal))
+        {
+            foreach (var (number, line) in File.ReadLines(file).Index().Where(line => line.Item.Trim() is not ("" or ['#', ..])))
+            {
+                var parts = Line().Match(line).Groups;
+                if (!Kinds.Contains(parts["kind"].Value))
+                    throw new InvalidDataException($"{file}:{number + 1} is no reason: write ID [ID …] {string.Join('|', Kinds)}: TEXT.");
+                foreach (var id in parts["id"].Captures.Select(capture => capture.Value))
+                    reasons[id] = new Reason(parts["kind"].Value, parts["text"].Value);
+            }
+        }
+
+        return reasons;
+    }
+
+    public override string ToString() => $"{Kind}: {Text}";
+
+    [GeneratedRegex(@"^((?<id>[0-9a-f]{8}) +)+(?<kind>[a-z]+): (?<text>\S.*)$", RegexOptions.ExplicitCapture)]
+    private static partial Regex Line();
+}

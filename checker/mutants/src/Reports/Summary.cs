@@ -1,0 +1,43 @@
+using Elastickv.Jepsen.Mutants.Planting;
+using Elastickv.Jepsen.Mutants.Trials;
+
+namespace Elastickv.Jepsen.Mutants.Reports;
+
+/// <summary>Scores and survivors of a run, as text.</summary>
+/// <param name="parts">What was drawn.</param>
+/// <param name="outcomes">Of every mutant that was drawn.</param>
+/// <param name="reasons">By id.</param>
+internal sealed class Summary(IReadOnlyList<Part> parts, IReadOnlyDictionary<Mutant, Outcome> outcomes, IReadOnlyDictionary<string, Reason> reasons)
+{
+    public bool KeepsEveryBar => parts.All(part => ScoreOf(part).Keeps(part.Bar));
+
+    /// <summary>A table in Markdown.</summary>
+    public IEnumerable<string> Scores() =>
+    [
+        $"| part | mutants | tried | noticed | score | bar | {string.Join(" | ", Reason.Kinds)} | no reason yet |",
+        "|---|---|---|---|---|---|---|---|---|---|",
+        .. parts.Select(Row),
+    ];
+
+    /// <summary>Each file, and below it its survivors, one a line, each with its reason.</summary>
+    /// <param name="explainedToo">False for those only that nobody has looked at.</param>
+    public IEnumerable<string> Survivors(bool explainedToo) =>
+        Surviving(outcomes.Keys).Where(mutant => explainedToo || !reasons.ContainsKey(mutant.Id))
+            .OrderBy(mutant => mutant.File, StringComparer.Ordinal).ThenBy(mutant => (mutant.Line, mutant.Number))
+            .GroupBy(mutant => mutant.File).SelectMany(file => file.Select(Told).Prepend(file.Key));
+
+    private string Told(Mutant mutant) =>
+        $"  {mutant.Id} :{mutant.Line}{(outcomes[mutant].Fate == Fate.NoCoverage ? " not reached" : "")}  {mutant.Change}{(reasons.TryGetValue(mutant.Id, out var reason) ? $"\n      {reason}" : "")}";
+
+    private string Row(Part part)
+    {
+        var score = ScoreOf(part);
+        var kinds = Surviving(part.Drawn).ToLookup(mutant => reasons.GetValueOrDefault(mutant.Id)?.Kind ?? "");
+        return $"| {(part.Area.Length > 0 ? part.Area : "all of the checker")} | {score.Population} | {score.Tried} | {score.Noticed} | {score} | {part.Bar * 100:0} %{(score.Keeps(part.Bar) ? "" : ", **missed**")} | "
+            + $"{string.Join(" | ", Reason.Kinds.Append("").Select(kind => kinds[kind].Count()))} |";
+    }
+
+    private Score ScoreOf(Part part) => new(part.Drawn.Count(mutant => outcomes[mutant].IsNoticed), part.Drawn.Count, part.Population);
+
+    private IEnumerable<Mutant> Surviving(IEnumerable<Mutant> mutants) => mutants.Where(mutant => !outcomes[mutant].IsNoticed);
+}

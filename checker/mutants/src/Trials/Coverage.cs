@@ -1,0 +1,30 @@
+using System.Collections.Concurrent;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Mutants.Workers;
+
+namespace Elastickv.Jepsen.Mutants.Trials;
+
+/// <summary>Which test reaches which mutant.</summary>
+/// <param name="Tests">All pass with no mutant switched on.</param>
+/// <param name="AtLoad">The numbers of the mutants that static constructors reach.</param>
+internal sealed record Coverage(CoveringTest[] Tests, HashSet<int> AtLoad)
+{
+    /// <summary>About a second's work, which is more than one test gets of a mutant's time.</summary>
+    private const long MostSteps = 200_000_000;
+
+    /// <summary>Runs once every test whose full name the filter finds something in.</summary>
+    /// <exception cref="InvalidDataException">There is no such test, or one fails: it would seem to notice every mutant.</exception>
+    public static Coverage Measure(Crew crew, Regex filter)
+    {
+        var survey = crew.First.Ask(new Request(Test: null));
+        var names = survey.Tests.Where(test => filter.IsMatch(test.FullName)).ToList();
+        if (names.Count == 0)
+            throw new InvalidDataException($"none of {survey.Tests.Length} tests has \"{filter}\" in its name: give a part of one, or none.");
+        var replies = new ConcurrentDictionary<TestName, Reply>();
+        crew.Do("tests", names, (worker, name) => replies[name] = worker.Ask(new Request(name, Steps: MostSteps) { Covers = true }));
+        var failures = names.Where(name => replies[name].Ending is Ending.Failed or Ending.Hung).Select(name => $"{name.FullName} fails without a mutant, mend that first: {replies[name].Message?.Trim()}").ToList();
+        return failures.Count == 0
+            ? new Coverage([.. names.Select(name => new CoveringTest(name, replies[name].Steps, replies[name].Seconds, replies[name].Reached, replies[name].Ending == Ending.CutOff))], [.. survey.Reached])
+            : throw new InvalidDataException(string.Join('\n', failures));
+    }
+}

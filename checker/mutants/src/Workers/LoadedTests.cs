@@ -1,0 +1,65 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Runtime.Loader;
+using NUnit;
+using NUnit.Framework.Api;
+using NUnit.Framework.Interfaces;
+using NUnit.Framework.Internal;
+
+namespace Elastickv.Jepsen.Mutants.Workers;
+
+/// <summary>The tests and the mutated code, with static fields of their own. NUnit runs them, a class being looked at when it is first needed.</summary>
+/// <param name="tests">The file of the tests' assembly.</param>
+/// <param name="mutated">The file of the rewired assembly, named as the one it stands for.</param>
+internal sealed class LoadedTests(string tests, string mutated) : AssemblyLoadContext
+{
+    private readonly Dictionary<string, (NUnitTestAssemblyRunner Runner, List<ITest> Cases)> _fixtures = [];
+
+    /// <summary>Runs every static constructor of the mutated code, so that no mutant that is switched on later leaves its mark in a static field.</summary>
+    public void Initialize()
+    {
+        foreach (var type in Named(mutated).GetTypes().Where(type => !type.ContainsGenericParameters))
+            RuntimeHelpers.RunClassConstructor(type.TypeHandle);
+    }
+
+    public TestName[] List() =>
+        [.. Cases(Runner([]).LoadedTest!).GroupBy(test => test.ClassName!).SelectMany(fixture => fixture.Select((test, place) => new TestName(fixture.Key, place, test.FullName)))];
+
+    /// <summary>Builds the cases of a test's class, and gives what runs the test: that answers why it failed, or null.</summary>
+    public Func<string?> Prepare(TestName name)
+    {
+        if (!_fixtures.TryGetValue(name.Fixture, out var fixture))
+        {
+            var runner = Runner([name.Fixture]);
+            _fixtures[name.Fixture] = fixture = (runner, [.. Cases(runner.LoadedTest!).Where(test => test.ClassName == name.Fixture)]);
+        }
+
+        return () => fixture.Cases.ElementAtOrDefault(name.Place) is { } test
+            ? Failure(fixture.Runner.Run(TestListener.NULL, TestFilter.FromXml(new TNode("id", test.Id))))
+            : null;
+    }
+
+    protected override Assembly? Load(AssemblyName assemblyName) =>
+        Array.Find([mutated, tests], file => Path.GetFileNameWithoutExtension(file) == assemblyName.Name) is { } own ? LoadFromAssemblyPath(own) : null;
+
+    private Assembly Named(string file) => LoadFromAssemblyName(new AssemblyName(Path.GetFileNameWithoutExtension(file)));
+
+    private NUnitTestAssemblyRunner Runner(List<string> fixtures)
+    {
+        var runner = new NUnitTestAssemblyRunner(new DefaultTestAssemblyBuilder());
+        runner.Load(Named(tests), new Dictionary<string, object>
+        {
+            [FrameworkPackageSettings.LOAD] = fixtures,
+            [FrameworkPackageSettings.RunOnMainThread] = true,
+            [FrameworkPackageSettings.SynchronousEvents] = true,
+            [FrameworkPackageSettings.RandomSeed] = 1,
+            [FrameworkPackageSettings.WorkDirectory] = Path.GetTempPath(),
+        });
+        return runner;
+    }
+
+    private static IEnumerable<ITest> Cases(ITest test) => test.RunState == RunState.Explicit ? [] : test.IsSuite ? test.Tests.SelectMany(Cases) : [test];
+
+    private static string? Failure(ITestResult result) =>
+        result.ResultState.Status == TestStatus.Failed ? result.Children.Select(Failure).OfType<string>().FirstOrDefault(result.Message ?? "") : null;
+}

@@ -1,0 +1,41 @@
+using System.Runtime.CompilerServices;
+
+namespace Elastickv.Jepsen.Mutants.Workers;
+
+/// <summary>
+/// What mutated code asks at every place that has a mutant. Each question is a step: steps measure a test's work whatever else the machine does, and end an endless loop without
+/// ending the process. Threads count without a lock, so a few steps may be lost.
+/// </summary>
+public static class MutantSwitch
+{
+    internal const int None = -1;
+
+    private static readonly bool[] Asked = new bool[1 << 17];
+    private static int _active = None;
+    private static long _stepsLeft = long.MaxValue;
+
+    internal static long StepsLeft => _stepsLeft;
+
+    /// <exception cref="TimeoutException">The steps are used up.</exception>
+    /// <exception cref="InsufficientExecutionStackException">The mutant recurs without end.</exception>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
+    public static bool IsActive(int mutant)
+    {
+        Asked[mutant] = true;
+        return (--_stepsLeft < 0 || mutant == _active) && Enter();
+    }
+
+    internal static void Set(int mutant = None, long steps = long.MaxValue) => (_active, _stepsLeft) = (mutant, steps);
+
+    internal static void Forget() => Array.Clear(Asked);
+
+    /// <summary>The mutants whose places were reached since <see cref="Forget"/>.</summary>
+    internal static int[] Reached() => [.. Enumerable.Range(0, Asked.AsSpan().LastIndexOf(true) + 1).Where(mutant => Asked[mutant])];
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static bool Enter()
+    {
+        RuntimeHelpers.EnsureSufficientExecutionStack();
+        return _stepsLeft >= 0 ? true : throw new TimeoutException("the test has used up its steps");
+    }
+}

@@ -1,0 +1,91 @@
+using System.Diagnostics;
+using System.Text.Json;
+
+namespace Elastickv.Jepsen.Mutants.Workers;
+
+/// <summary>A <see cref="TestHost"/> in a process of its own, started when it is needed and again after a mutant has ended it.</summary>
+/// <param name="tests">The file of the tests' assembly.</param>
+/// <param name="mutated">The file of the rewired assembly.</param>
+/// <param name="stop">Ends the test under way, with an <see cref="OperationCanceledException"/>.</param>
+internal sealed class WorkerProcess(string tests, string mutated, CancellationToken stop) : IWorker, IDisposable
+{
+    private const int MostCopies = 150;
+    private const int LookEveryMilliseconds = 250;
+
+    /// <summary>A test that waits uses no processor: it is given so many times as long by the clock.</summary>
+    private const int Waiting = 10;
+
+    private readonly DirectoryInfo _scratch = Directory.CreateTempSubdirectory("jepsen-mutants-");
+    private readonly HashSet<int> _copies = [];
+    private Process? _process;
+
+    public Reply Ask(Request request)
+    {
+        if (_process is { HasExited: true } || (request.FromLoad && _copies.Add(request.Mutant) && _copies.Count > MostCopies))
+            Reset();
+        var process = _process ??= Start();
+        try
+        {
+            process.StandardInput.WriteLine(JsonSerializer.Serialize(request));
+            var answer = process.StandardOutput.ReadLineAsync(stop).AsTask();
+            if (!Comes(answer, process, TimeSpan.FromSeconds(request.Seconds)))
+                return Lost(Ending.Hung);
+            return answer.Result is { } line ? JsonSerializer.Deserialize<Reply>(line)! : Lost(Ending.Failed);
+        }
+        catch (Exception ended) when (ended is IOException or InvalidOperationException or System.ComponentModel.Win32Exception or AggregateException)
+        {
+            return Lost(Ending.Failed);
+        }
+    }
+
+    public void Reset()
+    {
+        _process?.Kill(entireProcessTree: true);
+        _process?.WaitForExit();
+        _process?.Dispose();
+        _process = null;
+        _copies.Clear();
+    }
+
+    public void Dispose()
+    {
+        Reset();
+        _scratch.Delete(recursive: true);
+    }
+
+    private bool Comes(Task answer, Process process, TimeSpan limit)
+    {
+        if (answer.Wait(LookEveryMilliseconds, stop))
+            return true;
+        var (used, began) = (process.TotalProcessorTime, Stopwatch.GetTimestamp());
+        while (!answer.Wait(LookEveryMilliseconds, stop))
+        {
+            if (process.TotalProcessorTime - used > limit || Stopwatch.GetElapsedTime(began) > limit * Waiting)
+                return false;
+        }
+
+        return true;
+    }
+
+    private Reply Lost(Ending ending)
+    {
+        Reset();
+        stop.ThrowIfCancellationRequested();
+        return new Reply(ending) { Message = "its process ended, or had to be ended" };
+    }
+
+    private Process Start()
+    {
+        var process = Process.Start(new ProcessStartInfo("dotnet", [typeof(TestHost).Assembly.Location, TestHost.Verb, tests, mutated])
+        {
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            WorkingDirectory = _scratch.FullName,
+            Environment = { ["TMPDIR"] = _scratch.FullName, ["DOTNET_EnableWriteXorExecute"] = "0" },
+        })!;
+        process.BeginErrorReadLine();
+        return process;
+    }
+}
