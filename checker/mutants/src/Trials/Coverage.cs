@@ -9,8 +9,8 @@ namespace Elastickv.Jepsen.Mutants.Trials;
 /// <param name="AtLoad">The numbers of the mutants that static constructors reach.</param>
 internal sealed record Coverage(CoveringTest[] Tests, HashSet<int> AtLoad)
 {
-    /// <summary>About a second's work, which is more than one test gets of a mutant's time.</summary>
-    private const long MostSteps = 200_000_000;
+    /// <summary>About half a second: more than one test gets of a mutant's time.</summary>
+    private const long MostSteps = 100_000_000;
 
     /// <summary>Runs once every test whose full name the filter finds something in.</summary>
     /// <exception cref="InvalidDataException">There is no such test, or one fails: it would seem to notice every mutant.</exception>

@@ -18,7 +18,7 @@ public static class MutantSwitch
 
     /// <exception cref="TimeoutException">The steps are used up.</exception>
     /// <exception cref="InsufficientExecutionStackException">The mutant recurs without end.</exception>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
+    [MethodImpl(MethodImplOptions.NoInlining)]
     public static bool IsActive(int mutant)
     {
         Asked[mutant] = true;
