@@ -16,16 +16,20 @@ public static class MutantSwitch
 
     internal static long StepsLeft => _stepsLeft;
 
+    /// <summary>Kept apart from the count, which a slower thread may set back.</summary>
+    internal static bool WasCutOff { get; private set; }
+
     /// <exception cref="TimeoutException">The steps are used up.</exception>
     /// <exception cref="InsufficientExecutionStackException">The mutant recurs without end.</exception>
     [MethodImpl(MethodImplOptions.NoInlining)]
     public static bool IsActive(int mutant)
     {
-        Asked[mutant] = true;
-        return (--_stepsLeft < 0 || mutant == _active) && Enter();
+        if (!Asked[mutant])
+            Asked[mutant] = true;
+        return --_stepsLeft < 0 ? CutOff() : mutant == _active && Enter();
     }
 
-    internal static void Set(int mutant = None, long steps = long.MaxValue) => (_active, _stepsLeft) = (mutant, steps);
+    internal static void Set(int mutant = None, long steps = long.MaxValue) => (_active, _stepsLeft, WasCutOff) = (mutant, steps, false);
 
     internal static void Forget() => Array.Clear(Asked);
 
@@ -36,6 +40,13 @@ public static class MutantSwitch
     private static bool Enter()
     {
         RuntimeHelpers.EnsureSufficientExecutionStack();
-        return _stepsLeft >= 0 ? true : throw new TimeoutException("the test has used up its steps");
+        return true;
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static bool CutOff()
+    {
+        WasCutOff = true;
+        throw new TimeoutException("the test has used up its steps");
     }
 }

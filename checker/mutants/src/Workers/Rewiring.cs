@@ -20,6 +20,9 @@ internal static class Rewiring
         if (questions.Count == 0)
             throw new InvalidDataException($"{mutated} holds no mutant: remove its folder to have them planted again.");
         questions.ForEach(question => question.Operand = ours);
+
+        // Stryker marks it for a debugger, so that the runtime would optimize none of it.
+        module.Assembly.CustomAttributes.Remove(module.Assembly.CustomAttributes.FirstOrDefault(attribute => attribute.AttributeType.Name == "DebuggableAttribute"));
         module.Write(rewired);
     }
 }

@@ -36,12 +36,12 @@ internal sealed class TestHost(string tests, string mutated)
         var (used, compiling) = (Environment.CpuUsage.TotalTime, JitInfo.GetCompilationTime());
         var failure = run();
         var lasted = Environment.CpuUsage.TotalTime - used;
-        var left = MutantSwitch.StepsLeft;
+        var (left, wasCutOff) = (MutantSwitch.StepsLeft, MutantSwitch.WasCutOff);
         MutantSwitch.Set();
 
         // The compiler's time is by the clock, and on a busy machine more than it has used.
         var seconds = Math.Max((lasted - (JitInfo.GetCompilationTime() - compiling)).TotalSeconds, lasted.TotalSeconds / 4);
-        var reply = new Reply(left < 0 ? Ending.CutOff : failure is null ? Ending.Passed : Ending.Failed, request.Steps - left, seconds);
+        var reply = new Reply(wasCutOff ? Ending.CutOff : failure is null ? Ending.Passed : Ending.Failed, request.Steps - left, seconds);
         return request.Covers ? reply with { Reached = MutantSwitch.Reached(), Message = failure } : reply;
     }
 
