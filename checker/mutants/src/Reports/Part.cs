@@ -14,7 +14,7 @@ internal sealed record Part(string Area, int Population, IReadOnlyList<Mutant> D
     private static readonly string[] Critical = ["Consistency/Linearizability", "Consistency/Transactions", "Disks/Canaries", "Disks/Envelopes", "Disks/Nonces"];
 
     /// <summary>The least share of its mutants that tests must notice.</summary>
-    public double Bar => Critical.Any(critical => Drawn.All(mutant => mutant.IsIn(critical))) ? 0.95 : 0.85;
+    public double Bar => Critical.Any(critical => $"{Area}/".StartsWith($"{critical}/", StringComparison.Ordinal)) ? 0.95 : 0.85;
 
     /// <summary>A simple random sample of each area. A mutant's lot hangs on its id and the seed only, so a change elsewhere leaves the sample as it was.</summary>
     /// <param name="areas">None for the whole and the critical parts.</param>

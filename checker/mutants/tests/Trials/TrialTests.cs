@@ -1,0 +1,51 @@
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Mutants.Planting;
+using Elastickv.Jepsen.Mutants.Trials;
+using Elastickv.Jepsen.Mutants.Workers;
+
+namespace Elastickv.Jepsen.Mutants.Tests.Trials;
+
+public sealed class TrialTests
+{
+    private static readonly Mutant Mutant = new(1, "00000001", "One.cs", 1, "a", "b");
+
+    [TestCase(0.1, false, "Timeout")]
+    [TestCase(0.1, true, "Survived")]
+    [TestCase(9, false, "Survived")]
+    public void A_test_that_was_given_only_a_part_of_its_steps_is_not_taken_for_endless(double seconds, bool isCutOff, string fate) =>
+        Assert.That(Try(_ => new Reply(Ending.CutOff), lastBy: null, Test("long", seconds) with { IsCutOff = isCutOff }).Fate.ToString(), Is.EqualTo(fate));
+
+    [Test]
+    public void A_test_that_fails_without_the_mutant_too_notices_nothing() => Assert.That(Try(_ => new Reply(Ending.Failed), lastBy: null, Test("broken", 0.1)).IsNoticed, Is.False);
+
+    [TestCase(null, null)]
+    [TestCase("slow", "slow")]
+    public void Patience_ends_before_the_slowest_test_unless_that_noticed_it_the_last_time(string? lastBy, string? by)
+    {
+        static Reply Answer(Request request) => new(request is { Mutant: 1, Test.FullName: "slow" } ? Ending.Failed : Ending.Passed, Seconds: 0.5);
+
+        Assert.That(Try(Answer, lastBy, Test("slow", 3), Test("quick", 0.1), Test("quicker", 0.01)).By, Is.EqualTo(by));
+    }
+
+    [Test]
+    public void No_mutant_is_tried_while_a_test_fails()
+    {
+        var crew = new Crew([new Scripted(_ => new Reply(Ending.Failed) { Tests = [Test("broken", 0).Name], Message = "why" })], TextWriter.Null);
+
+        Assert.That(() => Coverage.Measure(crew, new Regex(Mutant.Replacement)), Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("broken fails without a mutant, mend that first: why"));
+    }
+
+    private static CoveringTest Test(string name, double seconds) => new(new TestName("Tests", 0, name), 1000, seconds, [Mutant.Number]);
+
+    private static Outcome Try(Func<Request, Reply> answer, string? lastBy, params CoveringTest[] tests) =>
+        new Trial(new TestOrder(new Coverage(tests, []), [Mutant]), patience: 1).Run(new Scripted(answer), Mutant, lastBy);
+
+    private sealed class Scripted(Func<Request, Reply> answer) : IWorker
+    {
+        public Reply Ask(Request request) => answer(request);
+
+        public void Reset()
+        {
+        }
+    }
+}
