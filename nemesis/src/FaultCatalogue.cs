@@ -54,5 +54,6 @@ public static class FaultCatalogue
         new DiskFull(),
         new SlowDisk(),
         new KillAtStep(),
+        new TornWrite(),
     ];
 }

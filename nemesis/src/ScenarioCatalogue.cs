@@ -48,5 +48,10 @@ public static class ScenarioCatalogue
         new RewriteAndRetire(),
         new DamagedDisk(),
         new DiskRestored(),
+        new LeaderLeftAlone(),
+        new LeaseOutslept(),
+        new SlowSuccession(),
+        new TornLog(),
+        new WipedTwice(),
     ];
 }

@@ -40,6 +40,7 @@ public class FaultCatalogueTests : FaultFixture
         ["reset"] = "duplicate-forward",
         ["idle"] = "idle-after-cutover",
         ["disk-rollback"] = "disk-restored",
+        ["torn-write"] = "torn-log",
         ["corrupt"] = "damaged-disk",
         ["transfer-leader"] = "leader-flips-in-cutover",
         ["transfer-back"] = "leader-leads-twice",

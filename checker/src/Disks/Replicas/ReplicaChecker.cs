@@ -53,6 +53,7 @@ public sealed class ReplicaChecker : IChecker
         new UnloggedRows(versions, different, notes).Judge(states, cancellationToken);
         new OwnSnapshots(keys.Ring, [.. run.Disks.Where(FolderMarks.HasAny).Select(image => (image.Node, image.Label))], notes).Judge(states);
         LogComparison.Judge(run, notes);
+        Elections.Judge(run, keys, notes);
         var nodes = run.Disks.Select(image => image.Node).Distinct(StringComparer.Ordinal).Count();
         if (nodes > 1 && notes.Counted("state-pairs") == 0)
             notes.Doubt(new Finding("nothing-compared", "no two nodes show a state of the store that could be compared"));

@@ -40,6 +40,9 @@ public sealed class WalLog
     /// <summary>Up to where the log is known to be committed, as far as <see cref="Entries"/> was read.</summary>
     internal ulong Committed { get; private set; }
 
+    /// <summary>Told of every hard state as <see cref="Entries"/> comes by it.</summary>
+    internal Action<WalState>? OnState { get; init; }
+
     /// <summary>What stands in the log, as far as <see cref="Entries"/> was read.</summary>
     internal LogTerms Terms { get; } = new();
 
@@ -76,7 +79,7 @@ public sealed class WalLog
 
                 if (!FitsItsType(record))
                     Damage.Add((Files[i], record.Offset, $"a record of type {record.Type} holds something else"));
-                Take(record);
+                Take(record, Files[i].Path);
                 if (record.Type != WalRecordType.Entry)
                     continue;
                 if (WalEntry.Parse(record, Files[i].Path) is { } entry)
@@ -113,15 +116,20 @@ public sealed class WalLog
     }
 
     /// <summary>What a record that is no entry says about the log.</summary>
-    private void Take(WalRecord record)
+    private void Take(WalRecord record, string file)
     {
         const int Index = 1;
         const int Term = 2;
-        const int Commit = 3;
         if (record.Type == WalRecordType.Snapshot)
             TakeSnapshot(Number(record, Index), Number(record, Term));
         else if (record.Type == WalRecordType.HardState)
-            Committed = Math.Max(Committed, Number(record, Commit));
+            TakeState(new WalState(Term: Number(record, 1), Vote: Number(record, 2), Commit: Number(record, 3), file, record.Offset));
+    }
+
+    private void TakeState(WalState state)
+    {
+        Committed = Math.Max(Committed, state.Commit);
+        OnState?.Invoke(state);
     }
 
     /// <summary>

@@ -41,7 +41,7 @@ public static class NodeOptionsReader
             RotatesOnStartup = flags.Bool("encryption-rotate-on-startup"),
             Compresses = flags.Bool("encryption-compress"),
             SidecarPath = flags.String("encryptionSidecarPath"),
-            Defects = extras ? [.. flags.String("defect").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)] : [],
+            Defects = extras ? ReadDefects(flags) : [],
             KillAtStep = extras ? ReadStep(flags.String("killAtStep")) : null,
             Tuning = Tuning.FromEnvironment(environment),
         };
@@ -118,4 +118,6 @@ public static class NodeOptionsReader
         id is "." or ".." || id.AsSpan().ContainsAny(Path.GetInvalidFileNameChars())
             ? throw new RefusalException($"raft id \"{id}\" cannot name a directory")
             : id;
+
+    internal static ImmutableArray<string> ReadDefects(GoFlags flags) => [.. flags.String("defect").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
 }

@@ -106,6 +106,19 @@ internal static class DefectCatalogue
         new RestoredClear(),
         new ResyncForgetsKeys(),
         new OldValuesForgotten(),
+        new VoteNotStored(),
+        new OlderTermCounted(),
+        new LeaseInWrongUnits(),
+        new ReadBeforeOwnTerm(),
+        new AppliedIndexLost(),
+        new LogBuffered(),
+        new SidecarInPlace(),
+        new TornTailTaken(),
+        new ForwardedWritesClear(),
+        new ResyncDropsEpoch(),
+        new KeyIdReused(),
+        new SnapshotClear(),
+        new ValuesInJournal(),
     ];
 
     /// <summary>The seams of a node with these defects; those of a sound node if there are none.</summary>

@@ -91,7 +91,7 @@ public sealed class NodeHost : IAsyncDisposable
         var redis = new RedisServerOptions { Address = options.RedisAddress, RedisByRaftAddress = options.RedisByRaftAddress, Inner = FrontEndCommands.All };
         var metrics = new RedisMetrics(time);
         var clients = seams.Clients(Consensus);
-        _redis = new RedisServer(redis, clients, seams.Readers(clients), seams.AfterLostForward, seams.Reads(_engine.Store), _engine.Clock, metrics, time, log.Write);
+        _redis = new RedisServer(redis, clients, seams.Readers(clients), seams.Forwarded(clients), seams.AfterLostForward, seams.Reads(_engine.Store), _engine.Clock, metrics, time, log.Write);
         if (options.DynamoAddress.Length > 0)
             _frontEnds.Add(JsonServer.At(options.DynamoAddress, DynamoProtocol.Requests, _redis.Router));
         if (options.S3Address.Length > 0)

@@ -17,7 +17,7 @@ public static class NodeProgram
     {
         DurableSteps.ObeyKillSwitch(Environment.GetEnvironmentVariable);
         var extras = Extras.AreOn(Environment.GetEnvironmentVariable);
-        if (extras && OfflineCommand.Find(arguments) is { } command)
+        if (extras && OfflineCommand.Find(arguments, resync => DefectCatalogue.Plant(resync.Defects).RebuiltSidecar(resync.SidecarPath)) is { } command)
             return await command.RunAsync(Console.Out, Console.Error, TimeProvider.System);
 
         if (extras && arguments is ["defects"])

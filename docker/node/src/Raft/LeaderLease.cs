@@ -6,7 +6,7 @@ namespace Elastickv.Node.Raft;
 /// ends the lease: a handed-over lead, a change of the membership, the end of the lead. The loop that owns the core changes it; any thread may ask.
 /// </summary>
 /// <param name="length">Less than the election timeout by what clocks may drift apart, in the units of all times here, which come from one monotonic clock.</param>
-public sealed class LeaderLease(long length)
+public class LeaderLease(long length)
 {
     private long _length = length;
     private long _until = long.MinValue;
@@ -20,8 +20,10 @@ public sealed class LeaderLease(long length)
     public void Confirm(ulong term, long askedAt)
     {
         if (term != _barredTerm && askedAt > _ended)
-            Volatile.Write(ref _until, Math.Max(_until, askedAt + _length));
+            Volatile.Write(ref _until, Math.Max(_until, EndOf(askedAt, _length)));
     }
+
+    protected virtual long EndOf(long askedAt, long lasting) => askedAt + lasting;
 
     /// <summary>
     /// A member keeps its promise for less long than this node believed, because its own election timeout is shorter: no lease may be longer than what the most hasty

@@ -100,10 +100,13 @@ public partial class RaftCore
     /// <summary>The last entry that a majority holds.</summary>
     protected virtual ulong ReachedByMajority() => _tracker.ReachedByMajority(member => member.Match);
 
+    /// <summary>An entry of an older term may still be replaced, though a majority holds it (Raft §5.4.2).</summary>
+    protected virtual bool MayCommitByCounting(ulong index) => _log.TermAt(index) == Term;
+
     private void CommitWhatMajorityHolds()
     {
         var index = ReachedByMajority();
-        if (index <= _log.Committed || _log.TermAt(index) != Term)
+        if (index <= _log.Committed || !MayCommitByCounting(index))
             return;
 
         _uncommittedBytes -= _log.BytesBetween(_log.Committed, index);

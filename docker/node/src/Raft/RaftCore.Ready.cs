@@ -60,9 +60,11 @@ public partial class RaftCore
         AcknowledgeOwnEntries();
     }
 
+    protected virtual HardState StateToStore() => new(Term, _vote, _log.Committed);
+
     private Ready CollectReady()
     {
-        var hardState = new HardState(Term, _vote, _log.Committed);
+        var hardState = StateToStore();
         var entries = _log.NotStored();
         var promises = hardState.Term != _handedOut.Term || hardState.Vote != _handedOut.Vote || _log.PendingSnapshot is not null;
 

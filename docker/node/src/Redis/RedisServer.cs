@@ -32,20 +32,21 @@ public sealed class RedisServer : IAsyncDisposable
     /// <param name="log">Takes one line for what no client is told.</param>
     public RedisServer(
         RedisServerOptions options, IConsensus consensus, ISnapshotStore store, ITimestampSource clock, RedisMetrics metrics, TimeProvider time, Action<string> log)
-        : this(options, consensus, consensus, RouteOutcome.Failed, store, clock, metrics, time, log)
+        : this(options, consensus, consensus, consensus, RouteOutcome.Failed, store, clock, metrics, time, log)
     {
     }
 
     /// <param name="readers">The group as it is asked whether a read may be served here.</param>
+    /// <param name="forwarded">The group as the writes meet it that other nodes send on.</param>
     /// <param name="afterLoss">What becomes of a forwarded request whose answer was lost.</param>
     internal RedisServer(
-        RedisServerOptions options, IConsensus consensus, IConsensus readers, Func<string, RouteOutcome> afterLoss, ISnapshotStore store, ITimestampSource clock, RedisMetrics metrics,
-        TimeProvider time, Action<string> log)
+        RedisServerOptions options, IConsensus consensus, IConsensus readers, IConsensus forwarded, Func<string, RouteOutcome> afterLoss, ISnapshotStore store, ITimestampSource clock,
+        RedisMetrics metrics, TimeProvider time, Action<string> log)
     {
         _options = options;
         _log = log;
         _forwarder = new LeaderForwarder(options, afterLoss);
-        var local = new LocalLeader(consensus, store, clock, new ReadFence(readers, metrics, options.FenceLimit), options.Limits);
+        var local = new LocalLeader(consensus, forwarded, store, clock, new ReadFence(readers, metrics, options.FenceLimit), options.Limits);
         var router = new CommandRouter(consensus, local, _forwarder, options, time, _stop.Token);
         var info = new NodeInfo(consensus, options, () => _sessions.Count);
         _services = new SessionServices(readers, local, router, info, metrics, options);

@@ -61,6 +61,18 @@ internal sealed record NodeSeams
     /// <summary>The pure core of Raft.</summary>
     public Func<RaftConfig, InitialState, Random, RaftCore> Core { get; init; } = (config, initial, random) => new RaftCore(config, initial, random);
 
+    /// <summary>A leader's lease of a length.</summary>
+    public Func<long, LeaderLease> Lease { get; init; } = length => new LeaderLease(length);
+
+    /// <summary>The rows in a directory.</summary>
+    public Func<string, RowStore> OpenRows { get; init; } = RowStore.Open;
+
+    /// <summary>The group as the writes meet it that other nodes send on.</summary>
+    public Func<IConsensus, IConsensus> Forwarded { get; init; } = group => group;
+
+    /// <summary>The sidecar at a path, as <c>resync-sidecar</c> rebuilds it.</summary>
+    public Func<string, SidecarFile> RebuiltSidecar { get; init; } = path => new SidecarFile(path);
+
     /// <summary>The group as it is asked whether a read may be served here.</summary>
     public Func<IConsensus, IConsensus> Readers { get; init; } = group => group;
 

@@ -3,7 +3,7 @@ using Elastickv.Node.Codecs;
 namespace Elastickv.Node.Wal;
 
 /// <summary>Takes the records of one segment apart.</summary>
-internal sealed class RecordReader(byte[] segment, uint checksum)
+internal class RecordReader(byte[] segment, uint checksum)
 {
     private const int Sector = 512;
 
@@ -59,6 +59,8 @@ internal sealed class RecordReader(byte[] segment, uint checksum)
     /// <summary>How many bytes from <see cref="Offset"/> on are not just the zeros of preallocation.</summary>
     public int WrittenBytes() => Math.Max(0, LastWritten() + 1 - Offset);
 
+    protected virtual bool IsIntact(Record record, uint expected) => record.Crc == expected;
+
     private int LastWritten() => segment.AsSpan().LastIndexOfAnyExcept((byte)0);
 
     private ReadOnlyMemory<byte> Slice(RecordFrame frame) => segment.AsMemory(Offset + RecordFrame.Size, (int)frame.Length);
@@ -71,7 +73,7 @@ internal sealed class RecordReader(byte[] segment, uint checksum)
         var expected = isCrc ? Checksum : Castagnoli.Update(Checksum, record.Data.Span);
 
         // The first record of the oldest segment that was kept says where the chain stands.
-        if (record.Crc != expected && !(isCrc && Offset == 0 && Checksum == 0))
+        if (!IsIntact(record, expected) && !(isCrc && Offset == 0 && Checksum == 0))
             return false;
         (Current, Checksum) = (record, record.Crc);
         return true;

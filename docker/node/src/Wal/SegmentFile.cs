@@ -4,7 +4,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Elastickv.Node.Wal;
 
 /// <summary>The segment that is being written. Its file is as long as a full segment from the start, but sparse.</summary>
-internal sealed class SegmentFile : IDisposable
+internal sealed class SegmentFile : ISegment
 {
     private const string TemporaryName = "0.tmp";
 
@@ -21,7 +21,6 @@ internal sealed class SegmentFile : IDisposable
 
     public SegmentName Name { get; }
 
-    /// <summary>Bytes written.</summary>
     public long Length { get; private set; }
 
     /// <summary>Makes a segment with its first records; it appears under its name only when they are durable.</summary>
@@ -88,7 +87,6 @@ internal sealed class SegmentFile : IDisposable
         DurableSteps.Done(DurableStepKind.FileSynced, _path);
     }
 
-    /// <summary>Cuts the file after its last record: nothing will be added.</summary>
     public void Finish()
     {
         RandomAccess.SetLength(_file, Length);

@@ -7,5 +7,11 @@ public sealed record WalOptions
     public long SegmentSize { get; init; } = 64_000_000;
 
     /// <summary>Makes durable what was written to the segment.</summary>
-    internal Action<SegmentFile> Sync { get; init; } = segment => segment.Sync();
+    internal Action<ISegment> Sync { get; init; } = segment => segment.Sync();
+
+    /// <summary>What records are written to.</summary>
+    internal Func<ISegment, ISegment> Segment { get; init; } = file => file;
+
+    /// <summary>Reads the bytes of a segment, from the checksum at which the one before it ends.</summary>
+    internal Func<byte[], uint, RecordReader> Reader { get; init; } = (segment, checksum) => new RecordReader(segment, checksum);
 }

@@ -7,9 +7,9 @@ public static class WalReader
     public static bool Exists(string directory) => Directory.Exists(directory) && SegmentName.List(directory).Count > 0;
 
     /// <exception cref="WalDamagedException">The log is damaged before its end.</exception>
-    public static WalReplay Read(string directory) => Scan(directory).Replay;
+    public static WalReplay Read(string directory) => Scan(directory, new WalOptions()).Replay;
 
-    internal static WalScan Scan(string directory)
+    internal static WalScan Scan(string directory, WalOptions options)
     {
         var names = SegmentName.List(directory);
         if (names.Count == 0)
@@ -20,7 +20,7 @@ public static class WalReader
         var end = 0;
         foreach (var name in names)
         {
-            var reader = new RecordReader(File.ReadAllBytes(Path.Combine(directory, name.ToString())), checksum);
+            var reader = options.Reader(File.ReadAllBytes(Path.Combine(directory, name.ToString())), checksum);
             var status = ReadSegment(reader, builder);
             if (status == RecordStatus.Broken)
                 torn = name == names[^1] ? TornTailOf(name, reader) : throw Damage(name, reader);

@@ -16,7 +16,7 @@ public sealed class WriteAheadLog : IDisposable
     private readonly byte[] _metadata;
 
     /// <summary>Opens the last segment for more. Not before there is more: whoever only opens a log, and then refuses to go on, has changed nothing.</summary>
-    private Lazy<SegmentFile> _segment;
+    private Lazy<ISegment> _segment;
     private HardState _hardState;
     private SnapshotMarker _newestMarker = new(0, 0, ConfState.Empty);
     private ulong _lastIndex;
@@ -116,14 +116,14 @@ public sealed class WriteAheadLog : IDisposable
 
     private WalReplay Resume()
     {
-        var scan = WalReader.Scan(_directory);
+        var scan = WalReader.Scan(_directory, _options);
         if (!scan.Replay.Metadata.Span.SequenceEqual(_metadata))
             throw new WalDamagedException("the log belongs to another member: metadata differs");
         _hardState = scan.Replay.HardState;
         _lastIndex = scan.LastIndex;
         _newestMarker = scan.Replay.Snapshots.LastOrDefault(_newestMarker);
         _records.Checksum = scan.Checksum;
-        _segment = new Lazy<SegmentFile>(() => SegmentFile.Resume(_directory, scan.Last, scan.End, _options.SegmentSize, clear: scan.Replay.TornTail is not null));
+        _segment = new Lazy<ISegment>(() => _options.Segment(SegmentFile.Resume(_directory, scan.Last, scan.End, _options.SegmentSize, clear: scan.Replay.TornTail is not null)));
         return scan.Replay;
     }
 
@@ -155,7 +155,7 @@ public sealed class WriteAheadLog : IDisposable
     {
         var segment = SegmentFile.Create(_directory, name, _records.Pending, _options.SegmentSize);
         _records.Taken();
-        _segment = new Lazy<SegmentFile>(segment);
+        _segment = new Lazy<ISegment>(_options.Segment(segment));
     }
 
     private void Guarded(Action write)

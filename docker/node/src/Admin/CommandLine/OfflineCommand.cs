@@ -1,5 +1,6 @@
 using Elastickv.Node.Admin.Recovery;
 using Elastickv.Node.Configuration;
+using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.Logging;
 using Elastickv.Node.Transport.Rpc;
 
@@ -21,10 +22,10 @@ public sealed class OfflineCommand
     private OfflineCommand(Func<RpcClient, TimeProvider, TextWriter, Task> run, Action<TextWriter> usage) => (_run, _usage) = (run, usage);
 
     /// <summary>The command that a command line names, or null if it is that of a node.</summary>
-    public static OfflineCommand? Find(IReadOnlyList<string> arguments) => arguments.ToArray() switch
+    public static OfflineCommand? Find(IReadOnlyList<string> arguments, Func<ResyncOptions, SidecarFile>? sidecarOf = null) => arguments.ToArray() switch
     {
-        ["resync-sidecar", .. var rest] => Resync(rest),
-        ["admin", "encryption", "resync-sidecar", .. var rest] => Resync(rest),
+        ["resync-sidecar", .. var rest] => Resync(rest, sidecarOf),
+        ["admin", "encryption", "resync-sidecar", .. var rest] => Resync(rest, sidecarOf),
         ["health"] => new OfflineCommand((_, time, _) => HealthCommand.RunAsync(time), output => output.WriteLine("Usage of elastickv-node health: no flags")),
         ["admin", "encryption", .. var rest] => new OfflineCommand(
             (rpc, _, output) => new EncryptionCommand(rpc, output).RunAsync(rest), output => EncryptionCommand.WriteUsage(output, rest)),
@@ -32,8 +33,8 @@ public sealed class OfflineCommand
         _ => null,
     };
 
-    private static OfflineCommand Resync(string[] arguments) => new(
-        async (rpc, time, output) => await output.WriteLineAsync(await new SidecarResync(ResyncOptions.Read(arguments), rpc, time).RunAsync(CancellationToken.None)),
+    private static OfflineCommand Resync(string[] arguments, Func<ResyncOptions, SidecarFile>? sidecarOf) => new(
+        async (rpc, time, output) => await output.WriteLineAsync(await new SidecarResync(ResyncOptions.Read(arguments), rpc, time, sidecarOf).RunAsync(CancellationToken.None)),
         ResyncOptions.WriteUsage);
 
     public async Task<int> RunAsync(TextWriter output, TextWriter error, TimeProvider time)

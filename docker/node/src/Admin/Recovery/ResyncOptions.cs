@@ -21,6 +21,9 @@ public sealed record ResyncOptions
     /// <summary>How long it looks for a leader in all.</summary>
     public required TimeSpan Timeout { get; init; }
 
+    /// <inheritdoc cref="NodeOptions.Defects"/>
+    public ImmutableArray<string> Defects { get; init; } = [];
+
     /// <exception cref="UsageException">The command line cannot be read (exit code 2).</exception>
     /// <exception cref="RefusalException">Something is missing (exit code 1).</exception>
     public static ResyncOptions Read(IReadOnlyList<string> arguments)
@@ -36,6 +39,7 @@ public sealed record ResyncOptions
             KekFile = flags.String("kekFile"),
             SidecarPath = Required(flags, "encryptionSidecarPath"),
             Peers = [.. NodeOptionsReader.ReadPairs("peers", members).Where(pair => pair.Key != raftId).Select(pair => new GroupMember(pair.Key, pair.Value, false))],
+            Defects = NodeOptionsReader.ReadDefects(flags),
             Timeout = GoDuration.Parse("timeout", flags.String("timeout")),
         };
     }

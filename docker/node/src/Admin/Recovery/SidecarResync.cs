@@ -11,7 +11,8 @@ namespace Elastickv.Node.Admin.Recovery;
 /// <c>elastickv-node resync-sidecar</c>: rebuilds the sidecar of a stopped node from the leader (spec §9), for a node that refuses to start because its
 /// sidecar is lost, damaged or stale. The store of the node is only read; it is locked meanwhile, so that no node runs on it.
 /// </summary>
-public sealed class SidecarResync(ResyncOptions options, RpcClient rpc, TimeProvider time)
+/// <param name="sidecarOf">The file to rebuild, if it is not the plain one at the options' path.</param>
+public sealed class SidecarResync(ResyncOptions options, RpcClient rpc, TimeProvider time, Func<ResyncOptions, SidecarFile>? sidecarOf = null)
 {
     /// <summary>Rebuilds the sidecar and makes it durable.</summary>
     /// <returns>One line about the new sidecar.</returns>
@@ -21,7 +22,7 @@ public sealed class SidecarResync(ResyncOptions options, RpcClient rpc, TimeProv
         KekWrapper kek = KekSource.Load(options.KekFile) ?? throw new EncryptionException(EncryptionError.KekRequiredWithFlag);
         using RowStore? rows = OpenRows();
         IReadOnlyDictionary<uint, ushort> used = rows is null ? new Dictionary<uint, ushort>() : UsedEpochs.Find(rows, NodeIdentity.Of(options.RaftId));
-        var file = new SidecarFile(options.SidecarPath);
+        SidecarFile file = sidecarOf?.Invoke(options) ?? new SidecarFile(options.SidecarPath);
         LeaderState leader = await new LeaderQuery(rpc, options, time).AskAsync(cancellationToken);
         Sidecar sidecar = new SidecarRebuilder(kek, ReadOld(file), used, time).Rebuild(leader);
         file.Write(sidecar);

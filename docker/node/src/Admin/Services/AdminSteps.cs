@@ -1,3 +1,5 @@
+using Elastickv.Node.Encryption.Sidecars;
+
 namespace Elastickv.Node.Admin.Services;
 
 /// <summary>What the admin services look at before they answer or propose anything.</summary>
@@ -8,6 +10,9 @@ internal sealed record AdminSteps
 
     /// <summary>What a bootstrap is judged by.</summary>
     public Func<IEncryptionState, IEncryptionState> Founding { get; init; } = state => state;
+
+    /// <summary>The key that has the id already which a rotation asks for; null if it is free.</summary>
+    public Func<Sidecar, uint, SidecarKey?> KeyInUse { get; init; } = (sidecar, id) => sidecar.Keys.GetValueOrDefault(id);
 
     /// <summary>What a newcomer to the group is judged by.</summary>
     public Func<IEncryptionState, IEncryptionState> Admitting { get; init; } = state => state;

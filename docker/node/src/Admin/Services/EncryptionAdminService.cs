@@ -33,7 +33,7 @@ public sealed class EncryptionAdminService : IDisposable
         _queries = new SidecarQueries(consensus, steps.Telling(state));
         var capability = new CapabilityCheck(consensus, probe, _queries.Capability, time);
         _bootstrap = new BootstrapMethod(steps.Founding(state), _gate, proposer, capability, writers);
-        _rotate = new RotateMethod(state, _gate, proposer, writers);
+        _rotate = new RotateMethod(state, _gate, proposer, writers, steps.KeyInUse);
         _register = new RegisterMethod(state, _gate, proposer, writers, probe);
         _cutovers = new CutoverMethods(state, _gate, proposer, capability, writers, steps.Patience);
         _rewrap = new RewrapMethod(state, _gate, proposer, capability);

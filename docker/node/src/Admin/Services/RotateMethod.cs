@@ -8,7 +8,7 @@ using Elastickv.Proto;
 namespace Elastickv.Node.Admin.Services;
 
 /// <summary>RotateDEK: makes a new key the active one of its purpose (spec §6.2, §7.2).</summary>
-internal sealed class RotateMethod(IEncryptionState state, MutationGate gate, EntryProposer proposer, WriterChecks writers)
+internal sealed class RotateMethod(IEncryptionState state, MutationGate gate, EntryProposer proposer, WriterChecks writers, Func<Sidecar, uint, SidecarKey?> keyInUse)
 {
     public Task<RotateDEKResponse> InvokeAsync(RotateDEKRequest request, CancellationToken cancellationToken)
     {
@@ -35,7 +35,7 @@ internal sealed class RotateMethod(IEncryptionState state, MutationGate gate, En
     {
         KekWrapper kek = turn.Kek;
         Sidecar sidecar = state.RequireBootstrapped();
-        if (sidecar.Keys.TryGetValue(request.NewDekId, out SidecarKey? known))
+        if (keyInUse(sidecar, request.NewDekId) is { } known)
             return Repeated(request, purpose, sidecar, known);
         KeyChecks.RequireNew(kek, KeyChecks.Unwrap(kek, request.WrappedNewDek, "wrapped_new_dek"), sidecar);
         KeyChecks.RequirePresentKek(kek, request.WrappedNewDek, sidecar);

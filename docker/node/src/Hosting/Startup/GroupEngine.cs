@@ -69,7 +69,7 @@ internal sealed class GroupEngine : IAsyncDisposable
         try
         {
             RowRecovery.RequireSource(Path.Combine(options.DataDirectory, "fsm.db"), files, LogRecovery.Newest(replay));
-            rows = RowStore.Open(Path.Combine(options.DataDirectory, "fsm.db"));
+            rows = settings.Seams.OpenRows(Path.Combine(options.DataDirectory, "fsm.db"));
             var ceiling = RowRecovery.Recover(rows, files, LogRecovery.Newest(replay), settings.Counters);
             var cipher = encryption.Open(rows, replay.Entries, settings.Time);
             var engine = Compose(settings, new EngineFiles(files, rows, wal, replay), cipher, ceiling);
@@ -121,7 +121,7 @@ internal sealed class GroupEngine : IAsyncDisposable
         var inbox = new Inbox<LoopInput>(InboxLimit);
         var members = settings.Members;
         var status = new StatusBoard(options.RaftId, members, settings.Counters, settings.Time);
-        var lease = new LeaderLease((long)(TimeSpan.FromMilliseconds(tuning.LeaseMs).TotalSeconds * settings.Time.TimestampFrequency));
+        var lease = seams.Lease((long)(TimeSpan.FromMilliseconds(tuning.LeaseMs).TotalSeconds * settings.Time.TimestampFrequency));
         var parts = new LoopParts
         {
             Core = core,

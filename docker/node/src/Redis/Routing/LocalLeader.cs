@@ -11,7 +11,7 @@ using Elastickv.Node.Storage.Mvcc;
 namespace Elastickv.Node.Redis.Routing;
 
 /// <summary>Carries out requests on a node that leads: writes through the log, reads from the local store behind a fence.</summary>
-internal sealed class LocalLeader(IConsensus consensus, ISnapshotStore store, ITimestampSource clock, ReadFence fence, RespLimits limits)
+internal sealed class LocalLeader(IConsensus consensus, IConsensus forwarded, ISnapshotStore store, ITimestampSource clock, ReadFence fence, RespLimits limits)
 {
     private readonly ScriptCache _scripts = new();
 
@@ -66,7 +66,7 @@ internal sealed class LocalLeader(IConsensus consensus, ISnapshotStore store, IT
         try
         {
             byte[] payload = ReplicatedRequest.Encode(clock.Next(), [.. request.Commands.Select(_scripts.Resolve)], request.IsMulti);
-            Applied applied = await consensus.ProposeAsync(payload, ProposalKind.User, cancellationToken);
+            Applied applied = await (request.IsForwarded ? forwarded : consensus).ProposeAsync(payload, ProposalKind.User, cancellationToken);
             return RouteOutcome.Done((ReadOnlyMemory<byte>)applied.Reply!);
         }
         catch (NotLeaderException e)

@@ -1,0 +1,46 @@
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Disks.Replicas;
+
+/// <summary>
+/// Two rules of Raft whose breach loses data only after crashes that are timed to the message, but stands in the logs at once: votes are stored (Ongaro 2014, §3.8), and a leader
+/// commits no entry of an older term by counting (§3.6.2). Neither is judged unless the disks list the members, and enough of them are there.
+/// </summary>
+internal static class Elections
+{
+    /// <summary>The entries that found a group have no leader.</summary>
+    private const ulong FoundingTerm = 1;
+
+    public static void Judge(RunRecord run, DiskKeys keys, AuditNotes notes)
+    {
+        var members = run.Disks.SelectMany(image => RaftPeers.Of(image)).ToHashSet(StringComparer.Ordinal);
+        if (members.Count == 0)
+            return;
+        var logs = run.Disks.Select(image => new TermsOfLog(image)).ToList();
+        foreach (var (log, first) in logs.SelectMany(log => log.FirstEntries.Values, (log, first) => (log, first)).DistinctBy(led => led.first.Term))
+        {
+            if (first.Term <= FoundingTerm || !members.IsSubsetOf(logs.Where(other => other.Spans(first.Term)).Select(MemberOf)))
+                continue;
+            notes.Count("elections");
+            if (!logs.Exists(other => other.Votes.ContainsKey(first.Term)))
+                Found("vote-not-stored", $"term {first.Term} had a leader, who wrote entry {first.Index}, but the log of no member holds a vote in that term", log, first.File, first.Offset);
+        }
+
+        foreach (var (log, state) in logs.SelectMany(log => log.OlderCommits, (log, state) => (log, state)).DistinctBy(commit => (commit.log.Image.Node, commit.state.Term)))
+        {
+            var voters = logs.Where(other => other.Votes.GetValueOrDefault(state.Term) == FullNodeId.Of(MemberOf(log))).DistinctBy(MemberOf);
+            if (voters.Count() > members.Count / 2)
+                Found("older-term-committed", $"{log.Image.Node} led term {state.Term}, and committed entry {state.Commit} of an older term before any of its own", log, state.File, state.Offset);
+        }
+
+        string MemberOf(TermsOfLog log) => keys.IdentityOf(log.Image).RaftId;
+
+        void Found(string kind, string message, TermsOfLog log, string file, long offset) =>
+            notes.Violation(new Finding(kind, message) { Node = log.Image.Node, Capture = log.Image.Label, File = file, Offset = offset });
+    }
+}

@@ -1,0 +1,31 @@
+using Elastickv.Node.Consensus;
+using Elastickv.Node.Defects.Decorators;
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Consensus;
+
+internal sealed class ReadBeforeOwnTerm() : Defect("read-before-own-term", "D-184")
+{
+    public override string Summary => "A new leader serves reads before an entry of its own term is committed: it misses the last writes that its predecessor acknowledged.";
+
+    public override Detector FoundBy => new("slow-succession", "linearizable");
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Readers = group => new Eager(group) };
+
+    private sealed class Eager(IConsensus group) : ConsensusDecorator(group)
+    {
+        private GroupStatus? _elected;
+
+        /// <summary>It takes its election for proof enough, until it has committed anything.</summary>
+        public override bool HoldsLease
+        {
+            get
+            {
+                var status = Status;
+                if (status.IsLeader && status.Term != _elected?.Term)
+                    _elected = status;
+                return base.HoldsLease || (status.IsLeader && status.CommitIndex < status.LastLogIndex && status.CommitIndex == _elected!.CommitIndex);
+            }
+        }
+    }
+}

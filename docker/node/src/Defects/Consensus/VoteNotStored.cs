@@ -1,0 +1,18 @@
+using Elastickv.Node.Raft;
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Consensus;
+
+internal sealed class VoteNotStored() : Defect("vote-not-stored", "D-81")
+{
+    public override string Summary => "A node keeps its vote in memory only: after a restart it may elect a second leader for the same term.";
+
+    public override Detector FoundBy => new("rollout-quiet", "replicas");
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Core = (config, initial, random) => new Forgetful(config, initial, random) };
+
+    private sealed class Forgetful(RaftConfig config, InitialState initial, Random random) : RaftCore(config, initial, random)
+    {
+        protected override HardState StateToStore() => base.StateToStore() with { Vote = 0 };
+    }
+}

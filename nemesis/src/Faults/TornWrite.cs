@@ -1,0 +1,33 @@
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Disks;
+using Elastickv.Jepsen.Nemesis.Nodes;
+
+namespace Elastickv.Jepsen.Nemesis.Faults;
+
+/// <summary>A node crashes while it writes an entry to its log. Nothing of that was acknowledged, so unlike damage it must be survived: the node drops the record and goes on.</summary>
+public sealed record TornWrite : NodeFault
+{
+    public override string Name => "torn-write";
+
+    public override string Group => "disk";
+
+    public override string Summary => "A node is killed, and its log ends in a record that was written only in part.";
+
+    /// <summary>It copies a whole disk twice.</summary>
+    public override bool OnlyByName => true;
+
+    public override bool ForgesFiles => true;
+
+    public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(1.5, 3), RestartTime);
+
+    protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
+    {
+        var victim = scene.Node(node);
+        await victim.KillAsync(cancellationToken);
+        if (TornRecord.Append(await victim.CaptureAsync($"{Name}-{scene.Time.GetTimestamp()}", cancellationToken)) is { } torn)
+            await victim.RestoreAsync(torn, cancellationToken);
+        else
+            scene.Keeper.NothingToTamper(victim, Name, "its log has no whole entry at its end");
+        return null;
+    }
+}

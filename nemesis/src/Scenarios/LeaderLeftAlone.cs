@@ -1,0 +1,35 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>A leader without followers gathers entries that it cannot commit. With one follower back only it can win, and begins a term with entries of an older one (Raft §5.4.2).</summary>
+public sealed class LeaderLeftAlone : Scenario
+{
+    public override string Name => "leader-left-alone";
+
+    public override string Summary => "Both followers are killed under load; one comes back and elects the old leader again, twice.";
+
+    public override ImmutableArray<string> Ids => ["D-181", "D-182"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("Entries of an older term are committed only with one of the new term, and each is applied once.", ["replicas", "envelopes", "linearizable"]),
+    ];
+
+    public override PlanSettings Settle(PlanSettings usual) => usual with { Concurrency = 45 };
+
+    public override void Write(Script script)
+    {
+        script.RollOut();
+        for (var round = 0; round < 2; round++)
+        {
+            var late = script.Grow(40).Begin(new Kill(), FaultTarget.Follower(2));
+            script.Do(new Kill(), 0.8, FaultTarget.Follower(1)).Elect().Grow(20).End(late);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>A lease is 300 ms shorter than the election timeout (spec §13.2), so with the timeout of other scenarios a leader has none.</summary>
+public sealed class LeaseOutslept : Scenario
+{
+    public override string Name => "lease-outslept";
+
+    public override string Summary => "A leader that holds a lease sleeps through an election and wakes up cut off, twice.";
+
+    public override ImmutableArray<string> Ids => ["D-184"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("A lease is over before anybody else can be elected.", ["linearizable"]),
+    ];
+
+    public override PlanSettings Settle(PlanSettings usual) => usual with { ElectionTimeout = TimeSpan.FromSeconds(0.6) };
+
+    public override void Write(Script script) => new StaleLeader().Write(script);
+}

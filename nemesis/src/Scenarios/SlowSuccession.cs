@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>Over slow links followers hear late what is committed, and a new leader takes long to commit its first entry: in between it knows less than clients do (Ongaro 2014, §6.4).</summary>
+public sealed class SlowSuccession : Scenario
+{
+    public override string Name => "slow-succession";
+
+    public override string Summary => "The leader is cut off and killed while all links are slow, three times.";
+
+    public override ImmutableArray<string> Ids => ["D-184"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("A new leader serves no read before it knows all that its predecessor has acknowledged.", ["linearizable"]),
+    ];
+
+    public override PlanSettings Settle(PlanSettings usual) => usual with { Concurrency = 60, ElectionTimeout = TimeSpan.FromSeconds(0.6) };
+
+    public override void Write(Script script)
+    {
+        var slowLink = new SlowLink { Delay = TimeSpan.FromSeconds(0.1) };
+        script.RollOut();
+        for (var round = 0; round < 3; round++)
+        {
+            var (one, other) = (script.Grow(20).Begin(slowLink, FaultTarget.Follower(1)), script.Begin(slowLink, FaultTarget.Follower(2)));
+            var cut = script.Pause(0.6).Begin(new PartitionLeader(), FaultTarget.Leader);
+            var kill = script.Begin(new Kill(), FaultTarget.SameAs(cut));
+            script.Elect().End(one, 0.3).End(other).End(cut).End(kill);
+        }
+    }
+}

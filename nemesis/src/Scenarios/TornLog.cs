@@ -1,0 +1,29 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>Disks write sector by sector, so a crash may leave the beginning of a record without its end.</summary>
+public sealed class TornLog : Scenario
+{
+    public override string Name => "torn-log";
+
+    public override string Summary => "After the rollout a follower, and then the leader, crashes in the midst of a write to its log.";
+
+    public override ImmutableArray<string> Ids => ["D-58", "D-81"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("A node drops a record that was not written to its end, starts, and holds what the others hold.", ["refusals", "replicas"]),
+    ];
+
+    public override void Write(Script script)
+    {
+        script.RollOut().Grow(20);
+        script.Do(new TornWrite(), 0, FaultTarget.Follower(1)).Grow(40);
+        script.Do(new TornWrite(), 0, FaultTarget.Leader).Grow(40);
+    }
+}
