@@ -69,7 +69,7 @@ gate: build ## The proof that a release needs: every scenario, workload and faul
 DEFECTS := stale-read ack-before-commit storage-envelope-skipped
 SEEDS ?= 1 2 3 4 5 6 7 8 9 10
 
-defects: build ## Run every planted defect over SEEDS; each run must be judged invalid
+defects: build ## Three planted defects in the main job's random plans, over SEEDS: each must be found in nine of ten
 	@scripts=0; for defect in $(DEFECTS); do found=0; total=0; for seed in $(SEEDS); do total=$$((total+1)); \
 	  code=0; $(JEPSEN) rollout --defect $$defect --workload $(or $(WORKLOAD),registers) --seed $$seed --name defect-$$defect $(if $(DRIVER),--driver $(DRIVER)) $(if $(STORE),--store $(STORE)) >/dev/null 2>&1 || code=$$?; \
 	  [ $$code -eq 1 ] && found=$$((found+1)) || echo "  $$defect seed $$seed: exit $$code"; done; \

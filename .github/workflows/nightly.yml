@@ -45,3 +45,38 @@ jobs:
             store/**/plan.json
             store/**/summary.txt
             store/**/report.html
+  # What a valid verdict is worth: every planted defect over five seeds, and every mutant of the checker.
+  sensitivity:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - run: make build
+      - run: sudo --preserve-env=CI,DOTNET_ROOT env "PATH=$PATH" .ci/sensitivity nightly
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: sensitivity
+          path: |
+            store/**/plan.json
+            store/**/summary.txt
+  mutants:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - run: make mutants
+      - if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: mutants
+          path: |
+            artifacts/mutants/report.html
+            artifacts/mutants/scores.md
+            artifacts/mutants/survivors.txt

@@ -40,17 +40,22 @@ internal sealed class Trial(TestOrder order, double patience)
         return new Outcome(mutant.Id, fate);
     }
 
-    /// <summary>The control: without the mutant the test must get well past that point. If not, something was left behind in the process, and a new one decides.</summary>
+    /// <summary>The control: without the mutant the test must get well past that point. If not, something was left behind in the process, and each run gets a new one.</summary>
     private static bool IsTheMutantsDoing(IWorker worker, Request request, Reply reply)
     {
         var control = request with { Mutant = MutantSwitch.None, FromLoad = false, Steps = (2 * reply.Steps) + (SpareSteps / Endless) };
-        if (Holds())
+        if (Holds(worker.Ask(control)))
             return true;
         worker.Reset();
-        var isSo = Holds() && worker.Ask(request).Ending == reply.Ending;
-        worker.Reset();
-        return isSo;
+        return Alone(request).Ending == reply.Ending && Holds(Alone(control));
 
-        bool Holds() => worker.Ask(control).Ending is Ending.Passed or Ending.CutOff;
+        static bool Holds(Reply sound) => sound.Ending is Ending.Passed or Ending.CutOff;
+
+        Reply Alone(Request one)
+        {
+            var answer = worker.Ask(one);
+            worker.Reset();
+            return answer;
+        }
     }
 }

@@ -18,6 +18,15 @@ public sealed class TrialTests
     [Test]
     public void A_test_that_fails_without_the_mutant_too_notices_nothing() => Assert.That(Try(_ => new Reply(Ending.Failed), lastBy: null, Test("broken", 0.1)).IsNoticed, Is.False);
 
+    [Test]
+    public void Nor_does_one_that_passes_only_once_in_a_process()
+    {
+        var runs = 1;
+        var worker = new Scripted(_ => new Reply(runs++ == 0 ? Ending.Passed : Ending.Failed), reset: () => runs = 0);
+
+        Assert.That(TrialOf(Test("once", 0.1)).Run(worker, Mutant, lastBy: null).IsNoticed, Is.False);
+    }
+
     [TestCase(null, null)]
     [TestCase("slow", "slow")]
     public void Patience_ends_before_the_slowest_test_unless_that_noticed_it_the_last_time(string? lastBy, string? by)
@@ -37,15 +46,14 @@ public sealed class TrialTests
 
     private static CoveringTest Test(string name, double seconds) => new(new TestName("Tests", 0, name), 1000, seconds, [Mutant.Number]);
 
-    private static Outcome Try(Func<Request, Reply> answer, string? lastBy, params CoveringTest[] tests) =>
-        new Trial(new TestOrder(new Coverage(tests, []), [Mutant]), patience: 1).Run(new Scripted(answer), Mutant, lastBy);
+    private static Outcome Try(Func<Request, Reply> answer, string? lastBy, params CoveringTest[] tests) => TrialOf(tests).Run(new Scripted(answer), Mutant, lastBy);
 
-    private sealed class Scripted(Func<Request, Reply> answer) : IWorker
+    private static Trial TrialOf(params CoveringTest[] tests) => new(new TestOrder(new Coverage(tests, []), [Mutant]), patience: 1);
+
+    private sealed class Scripted(Func<Request, Reply> answer, Action? reset = null) : IWorker
     {
         public Reply Ask(Request request) => answer(request);
 
-        public void Reset()
-        {
-        }
+        public void Reset() => reset?.Invoke();
     }
 }

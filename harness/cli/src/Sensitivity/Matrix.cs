@@ -32,6 +32,9 @@ internal sealed class Matrix
     /// <summary>The defects that were not found as often as they must be, as <c>--only</c> takes them.</summary>
     public string Missed => string.Join(' ', _defects.Where(row => !row.Holds).Select(row => row.Trial.Row));
 
+    /// <summary>The scenarios in which the sound node was blamed.</summary>
+    public string Blamed => string.Join(' ', _sound.Where(row => !row.Holds).Select(row => row.Trial.Scenario.Name));
+
     public void Write(TextWriter output)
     {
         output.WriteLine("| defect | id | scenario | must be found by | was in | alarms | median | |");

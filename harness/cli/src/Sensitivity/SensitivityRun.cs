@@ -48,6 +48,8 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
         matrix.Write(output);
         if (matrix.Missed.Length > 0)
             await output.WriteLineAsync($"\nmissed: {matrix.Missed}");
+        if (matrix.Blamed.Length > 0)
+            await output.WriteLineAsync($"\nblamed in: {matrix.Blamed}");
         if (report is not null)
             Write(matrix, outcomes, outcomes.Select(outcome => records[(outcome.Trial.Row, outcome.Trial.Seed)].Build), report);
         return outcomes.Count < trials.Length ? ExitCode.Unknown : matrix.Holds ? ExitCode.Valid : ExitCode.Invalid;

@@ -32,7 +32,12 @@ public sealed class MatrixTests
     [TestCase(Verdict.Valid, true)]
     [TestCase(Verdict.Unknown, true)]
     [TestCase(Verdict.Invalid, false)]
-    public void A_sound_node_must_not_be_blamed(Verdict verdict, bool holds) => Assert.That(new Matrix(Known, [Outcome(null, verdict)]).Holds, Is.EqualTo(holds));
+    public void A_sound_node_must_not_be_blamed(Verdict verdict, bool holds)
+    {
+        var matrix = new Matrix(Known, [Outcome(null, verdict)]);
+
+        Assert.That((matrix.Holds, matrix.Blamed), Is.EqualTo((holds, holds ? "" : "rollout-quiet")));
+    }
 
     [Test]
     public void The_table_says_who_found_what_how_often_and_how_fast()
