@@ -22,7 +22,7 @@ public sealed class LinearizabilityExplanationTests
         .Write(4, 20_000_000, 22_000_000, node: "n1")
         .Read(4, 23_000_000, 24_000_000, node: "n3");
 
-    private static readonly SyntheticRegisters StaleRead = new(seed: 4) { Operations = 1_000, Clients = 5, PlantStaleRead = true, IndeterminateShare = 0.05 };
+    private static SyntheticRegisters StaleRead => new(seed: 4) { Operations = 1_000, Clients = 5, PlantStaleRead = true, IndeterminateShare = 0.05 };
 
     [Test]
     public void A_planted_stale_read_is_told_as_verified() => VerifiedText.Is("stale-read", Explain(StaleRead.Make()).Text);
