@@ -42,6 +42,20 @@ public sealed class ConfigurationCacheTests
         Assert.That(budget.TryReserve(1 << 20), Is.True);
     }
 
+    [TestCase(192, 0)]
+    [TestCase(193, 1)]
+    public void Without_any_memory_it_fills_three_quarters_of_its_first_256_places(int added, int evictions)
+    {
+        var budget = Budgets.Of(bytes: 0);
+        using (var cache = new ConfigurationCache(budget))
+        {
+            Assert.That(Fingerprints().Take(added).Count(cache.Add), Is.EqualTo(added));
+            Assert.That(cache.Evictions, Is.EqualTo(evictions));
+        }
+
+        Assert.That(Budgets.IsEven(budget), Is.True);
+    }
+
     /// <summary>The first is 0, which stands for an empty place.</summary>
     private static IEnumerable<UInt128> Fingerprints()
     {

@@ -1,0 +1,30 @@
+using Elastickv.Jepsen.Checker.Consistency.Linearizability;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
+
+public sealed class CheckReportTests
+{
+    [Test]
+    public void What_is_wrong_is_told_before_what_is_unknown() => Assert.That(
+        new LinearizabilityChecker().Check(Sketch.Table("push 1; y: read 1"), CancellationToken.None).Findings.Select(finding => finding.Kind),
+        Is.EqualTo(new[] { "garbage-read", "not-in-model" }));
+
+    [Test]
+    public void Writes_never_count_as_reads() => Assert.That(
+        new LinearizabilityChecker(LinearizableModel.Mutex()).Check(Sketch.Table("acquire; write 1; cas [1 2]"), CancellationToken.None).Looked["reads"],
+        Is.EqualTo(1));
+
+    /// <summary>The first question, about half of the history, takes two seconds.</summary>
+    [TestCase(499, "Its first 0 of 499 completed operations can be put in order", "#1 (wrong) cannot have seen that")]
+    [TestCase(500, "After 249 of 500 completed operations, at the latest", "No order of these 250 operations is possible.")]
+    public void A_long_history_gets_less_time_to_be_explained(int calls, string claim, string reason)
+    {
+        var (model, clock) = (new WatchedModel(), new FakeTimeProvider());
+        var later = clock.GetUtcNow().AddSeconds(2);
+        var result = new LinearizabilityChecker(LinearizableModel.Of(model), clock: clock)
+            .CheckAndExplain(Sketch.Table($"wrong; {Sketch.Times(calls - 1, "step")}"), CancellationToken.None, decided => model.OnStep = _ => clock.SetUtcNow(later));
+
+        Assert.That(result.Explanation!.Text, Does.Contain(claim).And.Contain(reason));
+    }
+}

@@ -1,0 +1,46 @@
+using Elastickv.Jepsen.Checker.Consistency.Limits;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
+
+public sealed class LinearizabilityExplainerTests
+{
+    /// <summary>Without any answer only the last completion is known to be too late; halving would stop at others.</summary>
+    [TestCase("write 1; write 2; read 1", 2)]
+    [TestCase("write 1; read 2; write 2 ?", 1)]
+    public void The_first_question_is_about_the_place_that_a_quick_procedure_names(string calls, int before)
+    {
+        var partition = Sketch.Of($"{calls}; {Writes(10)}");
+        var proofs = Enumerable.Range(0, 12).Select(looks => Prove(partition, Budgets.OfLooks(looks)));
+
+        Assert.That(proofs.Select(proof => proof.CompletedBefore).Distinct(), Is.EqualTo(new[] { before + 10, before }));
+    }
+
+    [Test]
+    public void Without_time_a_proof_that_can_be_shown_stays_whole() =>
+        Assert.That(Prove(Sketch.Of($"{Writes(ShownCalls.MaxCalls - 1)}; read 10"), Budgets.OfLooks(0)).Core.Count, Is.EqualTo(ShownCalls.MaxCalls));
+
+    [Test]
+    public void Without_time_a_longer_proof_is_cut_to_what_a_quick_procedure_says()
+    {
+        var proof = Prove(Sketch.Of($"{Writes(12)}; write 1; write 2; read 1"), Budgets.OfLooks(0));
+
+        Assert.That(proof.Needed, Is.EquivalentTo(new[] { 12, 13, 14 }));
+        Assert.That(proof.Reasons.Single().Text, Does.StartWith("No order is possible. #27 (write 2 by process 13 at n13) ended before #29 (read 1"));
+    }
+
+    /// <summary>Two more searches are for the text: for an order without the culprit, and whether every order can be tried.</summary>
+    [Test]
+    public void After_two_questions_without_an_answer_no_more_are_asked()
+    {
+        var model = new WatchedModel();
+        var proof = new LinearizabilityExplainer(LinearizableModel.Of(model), Budgets.Of(bytes: 0)).Prove(Sketch.Of($"{Sketch.Times(2 * WatchedModel.Many, "step")}; wrong"));
+
+        Assert.That((proof.IsFirst, model.Searches), Is.EqualTo((false, 2 + 2)));
+    }
+
+    private static string Writes(int count) => Sketch.Times(count, i => $"write {10 + i}");
+
+    private static Proof Prove(Partition partition, SearchBudget budget) => new LinearizabilityExplainer(LinearizableModel.Register(), budget).Prove(partition);
+}

@@ -1,0 +1,24 @@
+using Elastickv.Jepsen.Checker.Consistency.Linearizability;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
+
+public sealed class ProofTests
+{
+    [TestCase(3, "of #1 (add 1")]
+    [TestCase(4, "of 1 more, #3 (add 1")]
+    public void A_finding_names_four_calls_and_counts_the_others(int adds, string beginning) =>
+        Assert.That(ProofFinding.Of(OneTooFew(adds)).Message, Does.StartWith($"key x: no order explains what clients saw {beginning}"));
+
+    [Test]
+    public void A_picture_without_an_order_does_not_speak_of_one() =>
+        Assert.That(ProofPicture.Draw(OneTooFew(2) with { Order = null }), Does.Contain("not to scale").And.Not.Contain("the numbers are an order"));
+
+    [Test]
+    public void A_call_outside_the_core_has_no_number_in_it() => Assert.That(
+        () => ProofCalls.InCore(OneTooFew(1) with { Before = OneTooFew(3).Before }, 2),
+        Throws.InvalidOperationException.With.Message.Contains("part of the core"));
+
+    private static Proof OneTooFew(int adds) =>
+        new LinearizabilityExplainer(LinearizableModel.Counter().BySearch(), Budgets.Of()).Prove(Sketch.Of($"{Sketch.Times(adds, "add 1")}; read {adds - 1}"));
+}

@@ -1,0 +1,13 @@
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Models;
+
+public sealed class MultiRegisterModelTests
+{
+    [TestCase("read [[1 2]]", true)]
+    [TestCase("write [[1 2]]", false)]
+    [TestCase("swap [[1 2]]", false)]
+    [TestCase("read 1", false)]
+    public void Only_a_read_that_it_knows_sees_something_and_changes_nothing(string call, bool isSo) =>
+        Assert.That((new MultiRegisterModel().IsReadOnly(Sketch.One(call)), new MultiRegisterModel().IsObservation(Sketch.One(call))), Is.EqualTo((isSo, isSo)));
+}

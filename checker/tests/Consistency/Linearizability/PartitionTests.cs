@@ -1,0 +1,11 @@
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
+
+public sealed class PartitionTests
+{
+    [TestCase(0, 1, "n1")]
+    [TestCase(1, 0, "n0")]
+    [TestCase(1, -1, "n1")]
+    [TestCase(-1, -1, null)]
+    public void A_finding_is_at_the_node_of_the_last_call_or_else_of_the_first(int first, int last, string? node) =>
+        Assert.That(Sketch.Of("write 1; read 2").FindingOf("kind", "message", first, last).Node, Is.EqualTo(node));
+}

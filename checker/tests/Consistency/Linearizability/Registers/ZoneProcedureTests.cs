@@ -1,0 +1,34 @@
+using Elastickv.Jepsen.Checker.Consistency.Linearizability;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Registers;
+
+public sealed class ZoneProcedureTests
+{
+    [Test]
+    public void A_read_before_its_write_is_not_hidden_by_a_later_one() => Assert.That(Decide("read 1; write 1; read 1").Finding?.Kind, Is.EqualTo("future-read"));
+
+    [Test]
+    public void Zones_overlap_although_another_write_began_between_theirs() =>
+        Assert.That(Decide("write 1 @0-35; write 2; read 2; write 3; read 1; read 3").Finding?.Kind, Is.EqualTo("stale-read"));
+
+    [Test]
+    public void An_initial_value_that_nobody_saw_needs_no_time_after_the_beginning()
+    {
+        var finding = new ChainReader(Sketch.Of("write 1"), [new Cluster(Cluster.None)]).Read(ClusterTable.Initial, out var zone);
+
+        Assert.That(finding, Is.Null);
+        Assert.That((zone, zone.IsForward), Is.EqualTo((new Zone(-1, -1, -1, -1), false)));
+    }
+
+    [TestCase(4, true)]
+    [TestCase(5, false)]
+    public void Zones_conflict_if_they_share_more_than_a_border(int from, bool conflict)
+    {
+        var (one, other) = (new Zone(1, 5, 0, 1), new Zone(from, 9, 2, 3));
+
+        Assert.That((one.Conflicts(other), other.Conflicts(one)), Is.EqualTo((conflict, conflict)));
+    }
+
+    private static PartitionOutcome Decide(string calls) => new ZoneProcedure().Decide(Sketch.Of(calls), Budgets.Of())!;
+}

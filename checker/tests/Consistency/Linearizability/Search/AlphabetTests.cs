@@ -1,0 +1,14 @@
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
+
+public sealed class AlphabetTests
+{
+    [TestCase("dequeue; dequeue", 1)]
+    [TestCase("dequeue; dequeue ?", 2)]
+    [TestCase("enqueue 1; enqueue 1 ?", 1)]
+    [TestCase("enqueue 1; enqueue 2", 2)]
+    [TestCase("cas [1 2]; cas [1 2] ?", 1)]
+    public void The_outcome_makes_another_kind_only_where_the_value_is_an_answer(string calls, int kinds) =>
+        Assert.That(new Alphabet(Sketch.Of(calls), call => call.Function is not "enqueue").Count, Is.EqualTo(kinds));
+}

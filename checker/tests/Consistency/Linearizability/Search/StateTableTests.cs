@@ -1,0 +1,40 @@
+using Elastickv.Jepsen.Checker.Consistency.Limits;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
+
+public sealed class StateTableTests
+{
+    [Test]
+    public void States_that_lead_to_nothing_that_was_seen_are_one() => Assert.That(AfterEachPut("get cd"), Is.EqualTo(new[] { 1, 1, 2 }));
+
+    [TestCase(4096, new[] { 1, 1, 1 })]
+    [TestCase(4097, new[] { 1, 2, 3 })]
+    public void Of_too_many_different_reads_that_is_not_asked(int reads, int[] states) => Assert.That(AfterEachPut(Sketch.Times(reads, i => $"get {i}")), Is.EqualTo(states));
+
+    [TestCase(1, 1, true)]
+    [TestCase(1_000, 1, false)]
+    [TestCase(1, 50, false)]
+    public void A_large_state_takes_room_and_so_do_many_steps(int letters, int reads, bool hasRoom)
+    {
+        var budget = Budgets.Of(bytes: 1_000);
+        using (var table = Table($"put {new string('a', letters)}; {Sketch.Times(reads, i => $"get {i}")}", budget))
+        {
+            for (var kind = 0; kind <= reads; kind++)
+                table.Step(table.Initial(), kind);
+            Assert.That(table.HasRoom, Is.EqualTo(hasRoom));
+        }
+
+        Assert.That(Budgets.IsEven(budget), Is.True);
+    }
+
+    private static int[] AfterEachPut(string reads)
+    {
+        using var table = Table($"put a; put b; put c; {reads}", Budgets.Of());
+        return [.. Enumerable.Range(0, 3).Select(kind => table.Step(table.Initial(), kind))];
+    }
+
+    private static StateTable<string> Table(string calls, SearchBudget budget) =>
+        new(new KeyValueModel(), new Alphabet(Sketch.Of(calls), call => KeyValueModel.IsGet(call)), budget);
+}

@@ -1,0 +1,25 @@
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Texts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Texts;
+
+public sealed class PiecesTests
+{
+    [TestCase("put ab; append c; append a")]
+    [TestCase("put a; append a")]
+    [TestCase("put nil")]
+    public void There_are_none_where_a_text_could_be_taken_apart_in_two_ways(string calls) => Assert.That(Pieces.Gather(Sketch.Of(calls)), Is.Null);
+
+    [TestCase("", new int[0])]
+    [TestCase("abc", new[] { 0, 2 })]
+    [TestCase("cbadabc", new[] { 2, 3, 0, 2 })]
+    [TestCase("a", null)]
+    [TestCase("abba", null)]
+    [TestCase("cxab", null)]
+    public void A_text_is_taken_apart_into_the_calls_that_wrote_it(string text, int[]? expected)
+    {
+        List<int> writers = [7];
+        var isWritten = Pieces.Gather(Sketch.Of("put ab; get ab; append c; append bad"))!.TryTake(text, writers);
+
+        Assert.That(isWritten ? writers : null, Is.EqualTo(expected));
+    }
+}
