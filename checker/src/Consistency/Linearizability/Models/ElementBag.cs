@@ -18,12 +18,10 @@ public sealed class ElementBag : IEquatable<ElementBag>
 
     public static ElementBag Empty { get; } = new(ImmutableDictionary<OperationValue, int>.Empty, 0, 0);
 
+    /// <summary>How many are left; fewer than it may contain, after <see cref="WithoutAny"/>.</summary>
     public int Count { get; }
 
     public bool IsEmpty => Count == 0;
-
-    /// <summary>Some element of it.</summary>
-    public OperationValue Any => _counts.First().Key;
 
     public bool Contains(OperationValue element) => _counts.ContainsKey(element);
 
@@ -34,8 +32,11 @@ public sealed class ElementBag : IEquatable<ElementBag>
     public ElementBag Without(OperationValue element)
     {
         var left = _counts[element] - 1;
-        return new ElementBag(left == 0 ? _counts.Remove(element) : _counts.SetItem(element, left), Count - 1, unchecked(_hash - element.GetHashCode()));
+        return OneFewer(left == 0 ? _counts.Remove(element) : _counts.SetItem(element, left), unchecked(_hash - element.GetHashCode()));
     }
+
+    /// <summary>Without one, if it has any, and nobody knows which: each may still be there until none is left.</summary>
+    public ElementBag WithoutAny() => OneFewer(_counts, _hash);
 
     public bool Equals(ElementBag? other) =>
         other is not null && _hash == other._hash && Count == other.Count && _counts.Count == other._counts.Count
@@ -45,5 +46,12 @@ public sealed class ElementBag : IEquatable<ElementBag>
 
     public override int GetHashCode() => _hash;
 
-    public override string ToString() => $"{{{string.Join(' ', _counts.SelectMany(entry => Enumerable.Repeat(entry.Key.ToString(), entry.Value)).Order(StringComparer.Ordinal))}}}";
+    public override string ToString()
+    {
+        var elements = _counts.SelectMany(entry => Enumerable.Repeat(entry.Key.ToString(), entry.Value)).Order(StringComparer.Ordinal).ToList();
+        var text = $"{{{string.Join(' ', elements)}}}";
+        return Count == elements.Count ? text : FormattableString.Invariant($"{Count} of {text}");
+    }
+
+    private ElementBag OneFewer(ImmutableDictionary<OperationValue, int> counts, int hash) => Count > 1 ? new ElementBag(counts, Count - 1, hash) : Empty;
 }

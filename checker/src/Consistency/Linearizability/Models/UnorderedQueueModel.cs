@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 /// <summary>
 /// A queue that keeps no order (Knossos' unordered-queue), with <c>enqueue v</c>, <c>dequeue</c>, which returns nil when it is empty, and <c>drain</c>.
-/// A dequeue without known outcome may have taken anything; that only matters where the queue is found empty later, and then all had to go.
+/// A dequeue without known outcome may have taken anything, at any later time: what it took stays open until the queue is empty.
 /// </summary>
 public sealed class UnorderedQueueModel : IModel<ElementBag>
 {
@@ -23,7 +23,7 @@ public sealed class UnorderedQueueModel : IModel<ElementBag>
                 next = state.With(call.Value);
                 return true;
             case FunctionName.Dequeue when !call.IsOk:
-                next = state.IsEmpty ? state : state.Without(state.Any);
+                next = state.WithoutAny();
                 return true;
             case FunctionName.Dequeue when call.Value.IsNil:
                 return state.IsEmpty;
