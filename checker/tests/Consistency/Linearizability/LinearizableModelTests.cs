@@ -25,6 +25,8 @@ public sealed class LinearizableModelTests
 
     [TestCase("push 1; dequeue 1")]
     [TestCase("enqueue nil; dequeue nil")]
+    [TestCase("push 1; drain []")]
+    [TestCase("drain 7")]
     public void What_a_queue_does_not_know_is_not_judged(string calls) => Assert.That(Decide(LinearizableModel.Queue(), calls), Is.EqualTo(Verdict.Unknown));
 
     [TestCase("prepend a; get a")]

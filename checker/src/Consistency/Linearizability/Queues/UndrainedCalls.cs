@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
@@ -10,6 +11,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 /// </summary>
 internal sealed class UndrainedCalls
 {
+    private static readonly QueueModel Model = new();
+
     private readonly List<Call> _calls = [];
     private readonly List<Call> _drains;
     private readonly Dictionary<OperationValue, Call> _takers = [];
@@ -26,10 +29,12 @@ internal sealed class UndrainedCalls
         }
     }
 
-    /// <summary>Null where there is no drain, or where something else was going on during one.</summary>
+    /// <summary>Null where there is no drain, where something else was going on during one, or where a call is none of a queue's.</summary>
     public static Partition? Of(Partition partition)
     {
         Call[] all = [.. Enumerable.Range(0, partition.Count).Select(partition.Full)];
+        if (!Array.TrueForAll(all, call => Model.Accepts(call)))
+            return null;
         if (Merge(all.Where(call => call is { Function: FunctionName.Drain, IsOk: true })) is not { Count: > 0 } drains)
             return null;
         var undrained = new UndrainedCalls(all, drains);
