@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Histories;
+
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
 /// <summary>One value of a register: the call that wrote it, and what is known of the calls that saw it. Calls and clusters are numbers; -1 is none.</summary>
@@ -24,4 +26,7 @@ internal struct Cluster
         Writer = writer;
         FirstRead = LastRead = Successor = None;
     }
+
+    /// <summary>Whether a compare-and-set wrote the value.</summary>
+    public readonly bool IsCas(Partition partition) => Writer >= 0 && partition.Calls[Writer].Function == FunctionCode.Cas;
 }

@@ -50,7 +50,7 @@ internal sealed class ClusterTable
 
     private bool TryAddWriter(int call)
     {
-        if (!_byValue.TryAdd(Written(_partition.Calls[call])))
+        if (!_byValue.TryAdd(RegisterCalls.Left(_partition.Calls[call])))
             return false;
         _clusters[_count++] = new Cluster(call);
         return true;
@@ -85,7 +85,7 @@ internal sealed class ClusterTable
         {
             ref var cluster = ref _clusters[i];
             cluster.IsReal = i == Initial || cluster.FirstRead >= 0 || _partition.Calls[cluster.Writer].IsOk;
-            if (cluster.IsReal && IsCas(cluster))
+            if (cluster.IsReal && cluster.IsCas(_partition))
                 open.Push(i);
         }
 
@@ -99,15 +99,11 @@ internal sealed class ClusterTable
             if (replaced.Successor >= 0)
                 return ZoneFinding.ReplacedTwice(_partition, _clusters[replaced.Successor].Writer, writer);
             replaced.Successor = number;
-            if (!replaced.IsReal && IsCas(replaced))
+            if (!replaced.IsReal && replaced.IsCas(_partition))
                 open.Push(before);
             replaced.IsReal = true;
         }
 
         return null;
     }
-
-    private bool IsCas(in Cluster cluster) => cluster.Writer >= 0 && _partition.Calls[cluster.Writer].Function == FunctionCode.Cas;
-
-    private static OperationValue Written(in PartitionCall call) => call.Function == FunctionCode.Cas ? CasPair.Of(call.Value).New : call.Value;
 }

@@ -28,7 +28,7 @@ internal static class ZoneFinding
     {
         var message = $"no order is possible. {Order(partition, one.FirstToEnd, other.LastToStart)}, so its value came before the other's; "
             + $"and {Order(partition, other.FirstToEnd, one.LastToStart)}, so it also came after it.";
-        var isStale = IsRead(partition, one.LastToStart) || IsRead(partition, other.LastToStart);
+        var isStale = partition.Calls[one.LastToStart].IsRead || partition.Calls[other.LastToStart].IsRead;
         return partition.FindingOf(
             isStale ? "stale-read" : "not-linearizable",
             message,
@@ -41,8 +41,6 @@ internal static class ZoneFinding
     private static string Order(Partition partition, int first, int second) => first < 0
         ? $"the register had its initial value before {Text(partition, second)}"
         : $"{Text(partition, first)} ended before {Text(partition, second)} began";
-
-    private static bool IsRead(Partition partition, int call) => call >= 0 && partition.Calls[call].IsRead;
 
     private static string Text(Partition partition, int call) => partition.Describe(call);
 }

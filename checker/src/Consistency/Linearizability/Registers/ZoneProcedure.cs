@@ -38,26 +38,35 @@ internal sealed class ZoneProcedure(OperationValue initial = default) : IProcedu
     {
         var chains = new ChainReader(partition, clusters);
         var real = 0;
-        var cas = Cluster.None;
         for (var number = 0; number < clusters.Length; number++)
         {
             if (!clusters[number].IsReal)
                 continue;
             real++;
-            var writer = clusters[number].Writer;
-            if (writer >= 0 && partition.Calls[writer].Function == FunctionCode.Cas)
-            {
-                cas = writer;
+            if (clusters[number].IsCas(partition))
                 continue;
-            }
-
             if (chains.Read(number, out var zone) is { } finding)
                 return finding;
             (zone.IsForward ? forward : backward).Add(zone);
         }
 
         // Every block begins with a plain write or the missing key, unless it bites its own tail.
-        return chains.Visited < real ? ZoneFinding.Circular(partition, cas) : null;
+        return chains.Visited < real ? ZoneFinding.Circular(partition, LastOutsideBlocks(partition, clusters)) : null;
+    }
+
+    /// <summary>The last writer of a real value that no block leads to: it is part of a circle.</summary>
+    private static int LastOutsideBlocks(Partition partition, ReadOnlySpan<Cluster> clusters)
+    {
+        var isOutside = Array.ConvertAll(clusters.ToArray(), cluster => cluster.IsReal);
+        for (var root = 0; root < clusters.Length; root++)
+        {
+            if (clusters[root].IsCas(partition))
+                continue;
+            for (var number = root; number != Cluster.None; number = clusters[number].Successor)
+                isOutside[number] = false;
+        }
+
+        return clusters[Array.LastIndexOf(isOutside, true)].Writer;
     }
 
     private static Finding? FindOverlap(Partition partition, List<Zone> forward)

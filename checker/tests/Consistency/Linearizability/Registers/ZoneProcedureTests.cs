@@ -30,5 +30,14 @@ public sealed class ZoneProcedureTests
         Assert.That((one.Conflicts(other), other.Conflicts(one)), Is.EqualTo((conflict, conflict)));
     }
 
+    [TestCase("cas [1 2]; cas [2 1]; write 7; cas [7 8]; cas [8 9]; cas [4 4] ?", 3)]
+    [TestCase("cas [1 1]; cas [nil 2]", 1)]
+    public void Of_a_circle_one_of_its_own_calls_is_blamed(string calls, long index)
+    {
+        var finding = Decide(calls).Finding!;
+
+        Assert.That((finding.Kind, finding.Operations.Single()), Is.EqualTo(("circular-cas", index)));
+    }
+
     private static PartitionOutcome Decide(string calls) => new ZoneProcedure().Decide(Sketch.Of(calls), Budgets.Of())!;
 }
