@@ -31,6 +31,18 @@ internal sealed class Partition(CallTable table, string? key, ReadOnlyMemory<Par
     /// <summary>The same key with other calls, in the order of their invocations.</summary>
     public Partition With(ReadOnlyMemory<PartitionCall> others) => new(table, key, others);
 
+    /// <summary>The call that ends at a position; -1 if there is none.</summary>
+    public int CallEndingAt(int end)
+    {
+        for (var call = 0; call < Count; call++)
+        {
+            if (Calls[call].End == end)
+                return call;
+        }
+
+        return -1;
+    }
+
     public string Describe(int call) => CallText.Of(Full(call));
 
     /// <summary>What is wrong, with the calls that prove it.</summary>

@@ -20,9 +20,10 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
     {
         var prefixes = new PrefixFinder(Decide, model.IsReadOnly);
         var (end, isFirst) = prefixes.FindEnd(partition, EndOf(partition, model.DecideFast(partition, budget)?.Finding));
-        var finder = new CoreFinder(IsInvalid, model.IsReadOnly, IsOver);
+        var finder = new CoreFinder(part => IsInvalidWith(part, end), model.IsReadOnly, IsOver);
         var calls = new NeededCalls(model, Decide, IsOver, budget);
-        var core = finder.WithoutValues(prefixes.Cut(partition, end));
+        var cut = prefixes.Cut(partition, end);
+        var core = model.HasKeysInValues ? cut : finder.WithoutValues(cut);
         if (!calls.IsHintEnough(core, end))
             core = finder.WithoutReads(core, end);
         var (needed, origins) = calls.Find(core, end);
@@ -34,7 +35,7 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
         if (isAbridged)
             (needed, origins) = (needed.FindAll(call => core.Calls[call].End == end || pattern!.Operations.Contains(core.Full(call).Index)), new List<int>());
         var shown = core.With(needed.Concat(origins).Order().Select(call => core.Calls[call]).ToArray());
-        var culprit = CallEndingAt(shown, end);
+        var culprit = shown.CallEndingAt(end);
         var names = new CallNames(shown);
         var before = shown.With(shown.Calls.ToArray().Where((_, call) => call != culprit).ToArray());
         return new Proof
@@ -62,7 +63,7 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
     }
 
     private IReadOnlyList<Reason>? FindReasons(Partition shown, CallNames names, Partition whole) =>
-        new RegisterReasons(shown, whole, names, model.Initial).Find() is { Count: > 0 } reasons ? reasons : null;
+        !model.HasKeysInValues && new RegisterReasons(shown, whole, names, model.Initial).Find() is { Count: > 0 } reasons ? reasons : null;
 
     private Reason NoOrder(Partition shown, int culprit, CallNames names)
     {
@@ -85,7 +86,8 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
         return verdict;
     }
 
-    private bool IsInvalid(Partition partition) => Decide(partition) == Verdict.Invalid;
+    /// <summary>Where the first wrong completion was not found, calls can be wrong without the one that is blamed: it must stay all the same.</summary>
+    private bool IsInvalidWith(Partition partition, int end) => partition.CallEndingAt(end) >= 0 && Decide(partition) == Verdict.Invalid;
 
     private static string Sentence(string text) => char.ToUpperInvariant(text[0]) + text[1..];
 
@@ -100,17 +102,6 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
         }
 
         return end;
-    }
-
-    private static int CallEndingAt(Partition partition, int end)
-    {
-        for (var call = 0; call < partition.Count; call++)
-        {
-            if (partition.Calls[call].End == end)
-                return call;
-        }
-
-        throw new InvalidOperationException("the completion with which a history goes wrong is part of every proof");
     }
 
     /// <summary>How many calls ended before a position.</summary>

@@ -51,16 +51,8 @@ internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdi
     /// <summary>The call with which it shows, and the others that ended.</summary>
     private static (int Culprit, List<int> Others) Split(Partition core, int end)
     {
-        var (culprit, others) = (-1, new List<int>());
-        for (var call = 0; call < core.Count; call++)
-        {
-            if (core.Calls[call].End == end)
-                culprit = call;
-            else if (core.Calls[call].IsOk)
-                others.Add(call);
-        }
-
-        return (culprit, others);
+        var culprit = core.CallEndingAt(end);
+        return (culprit, [.. Enumerable.Range(0, core.Count).Where(call => call != culprit && core.Calls[call].IsOk)]);
     }
 
     /// <summary>Those of the calls that a quick procedure names.</summary>

@@ -1,4 +1,6 @@
 using Elastickv.Jepsen.Checker.Consistency.Explanations;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
@@ -70,9 +72,10 @@ internal sealed class RegisterReasons(Partition core, Partition whole, CallNames
     /// <summary>What such a thing is called.</summary>
     private string Name(ValueSpan old, ValueSpan young)
     {
-        if (young.Writer >= 0 && core.Calls[young.Writer].IsOk && !WasSeen(young.Value))
+        // Some call on the young value ended: if no read did, it was the write.
+        if (!WasSeen(young.Value))
             return $"A lost write: {names.Of(young.Writer)} was acknowledged, and nobody ever saw it.";
-        return old.LastToStart >= 0 && core.Calls[old.LastToStart].IsRead
+        return core.Calls[old.LastToStart].IsRead
             ? $"A stale read: when {names.Of(old.LastToStart)} began, {names.Of(old.Value)} had been replaced."
             : "The operations took effect outside the time in which they ran.";
     }
@@ -81,7 +84,8 @@ internal sealed class RegisterReasons(Partition core, Partition whole, CallNames
     {
         foreach (ref readonly var call in whole.Calls)
         {
-            if (call.IsRead && call.IsOk && call.Value == value)
+            var sees = call.IsRead || (call.Function == FunctionCode.Cas && CasPair.IsPair(call.Value));
+            if (sees && call.IsOk && RegisterCalls.Seen(call) == value)
                 return true;
         }
 

@@ -14,8 +14,6 @@ internal static class ShownCalls
     public static IReadOnlyList<int> Of(Proof proof)
     {
         var calls = Enumerable.Range(0, proof.Core.Count);
-        if (proof.Core.Count <= MaxCalls)
-            return [.. calls];
         return [.. calls.Where(call => call != proof.Culprit).TakeLast(MaxCalls - 1).Append(proof.Culprit).Order()];
     }
 

@@ -40,6 +40,24 @@ public sealed class LinearizabilityExplainerTests
         Assert.That((proof.IsFirst, model.Searches), Is.EqualTo((false, 2 + 2)));
     }
 
+    [Test]
+    public void The_culprit_stays_although_the_history_turns_out_to_be_wrong_before_it()
+    {
+        var partition = Sketch.Of($"{Sketch.Times(2 * WatchedModel.Many, "write 1")}; read 9; write 2");
+        var proof = new LinearizabilityExplainer(LinearizableModel.Register().BySearch(), Budgets.Of(bytes: 0)).Prove(partition);
+
+        Assert.That((proof.IsFirst, proof.Names.Action(0), proof.Names.Action(proof.Culprit)), Is.EqualTo((false, "read 9", "write 2")));
+    }
+
+    [Test]
+    public void Reads_and_writes_of_several_registers_are_not_explained_as_those_of_one()
+    {
+        var proof = new LinearizabilityExplainer(LinearizableModel.MultiRegister(), Budgets.Of()).Prove(Sketch.Of("write [[1 5] [2 5]]; read [[1 5]]; read [[2 nil]]"));
+
+        Assert.That(proof.Needed, Is.EquivalentTo(new[] { 0, 2 }));
+        Assert.That(proof.Reasons.Single().Text, Does.StartWith("Every order of these 2 operations was tried"));
+    }
+
     private static string Writes(int count) => Sketch.Times(count, i => $"write {10 + i}");
 
     private static Proof Prove(Partition partition, SearchBudget budget) => new LinearizabilityExplainer(LinearizableModel.Register(), budget).Prove(partition);

@@ -11,6 +11,8 @@ public sealed class RegisterReasonsTests
 
     [TestCase("write 7; write 1; write 2; read 1", "", "A lost write: #5 (write 2) was acknowledged, and nobody ever saw it.")]
     [TestCase("write 1; write 2; read 1", "read 2", "A stale read: when #5 (read 1) began, 1 had been replaced.")]
+    [TestCase("write 1; write 2; read 1", "cas [2 3]", "A stale read: when #5 (read 1) began, 1 had been replaced.")]
+    [TestCase("write 1; write 2; read 1", "cas [2 3] ?; cas [1 2]; cas 2; add [2 3]", "A lost write: #3 (write 2) was acknowledged, and nobody ever saw it.")]
     [TestCase("read 2; write 1; write 2", "", "The operations took effect outside the time in which they ran.")]
     public void A_conflict_is_named_by_all_that_was_seen(string calls, string later, string name) => Assert.That(Reasons(calls, later)[^1], Is.EqualTo(name));
 
