@@ -17,8 +17,6 @@ internal sealed class EventList
         _head = 2 * CallCount;
         _next = new int[_head + 1];
         _previous = new int[_head + 1];
-        Array.Fill(_next, _head);
-        Array.Fill(_previous, _head);
         Link(InOrderOfTime(calls));
     }
 

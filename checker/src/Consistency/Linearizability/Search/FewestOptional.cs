@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 /// </summary>
 internal sealed class FewestOptional(OptionalCalls optional, SearchBudget budget) : IDisposable
 {
-    /// <summary>So many ways to a configuration are compared; the others are only remembered if there is room.</summary>
+    /// <summary>So many ways to a configuration are remembered and compared, at most.</summary>
     private const int MaxCompared = 64;
     private const int EntryBytes = 56;
     private readonly Dictionary<UInt128, int> _first = [];
@@ -25,7 +25,7 @@ internal sealed class FewestOptional(OptionalCalls optional, SearchBudget budget
             return true;
         var first = _first.GetValueOrDefault(configuration, -1);
         var compared = 0;
-        for (var way = first; way >= 0 && compared < MaxCompared; way = _next[way], compared++)
+        for (var way = first; way >= 0; way = _next[way], compared++)
         {
             if (UsesNoMore(way))
                 return false;

@@ -23,8 +23,8 @@ internal static class Fingerprint
         return new UInt128(Mix(seed), Mix(seed ^ 0x2545F4914F6CDD1D));
     }
 
-    // The finaliser of SplitMix64.
-    private static ulong Mix(ulong x)
+    /// <summary>The finaliser of SplitMix64.</summary>
+    public static ulong Mix(ulong x)
     {
         x = (x ^ (x >> 30)) * 0xBF58476D1CE4E5B9;
         x = (x ^ (x >> 27)) * 0x94D049BB133111EB;

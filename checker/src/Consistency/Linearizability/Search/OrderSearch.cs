@@ -138,14 +138,12 @@ internal sealed class OrderSearch<TState> : IDisposable
             return false;
         var depth = _stack.Count;
         Place(call, place, isForced: false, next);
-        if (PlaceReads() > 0)
-            _obligation = NoObligation;
+        PlaceReads();
         Configurations++;
         if (_cache.Add(ConfigurationCode(_placed)) && _fewest.Add(ConfigurationCode(_certain)) && _foresight?.IsHopeless(_state, State) != true)
             return true;
         while (_stack.Count > depth)
             TakeBackLast();
-        _window.Scan();
         return false;
     }
 
@@ -155,19 +153,15 @@ internal sealed class OrderSearch<TState> : IDisposable
         return _obligation == NoObligation ? code : code ^ Fingerprint.OfObligation(_obligation);
     }
 
-    private int PlaceReads()
+    private void PlaceReads()
     {
-        var placed = 0;
         for (var entry = _events.First; _events.IsBeginning(entry); entry = _events.Next(entry))
         {
             var kind = _alphabet.KindOf(entry);
             if (!_isReadOnly[kind] || _states.Step(_state, kind) == StateTable<TState>.Impossible)
                 continue;
             Place(entry, place: -1, isForced: true, _state);
-            placed++;
         }
-
-        return placed;
     }
 
     private void Place(int call, int place, bool isForced, int next)
@@ -184,7 +178,7 @@ internal sealed class OrderSearch<TState> : IDisposable
             _events.Lift(call);
             _certain ^= Fingerprint.OfCall(call);
             _certainPlaced++;
-            _obligation = isForced ? _obligation : NoObligation;
+            _obligation = NoObligation;
         }
 
         _state = next;

@@ -15,7 +15,8 @@ public sealed class ForesightTests
     [TestCase("get b @0-99; put b", false)]
     [TestCase("put b ?; get b", false)]
     [TestCase("put c ?; get b", true)]
-    public void A_state_is_hopeless_if_neither_it_nor_a_put_in_time_leads_to_what_was_seen(string calls, bool isHopeless) => Assert.That(IsHopeless(calls), Is.EqualTo(isHopeless));
+    public void A_state_is_hopeless_if_neither_it_nor_a_put_in_time_leads_to_what_was_seen(string calls, bool isHopeless) =>
+        Assert.That(IsHopeless(calls), Is.EqualTo(isHopeless));
 
     [Test]
     public void An_optional_put_that_was_used_is_no_help() => Assert.That(IsHopeless("put b ?; get b", optional => optional.Use(0)), Is.True);
