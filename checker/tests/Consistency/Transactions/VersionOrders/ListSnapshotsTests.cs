@@ -1,0 +1,20 @@
+using Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
+using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.VersionOrders;
+
+public sealed class ListSnapshotsTests
+{
+    [TestCase("r x [1 2]", 2)]
+    [TestCase("append x 1; r x [1]", 0)]
+    [TestCase("append x 2; append x 3; r x [1 2 3]", 1)]
+    [TestCase("append x 2; append x 3; r x [1 3 2]", null)]
+    [TestCase("append x 2; append x 3; r x [3]", null)]
+    [TestCase("r x [1]; r x [1]", null)]
+    [TestCase("append x 1", null)]
+    public void A_first_read_shows_the_list_that_stood_before_the_own_appends(string transaction, int? length)
+    {
+        var history = new DrawnHistory(transaction);
+        Assert.That(new ListSnapshots(history.Table, history.Chains).Of(history.Table.Steps.Length - 1)?.Length, Is.EqualTo(length));
+    }
+}
