@@ -25,7 +25,9 @@ internal static class RealTimeOrder
         {
             if (endsHere[position] >= 0)
                 firstAfter[endsHere[position]] = next;
-            else if (next > 0 && rows[next - 1].Start == position)
+
+            // A completion without an invocation is the start of its transaction as well. The first event always is a start.
+            if (rows[next - 1].Start == position)
                 next--;
         }
 
