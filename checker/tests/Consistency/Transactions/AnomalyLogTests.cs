@@ -34,7 +34,7 @@ public sealed class AnomalyLogTests
         }
 
         Assert.That((log.Kept.Count, log.Counts["G0"]), Is.EqualTo((described, 50L)));
-        Assert.That(described, Is.LessThan(50));
+        Assert.That(described, Is.EqualTo(AnomalyLog.KeptOfName));
     }
 
     [Test]

@@ -92,4 +92,13 @@ public sealed class ConsistencyModelsTests
 
     [Test]
     public void An_unknown_name_finds_nothing() => Assert.That(ConsistencyModels.Find("eventual"), Is.Null);
+
+    [Test]
+    public void Anomalies_are_listed_by_name() => Assert.That(ConsistencyModels.AnomalyNames, Is.Ordered.Using<string>(string.CompareOrdinal));
+
+    [TestCase("future-read", "read-atomic")]
+    [TestCase("dirty-update", "read-committed")]
+    [TestCase("nothing", null)]
+    public void An_anomaly_is_opposed_by_the_model_that_names_it_or_else_by_the_weakest_that_forbids_it(string anomaly, string? model) =>
+        Assert.That(ConsistencyModels.Opposing(anomaly)?.Name, Is.EqualTo(model));
 }

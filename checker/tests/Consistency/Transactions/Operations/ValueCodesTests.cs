@@ -54,4 +54,8 @@ internal sealed class ValueCodesTests
             Assert.That(expected.Select(entry => codes.ValueOf(entry.Value).Text), Is.EqualTo(expected.Keys));
         });
     }
+
+    [TestCase(-(1L << 62))]
+    [TestCase((1L << 62) - 1)]
+    public void A_small_number_has_one_code_however_it_is_read(long number) => Assert.That(new ValueCodes()[OperationValue.Of(number)], Is.EqualTo(ValueCodes.OfSmall(number)));
 }

@@ -116,6 +116,34 @@ public sealed class TransactionReaderTests
         }
     }
 
+    [Test]
+    public void Progress_is_told_now_and_then_and_in_the_end()
+    {
+        var text = string.Concat(Enumerable.Range(0, 4100).Select(process => $"{{:process {process} :type :invoke :value []}}\n"));
+        using var input = HistoryInput.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "test");
+        var told = new List<long>();
+
+        TransactionReader.ReadInto(new TransactionTable(TransactionModel.ListAppend), input, told.Add);
+
+        Assert.That(told, Is.EqualTo([4096L, 4100L]));
+    }
+
+    [Test]
+    public void A_file_is_read_by_its_path()
+    {
+        var path = Path.GetTempFileName();
+        try
+        {
+            File.WriteAllBytes(path, Text(new TransactionScript().Ok(0, 1, "w x 1").ToEvents()));
+
+            Assert.That(InTurn.Lines(TransactionReader.ReadFile(path, TransactionModel.RwRegister)), Is.EqualTo(["#1: [w x 1], by process 100 at n1"]));
+        }
+        finally
+        {
+            File.Delete(path);
+        }
+    }
+
     /// <summary>Every other number as a text.</summary>
     private static OperationValue WithTexts(OperationValue value) => value switch
     {

@@ -1,0 +1,37 @@
+using Elastickv.Jepsen.Checker.Consistency.Transactions;
+using Elastickv.Jepsen.Checker.Consistency.Transactions.Consistency;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Consistency;
+
+[TestFixture]
+internal sealed class ForbiddenAnomaliesTests
+{
+    [TestCase("read-committed", true, false, CommitRule.Snapshot)]
+    [TestCase("read-atomic", true, true, CommitRule.Snapshot)]
+    [TestCase("cursor-stability", false, true, CommitRule.Snapshot)]
+    [TestCase("update-serializable", false, true, CommitRule.Serial)]
+    [TestCase("snapshot-isolation", true, true, CommitRule.Snapshot)]
+    [TestCase("serializable", true, true, CommitRule.Serial)]
+    public void A_model_tells_how_it_is_decided(string consistency, bool isDecided, bool needsMore, CommitRule sufficient)
+    {
+        var forbidden = InTurn.ForbiddenBy(consistency);
+
+        Assert.That((forbidden.IsDecided, forbidden.NeedsMoreThanCycles, forbidden.Sufficient), Is.EqualTo((isDecided, needsMore, sufficient)));
+    }
+
+    [TestCase("G-single-item", false, CommitRule.Snapshot)]
+    [TestCase("G2-item", true, CommitRule.Serial)]
+    public void An_anomaly_besides_is_decided_only_if_it_asks_for_one_order(string anomaly, bool isDecided, CommitRule sufficient)
+    {
+        var forbidden = new ForbiddenAnomalies(ConsistencyModels.Find("read-committed")!, new TransactionOptions { Anomalies = [anomaly] });
+
+        Assert.That((forbidden.IsDecided, forbidden.Sufficient), Is.EqualTo((isDecided, sufficient)));
+    }
+
+    [TestCase("prefix", "long-fork")]
+    [TestCase("snapshot-isolation", "G-nonadjacent-item")]
+    [TestCase("strong-session-snapshot-isolation", "G-nonadjacent-item-process")]
+    [TestCase("strict-serializable", "G2-item-realtime")]
+    public void Without_an_order_of_commits_there_is_at_least_what_the_model_is_there_to_forbid(string consistency, string expected) =>
+        Assert.That(InTurn.ForbiddenBy(consistency).Gravest, Is.EqualTo(expected));
+}

@@ -1,0 +1,16 @@
+using Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Descriptions;
+
+public sealed class AppendAnomalyTests
+{
+    [Test]
+    public void The_first_read_that_shows_the_element_is_named() => Assert.That(
+        AppendAnomaly.Duplicate(InTurn.Index("append x 1 | r x [1] | r x [1 1] | r x [1 1]"), key: 0, branch: 0, position: 1).Summary,
+        Is.EqualTo("#5 read x as [1 1], with 1 twice."));
+
+    [Test]
+    public void Nobody_is_blamed_for_what_nobody_read() => Assert.That(
+        () => AppendAnomaly.Duplicate(InTurn.Index("r x [1]"), key: 0, branch: 0, position: 1),
+        Throws.InvalidOperationException.With.Message.EqualTo("a list that was read has a reader"));
+}

@@ -1,0 +1,24 @@
+using Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Reads;
+
+public sealed class VersionCyclesTests
+{
+    [TestCase("r x 1; w x 3 | r x 2; w x 1 | r x 1; w x 2", "x = 1: #5 itself read 1 before it wrote 2", "x = 2: #3 itself read 2 before it wrote 1")]
+    [TestCase("w x 1 | r x nil", "x = 1: #1 wrote 1 and was over before #3 began and read nil", "x = nil: nothing was there before 1")]
+    [TestCase("r x nil | w x 1 | r x nil", "x = 1: #3 wrote 1 and was over before #5 began and read nil", "x = nil: nothing was there before 1")]
+    public void Each_version_of_the_cycle_is_shown_with_why_it_is_before_the_next(string history, string one, string other)
+    {
+        var part = Find(history).Single().Parts.Single();
+
+        Assert.That(part.Heading, Is.Empty);
+        Assert.That(part.Transactions.Zip(part.Reasons, (version, reason) => $"{version}: {reason}"), Is.EquivalentTo(new[] { one, other }));
+    }
+
+    [Test]
+    public void Each_key_is_told_once_by_the_cycle_that_relies_on_least() => Assert.That(
+        InTurn.Named(Find("w a 1 | r x 2; w x 1 | r x 1; w x 2 | w y 1 | w y 2 | r y 1; r x nil")), Is.EqualTo("cyclic-versions 3 5, cyclic-versions-realtime 7 9"));
+
+    private static IEnumerable<Anomaly> Find(string history) =>
+        InTurn.Analysed(history, "strict-serializable").Log.Kept.Where(anomaly => anomaly.Name.StartsWith(AnomalyName.CyclicVersions, StringComparison.Ordinal));
+}

@@ -1,0 +1,91 @@
+using Elastickv.Jepsen.Checker.Consistency.Limits;
+using Elastickv.Jepsen.Checker.Consistency.Transactions;
+using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
+
+public sealed class TransactionCheckerTests
+{
+    private const string Fractured = "w x 1; w y 1 | r x 1; r y nil";
+    private const string CycleOfWrites = "append x 1; append y 1 | append x 2; append y 2 | r x [1 2]; r y [2 1]";
+
+    [TestCase("w x 1", "serializable", "No read was completed, so nothing was seen that could be judged.")]
+    [TestCase("append x 1 | append x 1 | r x [1 1]", "serializable", "1 was written twice to x, at last by #3, so nobody can tell whose was read.")]
+    [TestCase("r x nil", "PRAM", "PRAM speaks of single objects: no anomaly of transactions tells whether it holds. Ask for strict-serializable, or check a linearizable model.")]
+    public void An_unknown_verdict_says_why(string history, string consistency, string expected)
+    {
+        var result = Check(history, consistency).Result;
+
+        Assert.That((result.Verdict, result.Findings.Single().Message), Is.EqualTo((Verdict.Unknown, expected)));
+    }
+
+    [TestCase(false, "cursor-stability")]
+    [TestCase(true, "G0, G1a")]
+    public void A_valid_verdict_says_if_not_everything_was_looked_for(bool isOnly, string asked)
+    {
+        var result = Check(Fractured, "cursor-stability", new TransactionOptions { Anomalies = ["G0", "G1a"], IsOnlyAnomalies = isOnly }).Result;
+
+        Assert.That((result.Verdict, result.Findings.Single().Kind), Is.EqualTo((Verdict.Valid, "partly-decided")));
+        Assert.That(
+            result.Findings[0].Message,
+            Is.EqualTo($"None of the anomalies was found that {asked} forbids, but not every way to contradict it was looked for; snapshot-isolation is decided in full."));
+    }
+
+    [TestCase(false, "fractured-read 1 3, G-single-item 1 3")]
+    [TestCase(true, "G-single-item 1 3")]
+    public void Weaker_models_are_not_looked_at_where_only_anomalies_are_asked_for(bool isOnly, string expected) => Assert.That(
+        InTurn.Named(Check(Fractured, options: new TransactionOptions { Anomalies = ["G-single-item"], IsOnlyAnomalies = isOnly }).Anomalies), Is.EqualTo(expected));
+
+    /// <summary>Nothing is wrong unless x = 1 is known to be the older version.</summary>
+    [Test]
+    public void What_is_known_of_the_keys_holds_for_weaker_models_and_for_proofs_too()
+    {
+        var table = InTurn.Table("w x 1 | w x 2; w y 1 | r y 1; w z 1 | r z 1; r x 1");
+        var script = new TransactionScript().Ok(0, 1, "w x 1", process: 1).Ok(2, 3, "w x 2; w y 1", process: 1).Ok(4, 5, "r y 1; w z 1").Ok(6, 7, "r z 1; r x 1");
+        var checker = new TransactionChecker(table.Model, "serializable", options: new TransactionOptions { KeyOrder = OrderLevel.Process });
+
+        Assert.That(checker.Check(table, CancellationToken.None).Result.Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(
+            InTurn.Named(checker.Check(TransactionTable.Of(table.Model, script.ToEvents()), CancellationToken.None).Anomalies),
+            Is.EqualTo("causality-violation 1 3 5 7, G-single-item 1 3 5 7"));
+    }
+
+    [Test]
+    public void Time_is_measured_by_the_clock_that_is_given() => Assert.That(Check(Fractured, clock: new HourlyClock()).Result.Findings.Single().Kind, Is.EqualTo("time-limit"));
+
+    [TestCase(Fractured, "G-single-item 1 3")]
+    [TestCase(CycleOfWrites, "G0 1 3")]
+    public void Without_time_for_weaker_models_and_witnesses_an_anomaly_is_told_as_it_was_found(string history, string expected) => Assert.That(
+        InTurn.Named(Check(history, limits: SearchLimits.Default with { Time = TimeSpan.FromDays(1000) }, clock: new HourlyClock()).Anomalies), Is.EqualTo(expected));
+
+    [TestCase(Fractured, "G-single-item 1 3")]
+    [TestCase(CycleOfWrites, "G0 1 3")]
+    public void So_it_is_with_just_the_memory_to_find_it(string history, string expected)
+    {
+        var report = Enumerable.Range(1, 100).Select(i => Check(history, limits: SearchLimits.Default with { MemoryBytes = 100 * i })).First(one => !one.Anomalies.IsEmpty);
+
+        Assert.That(InTurn.Named(report.Anomalies), Is.EqualTo(expected));
+    }
+
+    [Test]
+    public void The_keys_must_be_lists_or_registers() =>
+        Assert.That(() => new TransactionChecker((TransactionModel)99), Throws.TypeOf<ArgumentOutOfRangeException>().With.Message.StartsWith("not a model of transactions"));
+
+    private static TransactionReport Check(
+        string history, string consistency = "serializable", TransactionOptions? options = null, SearchLimits? limits = null, TimeProvider? clock = null)
+    {
+        var table = InTurn.Table(history);
+        return new TransactionChecker(table.Model, consistency, limits, clock, options).Check(table, CancellationToken.None);
+    }
+
+    /// <summary>An hour passes between any two looks at it.</summary>
+    private sealed class HourlyClock : TimeProvider
+    {
+        private long _seconds;
+
+        public override long TimestampFrequency => 1;
+
+        public override long GetTimestamp() => _seconds += 3600;
+    }
+}
