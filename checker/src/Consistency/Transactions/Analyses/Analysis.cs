@@ -38,9 +38,6 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
     /// <summary>How many dependencies there are.</summary>
     public int DependencyCount { get; private set; }
 
-    /// <summary>Of how many pairs of writes no read, process or moment shows which came first.</summary>
-    public int OpenPairCount { get; private set; }
-
     protected TransactionTable Table => table;
 
     protected ForbiddenAnomalies Forbidden => forbidden;
@@ -160,7 +157,6 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
         var pairs = dependencies.FindOpenPairs(forbidden.Rule != CommitRule.Snapshot) ?? new OpenPairs(index, budget);
         if (pairs.Count == 0 && forbidden.Rule != CommitRule.Prefix)
             return;
-        OpenPairCount = pairs.Count;
         var choices = new OrderChoices(index, graph, pairs, forbidden.Rule, budget);
         if (choices.HasOrder())
             return;

@@ -66,7 +66,7 @@ internal sealed class ChoiceText(KeyIndex index, OpenPairs pairs, CycleText cycl
     {
         var last = pairs[steps[^1].Pair];
         var summary = $"No order of the writes is possible: whichever of {Write(last.Likely)} and {Write(last.Other)} came first, there is a cycle.";
-        var shown = steps.Count <= ShownSteps ? steps : [.. steps.Take(ShownSteps - 1), steps[^1]];
+        var shown = steps.Take(ShownSteps - 1).Append(steps[^1]);
         foreach (var transaction in shown.SelectMany(step => step.Cycles).SelectMany(cycle => cycle).Select(edge => edge.From).Distinct().Order())
             _named.Add(transaction, new NamedTransaction(transaction, $"T{_named.Count + 1}"));
         var text = new StringBuilder();

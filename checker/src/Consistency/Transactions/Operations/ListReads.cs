@@ -78,7 +78,7 @@ internal sealed class ListReads
     }
 
     /// <summary>Whether something was left out before an element of a list.</summary>
-    public bool HasGapAt(ListRead read, int element) => _gaps.Count > 0 && _gaps.Contains((read.Branch, element, element == read.Length));
+    public bool HasGapAt(ListRead read, int element) => _gaps.Contains((read.Branch, element, element == read.Length));
 
     /// <summary>Starts a branch without elements.</summary>
     public int Start(int key)

@@ -11,8 +11,8 @@ internal sealed class LongMap
 
     private long[] _keys = new long[MinCapacity];
     private int[] _values = new int[MinCapacity];
-    private int _shift = 64 - BitOperations.Log2(MinCapacity);
-    private int _used = MinCapacity;
+    private int _shift;
+    private int _used;
 
     public LongMap() => Clear(0);
 

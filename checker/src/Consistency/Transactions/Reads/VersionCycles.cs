@@ -72,7 +72,6 @@ internal sealed class VersionCycles(KeyIndex index, RegisterProof proof, Anomaly
 
     private Anomaly Describe(string name, int key, VersionEdge[] edges)
     {
-        _orders.TurnTo(key);
         var keyName = TransactionText.Key(index.Table, key);
         var reasons = edges.Select(edge => $"  {Value(edge.From)} is before {Value(edge.To)}: {proof.Reason(key, edge)}.");
         var writers = edges.Where(edge => edge.To >= 0).Select(edge => index.TransactionOf[edge.To]).Distinct().ToArray();
