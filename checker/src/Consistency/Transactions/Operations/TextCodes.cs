@@ -45,7 +45,7 @@ internal sealed class TextCodes
     private bool TryKeep(ReadOnlySpan<byte> text, out Place place)
     {
         place = default;
-        if (_chunks.Count == 0 || text.Length > ChunkBytes - _used)
+        if (_chunks.Count == 0 || text.Length >= ChunkBytes - _used)
         {
             if (_chunks.Count == MaxChunks)
                 return false;

@@ -31,4 +31,15 @@ public sealed class TextCodesTests
         Assert.That(Enumerable.Range(0, 250_000).All(i => codes.Of(Encoding.ASCII.GetBytes($"{i} squared is {(long)i * i}")) == i), Is.True);
         Assert.That(codes[200_000], Is.EqualTo("200000 squared is 40000000000"));
     }
+
+    [Test]
+    public void An_empty_text_is_kept_after_others_that_fill_a_mebibyte_exactly()
+    {
+        var codes = new TextCodes();
+        for (var i = 0; i < 16; i++)
+            codes.Of(Encoding.ASCII.GetBytes(new string((char)('a' + i), Longest)));
+
+        Assert.That(codes[codes.Of(""u8)], Is.Empty);
+        Assert.That(codes[15], Is.EqualTo(new string('p', Longest)));
+    }
 }
