@@ -126,7 +126,7 @@ internal sealed class RegisterProof(KeyIndex index, RegisterSources sources, Reg
             foreach (var earlier in orders.Interactions.Where(interaction => interaction.Last == edge.From))
             {
                 var (before, after) = (_table.Rows[earlier.Transaction], _table.Rows[later.Transaction]);
-                if (before.End > after.Start || (edge.Level == OrderLevel.Process && before.Process != after.Process))
+                if (before.End >= after.Start || (edge.Level == OrderLevel.Process && before.Process != after.Process))
                     continue;
                 var left = earlier.HasWritten ? "wrote" : "read";
                 var found = later.HasRead ? "read" : "wrote";
