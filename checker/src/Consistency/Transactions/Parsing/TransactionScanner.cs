@@ -24,7 +24,9 @@ internal sealed class TransactionScanner(TransactionTable table)
     {
         var at = 0;
         _steps.Clear();
-        if (!Token.Take(text, ref at, (byte)'{'))
+
+        // Lists are kept as they are scanned: a line that was cut off must not leave one that nobody read.
+        if (!text.EndsWith((byte)'}') || !Token.Take(text, ref at, (byte)'{'))
             return false;
         do
         {

@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Histories.Formats;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Parsing;
 
@@ -142,6 +143,16 @@ public sealed class TransactionReaderTests
         {
             File.Delete(path);
         }
+    }
+
+    [Test]
+    public void A_list_in_a_last_line_that_was_cut_off_is_not_judged()
+    {
+        var text = Text(new TransactionScript().Ok(0, 1, "append x 1; r x [1]").Ok(2, 3, "r x [1 1]").ToEvents());
+
+        var table = Read(TransactionModel.ListAppend, new MemoryStream(text[..^2]));
+
+        Assert.That(new TransactionChecker(TransactionModel.ListAppend).Check(table, CancellationToken.None).Result.Verdict, Is.EqualTo(Verdict.Valid));
     }
 
     /// <summary>Every other number as a text.</summary>
