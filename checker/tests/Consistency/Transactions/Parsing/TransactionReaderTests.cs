@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Histories.Formats;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Parsing;
 
@@ -114,6 +115,44 @@ public sealed class TransactionReaderTests
                 Assert.That(e.Message, Is.Not.Empty);
             }
         }
+    }
+
+    [Test]
+    public void Progress_is_told_now_and_then_and_in_the_end()
+    {
+        var text = string.Concat(Enumerable.Range(0, 4100).Select(process => $"{{:process {process} :type :invoke :value []}}\n"));
+        using var input = HistoryInput.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "test");
+        var told = new List<long>();
+
+        TransactionReader.ReadInto(new TransactionTable(TransactionModel.ListAppend), input, told.Add);
+
+        Assert.That(told, Is.EqualTo([4096L, 4100L]));
+    }
+
+    [Test]
+    public void A_file_is_read_by_its_path()
+    {
+        var path = Path.GetTempFileName();
+        try
+        {
+            File.WriteAllBytes(path, Text(new TransactionScript().Ok(0, 1, "w x 1").ToEvents()));
+
+            Assert.That(InTurn.Lines(TransactionReader.ReadFile(path, TransactionModel.RwRegister)), Is.EqualTo(["#1: [w x 1], by process 100 at n1"]));
+        }
+        finally
+        {
+            File.Delete(path);
+        }
+    }
+
+    [Test]
+    public void A_list_in_a_last_line_that_was_cut_off_is_not_judged()
+    {
+        var text = Text(new TransactionScript().Ok(0, 1, "append x 1; r x [1]").Ok(2, 3, "r x [1 1]").ToEvents());
+
+        var table = Read(TransactionModel.ListAppend, new MemoryStream(text[..^2]));
+
+        Assert.That(new TransactionChecker(TransactionModel.ListAppend).Check(table, CancellationToken.None).Result.Verdict, Is.EqualTo(Verdict.Valid));
     }
 
     /// <summary>Every other number as a text.</summary>
