@@ -28,4 +28,28 @@ internal sealed class FileLeaksTests
         Assert.That(leaks.First.Select(sighting => (sighting.Origin.Offset, int.Parse(sighting.Marker.Secret!, CultureInfo.InvariantCulture))), Is.EqualTo(expected));
         Assert.That(leaks.Count, Is.EqualTo(found.DistinctBy(match => match.Marker).Count()));
     }
+
+    /// <summary>Of three markers the parts are numbered from 3 on; each stands at its place in the list.</summary>
+    [TestCase(new[] { 3, 0 }, new int[0], 1, "0")]
+    [TestCase(new[] { 5, 1, 0 }, new int[0], 3, "51")]
+    [TestCase(new[] { 3, 4, 0, 1 }, new int[0], 2, "01")]
+    [TestCase(new[] { 0, 4 }, new[] { 0 }, 1, "4")]
+    [TestCase(new[] { 0, 4 }, new[] { 3 }, 1, "4")]
+    [TestCase(new[] { 0, 4 }, new[] { 1 }, 1, "0")]
+    [TestCase(new[] { 0, 1, 5 }, new[] { 0, 1 }, 1, "5")]
+    [TestCase(new[] { 0, 1, 2 }, new[] { 0, 1 }, 1, "")]
+    public void A_value_and_its_parts_are_one_leak_and_none_if_a_later_image_shows_either(int[] found, int[] later, int count, string named)
+    {
+        var leaks = later.Length == 0 ? Of(found) : Of(found).Without(Of(later));
+
+        Assert.That((leaks.Count, string.Concat(leaks.First.Select(sighting => sighting.Marker.Secret))), Is.EqualTo((count, named)));
+    }
+
+    private static FileLeaks Of(int[] found)
+    {
+        var leaks = new FileLeaks(Image, File.Path, markers: 3, named: 2);
+        foreach (var (offset, marker) in found.Index())
+            leaks.Add(marker, new Sighting(new Origin(Image, File, Place.Store, offset), new Marker(default, Canary: null, Secret: $"{marker}"), Reversed: false, Layer: null));
+        return leaks;
+    }
 }

@@ -43,6 +43,14 @@ public sealed class PackedFileTests
         Assert.That((result.Verdict, result.Findings.Single().Kind), Is.EqualTo((Verdict.Unknown, "not-looked-at")));
     }
 
+    [TestCase("377ABCAF271C00040000", 10, "7z")]
+    [TestCase("526172211A0701003392", 10, "rar")]
+    [TestCase("894C5A4F000D0A1A0A10", 10, "lzop")]
+    [TestCase("377ABCAF271C000400", 9, null)]
+    [TestCase("377A", 10, null)]
+    public void A_packing_is_named_by_the_first_ten_bytes(string head, long length, string? name) =>
+        Assert.That(PackedFile.Of(DiskFile.Of("old", Convert.FromHexString(head)) with { Length = length }), Is.EqualTo(name));
+
     private static Disk Disk() => new Disk("n1").With("data/n1/fsm.db/first", Control);
 
     private static CheckResult Check(DiskImage image) => new CanaryScanChecker().Check(

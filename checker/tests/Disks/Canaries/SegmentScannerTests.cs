@@ -1,4 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Canaries;
+using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
+using Elastickv.Jepsen.Checker.Disks.Needles;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
@@ -54,6 +56,36 @@ public sealed class SegmentScannerTests
         byte[] file = [.. new byte[100], .. Value];
 
         Assert.That(Scan(new DiskFile("core", file.Length, () => new PrefixedStream(file, Stream.Null))), Is.EqualTo(new[] { 100L }));
+    }
+
+    [TestCase(1_000, 99, false)]
+    [TestCase(1_000, 100, true)]
+    [TestCase(1_000, 1_000 + SegmentScanner.Overlap - 40, true)]
+    [TestCase(1_000, 1_000 + SegmentScanner.Overlap - 39, false)]
+    [TestCase(Buffer + 1_000, Buffer + 80, true)]
+    [TestCase(2 * Buffer, Buffer + 200, true)]
+    public void A_segment_is_searched_with_an_overlap_behind_it_and_counted_without(int end, int at, bool isFound)
+    {
+        var content = new byte[end + 10_000];
+        Value.CopyTo(content, at);
+
+        var tally = ScanSegment(content, 100, end, CancellationToken.None);
+
+        Assert.That(tally.Bytes, Is.EqualTo(end - 100));
+        Assert.That(tally.Leaks.Select(file => file.First.Single().Origin.Offset), isFound ? Is.EqualTo(new long[] { at }) : Is.Empty);
+    }
+
+    [Test]
+    public void A_segment_is_given_up_when_the_scan_is_cancelled() =>
+        Assert.That(() => ScanSegment(Value, 0, 40, new CancellationToken(canceled: true)), Throws.InstanceOf<OperationCanceledException>());
+
+    private static ScanTally ScanSegment(byte[] content, long start, long end, CancellationToken cancellationToken)
+    {
+        var image = new Disk("n1").With("core", content).Image;
+        var tally = new CanaryScan(TestRun.Of([], [Scans.Written(Value)])).Tally;
+        var layers = new LayerScanner(new NeedleIndex([new Needle(Value, 0)]), new PartSearch([], _ => false), tally, new UnpackBudget());
+        new SegmentScanner(tally, layers).Scan(new FileSegment(image, image.Files[0], start, end), cancellationToken);
+        return tally;
     }
 
     private static long[] Scan(DiskFile file)

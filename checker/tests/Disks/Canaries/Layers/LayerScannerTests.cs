@@ -1,0 +1,157 @@
+using Elastickv.Jepsen.Checker.Disks.Canaries;
+using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
+using Elastickv.Jepsen.Checker.Disks.Needles;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
+
+public sealed class LayerScannerTests
+{
+    private static readonly byte[] Wall = [.. Enumerable.Repeat((byte)0xFF, 50)];
+    private static readonly byte[] Random = Scans.Noise(32);
+
+    [TestCase("base64", "base64", 53)]
+    [TestCase("hex lower", "hexadecimal", 53)]
+    [TestCase("UTF-16 little", "UTF-16", 53)]
+    [TestCase("UTF-8 of Latin-1", "UTF-8", 50)]
+    [TestCase("percent, all lower", "percent encoding", 50)]
+    [TestCase("C octal", "backslash escapes", 50)]
+    [TestCase("Go %v", "numbers", 54)]
+    [TestCase("numbered characters", "numbered characters", 50)]
+    [TestCase("uuencode", "uuencode", 69)]
+    [TestCase("hex inside JSON inside base64", "hexadecimal inside base64", 53)]
+    public void An_encoded_value_or_part_is_told_where_its_outermost_encoding_begins(string encoding, string name, long offset)
+    {
+        Assert.That(Scan([.. Wall, .. "is "u8, .. Encodings.All[encoding](Random), .. Wall], Random, at: 1000), Is.EqualTo($"{name} at {1000 + offset}"));
+        Assert.That(Scan([.. Wall, .. "is "u8, .. Encodings.All[encoding]([.. Random[..24], .. Wall]), .. Wall], Random, at: 1000), Is.EqualTo($"part {name} at {1000 + offset}"));
+    }
+
+    [Test]
+    public void A_plain_value_or_part_is_told_where_it_begins([Values] bool isText)
+    {
+        var value = isText ? Scans.Late : Random;
+
+        Assert.That(Scan([.. Wall, .. "is "u8, .. value, .. Wall], value, at: 1000), Is.EqualTo("plain at 1053"));
+        Assert.That(Scan([.. Wall, .. "is "u8, .. value[4..26], .. Wall], value, at: 1000), Is.EqualTo("part plain at 1053"));
+    }
+
+    [Test]
+    public void A_value_begins_before_its_needle_but_not_before_the_file()
+    {
+        Assert.That(Scan([.. Wall, .. Random], Random, needleFrom: 8), Is.EqualTo("plain at 50"));
+        Assert.That(Scan([.. Wall, .. Random.Reverse()], Random, needleFrom: 8), Is.EqualTo("plain at 50"));
+        Assert.That(Scan(Random[8..], Random, needleFrom: 8), Is.EqualTo("plain at 0"));
+    }
+
+    [Test]
+    public void Parts_outside_long_runs_are_searched_for_in_files_up_to_64_MiB([Values] bool isText, [Values(0, 1)] int more)
+    {
+        var value = isText ? Scans.Late : Random;
+
+        Assert.That(Scan([.. Wall, .. value[..22], .. Wall], value, length: PartSearch.LongestFile + more), Is.EqualTo(more == 0 ? "part plain at 50" : ""));
+    }
+
+    [Test]
+    public void The_shortest_value_is_found_in_the_shortest_run()
+    {
+        byte[] latin = [0xE9, .. Scans.Late[1..]];
+
+        Assert.That(Scan(Encodings.All["hex lower"](Random[..16]), Random[..16]), Is.EqualTo("hexadecimal at 0"));
+        Assert.That(Scan(Encodings.All["base64"](Random)[..^1], Random), Is.EqualTo("base64 at 0"));
+        Assert.That(Scan(Encodings.All["UTF-8 of Latin-1"](latin), latin), Is.EqualTo("UTF-8 at 0"));
+    }
+
+    /// <summary>The value has 47 letters; the run holds the first twenty of them.</summary>
+    [Test]
+    public void A_run_that_is_too_short_for_a_whole_value_is_not_decoded([Values("percent", "wide")] string encoding, [Values(46, 47)] int length)
+    {
+        byte[] value = [.. Scans.Late, .. "o6GaV0hBi8KtM3z"u8];
+        var text = Views.Text(value.AsSpan(0, 20)).PadRight(50, '.');
+        var run = encoding == "wide" ? string.Join('\0', text.ToCharArray()) : text.Replace("R", "%52", StringComparison.Ordinal);
+
+        Assert.That(Scan(Views.Bytes(run[..length]), value), length == 47 ? Does.StartWith("part") : Is.Empty);
+    }
+
+    [Test]
+    public void Four_encodings_of_text_are_undone_one_in_the_other([Values(4, 5)] int depth) =>
+        Assert.That(Scan(Nested(Random, depth, Encodings.All["base64"]), Random), Is.EqualTo(depth == 4 ? "base64 inside base64 inside base64 inside base64 at 0" : ""));
+
+    [Test]
+    public void Twelve_packings_are_undone_and_a_thirteenth_is_told()
+    {
+        Assert.That(Scan(Nested(Scans.Late, 12, Gzip)), Is.EqualTo(Views.Repeat("a gzip stream inside ", 11) + "a gzip stream at 0"));
+        Assert.That(Scan(Nested(Scans.Late, 13, Gzip)), Is.EqualTo("is packed more than 12 times over"));
+        Assert.That(Scan(Nested([0x78, 0x9C, .. Deflate(Wall)], 12, Gzip)), Is.Empty, "the header of zlib may be an accident");
+    }
+
+    [Test]
+    public void A_stream_is_read_from_the_file_beyond_the_piece() =>
+        Assert.That(Scan([.. Wall, .. Gzip([.. Wall, .. Gzip(Scans.Late)])], at: 1000, piece: 60), Is.EqualTo("a gzip stream inside a gzip stream at 1050"));
+
+    [Test]
+    public void A_stream_is_read_from_the_text_that_it_is_encoded_in() =>
+        Assert.That(Scan(Encodings.All["base64"]([.. Wall, .. Gzip(Scans.Late)])), Is.EqualTo("a gzip stream inside base64 at 0"));
+
+    [TestCase(53, "a gzip stream at 50")]
+    [TestCase(54, "")]
+    public void A_stream_whose_header_was_in_the_piece_before_is_not_unpacked_again(int seen, string found) =>
+        Assert.That(Scan([.. Wall, .. Gzip(Scans.Late)], seen: seen), Is.EqualTo(found));
+
+    [Test]
+    public void A_stream_without_a_mark_is_tried_only_where_a_file_or_an_unpacked_stream_begins()
+    {
+        var bare = Deflate(Scans.Late);
+
+        Assert.That(Scan(bare), Is.EqualTo("a deflate stream at 0"));
+        Assert.That(Scan([.. Wall, .. Gzip(bare)], at: 7), Is.EqualTo("a deflate stream inside a gzip stream at 57"));
+        Assert.That(new[] { Scan(bare, at: 7), Scan(bare, seen: 1), Scan(bare, place: Place.FileName), Scan(Encodings.All["base64"](bare)) }, Has.All.Empty);
+    }
+
+    [Test]
+    public void A_broken_stream_is_told_only_if_it_is_marked_and_the_file_itself()
+    {
+        byte[] broken = [0x1F, 0x8B, 8, .. new byte[7], .. Wall];
+
+        Assert.That(Scan(broken), Is.EqualTo("is a gzip stream that breaks off or is damaged"));
+        Assert.That(new[] { Scan([.. Wall, .. broken]), Scan([.. Wall, .. broken], at: 50), Scan(Gzip(broken)), Scan(Deflate(Wall, end: 286)) }, Has.All.Empty);
+    }
+
+    [TestCase(0x1F, 25, true)]
+    [TestCase(0x1F, 26, false)]
+    [TestCase(0x7F, 26, false)]
+    [TestCase(0x7E, 26, true)]
+    [TestCase(9, 26, true)]
+    [TestCase(10, 26, true)]
+    [TestCase(13, 26, true)]
+    public void What_a_broken_stream_gave_is_decoded_if_nine_tenths_of_its_beginning_are_text(byte other, int count, bool isDecoded)
+    {
+        byte[] plain = [.. Enumerable.Repeat(other, count), .. Views.Bytes(Convert.ToBase64String(Scans.Late).PadRight(4200))];
+
+        Assert.That(Scan(Deflate(plain, end: 286)), Is.EqualTo(isDecoded ? "base64 inside a deflate stream at 0" : ""));
+    }
+
+    private static byte[] Nested(byte[] plain, int depth, Func<byte[], byte[]> wrap) => Enumerable.Range(0, depth).Aggregate(plain, (inner, _) => wrap(inner));
+
+    /// <summary>With something to compress, or it would be stored as it is.</summary>
+    private static byte[] Gzip(byte[] plain) => Encodings.All["gzip"]([.. plain, .. Enumerable.Repeat((byte)0xFF, 300)]);
+
+    private static byte[] Deflate(byte[] plain, int end = 256) =>
+        plain.Aggregate(new ForgedDeflate().Block(1, last: true), (stream, literal) => stream.Symbol(literal)).Symbol(end).ToArray(zeros: 4);
+
+    /// <summary>Scans a text that stands somewhere in a file, and says what was found and what was left.</summary>
+    private static string Scan(byte[] text, byte[]? value = null, int at = 0, int seen = 0, int? piece = null, long? length = null, int needleFrom = 0, Place place = Place.Other)
+    {
+        value ??= Scans.Late;
+        var file = DiskFile.Of("old", [.. new byte[at], .. text]) with { Length = length ?? (at + text.Length) };
+        var tally = new CanaryScan(TestRun.Of([], [Scans.Written(value)])).Tally;
+        var budget = new UnpackBudget();
+        var scanner = new LayerScanner(new NeedleIndex([new Needle(value.AsMemory(needleFrom), needleFrom)]), new PartSearch([value], _ => true), tally, budget);
+
+        scanner.ScanPiece(text.AsSpan(0, piece ?? text.Length), seen, new Origin(new DiskImage("n1", "final", [file]), file, place, at));
+
+        var found = tally.Leaks.SelectMany(leaks => leaks.First).Select(leak => $"{(leak.Part is null ? "" : "part ")}{leak.Layer?.ToString() ?? "plain"} at {leak.Origin.Offset}");
+        return string.Join("; ", found.Concat(budget.Left.Select(left => left.Reason)));
+    }
+}

@@ -1,0 +1,43 @@
+using Elastickv.Jepsen.Checker.Disks.Canaries;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
+
+public sealed class LeftBehindTests
+{
+    private const string Wal = "data/n1/wal/0000000000000000-0000000000000000.wal";
+
+    [Test]
+    public void They_are_the_bytes_of_the_entries_that_were_lost([Values] bool isCutOver)
+    {
+        var (run, lost) = Run([1, 2, 3]);
+        var file = run.Disks[0].Files[0];
+
+        var left = new LeftBehind(isCutOver ? run : run with { PhasesReached = [Phase.Phase0, Phase.Phase1] });
+
+        Assert.That(Enumerable.Range(0, (int)file.Length).Where(offset => left.Contains(file, offset)), isCutOver ? Is.EqualTo(lost) : Is.Empty);
+    }
+
+    [Test]
+    public void A_value_may_stand_there_but_no_key() =>
+        Assert.That(Scans.Check(Run([.. Scans.Control, .. Scans.Late, .. Upstream.Kek]).Run).Findings.Select(finding => finding.Kind), Is.EqualTo(new[] { "key-leak" }));
+
+    /// <summary>Entries 2, 3 and, behind a hard state, 4 of the first term are replaced by those of the second.</summary>
+    private static (RunRecord Run, List<int> Lost) Run(byte[] data)
+    {
+        var wal = new ForgedWal().Entry(1, 1, []);
+        var lost = new List<int>();
+        for (var index = 2UL; index <= 4; index++)
+        {
+            if (index == 4)
+                wal.Append(3, [.. ForgedWal.Field(1, 1), .. ForgedWal.Field(3, 1)]);
+            var start = (int)wal.Length;
+            lost.AddRange(Enumerable.Range(start, (int)wal.Entry(1, index, data).Length - start));
+        }
+
+        wal.Entry(2, 2, []).Entry(2, 3, []).Entry(2, 4, []).Append(3, [.. ForgedWal.Field(1, 2), .. ForgedWal.Field(3, 4)]);
+        return (Scans.Run([new Disk("n1").With(Wal, wal.ToArray(64)).With("encryption/keys.json", Upstream.Sidecar)]) with { Kek = Upstream.Kek }, lost);
+    }
+}

@@ -1,0 +1,51 @@
+using Elastickv.Jepsen.Checker.Disks.Canaries;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
+
+public sealed class StructuredFileTests
+{
+    private const string Snapshot = "data/fsm-snap/0000000000000190.fsm";
+    private const string Log = "data/fsm.db/000004.log";
+
+    [Test]
+    public void An_empty_file_has_no_format() => Assert.That(StructuredFile.Is(DiskFile.Of(Log, [])), Is.False);
+
+    [Test]
+    public void Blocks_of_tables_and_their_damage_are_told_by_their_place_in_the_file([Values(Snapshot, "data/fsm.db/000004.sst")] string path)
+    {
+        var table = ForgedTable.Of([Sealer.Clear("a", 1, [1]), Sealer.Clear("b", 1, Scans.Control), Sealer.Clear("c", 1, Scans.Late)], rowsInABlock: 1);
+        table[table.AsSpan().IndexOf(Scans.Control)] ^= 1;
+        var content = path == Snapshot ? ForgedSnapshot.OfTables(9, table) : table;
+
+        // The second block is not compressed: three lengths, a key of 17 bytes, a header of 9, the value, 8 bytes of restarts and a trailer of 5.
+        var second = content.AsSpan().IndexOf(Scans.Control.AsSpan(1)) - 1 - 29;
+        var findings = Check(path, content).Findings;
+
+        Assert.That(findings[0].Offset, Is.EqualTo(second + 29 + Scans.Control.Length + 13));
+        Assert.That(findings[0].Message, Does.Contain(", as a compressed table block,"));
+        Assert.That(findings.Select(finding => finding.Message), Has.Some.EndsWith($"block is wrong (at {second})"));
+    }
+
+    [Test]
+    public void Records_of_a_log_are_searched_behind_damage_too()
+    {
+        var log = new ForgedPebbleLog(4).Record(new byte[20]).Record(new byte[20]).Record(Scans.Late).ToArray();
+        log[50] ^= 1;
+
+        Assert.That(Check(Log, log).Findings.Select(finding => finding.Message), Is.EqualTo(new[]
+        {
+            "a value of key k, written in phase2, stands in clear, as a log record, in the store of n1, which is sealed since phase1",
+            $"{Log} of n1 could not be read: 31 bytes are no part of the log, though it goes on behind them (at 31)",
+        }));
+    }
+
+    [Test]
+    public void A_database_that_lacks_pages_is_a_doubt() =>
+        Assert.That(Check("data/fsm.db/store", Upstream.Read("sqlite/rowid.db.gz")[..8192]).Findings.Select(finding => finding.Kind), Does.Contain("unreadable-file"));
+
+    private static CheckResult Check(string path, byte[] content) => Scans.Check(Scans.Run([Scans.NewDisk().With(path, content)]));
+}
