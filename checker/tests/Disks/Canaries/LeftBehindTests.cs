@@ -37,7 +37,7 @@ public sealed class LeftBehindTests
             lost.AddRange(Enumerable.Range(start, (int)wal.Entry(1, index, data).Length - start));
         }
 
-        wal.Entry(2, 2, []).Entry(2, 3, []).Entry(2, 4, []).Append(3, [.. ForgedWal.Field(1, 2), .. ForgedWal.Field(3, 4)]);
+        wal.Entry(2, 2, []).Entry(2, 3, []).Entry(2, 4, Scans.Control).Append(3, [.. ForgedWal.Field(1, 2), .. ForgedWal.Field(3, 4)]);
         return (Scans.Run([new Disk("n1").With(Wal, wal.ToArray(64)).With("encryption/keys.json", Upstream.Sidecar)]) with { Kek = Upstream.Kek }, lost);
     }
 }

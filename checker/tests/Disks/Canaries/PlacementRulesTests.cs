@@ -55,4 +55,7 @@ public sealed class PlacementRulesTests
     [TestCase("data/n1/snap/0000000000000002-00000000000001e1.snap", Place.Other)]
     [TestCase("proc/17/fd/5", Place.Other)]
     public void A_path_tells_the_place(string path, Place place) => Assert.That(Places.Of(path), Is.EqualTo(place));
+
+    [Test]
+    public void A_run_that_begins_sealed_has_no_value_that_may_stand_in_the_store() => Assert.That(new PlacementRules([Phase.Phase1]).Allows(0, Place.Store), Is.False);
 }

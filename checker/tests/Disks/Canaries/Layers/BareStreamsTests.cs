@@ -17,7 +17,7 @@ public sealed class BareStreamsTests
     [TestCase("808080042061", "old", "a snappy block", true)]
     [TestCase("818080042061", "old", "a snappy block", false)]
     public void A_packing_is_tried_if_the_beginning_or_the_name_fits(string hex, string file, string name, bool isTried) =>
-        Assert.That(BareStreams.Of(Convert.FromHexString(hex), file).Exists((Packing packing) => packing.Name == name), Is.EqualTo(isTried));
+        Assert.That(BareStreams.Of(Convert.FromHexString(hex), file).Exists(packing => packing.Name == name), Is.EqualTo(isTried));
 
     [Test]
     public void A_block_of_snappy_is_unpacked_whole_or_not_at_all([Values(20, 70_000)] int length)

@@ -49,6 +49,9 @@ public sealed class DeflateBlockTests
     [Test]
     public void There_are_thirty_codes_of_distances() => Assert.That(Passes(TextOf(33_000).Symbol(257).Code(30, 5)), Is.False);
 
+    [Test]
+    public void A_dynamic_block_needs_legal_codes() => Assert.That(Passes(new ForgedDeflate().Block(2)), Is.False);
+
     private static bool Passes(ForgedDeflate stream) => DeflateProbe.LooksValid(stream.ToArray());
 
     private static bool MayReach(ForgedDeflate stream, int distance) => Passes(stream.Copy(16, distance).End());

@@ -23,9 +23,9 @@ public sealed class EncodedRunsTests
 
     [TestCase("text", "aaaaaaaaaaaaaaaaaaa")]
     [TestCase("text", "aaaaaaaaaaaaaaaa")]
-    [TestCase("latin", "\u0001\u00C3\u00A9aaaaaaaaaaaaa")]
+    [TestCase("latin", "\u0001\u00C3\u00A9aaaaaaaaaaaaaaaa")]
     [TestCase("wide", "\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9")]
-    [TestCase("wide", "\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0")]
+    [TestCase("wide", "\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9\0\u00E9")]
     public void A_text_may_be_one_run_of_the_shortest_length(string kind, string text)
     {
         Assert.That(Find(text, text.Length), Is.EqualTo(new[] { (kind, 0, text.Length) }));

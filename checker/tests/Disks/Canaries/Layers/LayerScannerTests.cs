@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using Elastickv.Jepsen.Checker.Disks.Canaries;
 using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 using Elastickv.Jepsen.Checker.Disks.Needles;
@@ -10,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 public sealed class LayerScannerTests
 {
     private static readonly byte[] Wall = [.. Enumerable.Repeat((byte)0xFF, 50)];
-    private static readonly byte[] Random = Scans.Noise(32);
+    private static readonly byte[] Binary = Scans.Noise(32);
 
     [TestCase("base64", "base64", 53)]
     [TestCase("hex lower", "hexadecimal", 53)]
@@ -24,14 +25,14 @@ public sealed class LayerScannerTests
     [TestCase("hex inside JSON inside base64", "hexadecimal inside base64", 53)]
     public void An_encoded_value_or_part_is_told_where_its_outermost_encoding_begins(string encoding, string name, long offset)
     {
-        Assert.That(Scan([.. Wall, .. "is "u8, .. Encodings.All[encoding](Random), .. Wall], Random, at: 1000), Is.EqualTo($"{name} at {1000 + offset}"));
-        Assert.That(Scan([.. Wall, .. "is "u8, .. Encodings.All[encoding]([.. Random[..24], .. Wall]), .. Wall], Random, at: 1000), Is.EqualTo($"part {name} at {1000 + offset}"));
+        Assert.That(Scan([.. Wall, .. "is "u8, .. Encodings.All[encoding](Binary), .. Wall], Binary, at: 1000), Is.EqualTo($"{name} at {1000 + offset}"));
+        Assert.That(Scan([.. Wall, .. "is "u8, .. Encodings.All[encoding]([.. Binary[..24], .. Wall]), .. Wall], Binary, at: 1000), Is.EqualTo($"part {name} at {1000 + offset}"));
     }
 
     [Test]
     public void A_plain_value_or_part_is_told_where_it_begins([Values] bool isText)
     {
-        var value = isText ? Scans.Late : Random;
+        var value = isText ? Scans.Late : Binary;
 
         Assert.That(Scan([.. Wall, .. "is "u8, .. value, .. Wall], value, at: 1000), Is.EqualTo("plain at 1053"));
         Assert.That(Scan([.. Wall, .. "is "u8, .. value[4..26], .. Wall], value, at: 1000), Is.EqualTo("part plain at 1053"));
@@ -40,15 +41,15 @@ public sealed class LayerScannerTests
     [Test]
     public void A_value_begins_before_its_needle_but_not_before_the_file()
     {
-        Assert.That(Scan([.. Wall, .. Random], Random, needleFrom: 8), Is.EqualTo("plain at 50"));
-        Assert.That(Scan([.. Wall, .. Random.Reverse()], Random, needleFrom: 8), Is.EqualTo("plain at 50"));
-        Assert.That(Scan(Random[8..], Random, needleFrom: 8), Is.EqualTo("plain at 0"));
+        Assert.That(Scan([.. Wall, .. Binary], Binary, needleFrom: 8), Is.EqualTo("plain at 50"));
+        Assert.That(Scan([.. Wall, .. Binary.Reverse()], Binary, needleFrom: 8), Is.EqualTo("plain at 50"));
+        Assert.That(Scan(Binary[8..], Binary, needleFrom: 8), Is.EqualTo("plain at 0"));
     }
 
     [Test]
     public void Parts_outside_long_runs_are_searched_for_in_files_up_to_64_MiB([Values] bool isText, [Values(0, 1)] int more)
     {
-        var value = isText ? Scans.Late : Random;
+        var value = isText ? Scans.Late : Binary;
 
         Assert.That(Scan([.. Wall, .. value[..22], .. Wall], value, length: PartSearch.LongestFile + more), Is.EqualTo(more == 0 ? "part plain at 50" : ""));
     }
@@ -58,8 +59,8 @@ public sealed class LayerScannerTests
     {
         byte[] latin = [0xE9, .. Scans.Late[1..]];
 
-        Assert.That(Scan(Encodings.All["hex lower"](Random[..16]), Random[..16]), Is.EqualTo("hexadecimal at 0"));
-        Assert.That(Scan(Encodings.All["base64"](Random)[..^1], Random), Is.EqualTo("base64 at 0"));
+        Assert.That(Scan(Encodings.All["hex lower"](Binary[..16]), Binary[..16]), Is.EqualTo("hexadecimal at 0"));
+        Assert.That(Scan(Encodings.All["base64"](Binary)[..^1], Binary), Is.EqualTo("base64 at 0"));
         Assert.That(Scan(Encodings.All["UTF-8 of Latin-1"](latin), latin), Is.EqualTo("UTF-8 at 0"));
     }
 
@@ -74,9 +75,14 @@ public sealed class LayerScannerTests
         Assert.That(Scan(Views.Bytes(run[..length]), value), length == 47 ? Does.StartWith("part") : Is.Empty);
     }
 
+    /// <summary>Base64 of the value has 43 letters.</summary>
+    [Test]
+    public void Nor_is_such_a_run_of_UTF8([Values(42, 43)] int length) => Assert.That(
+        Scan(Views.Bytes(Views.Text(Encodings.All["UTF-8 of Latin-1"](Binary[..20])).PadRight(length)), Binary), Is.EqualTo(length == 43 ? "part UTF-8 at 0" : ""));
+
     [Test]
     public void Four_encodings_of_text_are_undone_one_in_the_other([Values(4, 5)] int depth) =>
-        Assert.That(Scan(Nested(Random, depth, Encodings.All["base64"]), Random), Is.EqualTo(depth == 4 ? "base64 inside base64 inside base64 inside base64 at 0" : ""));
+        Assert.That(Scan(Nested(Binary, depth, Encodings.All["base64"]), Binary), Is.EqualTo(depth == 4 ? "base64 inside base64 inside base64 inside base64 at 0" : ""));
 
     [Test]
     public void Twelve_packings_are_undone_and_a_thirteenth_is_told()
@@ -132,6 +138,41 @@ public sealed class LayerScannerTests
         Assert.That(Scan(Deflate(plain, end: 286)), Is.EqualTo(isDecoded ? "base64 inside a deflate stream at 0" : ""));
     }
 
+    [Test]
+    public void Of_less_than_256_bytes_all_count([Values(10, 11)] int zeros)
+    {
+        var packed = new MemoryStream();
+        using (var frames = new Snappier.SnappyStream(packed, CompressionMode.Compress))
+        {
+            foreach (var chunk in Views.Bytes(Convert.ToBase64String(Scans.Late).PadRight(100 - zeros).PadRight(100, '\0')).Chunk(10))
+            {
+                frames.Write(chunk);
+                frames.Flush();
+            }
+        }
+
+        Assert.That(Scan([.. Wall, .. packed.ToArray(), 0, 9, 0, 0, .. Wall]), Is.EqualTo(zeros == 10 ? "base64 inside a snappy stream at 50" : ""));
+    }
+
+    [Test]
+    public void The_second_piece_of_a_stream_is_no_beginning() =>
+        Assert.That(Scan(Gzip([.. Views.Bytes(new string('\u00FF', (1 << 18) - SegmentScanner.Overlap)), .. Deflate(Scans.Late), .. new byte[5000]])), Is.Empty);
+
+    [Test]
+    public void The_name_of_a_file_tells_its_outermost_packing_only()
+    {
+        var packed = new MemoryStream();
+        using (var brotli = new BrotliStream(packed, CompressionLevel.Optimal))
+            brotli.Write([.. Scans.Late, .. new byte[300]]);
+
+        Assert.That(Scan(packed.ToArray(), name: "old.br"), Is.EqualTo("a brotli stream at 0"));
+        Assert.That(Scan(Gzip(packed.ToArray()), name: "old.br"), Does.Not.Contain("inside"));
+    }
+
+    [Test]
+    public void Nothing_of_one_file_is_carried_over_to_the_next() =>
+        Assert.That(Scan(Deflate(Scans.Late), at: 7, fileBefore: [.. Deflate(Wall), .. Scans.Late[..24], .. Wall, .. Scans.Late]), Is.Empty);
+
     private static byte[] Nested(byte[] plain, int depth, Func<byte[], byte[]> wrap) => Enumerable.Range(0, depth).Aggregate(plain, (inner, _) => wrap(inner));
 
     /// <summary>With something to compress, or it would be stored as it is.</summary>
@@ -141,17 +182,23 @@ public sealed class LayerScannerTests
         plain.Aggregate(new ForgedDeflate().Block(1, last: true), (stream, literal) => stream.Symbol(literal)).Symbol(end).ToArray(zeros: 4);
 
     /// <summary>Scans a text that stands somewhere in a file, and says what was found and what was left.</summary>
-    private static string Scan(byte[] text, byte[]? value = null, int at = 0, int seen = 0, int? piece = null, long? length = null, int needleFrom = 0, Place place = Place.Other)
+    private static string Scan(
+        byte[] text, byte[]? value = null, int at = 0, int seen = 0, int? piece = null, long? length = null, int needleFrom = 0,
+        Place place = Place.Other, string name = "old", byte[]? fileBefore = null)
     {
         value ??= Scans.Late;
-        var file = DiskFile.Of("old", [.. new byte[at], .. text]) with { Length = length ?? (at + text.Length) };
+        var file = DiskFile.Of(name, [.. new byte[at], .. text]) with { Length = length ?? (at + text.Length) };
         var tally = new CanaryScan(TestRun.Of([], [Scans.Written(value)])).Tally;
         var budget = new UnpackBudget();
-        var scanner = new LayerScanner(new NeedleIndex([new Needle(value.AsMemory(needleFrom), needleFrom)]), new PartSearch([value], _ => true), tally, budget);
+        var scanner = new LayerScanner(new NeedleIndex([new Needle(value.AsMemory(needleFrom), needleFrom)]), new PartSearch([value, Scans.Control], _ => true), tally, budget);
+        var image = new DiskImage("n1", "final", [file]);
+        if (fileBefore is not null)
+            scanner.ScanPiece(fileBefore, 0, new Origin(image, DiskFile.Of("before", fileBefore), place, 0));
 
-        scanner.ScanPiece(text.AsSpan(0, piece ?? text.Length), seen, new Origin(new DiskImage("n1", "final", [file]), file, place, at));
+        scanner.ScanPiece(text.AsSpan(0, piece ?? text.Length), seen, new Origin(image, file, place, at));
 
-        var found = tally.Leaks.SelectMany(leaks => leaks.First).Select(leak => $"{(leak.Part is null ? "" : "part ")}{leak.Layer?.ToString() ?? "plain"} at {leak.Origin.Offset}");
+        var found = tally.Leaks.Where(leaks => leaks.Path == name).SelectMany(leaks => leaks.First)
+            .Select(leak => $"{(leak.Part is null ? "" : "part ")}{leak.Layer?.ToString() ?? "plain"} at {leak.Origin.Offset}");
         return string.Join("; ", found.Concat(budget.Left.Select(left => left.Reason)));
     }
 }

@@ -35,6 +35,13 @@ public sealed class NumberFormsTests
             Assert.That(Views.Of(Decode, $"[{list}{misfit} {list}", form).Select(view => view.Offset), Is.EqualTo(new[] { 1, list.Length + misfit.Length + 2 }), misfit);
     }
 
+    [Test]
+    public void Words_begin_behind_a_single_byte() =>
+        Assert.That(Views.Of(Decode, "00 4241 4443 4645 4847 4a49 4c4b 4e4d 504f", "hexadecimal words"), Is.EqualTo(new[] { (3, Views.Sixteen) }));
+
+    [Test]
+    public void A_pair_of_digits_is_no_value() => Assert.That(Views.Of(Decode, "1 2"), Is.Empty);
+
     private static void Decode(ReadOnlySpan<byte> run, IViewSink sink)
     {
         var tokens = new List<NumberToken>();
