@@ -103,6 +103,18 @@ public sealed class UnpackedTextTests
         Assert.That(stream.CanRead, Is.False);
     }
 
+    [Test]
+    public void What_was_read_ahead_is_given_up_with_the_text()
+    {
+        var text = new UnpackedText(new MemoryStream(Plain), AsItIs, Somewhere, new UnpackBudget());
+        var ahead = text.OpenAt(0);
+        Assert.That(ahead.ReadByte(), Is.EqualTo(Plain[0]));
+
+        text.Dispose();
+
+        Assert.That(() => ahead.ReadByte(), Throws.TypeOf<ObjectDisposedException>());
+    }
+
     private static int Drain(UnpackedText text)
     {
         var length = 0;
