@@ -36,15 +36,16 @@ public sealed class CanaryScanChecker : IChecker
         return new CheckResult(Name, verdict, [.. leaks, .. doubts], Looked(run, scan));
     }
 
-    /// <summary>One finding for each named sighting of a file, and one for the rest.</summary>
+    /// <summary>One finding for each named sighting of a file, and one for the rest, which may be all: the verdict hangs on these.</summary>
     private static IEnumerable<Finding> Leaks(FileLeaks file, CanaryScan scan, WrittenValues writers)
     {
         var first = file.First.OrderBy(sighting => sighting.Origin.Offset).ToList();
         foreach (var sighting in first)
             yield return Leak(sighting, scan, writers);
-        if (file.Count > first.Count && first.Count > 0)
+        if (file.Count > first.Count)
         {
-            yield return new Finding("canary-leak", $"{file.Count - first.Count} more values stand in clear in {file.Path} of {file.Image.Node}")
+            var values = first.Count > 0 ? "more values" : "values";
+            yield return new Finding("canary-leak", $"{file.Count - first.Count} {values} stand in clear in {file.Path} of {file.Image.Node}")
             {
                 Node = file.Image.Node,
                 Capture = file.Image.Label,

@@ -28,7 +28,8 @@ public sealed class CanaryScanTests
     [Test]
     public void A_value_that_stays_in_a_file_is_told_where_it_stood_last()
     {
-        Disk[] disks = [Scans.NewDisk(label: "a").With("old", [.. Other, .. Scans.Late]), Scans.NewDisk(label: "b").With("old", Other), Scans.NewDisk(label: "c").With("old", Other)];
+        Disk[] disks =
+            [Scans.NewDisk(label: "a").With("old", [.. Other, .. Scans.Late]), Scans.NewDisk(label: "b").With("old", Other), Scans.NewDisk(label: "c").With("old", Other)];
         var run = Scans.Run(disks, Scans.Written(Scans.Late, "gone"), Scans.Written(Other, "stays"));
         var scan = new CanaryScan(run);
 
@@ -120,4 +121,25 @@ public sealed class CanaryScanTests
     [Test]
     public void A_scan_that_is_cancelled_does_not_begin() =>
         Assert.That(() => new CanaryScanChecker().Check(Scans.Run([]), new CancellationToken(canceled: true)), Throws.InstanceOf<OperationCanceledException>());
+
+    [Test]
+    public void Leaks_are_told_though_all_names_went_to_an_earlier_capture()
+    {
+        static Disk Leaky(string label) => Enumerable.Range(0, 1100).Aggregate(Scans.NewDisk(label: label), (disk, file) => disk.With($"{file}", Other));
+
+        var result = Scans.Check(Scans.Run([Leaky("early"), Leaky("final")], Scans.Written(Other)));
+
+        Assert.That((result.Verdict, result.Findings.Length), Is.EqualTo((Verdict.Invalid, 1100)));
+    }
+
+    [Test]
+    public void Values_that_are_gone_later_are_counted_though_none_of_them_is_named()
+    {
+        var values = Scans.Noise(22 * 32);
+        Disk[] disks = [Scans.NewDisk(label: "early").With("old", values), Scans.NewDisk().With("old", values[..(20 * 32)])];
+
+        var last = Scans.Check(Scans.Run(disks, [.. values.Chunk(32).Select(value => Scans.Written(value))])).Findings[^1];
+
+        Assert.That((last.Capture, last.Message), Is.EqualTo(("early", "2 values stand in clear in old of n1")));
+    }
 }
