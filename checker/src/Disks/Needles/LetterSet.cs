@@ -68,7 +68,7 @@ internal sealed class LetterSet
 
     /// <summary>Looks up each byte, which is less than 16, in a table that stands in every quarter.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector512<byte> Shuffle(Vector512<byte> table, Vector512<byte> bytes) => Avx512BW.IsSupported
+    public static Vector512<byte> Shuffle(Vector512<byte> table, Vector512<byte> bytes) => Avx512BW.IsSupported
         ? Avx512BW.Shuffle(table, bytes)
         : Vector512.Create(Shuffle(table.GetLower(), bytes.GetLower()), Shuffle(table.GetLower(), bytes.GetUpper()));
 
@@ -77,5 +77,5 @@ internal sealed class LetterSet
         ? Avx2.Shuffle(table, bytes)
         : Vector256.Create(Vector128.Shuffle(table.GetLower(), bytes.GetLower()), Vector128.Shuffle(table.GetLower(), bytes.GetUpper()));
 
-    private static Vector512<byte> Repeat(Vector128<byte> quarter) => Vector512.Create(Vector256.Create(quarter, quarter), Vector256.Create(quarter, quarter));
+    public static Vector512<byte> Repeat(Vector128<byte> quarter) => Vector512.Create(Vector256.Create(quarter, quarter), Vector256.Create(quarter, quarter));
 }

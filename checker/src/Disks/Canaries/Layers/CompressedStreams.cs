@@ -2,7 +2,7 @@ using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
-using System.Runtime.Intrinsics.X86;
+using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
@@ -36,37 +36,17 @@ internal static class CompressedStreams
     {
         ref var start = ref MemoryMarshal.GetReference(text);
         var position = 0;
-        if (Avx512BW.IsSupported)
+        var seconds = LetterSet.Repeat(SecondByLowHalf);
+        var firsts = LetterSet.Repeat(FirstByLowHalf);
+        var lowHalf = Vector512.Create((byte)0x0F);
+        for (; position + Vector512<byte>.Count < text.Length; position += Vector512<byte>.Count)
         {
-            var pair = Vector256.Create(SecondByLowHalf, SecondByLowHalf);
-            var seconds = Vector512.Create(pair, pair);
-            pair = Vector256.Create(FirstByLowHalf, FirstByLowHalf);
-            var firsts = Vector512.Create(pair, pair);
-            var lowHalf = Vector512.Create((byte)0x0F);
-            for (; position + Vector512<byte>.Count < text.Length; position += Vector512<byte>.Count)
-            {
-                var first = Vector512.LoadUnsafe(ref start, (nuint)position);
-                var second = Vector512.LoadUnsafe(ref start, (nuint)position + 1);
-                var half = second & lowHalf;
-                var headers = Vector512.Equals(second, Avx512BW.Shuffle(seconds, half)) & Vector512.Equals(first, Avx512BW.Shuffle(firsts, half));
-                for (var bits = headers.ExtractMostSignificantBits(); bits != 0; bits &= bits - 1)
-                    Check(text, position + BitOperations.TrailingZeroCount(bits), found);
-            }
-        }
-        else if (Avx2.IsSupported)
-        {
-            var seconds = Vector256.Create(SecondByLowHalf, SecondByLowHalf);
-            var firsts = Vector256.Create(FirstByLowHalf, FirstByLowHalf);
-            var lowHalf = Vector256.Create((byte)0x0F);
-            for (; position + Vector256<byte>.Count < text.Length; position += Vector256<byte>.Count)
-            {
-                var first = Vector256.LoadUnsafe(ref start, (nuint)position);
-                var second = Vector256.LoadUnsafe(ref start, (nuint)position + 1);
-                var half = second & lowHalf;
-                var headers = Vector256.Equals(second, Avx2.Shuffle(seconds, half)) & Vector256.Equals(first, Avx2.Shuffle(firsts, half));
-                for (var bits = headers.ExtractMostSignificantBits(); bits != 0; bits &= bits - 1)
-                    Check(text, position + BitOperations.TrailingZeroCount(bits), found);
-            }
+            var first = Vector512.LoadUnsafe(ref start, (nuint)position);
+            var second = Vector512.LoadUnsafe(ref start, (nuint)position + 1);
+            var half = second & lowHalf;
+            var headers = Vector512.Equals(second, LetterSet.Shuffle(seconds, half)) & Vector512.Equals(first, LetterSet.Shuffle(firsts, half));
+            for (var bits = headers.ExtractMostSignificantBits(); bits != 0; bits &= bits - 1)
+                Check(text, position + BitOperations.TrailingZeroCount(bits), found);
         }
 
         for (; position + 1 < text.Length; position++)
@@ -82,7 +62,7 @@ internal static class CompressedStreams
         var (packing, mark, at) = Marks[text[position + 1] & 0x0F];
         // The mark of bzip2 is that of its first block, behind "BZh" and a digit.
         var offset = position - at - (packing == Packing.Bzip2 ? 4 : 0);
-        if (packing is null || position < at || offset < 0 || text.Length - offset < packing.HeaderSize || !text[(position - at)..].StartsWith(mark))
+        if (packing is null || offset < 0 || text.Length - offset < packing.HeaderSize || !text[(position - at)..].StartsWith(mark))
             return;
         var header = text[offset..];
         var isPlausible = packing == Packing.Gzip ? (header[3] & GzipReservedFlags) == 0
