@@ -118,7 +118,7 @@ internal sealed class CanaryScan
     }
 
     /// <summary>A file whose content is its name, for what is compressed in a name.</summary>
-    private static DiskFile NameOnly(DiskFile file, byte[] name) => new(file.Path, name.Length, () => new MemoryStream(name, writable: false));
+    private static DiskFile NameOnly(DiskFile file, byte[] name) => DiskFile.Of(file.Path, name);
 
     private void Guard(DiskImage image, DiskFile file, Action read)
     {

@@ -31,7 +31,7 @@ internal sealed class SegmentScanner(ScanTally tally, LayerScanner layers)
         {
             cancellationToken.ThrowIfCancellationRequested();
             var wanted = (int)Math.Min(BufferSize - carried, segment.End + Overlap - position);
-            var read = wanted <= 0 ? 0 : stream.ReadAtLeast(_buffer.AsSpan(carried, wanted), wanted, throwOnEndOfStream: false);
+            var read = stream.ReadAtLeast(_buffer.AsSpan(carried, wanted), wanted, throwOnEndOfStream: false);
             if (read == 0)
                 return;
             var filled = carried + read;

@@ -10,6 +10,7 @@ internal ref struct DeflateProbe
 {
     private const int MaximumBlocks = 4;
     private const int SymbolsToTry = 48;
+    private const int AnyLiteral = 0;
     private const int EndOfBlock = 256;
     private const int LastLength = 285;
     private const int LastDistance = 29;
@@ -73,8 +74,8 @@ internal ref struct DeflateProbe
                 return Block.Ended;
             if (symbol > LastLength)
                 return Block.Illegal;
-            var length = symbol < EndOfBlock ? 1 : CopyLength(symbol);
-            if (symbol > EndOfBlock && CopyDistance(_bits.TakeReversed(5)) > _produced)
+            var length = symbol == AnyLiteral ? 1 : CopyLength(symbol);
+            if (symbol != AnyLiteral && CopyDistance(_bits.TakeReversed(5)) > _produced)
                 return Block.Illegal;
             _produced += length;
         }
@@ -82,6 +83,7 @@ internal ref struct DeflateProbe
         return Block.Plausible;
     }
 
+    /// <summary>Literals, of eight or nine bits, are not told apart: they are only counted.</summary>
     private int FixedSymbol()
     {
         var code = _bits.TakeReversed(7);
@@ -89,10 +91,11 @@ internal ref struct DeflateProbe
             return EndOfBlock + code;
         code = (code << 1) | _bits.Take(1);
         if (code < 0xC0)
-            return code - 0x30;
+            return AnyLiteral;
         if (code < 0xC8)
             return 280 + code - 0xC0;
-        return 144 + ((code << 1) | _bits.Take(1)) - 0x190;
+        _bits.Skip(1);
+        return AnyLiteral;
     }
 
     private int CopyLength(int symbol)

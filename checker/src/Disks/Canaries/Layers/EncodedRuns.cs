@@ -46,8 +46,6 @@ internal static class EncodedRuns
             grams.Skip();
         }
 
-        if (position == text.Length)
-            return;
         Span<byte> rest = stackalloc byte[Block];
         rest.Fill(Foreign);
         text[position..].CopyTo(rest);

@@ -11,7 +11,5 @@ internal sealed record Layer(string Name, Layer? Outer)
     /// <summary>Of these so many may be encodings of text, one in the other.</summary>
     public const int MaximumEncodings = 4;
 
-    public int Depth => 1 + (Outer?.Depth ?? 0);
-
     public override string ToString() => Outer is null ? Name : $"{Name} inside {Outer}";
 }

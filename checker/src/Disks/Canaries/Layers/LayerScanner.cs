@@ -103,7 +103,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     /// <param name="text">If the view is a piece of something longer: the whole.</param>
     private void Take(ReadOnlySpan<byte> view, int offset, string name, bool descend, UnpackedText? text)
     {
-        if (_depth == Layer.MaximumDepth || view.Length < NeedleIndex.MinimumNeedle)
+        if (view.Length < NeedleIndex.MinimumNeedle)
             return;
         var outer = _runOffset;
         if (_depth == 0)

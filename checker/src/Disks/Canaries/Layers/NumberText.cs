@@ -21,8 +21,7 @@ internal static class NumberText
             tokens ??= [];
             tokens.Clear();
             position = NumberToken.IsDump(run[line..]) ? Dump(run, line, tokens) : List(run, position, tokens);
-            if (tokens.Count > 0)
-                NumberForms.Decode(run, tokens, sink);
+            NumberForms.Decode(run, tokens, sink);
         }
     }
 
@@ -53,8 +52,7 @@ internal static class NumberText
                 end = line + length + 1;
         }
 
-        if (end - start >= ShortestList)
-            NumberToken.Read(run, start, end, line: 0, tokens);
+        NumberToken.Read(run, start, end, line: 0, tokens);
         return end;
     }
 }

@@ -30,8 +30,10 @@ internal static class OldText
                 var tries = MostQuotes;
                 for (var quote = start + ShortestAscii85; quote < end && tries > 0; quote++)
                 {
-                    if (run[quote] == '"' && tries-- > 0)
-                        DecodeSigns(run, start, quote, view, sink);
+                    if (run[quote] != '"')
+                        continue;
+                    tries--;
+                    DecodeSigns(run, start, quote, view, sink);
                 }
             }
 

@@ -75,7 +75,7 @@ internal static class Words
         return length < 0 ? run.Length : start + length;
     }
 
-    /// <summary>Where the line behind a line end begins, if it begins with a word; else -1.</summary>
+    /// <summary>Where the line behind a line end begins; -1 if no line ends here.</summary>
     private static int NextLine(ReadOnlySpan<byte> run, int end)
     {
         if (end < run.Length && run[end] == '\r')
@@ -87,7 +87,7 @@ internal static class Words
         // YAML indents what belongs together.
         while (end < run.Length && run[end] is (byte)' ' or (byte)'\t')
             end++;
-        return end < run.Length && Alphabets.Word.Contains(run[end]) ? end : -1;
+        return end;
     }
 
     private static void DecodeHex(ReadOnlySpan<byte> word, int offset, IViewSink sink)

@@ -60,6 +60,10 @@ public sealed class WordsTests
     [TestCase("base32", 25)]
     public void Fewer_letters_than_sixteen_bytes_take_are_not_read(string name, int letters) => Assert.That(Read(new string('A', letters), name), Is.Empty);
 
+    [Test]
+    public void Behind_an_empty_line_another_word_begins() =>
+        Assert.That(Read(Views.Repeat("QUFB", 15) + "\n\n" + Views.Repeat("QkJC", 6), "base64"), Does.Contain((62, new string('B', 18))));
+
     private static List<(int Offset, string Text)> Read(string text, string name, int shortestRun = 16) =>
         Views.Of((run, sink) => Words.Decode(run, shortestRun, sink), text, name);
 }
