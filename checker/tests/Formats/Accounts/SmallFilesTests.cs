@@ -1,0 +1,28 @@
+using Elastickv.Jepsen.Checker.Formats.Accounts;
+using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
+
+namespace Elastickv.Jepsen.Checker.Tests.Formats.Accounts;
+
+public sealed class SmallFilesTests
+{
+    [TestCase("raft-engine", "etcd\n", true, false)]
+    [TestCase("raft-engine.tmp", "etcd\n", true, false)]
+    [TestCase("raft-engine", "etcd", false, true)]
+    [TestCase("raft-engine.tmp", "et", false, false)]
+    [TestCase("etcd-raft-peers.bin", "x", false, true)]
+    [TestCase("1.snap", "x", false, false)]
+    [TestCase("other", "a=b", false, false)]
+    [TestCase("OPTIONS-1", "[A]\n\n  a=b\n", true, false)]
+    [TestCase("OPTIONS-1", "=b", false, true)]
+    [TestCase("OPTIONS-1", "[A", false, true)]
+    [TestCase("OPTIONS-1", "a=é", false, true)]
+    public void Name_and_content_must_agree(string name, string content, bool isKnown, bool isDamaged)
+    {
+        Assert.That((SmallFiles.IsKnown(FileOf(Utf8(content), name)), SmallFiles.IsDamaged(FileOf(Utf8(content), name))), Is.EqualTo((isKnown, isDamaged)));
+    }
+
+    [TestCase(160, 1 << 20, ExpectedResult = true)]
+    [TestCase(161, 161, ExpectedResult = false)]
+    [TestCase(160, (1 << 20) + 1, ExpectedResult = false)]
+    public bool Settings_are_short(int line, int file) => SmallFiles.IsKnown(FileOf(Utf8("a=".PadRight(line, 'b')), "OPTIONS-1") with { Length = file });
+}

@@ -1,0 +1,59 @@
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
+
+namespace Elastickv.Jepsen.Checker.Tests.Formats.Images;
+
+public sealed class TarContentTests
+{
+    [TestCase("n1/link", "data/a", true)]
+    [TestCase("n1/link", "data", true)]
+    [TestCase("link", "n1/data", true)]
+    [TestCase("n1/link", "../n1/data/a", true)]
+    [TestCase("n1/link", "dat", false)]
+    [TestCase("n1/link", "/data", false)]
+    public void A_link_is_told_unless_it_leads_to_files_of_the_archive(string name, string target, bool isInside)
+    {
+        using var archive = TarImage.Read(ForgedArchive.Of(ForgedArchive.Member('0', "n1/data/a"), ForgedArchive.Member('2', name, "", (157, target))));
+
+        Assert.That(
+            Listed(archive.Image("n1", "final").Unseen),
+            Is.EqualTo(isInside ? "" : $"{name} is a link to {target}, which the archive does not hold: give that as well"));
+        Assert.That(archive.Image("n2", "final", "n2").Unseen, Is.Empty);
+    }
+
+    [Test]
+    public void Only_folders_without_files_stand_beside_them()
+    {
+        var folders = "./ ab/ ab/c/ a/".Split(' ').Select(name => ForgedArchive.Member('5', name));
+        using var archive = TarImage.Read(ForgedArchive.Of([.. folders, ForgedArchive.Member('0', "ab/c/d")]));
+
+        Assert.That(Listed(archive.Beside.Select(file => file.Path)), Is.EqualTo("a"));
+    }
+
+    [Test]
+    public void The_limit_counts_the_bytes_that_are_stored()
+    {
+        byte[][] members = [ForgedArchive.Pax("GNU.sparse.size=6 GNU.sparse.map=1,1,3,2"), ForgedArchive.Member('0', "a", "xyz")];
+        using var archive = TarImage.Read(ForgedArchive.Of(members), maximumBytes: 3);
+
+        Assert.That(TextOf(Drain(archive.Files.Single().Open())), Is.EqualTo("\0x\0yz\0"));
+        Assert.That(
+            () => TarImage.Read(ForgedArchive.Of(members), maximumBytes: 2),
+            Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("the archive is larger than the limit set for it"));
+    }
+
+    [Test]
+    public void A_name_may_begin_like_half_of_the_mark_of_gzip([Values("\u001fa", "ċ")] string name)
+    {
+        using var archive = TarImage.Read(ForgedArchive.Of(ForgedArchive.Member('0', name)));
+
+        Assert.That(archive.Files.Single().Path, Is.EqualTo(name));
+    }
+
+    [Test]
+    public void An_empty_archive_was_cut_off()
+    {
+        Assert.That(() => TarImage.Read(new MemoryStream()), Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("it ends before its end mark: it was cut off"));
+    }
+}

@@ -1,0 +1,32 @@
+using Elastickv.Jepsen.Checker.Formats.Json;
+using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
+
+namespace Elastickv.Jepsen.Checker.Tests.Formats.Json;
+
+public sealed class InputFileTests
+{
+    private string _folder = "";
+
+    [SetUp]
+    public void Make() => _folder = Directory.CreateTempSubdirectory("input-").FullName;
+
+    [TearDown]
+    public void Remove() => Directory.Delete(_folder, recursive: true);
+
+    [Test]
+    public void What_is_no_gzip_is_read_as_it_is_even_while_it_is_written([Values("", "1f", "1f00", "008b")] string content)
+    {
+        using var written = JsonLinesWriter<int>.CreateFile(_folder + "/f");
+        written.Write(Hex(content));
+        Assert.That(Drain(InputFile.Open(_folder + "/f")), Is.EqualTo(Hex(content)));
+    }
+
+    [Test]
+    public void What_is_no_file_is_refused()
+    {
+        Assert.That(() => InputFile.Open(_folder), Throws.TypeOf<MalformedInputException>().With.Message.EqualTo($"{_folder}: is a folder, and a file is wanted"));
+        Assert.That(
+            () => InputFile.Open(_folder + "/f"),
+            Throws.TypeOf<MalformedInputException>().With.Message.EqualTo($"{_folder}/f: cannot be opened: Could not find file '{_folder}/f'"));
+    }
+}

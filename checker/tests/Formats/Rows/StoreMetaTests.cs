@@ -1,0 +1,36 @@
+using Elastickv.Jepsen.Checker.Formats.Rows;
+using static Elastickv.Jepsen.Checker.Tests.Forge.ForgedSnapshot;
+using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
+
+namespace Elastickv.Jepsen.Checker.Tests.Formats.Rows;
+
+public sealed class StoreMetaTests
+{
+    [Test]
+    public void Notes_of_eight_bytes_are_legal([Values("applied_index", "last_commit_ts", "min_retained_ts", "pending_min_retained_ts", "encryption_applied_index")] string name)
+    {
+        Assert.That((StoreMeta.IsLegal(Note(name, Little(5))), new StoreMeta().Take(Note(name, Little(5)))), Is.EqualTo((true, true)));
+        Assert.That((StoreMeta.IsLegal(Note(name, new byte[9])), new StoreMeta().Take(Note(name, new byte[9]))), Is.EqualTo((false, false)));
+        Assert.That(StoreMeta.IsLegal(Note(name + "x", Little(5))), Is.False);
+    }
+
+    [TestCase("", ExpectedResult = false)]
+    [TestCase("00", ExpectedResult = true)]
+    [TestCase("016b", ExpectedResult = true)]
+    [TestCase("026b", ExpectedResult = false)]
+    public bool The_cursor_of_a_rewrite_begins_with_a_flag(string value) => StoreMeta.IsLegal(new StoredRow(Utf8("!encryption|rewrite|cursor|1"), Hex(value), 0));
+
+    [TestCase("applied_index", 2u, ExpectedResult = "2,,,True")]
+    [TestCase("last_commit_ts", 2u, ExpectedResult = ",2,,True")]
+    [TestCase("min_retained_ts", 1u, ExpectedResult = ",,1,True")]
+    [TestCase("min_retained_ts", 2u, ExpectedResult = ",,2,False")]
+    [TestCase("pending_min_retained_ts", 2u, ExpectedResult = ",,,True")]
+    public string Each_note_is_kept_in_its_place(string name, uint value)
+    {
+        var meta = new StoreMeta();
+        meta.Take(Note(name, Little(value)));
+        return $"{meta.AppliedIndex},{meta.LastCommitTimestamp},{meta.MinimumRetainedTimestamp},{meta.RetainsAll}";
+    }
+
+    private static StoredRow Note(string name, byte[] value) => new(Utf8("_meta_" + name), value, 0);
+}

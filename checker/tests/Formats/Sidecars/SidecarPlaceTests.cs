@@ -1,0 +1,33 @@
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
+
+namespace Elastickv.Jepsen.Checker.Tests.Formats.Sidecars;
+
+public sealed class SidecarPlaceTests
+{
+    [TestCase("a", ExpectedResult = 1L)]
+    [TestCase("b", ExpectedResult = 13L)]
+    [TestCase("a b", ExpectedResult = 6L)]
+    [TestCase("b c", ExpectedResult = 26L)]
+    [TestCase("b z", ExpectedResult = 13L)]
+    [TestCase("z", ExpectedResult = 0L)]
+    public long A_path_leads_as_far_as_it_can(string path) => SidecarPlace.Of(FileOf(Utf8("""{"a":{"b":1},"b":{"a":"c","c":2}}""")), path.Split(' '));
+
+    [TestCase("{\"a\":1}", ExpectedResult = 0L)]
+    [TestCase("{\"a\":?}", ExpectedResult = 5L)]
+    public long Damage_is_where_JSON_ends(string json) => SidecarPlace.OfDamage(FileOf(Utf8(json)));
+
+    [TestCase(0, ExpectedResult = "1 5")]
+    [TestCase(1, ExpectedResult = "0 0")]
+    public string A_file_beyond_the_limit_has_no_places(int beyond)
+    {
+        var file = FileOf(Utf8("{\"a\":?}")) with { Length = SidecarReader.MaximumLength + beyond };
+        return $"{SidecarPlace.Of(file, "a")} {SidecarPlace.OfDamage(file)}";
+    }
+
+    [Test]
+    public void What_cannot_be_read_has_no_places()
+    {
+        Assert.That((SidecarPlace.Of(Unreadable("f"), "a"), SidecarPlace.OfDamage(Unreadable("f")), SidecarPlace.Of(FileOf(Utf8("?")), "a")), Is.EqualTo((0L, 0L, 0L)));
+    }
+}

@@ -1,0 +1,68 @@
+using Elastickv.Jepsen.Checker.Formats.Wal;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using static Elastickv.Jepsen.Checker.Tests.Forge.ForgedWal;
+using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
+
+namespace Elastickv.Jepsen.Checker.Tests.Formats.Wal;
+
+public sealed class WalRecordTests
+{
+    [TestCase(2u, "0802 1001 1801", ExpectedResult = "")]
+    [TestCase(2u, "0803 1001 1801", ExpectedResult = "a record holds no entry")]
+    [TestCase(2u, "1001", ExpectedResult = "a record holds no entry")]
+    [TestCase(2u, "1801 ff", ExpectedResult = "a record holds no entry")]
+    [TestCase(4u, "0801", ExpectedResult = "a record of type Crc holds something else")]
+    [TestCase(3u, "0801 1801", ExpectedResult = "")]
+    [TestCase(3u, "2001", ExpectedResult = "a record of type HardState holds something else")]
+    [TestCase(1u, "1a0161", ExpectedResult = "a record of type Metadata holds something else")]
+    [TestCase(5u, "1a0161", ExpectedResult = "")]
+    [TestCase(5u, "ff", ExpectedResult = "a record of type Snapshot holds something else")]
+    public string Its_content_must_fit_its_type(uint type, string data) =>
+        Listed(Read(new ForgedWal().Append(type, Hex(data)).ToArray()).Damage.Select(damage => damage.Reason));
+
+    [Test]
+    public void One_that_is_filled_up_with_something_else_is_no_entry()
+    {
+        var log = Read(Changed(new ForgedWal().Entry(1, 1, [1]).ToArray(0), ^1, 1));
+
+        Assert.That(log.Damage.Single().Reason, Is.EqualTo("a record of type Entry is damaged: its checksum is wrong, or it is not filled up with zeros"));
+        Assert.That((log.Terms.Runs.Count, log.Stops.Single().Stop.Reason), Is.EqualTo((0, WalStopReason.EndOfFile)));
+    }
+
+    /// <summary>Entries and snapshots of index and term, and commits.</summary>
+    [TestCase("s11 e21", ExpectedResult = "installed 0, newest 1, committed 1, holes ")]
+    [TestCase("s21 e31", ExpectedResult = "installed 2, newest 2, committed 2, holes ")]
+    [TestCase("e11 s12", ExpectedResult = "installed 1, newest 1, committed 1, holes ")]
+    [TestCase("e51 e62 s51 s31", ExpectedResult = "installed 0, newest 5, committed 0, holes ")]
+    [TestCase("e11 c71 c61 s51", ExpectedResult = "installed 5, newest 5, committed 7, holes ")]
+    [TestCase("e11 e31", ExpectedResult = "installed 0, newest 0, committed 0, holes (2, 2)")]
+    [TestCase("s21 e51 s51 e71", ExpectedResult = "installed 2, newest 5, committed 2, holes (6, 6)")]
+    public string Snapshots_and_hard_states_tell_where_the_log_stands(string records)
+    {
+        var wal = new ForgedWal();
+        foreach (var (kind, index, term) in records.Split(' ').Select(word => (word[0], (ulong)(word[1] - '0'), (ulong)(word[2] - '0'))))
+        {
+            _ = kind switch
+            {
+                'e' => wal.Entry(term, index, [1]),
+                's' => wal.Append(5, [.. Field(1, index), .. Field(2, term)]),
+                _ => wal.Append(3, [.. Field(1, term), .. Field(3, index)]),
+            };
+        }
+        var log = Read(wal.ToArray());
+        return $"installed {log.InstalledIndex}, newest {log.NewestSnapshot}, committed {log.Committed}, holes {Listed(log.Holes())}";
+    }
+
+    [TestCase("05 05", ExpectedResult = "True True")]
+    [TestCase("00 05", ExpectedResult = "True True")]
+    [TestCase("05 06", ExpectedResult = "True False")]
+    public string A_record_of_the_checksum_must_agree_with_the_chain_once_that_has_begun(string sums) =>
+        Listed(new WalSegment(FileOf([.. Hex(sums).SelectMany(sum => Hex($"0400000000000084 0804 10{sum:x2} 00000000"))])).Records().Select(record => record.Intact));
+
+    private static WalLog Read(byte[] segment)
+    {
+        var log = new WalLog(ImageOf(FileOf(segment, "wal/0.wal"), FileOf(Filled(20), "backup/0.wal")));
+        _ = log.Entries().Count();
+        return log;
+    }
+}
