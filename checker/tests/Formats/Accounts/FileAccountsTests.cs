@@ -103,6 +103,20 @@ public sealed class FileAccountsTests
         return left;
     }
 
+    [Test]
+    public void A_sidecar_may_have_shrunk_since_it_was_seen()
+    {
+        var file = FileOf(Upstream.Sidecar, "keys.json") with { Length = 10_000 };
+
+        Assert.That(FileAccounts.Of(ImageOf(), file).Parsed.Gaps(Upstream.Sidecar.Length), Is.Empty);
+    }
+
+    [Test]
+    public void A_row_of_the_schema_with_too_few_columns_names_no_tree()
+    {
+        Assert.That(Count("a.db", [.. ForgedDatabase.FirstPage(ForgedDatabase.Cell("table")), .. Filled(512)]), Is.EqualTo((512, 0)));
+    }
+
     private static (int Parsed, int LeftBehind) Count(string path, byte[] content)
     {
         var account = FileAccounts.Of(ImageOf(), FileOf(content, path));

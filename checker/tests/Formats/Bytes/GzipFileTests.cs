@@ -59,6 +59,12 @@ public sealed class GzipFileTests
             Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("something follows the end of its gzip stream that is not packed: unpack it, and judge the whole"));
     }
 
+    [Test]
+    public void A_trailer_may_stand_at_the_beginning_of_what_is_read_at_once([Values(8186, 8187, 8188)] int length)
+    {
+        Assert.That(Unpacked(Member(Filled(length))), Has.Length.EqualTo(length));
+    }
+
     private static string Unpacked(byte[] file) => TextOf(Drain(new GzipFile(new MemoryStream(file))));
 
     /// <summary>One stored block: 23 bytes more than its content.</summary>

@@ -29,6 +29,8 @@ public sealed class SnappyBlockTests
     [TestCase("80")]
     [TestCase("01 04 6162")]
     [TestCase("01 f0 01 6162")]
+    [TestCase("02 08 04 6162")]
+    [TestCase("03 00 61 01 00 04 6263")]
     [TestCase("06 04 6162 01 00")]
     [TestCase("06 04 6162 01 03")]
     [TestCase("06 04 6162 0e 0300")]
@@ -53,6 +55,12 @@ public sealed class SnappyBlockTests
     [TestCase("8080808010", ExpectedResult = -1L)]
     [TestCase("80", ExpectedResult = -1L)]
     public long The_plain_length_has_32_bits(string block) => SnappyBlock.PlainLength(Hex(block));
+
+    [Test]
+    public void The_length_of_a_literal_that_is_cut_is_not_taken_for_an_element()
+    {
+        Assert.That(SnappyBlock.TryDecode(Hex("01 fc 0061"), new byte[1], out _, out _), Is.False);
+    }
 
     private static void AssertDecodes(byte[] block, byte[] plain)
     {

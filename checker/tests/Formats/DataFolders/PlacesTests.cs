@@ -46,4 +46,10 @@ public sealed class PlacesTests
             string.Join(", ", Enum.GetValues<Place>().Select(Places.Describe)),
             Is.EqualTo("the Raft log, the store, the snapshots, the sidecar's directory, the node's log, a dump of the node's memory, a file name, another file"));
     }
+
+    [Test]
+    public void A_file_that_has_shrunk_since_it_was_seen_is_no_core()
+    {
+        Assert.That(Places.Of(FileOf([0x7f]) with { Length = 100 }), Is.EqualTo(Place.Other));
+    }
 }

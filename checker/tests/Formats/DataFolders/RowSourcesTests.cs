@@ -27,4 +27,12 @@ public sealed class RowSourcesTests
     {
         Assert.That(RowSources.Of(ImageOf(FileOf(ForgedDatabase.Of(), "fsm.db/rows.db"))).Single().IsWhole, Is.True);
     }
+
+    [Test]
+    public void The_log_of_a_database_stands_beside_it()
+    {
+        var image = ImageOf(FileOf([], "a/rows.db"), FileOf([], "b/rows.db-wal"), FileOf([], "a/rows.db-wal"));
+
+        Assert.That(RowSources.SqliteWalOf(image, image.Files[0]), Is.SameAs(image.Files[2]));
+    }
 }

@@ -49,6 +49,12 @@ public sealed class WriteRequestTests
         return Listed(request.Rows.Select(row => $"{TextOf(row.UserKey.Span)} {Convert.ToHexString(row.Value!.Value.Span)}"));
     }
 
+    [Test]
+    public void A_payload_of_one_byte_more_than_its_opcode_is_malformed([Values("0000", "0100")] string payload)
+    {
+        Assert.That(Told(Hex(payload)), Is.EqualTo("part: "));
+    }
+
     private static byte[] Command(string words) => Field(2, [.. words.Split(' ').SelectMany(word => Field(1, Utf8(word)))]);
 
     private static byte[] Mutation(ulong operation, string key, byte[] value) => Field(4, [.. Field(1, operation), .. Field(2, Utf8(key)), .. Field(3, value)]);

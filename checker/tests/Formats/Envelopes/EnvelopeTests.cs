@@ -27,4 +27,10 @@ public sealed class EnvelopeTests
     [TestCase("", ExpectedResult = 0UL)]
     [TestCase("foobar", ExpectedResult = 0x85944171f73967e8)]
     public ulong The_id_of_a_node_is_the_FNV_hash_of_its_name(string name) => FullNodeId.Of(name);
+
+    [Test]
+    public void A_header_that_is_made_that_of_a_sealed_row_keeps_its_expiry()
+    {
+        Assert.That(AssociatedData.SealedHeader(Hex("05 0102030405060708")), Is.EqualTo(Hex("02 0102030405060708")));
+    }
 }

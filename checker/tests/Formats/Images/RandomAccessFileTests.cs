@@ -41,4 +41,12 @@ public sealed class RandomAccessFileTests
             (file.TryRead(0, 2, out _), cursor.TryRead(-1, out _), cursor.Left, cursor.TryRead(2, out _), cursor.OnlyZerosLeft()),
             Is.EqualTo((false, false, 9L, false, true)));
     }
+
+    [Test]
+    public void A_file_that_has_grown_since_it_was_seen_is_read_to_its_end()
+    {
+        using var cursor = new FileCursor(FileOf(new byte[5]) with { Length = 3 });
+
+        Assert.That((cursor.Left, cursor.OnlyZerosLeft(), cursor.Left), Is.EqualTo((5L, true, 0L)));
+    }
 }

@@ -49,6 +49,18 @@ public sealed class JsonLinesReaderTests
         Assert.That((exception.Message, exception.Input, exception.Line, exception.Reason), Is.EqualTo((" f:2: a b", "\nf", 2L, "a\tb")));
     }
 
+    [Test]
+    public void A_first_line_may_be_longer_than_a_block()
+    {
+        Assert.That(Reader(new string(' ', LineBlockReader.BlockBytes) + "1\n2").ReadAll().Select(record => record.Trim()), Is.EqualTo(new[] { "1", "2" }));
+    }
+
+    [Test]
+    public void A_line_feed_in_the_midst_of_a_message_becomes_a_space()
+    {
+        Assert.That(MalformedInputException.OneLine("a\nb"), Is.EqualTo("a b"));
+    }
+
     private static JsonLinesReader<string> Reader(string text) => new(new MemoryStream(Utf8(text)), "f", () => new AnyJson());
 
     private sealed class AnyJson : ILineParser<string>

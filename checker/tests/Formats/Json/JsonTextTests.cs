@@ -19,6 +19,7 @@ public sealed class JsonTextTests
     [TestCase("""{"number":"1"}""", ExpectedResult = "\"number\" is not a whole number of 64 bits")]
     [TestCase("""{"flag":1}""", ExpectedResult = "\"flag\" is neither true nor false")]
     [TestCase("1", ExpectedResult = "the line is not a JSON object")]
+    [TestCase("[?", ExpectedResult = "the line is not a JSON object")]
     public string Properties_are_read_by_their_type(string line)
     {
         var reader = new Utf8JsonReader(Utf8(line));

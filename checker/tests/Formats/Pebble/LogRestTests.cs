@@ -86,6 +86,14 @@ public sealed class LogRestTests
         Assert.That((log.Records().Count(), log.Damage.Count), Is.EqualTo((65, 65)));
     }
 
+    [Test]
+    public void A_spoiled_chunk_without_a_number_may_be_of_an_older_log()
+    {
+        var chunk = ForgedBlocks.Chunk(1, [1]);
+
+        Assert.That(Told([.. chunk, .. Changed(chunk, ^1, 2), .. Older]), Is.EqualTo(End));
+    }
+
     private static string Told(byte[] file)
     {
         var log = new LogFile(FileOf(file));

@@ -108,6 +108,17 @@ public sealed class TableDamageTests
         Assert.That(Listed(table.Damage), Is.EqualTo("(0, a part of the table is named by no index, or by two)"));
     }
 
+    [Test]
+    public void A_value_block_with_a_wrong_checksum_is_named()
+    {
+        var forged = new ForgedBlocks();
+        forged.Add([1]);
+        var bytes = forged.Finish(forged.Add(Row), 3, ("pebble.value_index", [.. forged.Add([0, 0, 1]), 1, 1, 1]));
+        using var table = new TableFile(FileOf(Changed(bytes, 0, 2)));
+
+        Assert.That((Listed(table.Known().Gaps(bytes.Length)), Listed(table.Damage)), Is.EqualTo(("(0, 6)", "(0, the checksum of a value block is wrong)")));
+    }
+
     private static byte[] TwoLevels()
     {
         var table = new ForgedBlocks();

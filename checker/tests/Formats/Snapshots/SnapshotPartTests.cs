@@ -67,4 +67,10 @@ public sealed class SnapshotPartTests
 
         Assert.That((cursor.TrySkip(1, _ => { }), cursor.TryNumber(out _), cursor.IsCut, cursor.CheckFooter()), Is.EqualTo((false, false, true, "its checksum is missing")));
     }
+
+    [Test]
+    public void A_deletion_becomes_a_tombstone()
+    {
+        Assert.That(new SnapshotFile(FileOf(ForgedSnapshot.OfVersions(1, ("k", [(1, true, [])])))).Rows().Single().Header.IsTombstone, Is.True);
+    }
 }

@@ -24,6 +24,12 @@ public sealed class SqliteWalTests
         Assert.That(Pages(ForgedDatabase.Log(false, (1, true, Filled(256)))), Is.Null);
     }
 
+    [Test]
+    public void An_empty_log_is_none()
+    {
+        Assert.That(Pages([]), Is.Null);
+    }
+
     private static string? Pages(byte[] log) =>
         SqliteWal.Read(new RandomAccessFile(FileOf(log))) is { } wal ? Listed(wal.CommittedPages().OrderBy(page => page.Key)) : null;
 }

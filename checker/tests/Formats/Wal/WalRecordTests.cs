@@ -37,6 +37,7 @@ public sealed class WalRecordTests
     [TestCase("e11 c71 c61 s51", ExpectedResult = "installed 5, newest 5, committed 7, holes ")]
     [TestCase("e11 e31", ExpectedResult = "installed 0, newest 0, committed 0, holes (2, 2)")]
     [TestCase("s21 e51 s51 e71", ExpectedResult = "installed 2, newest 5, committed 2, holes (6, 6)")]
+    [TestCase("s21 e51 s41", ExpectedResult = "installed 4, newest 4, committed 4, holes ")]
     public string Snapshots_and_hard_states_tell_where_the_log_stands(string records)
     {
         var wal = new ForgedWal();
@@ -58,6 +59,14 @@ public sealed class WalRecordTests
     [TestCase("05 06", ExpectedResult = "True False")]
     public string A_record_of_the_checksum_must_agree_with_the_chain_once_that_has_begun(string sums) =>
         Listed(new WalSegment(FileOf([.. Hex(sums).SelectMany(sum => Hex($"0400000000000084 0804 10{sum:x2} 00000000"))])).Records().Select(record => record.Intact));
+
+    [Test]
+    public void An_entry_knows_where_its_record_stands()
+    {
+        var entry = WalEntry.Parse(new WalRecord(WalRecordType.Entry, ForgedWal.EntryOf(1, 2, []), 8, 32, Intact: true), "f")!;
+
+        Assert.That((entry.File, entry.Offset, entry.End), Is.EqualTo(("f", 8L, 32L)));
+    }
 
     private static WalLog Read(byte[] segment)
     {
