@@ -13,7 +13,7 @@ public sealed class SnappyFramesTests
     [TestCase(Plain + "02 050000 00000000 63" + Plain, ExpectedResult = "ab")]
     [TestCase(Plain + "7f 050000 00000000 63", ExpectedResult = "ab")]
     [TestCase(Plain + "01 06", ExpectedResult = "ab")]
-    [TestCase(Plain + "01 040000 00000000", ExpectedResult = "ab")]
+    [TestCase(Plain + "01 030000 000000" + Plain, ExpectedResult = "ab")]
     [TestCase(Plain + "00 080000 00000000", ExpectedResult = "ab")]
     [TestCase(Plain + "01 080000 00000000 63", ExpectedResult = "abc")]
     public string Chunks_are_read_until_something_else_stands_there(string frames) => TextOf(Drain(new SnappyFrames(new MemoryStream(Hex(frames)))));
