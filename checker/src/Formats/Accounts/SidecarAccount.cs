@@ -9,6 +9,8 @@ internal static class SidecarAccount
 {
     private const int DepthOfKeyFields = 3;
 
+    private static ReadOnlySpan<byte> ByteOrderMark => [0xEF, 0xBB, 0xBF];
+
     public static void Add(DiskFile file, FileAccount account)
     {
         if (SidecarReader.Read(file, out _) is null)
@@ -16,16 +18,17 @@ internal static class SidecarAccount
         using var stream = file.Open();
         var bytes = new byte[file.Length];
         var json = bytes.AsSpan(0, stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false));
-        var reader = new Utf8JsonReader(json);
+        var start = json.StartsWith(ByteOrderMark) ? ByteOrderMark.Length : 0;
+        var reader = new Utf8JsonReader(json[start..]);
         var known = 0L;
         while (reader.Read())
         {
             // Keys are listed by their numbers.
             if (reader.TokenType != JsonTokenType.PropertyName || IsKnown(reader))
                 continue;
-            account.Parsed.Add(known, reader.TokenStartIndex);
+            account.Parsed.Add(known, start + reader.TokenStartIndex);
             reader.Skip();
-            known = reader.BytesConsumed;
+            known = start + reader.BytesConsumed;
         }
 
         account.Parsed.Add(known, file.Length);
@@ -34,9 +37,17 @@ internal static class SidecarAccount
     /// <summary>Whether a field is one of a sidecar. Nothing reads when a key was made, so that must at least be a time.</summary>
     private static bool IsKnown(Utf8JsonReader reader)
     {
-        var name = reader.GetString()!;
-        if (name == "created")
-            return reader.Read() && reader.TokenType == JsonTokenType.String && reader.TryGetDateTimeOffset(out _);
-        return SidecarReader.Words.Contains(name) || (reader.CurrentDepth == DepthOfKeyFields - 1 && uint.TryParse(name, out _));
+        try
+        {
+            var name = reader.GetString()!;
+            if (name == "created")
+                return reader.Read() && reader.TokenType == JsonTokenType.String && reader.TryGetDateTimeOffset(out _);
+            return SidecarReader.Words.Contains(name) || (reader.CurrentDepth == DepthOfKeyFields - 1 && uint.TryParse(name, out _));
+        }
+        catch (InvalidOperationException)
+        {
+            // Its name or its time is no Unicode.
+            return false;
+        }
     }
 }

@@ -19,10 +19,10 @@ internal sealed class ByteRanges
     public IEnumerable<(long Start, long End)> Gaps(long length)
     {
         var position = 0L;
-        foreach (var (start, end) in _ranges.OrderBy(range => range.Start))
+        foreach (var (start, end) in _ranges.Where(range => range.Start < length).OrderBy(range => range.Start))
         {
             if (start > position)
-                yield return (position, Math.Min(start, length));
+                yield return (position, start);
             position = Math.Max(position, end);
         }
 

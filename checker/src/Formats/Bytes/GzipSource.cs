@@ -69,8 +69,13 @@ internal sealed class GzipSource(Stream file) : ReadOnlyStream
                 return true;
             var next = _buffer.AsSpan(_at, _length - _at);
             var begin = next.IndexOfAnyExcept((byte)0);
-            if (begin == 0 && next[0] == 0x1f)
+            if (begin >= 0 && next[begin] == 0x1f)
+            {
+                // The trailer of an empty member is all zeros, and may have been found too early.
+                _at += begin;
                 return false;
+            }
+
             if (begin >= 0)
                 throw new InvalidDataException("something follows the end of its gzip stream that is not packed: unpack it, and judge the whole");
             _at = _length;

@@ -36,7 +36,7 @@ public sealed class TarImage : IDisposable
     public static bool Begins(ReadOnlySpan<byte> head) => head is [0x1F, 0x8B, ..] || TarHeader.IsHeader(head);
 
     /// <summary>Reads a whole archive; a gzip header at its beginning is recognised.</summary>
-    /// <param name="archive">The archive, read to its end and left open.</param>
+    /// <param name="archive">The archive, read to its end and closed.</param>
     /// <param name="maximumBytes">The most bytes, zeros not counted, that may be spilled.</param>
     /// <exception cref="InvalidDataException">The archive is damaged, or larger than the limit.</exception>
     public static TarImage Read(Stream archive, long maximumBytes = 64L << 30)
@@ -94,11 +94,16 @@ public sealed class TarImage : IDisposable
     private DiskFile SpillOne(TarWalk tar, TarMember member, ref long left)
     {
         var path = System.IO.Path.Combine(_spill.FullName, _files.Count.ToString("x8", provider: null));
-        using (var target = new FileStream(path, FileMode.CreateNew, FileAccess.Write, FileShare.None, bufferSize: 0))
+        try
         {
+            using var target = new FileStream(path, FileMode.CreateNew, FileAccess.Write, FileShare.None, bufferSize: 0);
             foreach (var extent in member.Extents)
                 CopySparse(tar, extent, target, ref left);
             target.SetLength(member.Length);
+        }
+        catch (ArgumentOutOfRangeException exception)
+        {
+            throw new InvalidDataException("a sparse file in the archive is longer than this file system allows", exception);
         }
 
         return FolderImage.File(Normalise(member.Name), path) with { Mode = member.Mode };
@@ -134,6 +139,8 @@ public sealed class TarImage : IDisposable
 
     private bool LeadsInside((string Name, string Target) link)
     {
+        if (link.Name.Contains('\0') || link.Target.Contains('\0'))
+            return false;
         var folder = "/" + Normalise(link.Name);
         var target = System.IO.Path.GetFullPath(link.Target, folder[..Math.Max(1, folder.LastIndexOf('/'))]).TrimStart('/');
         return _files.Exists(file => file.Path == target || file.Path.StartsWith(target + "/", StringComparison.Ordinal));

@@ -32,10 +32,9 @@ internal static class Batch
 
     private static bool? HasValue(PebbleOperationKind kind) => kind switch
     {
-        PebbleOperationKind.Delete or PebbleOperationKind.SingleDelete or PebbleOperationKind.LogData
-            or PebbleOperationKind.IngestTable or PebbleOperationKind.RangeKeyDelete => false,
+        PebbleOperationKind.Delete or PebbleOperationKind.SingleDelete or PebbleOperationKind.LogData or PebbleOperationKind.IngestTable => false,
         PebbleOperationKind.Set or PebbleOperationKind.Merge or PebbleOperationKind.SetWithDelete or PebbleOperationKind.RangeDelete
-            or PebbleOperationKind.DeleteSized or PebbleOperationKind.RangeKeySet or PebbleOperationKind.RangeKeyUnset => true,
+            or PebbleOperationKind.DeleteSized or PebbleOperationKind.RangeKeySet or PebbleOperationKind.RangeKeyUnset or PebbleOperationKind.RangeKeyDelete => true,
         _ => null,
     };
 }

@@ -154,7 +154,7 @@ internal sealed class TableFile : IDisposable
 
     private int IndexLevels(BlockHandle properties)
     {
-        foreach (var (name, value) in Entries(properties, "properties"))
+        foreach (var (name, value) in Entries(properties, "block of properties"))
         {
             if (name.AsSpan().SequenceEqual("rocksdb.block.based.table.index.type"u8) && value.Length >= sizeof(uint))
                 return BinaryPrimitives.ReadInt32LittleEndian(value.Span) == TwoLevelIndex ? TwoLevelIndex : 1;

@@ -62,8 +62,10 @@ internal static class SidecarPlace
         var found = 0;
         while (found < path.Length && reader.Read())
         {
-            if (reader.TokenType != JsonTokenType.PropertyName || reader.CurrentDepth != found + 1)
+            if (reader.TokenType != JsonTokenType.PropertyName)
                 continue;
+            if (reader.CurrentDepth != found + 1)
+                break;
             if (reader.ValueTextEquals(path[found]))
             {
                 place = reader.TokenStartIndex;

@@ -23,7 +23,7 @@ internal static class SqliteRecord
                 return false;
             }
 
-            columns.Add(type == 0 ? null : record.Slice(at, size));
+            columns.Add(type == 0 ? (ReadOnlyMemory<byte>?)null : record.Slice(at, size));
             at += size;
         }
 

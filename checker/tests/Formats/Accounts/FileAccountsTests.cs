@@ -1,3 +1,4 @@
+using System.Text;
 using Elastickv.Jepsen.Checker.Formats.Accounts;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
@@ -115,6 +116,22 @@ public sealed class FileAccountsTests
     public void A_row_of_the_schema_with_too_few_columns_names_no_tree()
     {
         Assert.That(Count("a.db", [.. ForgedDatabase.FirstPage(ForgedDatabase.Cell("table")), .. Filled(512)]), Is.EqualTo((512, 0)));
+    }
+
+    [Test]
+    public void A_field_whose_name_or_time_is_no_text_is_not_accounted_for([Values("\"?\":1", "\"\\ud800\":1", "\"created\":\"2026-01-02\\ud800\"")] string field)
+    {
+        var file = FileOf([.. Encoding.Latin1.GetBytes("{" + field.Replace('?', 'ÿ') + ","), .. Upstream.Sidecar[1..]], "keys.json");
+
+        Assert.That(Listed(FileAccounts.Of(ImageOf(), file).Parsed.Gaps(file.Length)), Is.EqualTo($"(1, {1 + field.Length})"));
+    }
+
+    [Test]
+    public void A_sidecar_may_begin_with_a_byte_order_mark()
+    {
+        var file = FileOf([.. Utf8("\uFEFF{\"a\":1,"), .. Upstream.Sidecar[1..]], "keys.json");
+
+        Assert.That(Listed(FileAccounts.Of(ImageOf(), file).Parsed.Gaps(file.Length)), Is.EqualTo("(4, 9)"));
     }
 
     private static (int Parsed, int LeftBehind) Count(string path, byte[] content)

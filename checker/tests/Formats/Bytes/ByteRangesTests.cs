@@ -20,4 +20,13 @@ public sealed class ByteRangesTests
         copy.Add(ranges);
         return $"{Listed(copy.Gaps(10))}, {copy.LengthIn(10)} covered";
     }
+
+    [Test]
+    public void Ranges_beyond_the_file_cover_nothing()
+    {
+        var ranges = new ByteRanges();
+        ranges.Add(0, 12);
+        ranges.Add(14, 16);
+        Assert.That((ranges.Gaps(10).Count(), ranges.LengthIn(10)), Is.EqualTo((0, 10L)));
+    }
 }

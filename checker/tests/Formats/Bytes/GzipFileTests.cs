@@ -65,6 +65,12 @@ public sealed class GzipFileTests
         Assert.That(Unpacked(Member(Filled(length))), Has.Length.EqualTo(length));
     }
 
+    [Test]
+    public void An_empty_member_as_gzip_writes_it_may_stand_before_another()
+    {
+        Assert.That(Unpacked([.. Hex("1f8b0800000000000003 0300 00000000 00000000"), .. Member(Utf8("a"))]), Is.EqualTo("a"));
+    }
+
     private static string Unpacked(byte[] file) => TextOf(Drain(new GzipFile(new MemoryStream(file))));
 
     /// <summary>One stored block: 23 bytes more than its content.</summary>

@@ -56,4 +56,21 @@ public sealed class TarContentTests
     {
         Assert.That(() => TarImage.Read(new MemoryStream()), Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("it ends before its end mark: it was cut off"));
     }
+
+    [Test]
+    public void A_link_whose_name_or_target_no_file_system_allows_leads_nowhere([Values("path=a?/b linkpath=c", "linkpath=a?b")] string records)
+    {
+        using var archive = TarImage.Read(ForgedArchive.Of(ForgedArchive.Pax(records.Replace('?', '\0')), ForgedArchive.Member('2', "link")));
+
+        Assert.That(archive.Unseen, Has.Length.EqualTo(1));
+    }
+
+    /// <summary>Where a file system allows it, what follows it in this archive is refused instead.</summary>
+    [Test]
+    public void A_sparse_file_that_is_longer_than_the_file_system_allows_is_refused()
+    {
+        var archive = ForgedArchive.Of(ForgedArchive.Pax($"GNU.sparse.size={long.MaxValue} GNU.sparse.map="), ForgedArchive.Member('0', "a"), Filled(512));
+
+        Assert.That(() => TarImage.Read(archive), Throws.TypeOf<InvalidDataException>());
+    }
 }

@@ -14,6 +14,7 @@ public sealed class BatchTests
     [TestCase("00 016b  63 016b", ExpectedResult = "False 5:Delete:k=")]
     [TestCase("01 016b 0276", ExpectedResult = "False ")]
     [TestCase("00 026b", ExpectedResult = "False ")]
+    [TestCase("13 0161 017a  00 016b", ExpectedResult = "True 5:RangeKeyDelete:a=z 6:Delete:k=")]
     public string Operations_are_numbered_and_read_as_far_as_they_are_legal(string body)
     {
         var operations = new List<PebbleOperation>();

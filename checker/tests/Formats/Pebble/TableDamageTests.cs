@@ -70,7 +70,7 @@ public sealed class TableDamageTests
     }
 
     [TestCase("pebble.value_index", ExpectedResult = "Set 7 k=v(26, the index of its value blocks is malformed)")]
-    [TestCase("rocksdb.properties", ExpectedResult = "Set 7 k=v(26, the properties is malformed)")]
+    [TestCase("rocksdb.properties", ExpectedResult = "Set 7 k=v(26, the block of properties is malformed)")]
     [TestCase("filter", ExpectedResult = "Set 7 k=v")]
     public string Only_known_meta_blocks_are_looked_into(string name)
     {

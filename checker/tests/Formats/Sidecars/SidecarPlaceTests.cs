@@ -10,6 +10,7 @@ public sealed class SidecarPlaceTests
     [TestCase("a b", ExpectedResult = 6L)]
     [TestCase("b c", ExpectedResult = 26L)]
     [TestCase("b z", ExpectedResult = 13L)]
+    [TestCase("a c", ExpectedResult = 1L)]
     [TestCase("z", ExpectedResult = 0L)]
     public long A_path_leads_as_far_as_it_can(string path) => SidecarPlace.Of(FileOf(Utf8("""{"a":{"b":1},"b":{"a":"c","c":2}}""")), path.Split(' '));
 

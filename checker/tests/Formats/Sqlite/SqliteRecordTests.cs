@@ -34,4 +34,12 @@ public sealed class SqliteRecordTests
     [TestCase(64, ExpectedResult = true)]
     [TestCase(65, ExpectedResult = false)]
     public bool A_record_has_up_to_64_columns(int count) => SqliteRecord.TryRead((byte[])[(byte)(count + 1), .. new byte[count]], []);
+
+    [Test]
+    public void A_column_of_NULL_is_not_an_empty_one()
+    {
+        var columns = new List<ReadOnlyMemory<byte>?>();
+
+        Assert.That((SqliteRecord.TryRead(Hex("03 00 0c"), columns), columns[0].HasValue, columns[1].HasValue), Is.EqualTo((true, false, true)));
+    }
 }

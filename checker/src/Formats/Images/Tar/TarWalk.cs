@@ -27,7 +27,6 @@ public sealed class TarWalk(Stream archive)
     /// <exception cref="InvalidDataException">The archive is damaged or cut off.</exception>
     public TarMember? Next()
     {
-        SkipRest();
         var next = new PaxRecords();
         string? name = null, link = null;
         while (ReadHeader() is { } header)
@@ -52,7 +51,6 @@ public sealed class TarWalk(Stream archive)
                 default:
                     if (Member(header, name, link, next) is { } member)
                         return member;
-                    SkipRest();
                     (name, link, next) = (null, null, new PaxRecords());
                     break;
             }
@@ -174,7 +172,6 @@ public sealed class TarWalk(Stream archive)
             throw new InvalidDataException("a name or an extended header of the archive is too long");
         var bytes = new byte[_left];
         Read(bytes);
-        SkipRest();
         return bytes;
     }
 
