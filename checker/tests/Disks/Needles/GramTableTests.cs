@@ -42,6 +42,34 @@ public sealed class GramTableTests
         Assert.That(table.Steps, Is.EqualTo(Many));
     }
 
+    /// <summary>Four entries of six bits in a word: three given bits are all set in about one case of twenty-two.</summary>
+    [Test]
+    public void Each_half_of_a_full_filter_of_two_bytes_an_entry_lets_few_strangers_pass()
+    {
+        var random = new Random(1);
+        ulong Next() => (ulong)random.NextInt64(long.MinValue, long.MaxValue);
+        var table = new GramTable(1024);
+        for (var number = 1U; number <= 1024; number++)
+            table.Add(Next(), number);
+
+        var strangers = Enumerable.Range(0, 5000).Select(_ => Next()).ToList();
+
+        Assert.That(table.Filter, Has.Length.EqualTo(256));
+        Assert.That(strangers.Count(hash => GramTable.MayHold(table.Filter[hash >> table.FilterShift], hash)), Is.LessThan(5000 / 16));
+        Assert.That(strangers.Count(hash => GramTable.MayHoldIndeed(table.Filter[hash >> table.FilterShift], hash)), Is.LessThan(5000 / 16));
+    }
+
+    [Test]
+    public void Hashes_that_want_one_slot_take_the_next_and_each_look_is_counted()
+    {
+        var table = new GramTable(2);
+
+        table.Add(Hash, 1);
+        table.Add(Hash + 1, 2);
+
+        Assert.That((table.Steps, table.Find(Hash + 1), table.Find(Hash + 2)), Is.EqualTo((3L, 2U, 0U)));
+    }
+
     private static List<uint> Numbers(GramTable table, ulong hash)
     {
         var numbers = new List<uint>();

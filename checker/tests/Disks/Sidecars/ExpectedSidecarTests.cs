@@ -1,4 +1,6 @@
+using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
@@ -13,6 +15,55 @@ public sealed class ExpectedSidecarTests
 
     [Test]
     public void A_log_that_shows_everything_since_convicts() => Assert.That(Kinds(lastFrom: 105), Does.Contain("sidecar-not-as-logged"));
+
+    /// <summary>The first two entries that enable name keys which are not active.</summary>
+    [Test]
+    public void Each_field_that_the_log_tells_otherwise_is_named()
+    {
+        ForgedEntry[] log = [Sketch.Rotate(5, 1), Sketch.Rotate(6, 2), Sketch.Enable(7, 3), Sketch.Enable(8, 4), Sketch.Enable(9, 1), Sketch.Enable(10, 2)];
+
+        Assert.That(Differences(sidecar => sidecar with { RaftAppliedIndex = 9 }, log), Is.EqualTo(
+        [
+            "active: seals values under key 3, though by the log key 1 is the active one",
+            "active: seals the log under key 4, though by the log key 2 is the active one",
+            "storage_envelope_cutover_index: has the storage cutover 100, which by the log is 9",
+            "raft_envelope_cutover_index: has the raft cutover 200, which by the log is 10",
+            "raft_applied_index: has applied index 9, and the log has a change of keys at index 10",
+        ]));
+    }
+
+    [TestCase(2, 0UL, 1)]
+    [TestCase(1, 0UL, 0)]
+    [TestCase(2, 8UL, 0)]
+    [TestCase(2, 9UL, 0)]
+    [TestCase(2, 10UL, 1)]
+    [TestCase(2, 11UL, 1)]
+    public void A_cutover_is_wrong_only_where_the_log_would_show_it(int version, ulong cutover, int differences) => Assert.That(
+        Differences(sidecar => sidecar with { Version = version, StorageCutover = cutover }, Sketch.Enable(9, 1), Sketch.Entry(10, [])), Has.Length.EqualTo(differences));
+
+    [Test]
+    public void A_sidecar_that_is_ahead_of_all_logs_may_have_other_keys() => Assert.That(Differences(sidecar => sidecar, Sketch.Rotate(5, 1), Sketch.Rotate(6, 2)), Is.Empty);
+
+    [Test]
+    public void What_is_not_committed_changes_nothing() => Assert.That(Differences(sidecar => sidecar, Sketch.Rotate(401, 1)), Is.Empty);
+
+    [Test]
+    public void Behind_a_gap_any_key_may_be_the_active_one()
+    {
+        ForgedEntry[] log = [Sketch.Rotate(5, 1), Sketch.Rotate(6, 2), Sketch.Enable(9, 3), Sketch.Enable(10, 4)];
+        var run = Sketch.Run(Sketch.Node("n1", log[..2]), Sketch.Node("n2", log[2..]));
+        using var keys = new DiskKeys(run);
+
+        Assert.That(ExpectedSidecar.Of(run, keys).Differences(keys.SidecarOf(run.Disks[0])!).Select(difference => difference.What), Is.EqualTo(
+            ["has the storage cutover 100, which by the log is 9", "has the raft cutover 200, which by the log is 10"]));
+    }
+
+    private static string[] Differences(Func<Sidecar, Sidecar> change, params ForgedEntry[] log)
+    {
+        var run = Sketch.Run(Sketch.Node("n1", log));
+        using var keys = new DiskKeys(run);
+        return [.. ExpectedSidecar.Of(run, keys).Differences(change(keys.SidecarOf(run.Disks[0])!)).Select(difference => $"{difference.Path.Single()}: {difference.What}")];
+    }
 
     /// <summary>The storage key was changed to 1 at 110 and, if any log ever did so, to 3 at 300, where the last capture shows another entry.</summary>
     private static IEnumerable<string> Kinds(ulong lastFrom)

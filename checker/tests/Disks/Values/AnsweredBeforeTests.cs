@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Tests.Forge;
@@ -32,6 +33,23 @@ public sealed class AnsweredBeforeTests
         var run = Run("n1", "n2", "n3");
 
         Assert.That(In(run with { Timeline = [.. run.Timeline.Where(happened => happened.Kind != RunEventKind.Healed)] }, applied: 329), Is.Null);
+    }
+
+    [Test]
+    public void An_earlier_capture_does_not_count()
+    {
+        var run = Run("n2", "n3");
+
+        Assert.That(In(run with { Timeline = [new RunEvent(5, RunEventKind.Capture, "early", [], null), .. run.Timeline] }, applied: 329), Is.EqualTo(2));
+    }
+
+    [Test]
+    public void A_log_that_cannot_be_read_may_hold_any_proposal()
+    {
+        var run = Run("n2", "n3");
+        var unreadable = new DiskImage("n1", "final", [new DiskFile(Sketch.Wal, 4096, () => throw new IOException())]);
+
+        Assert.That(In(run with { Disks = run.Disks.Add(unreadable) }, applied: 329), Is.Null);
     }
 
     private static long? In(RunRecord run, ulong applied) =>

@@ -1,0 +1,44 @@
+using Elastickv.Jepsen.Checker.Disks.Audits;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
+
+public sealed class DiskFactsTests
+{
+    [Test]
+    public void Keys_are_counted_once_and_are_active_by_the_last_capture()
+    {
+        var facts = DiskFacts.Of(Sketch.RunOf(Sketch.Node("n1").WithSidecar("\"storage\": 3", "\"storage\": 1").Image("early"), Sketch.Node("n1").Image("final")));
+
+        Assert.That((facts.Sidecars, facts.WrappedKeys, facts.StorageCutover, facts.RaftCutover), Is.EqualTo((2, 4, 100UL, 200UL)));
+        Assert.That(facts.Keys.Select(key => (key.Id, key.IsActive)), Is.EqualTo([(1U, false), (2U, false), (3U, true), (4U, true)]));
+    }
+
+    [Test]
+    public void Without_sidecars_nothing_has_begun() => Assert.That(DiskFacts.Of(Sketch.Run(Sketch.Node("n1").WithoutSidecar())).Phases, Is.EqualTo([Phase.Phase0]));
+
+    [Test]
+    public void The_first_rotation_that_was_not_lost_has_its_place_by_its_index()
+    {
+        var node = Sketch.Node("n1", Sketch.Rotate(150, 4, term: 1), Sketch.Rotate(150, 3), Sketch.Rotate(250, 4), Sketch.Rotate(260, 5));
+
+        Assert.That(DiskFacts.Of(Sketch.Run(node)).Phases, Is.EqualTo(TestRun.Rollout));
+    }
+
+    [TestCase(3, Phase.Phase0, Phase.Phase1, Phase.RotatedStorage, Phase.Phase2)]
+    [TestCase(4, Phase.Phase0, Phase.Phase1)]
+    [TestCase(4, Phase.RotatedStorage, Phase.Phase2)]
+    public void One_that_no_log_holds_has_it_by_the_values_or_else_comes_last(int place, params string[] written)
+    {
+        var run = Sketch.Run(Sketch.Node("n1")) with { Canaries = [.. written.Select(phase => new Canary(phase, "k", default, Acked: true))] };
+
+        Assert.That(DiskFacts.Of(run).Phases.IndexOf(Phase.RotatedStorage), Is.EqualTo(place));
+    }
+
+    [Test]
+    public void Keys_of_one_purpose_show_no_rotation_of_the_other() => Assert.That(
+        DiskFacts.Of(Sketch.Run(Sketch.Node("n1").WithSidecar("\"raft\",", "\"storage\",").WithSidecar("\"raft\": 4", "\"raft\": 0"))).Phases,
+        Is.EqualTo([Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.Phase2, Phase.RotatedStorage]));
+}

@@ -1,0 +1,39 @@
+using Elastickv.Jepsen.Checker.Disks.Envelopes;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
+
+public sealed class EntryAuditorTests
+{
+    [Test]
+    public void Up_to_the_cutover_itself_reserved_opcodes_are_found([Range(5, 8)] int opcode) => Assert.That(
+        Check(Sketch.Node("n1", Sketch.Entry(200, [(byte)opcode]))).Findings.Said().SingleOrDefault(),
+        Is.EqualTo(opcode is 6 or 7 ? $"opcode-reserved: entry 200 (term 2) in the Raft log of n1 has the reserved opcode 0{opcode}" : null));
+
+    [Test]
+    public void Entries_are_counted_by_how_they_are_stored()
+    {
+        var result = Check(Sketch.Node("n1", new ForgedEntry(2, 199, []), Sketch.Entry(200, [2]), Sketch.Entry(201, [2]), Sketch.Entry(202, [2])));
+
+        Assert.That(result.Findings, Is.Empty);
+        Assert.That(result.Looked.Select(count => $"{count.Key} {count.Value}"), Is.EqualTo(
+            ["clear-entries 1", "keys 4", "opened-entries 2", "opened-entries-key-2 2", "sealed-entries 2", "wal-entries 4", "wal-files 1"]));
+    }
+
+    [TestCase(0, 1)]
+    [TestCase(1, 0)]
+    public void What_has_a_flag_is_no_raft_envelope(byte flag, int findings) => Assert.That(
+        Check(Sketch.Node("n1", Sketch.Entry(5, Sealer.Envelope(Sketch.Key(2), 2, new byte[12], [2], [0x52, 1, 0, 0, 0, 2], flag)))).Findings, Has.Length.EqualTo(findings));
+
+    [Test]
+    public void A_new_key_that_nobody_uses_is_a_doubt_once_the_old_one_is_used([Values] bool isUsed) => Assert.That(
+        Check(Sketch.Node("n1", Sketch.Rotate(201, 4), isUsed ? Sketch.Entry(202, [2]) : new ForgedEntry(2, 202, []))).Findings.Said().SingleOrDefault(),
+        Is.EqualTo(isUsed ? "rotation-without-effect? nothing in any Raft log is sealed under key 4, which was to replace the one before at index 201" : null));
+
+    [Test]
+    public void The_first_use_of_a_key_in_one_log_tells_nothing_of_another() => Assert.That(
+        Check(Sketch.Node("n1", Sketch.Rotate(201, 4), Sketch.Entry(202, [2], key: 4)), Sketch.Node("n2", Sketch.Entry(900, [2]))).Findings, Is.Empty);
+
+    private static CheckResult Check(params ForgedNode[] nodes) => new EnvelopeChecker().Check(Sketch.Run(nodes), CancellationToken.None);
+}

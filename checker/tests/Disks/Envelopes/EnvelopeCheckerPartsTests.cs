@@ -1,0 +1,59 @@
+using Elastickv.Jepsen.Checker.Disks.Envelopes;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
+
+public sealed class EnvelopeCheckerPartsTests
+{
+    [Test]
+    public void Each_disk_must_show_something_of_its_own()
+    {
+        var result = Check(Sketch.Run(Sketch.Node("n1", Sketch.Empty(2, 2)).WithStore(Sketch.Applied(2)), Sketch.Node("n2")));
+
+        Assert.That(result.Findings.Select(found => (result.Checker, found.Kind, found.Node)), Is.EqualTo([("envelopes", "nothing-read", "n2")]));
+    }
+
+    [TestCase(true, true, CanaryType.Text, CanaryType.ListItem)]
+    [TestCase(true, false, CanaryType.ListItem)]
+    [TestCase(false, false, CanaryType.Text)]
+    public void Where_there_are_rows_and_any_string_was_written_one_must_be_compared(bool hasRows, bool isDoubt, params string[] types)
+    {
+        var run = Sketch.Run(Sketch.Node("n1", Sketch.Empty(2, 2)).WithStore(hasRows ? [Sketch.Applied(2)] : []));
+
+        var result = Check(run with { Canaries = [.. types.Select(type => new Canary(Phase.Phase0, "k", new byte[40], Acked: false) { Type = type })] });
+
+        Assert.That(result.Findings.SingleOrDefault()?.Kind, Is.EqualTo(isDoubt ? "control-dark" : null));
+    }
+
+    [Test]
+    public void One_cursor_of_a_rewrite_allows_sealed_rows_below_the_cutover([Values] bool hasCursor)
+    {
+        var third = hasCursor ? new ForgedRow([.. "!encryption|rewrite|cursor|"u8], [1]) : Sketch.Applied(100);
+
+        var result = Check(Sketch.Run(Sketch.Node("n1").WithSnapshot(100, Sketch.Writer(1, "n1"), Sketch.Sealed("a", 5), third)));
+
+        Assert.That(result.Findings.SingleOrDefault()?.Kind, Is.EqualTo(hasCursor ? null : "sealed-too-early"));
+    }
+
+    [Test]
+    public void A_row_without_an_index_is_judged_by_earlier_snapshots_and_its_value_by_what_clients_saw()
+    {
+        var run = Sketch.Run(Sketch.Node("n1").WithSnapshot(100).WithSnapshot(150, Sealer.Clear("!redis|str|k", 5, Sealer.StringBody(new byte[40]))));
+
+        var result = Check(run with { Canaries = [new Canary(Phase.Phase0, "k", new byte[40], Acked: true)] });
+
+        Assert.That((result.Findings.Single().Kind, result.Looked["newest-values-compared"]), Is.EqualTo(("clear-after-cutover", 1L)));
+    }
+
+    [Test]
+    public void A_store_is_measured_against_the_furthest_snapshot()
+    {
+        var node = Sketch.Node("n1").CommittedTo(0).WithFile("raft-engine", []).WithSnapshot(90, Sketch.Applied(90)).WithSnapshot(95).WithStore(Sketch.Applied(5));
+
+        Assert.That(Check(Sketch.Run(node)).Findings.Said(), Has.One.Contains("behind index 5: its log is committed, or its snapshots reach, up to 90"));
+    }
+
+    private static CheckResult Check(RunRecord run) => new EnvelopeChecker().Check(run, CancellationToken.None);
+}

@@ -1,0 +1,62 @@
+using Elastickv.Jepsen.Checker.Disks.Envelopes;
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
+
+public sealed class MissingPartsOfFolderTests
+{
+    [Test]
+    public void A_folder_has_its_marks_a_store_and_a_log_without_holes() => Assert.That(
+        Lacks(Sketch.Node("n1", [.. Sketch.Empty(5, 6), .. Sketch.Empty(400, 400)])),
+        Is.EqualTo([RaftPeers.FileName, "its store (fsm.db)", "the entries 7 to 399 of its Raft log"]));
+
+    [Test]
+    public void A_store_of_Pebble_has_its_small_files() => Assert.That(
+        Lacks(Sketch.Node("n1").WithStore()), Does.Contain("the settings of its store (fsm.db/OPTIONS-…)").And.No.Member("its store (fsm.db)"));
+
+    [TestCase(1UL, false, false, null)]
+    [TestCase(2UL, false, true, "the Raft snapshot of index 2, of which its log tells")]
+    [TestCase(2UL, true, false, "the store's snapshot of index 2, which its Raft snapshot names")]
+    [TestCase(2UL, true, true, null)]
+    public void A_snapshot_has_two_files(ulong index, bool hasToken, bool hasRows, string? lacked)
+    {
+        var node = Sketch.Node("n1", new ForgedEntry(2, index, []) { IsSnapshot = true })
+            .WithFile("data/n1/snap/a.snap", ForgedSnapshot.Token(hasToken ? index : 9, 0)).WithSnapshot(hasRows ? index : 9);
+
+        Assert.That(Lacks(node).SingleOrDefault(lack => lack.Contains("snapshot", StringComparison.Ordinal)), Is.EqualTo(lacked));
+    }
+
+    [TestCase(336UL, 0)]
+    [TestCase(335UL, 1)]
+    public void A_store_at_rest_is_at_most_64_entries_behind(ulong applied, int doubts) =>
+        Assert.That(Lacks(Sketch.Node("n1"), applied), Has.Exactly(doubts).StartsWith("what its store wrote behind"));
+
+    [Test]
+    public void Small_files_are_read_in_the_last_capture_only()
+    {
+        var node = Sketch.Node("n1").WithFile("raft-engine", [0xFF]);
+
+        var findings = Judge(Sketch.RunOf(node.Image("early"), node.Image("final")), 0);
+
+        Assert.That(findings[0].Whereabouts(), Is.EqualTo("n1 early"));
+        Assert.That(findings.Where(found => found.Kind == "unreadable").Select(found => (found.Whereabouts(), found.Message)), Is.EqualTo(
+            [("n1 final raft-engine", "raft-engine of n1 cannot be read: what it tells was not judged")]));
+    }
+
+    private static IEnumerable<string> Lacks(ForgedNode node, ulong applied = 0) => Judge(Sketch.Run(node.WithFile("raft-engine", [.. "etcd\n"u8])), applied)
+        .Select(found => found.Message["the disk of n1 (final) lacks ".Length..^": it was not judged".Length]);
+
+    private static Finding[] Judge(RunRecord run, ulong applied)
+    {
+        using var keys = new DiskKeys(run);
+        var notes = new AuditNotes();
+        foreach (var image in run.Disks)
+            new MissingParts(keys, new RestingCaptures(run), new CaptureMoments(run), notes).Judge(image, DiskWalk.Entries(image, notes, _ => { }), applied, 0);
+        return [.. notes.Result().Findings];
+    }
+}

@@ -1,0 +1,76 @@
+using Elastickv.Jepsen.Checker.Disks.Envelopes;
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.Registry;
+using Elastickv.Jepsen.Checker.Disks.Values;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
+
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+public sealed class PlacedRowsTests
+{
+    private readonly AuditNotes _notes = new();
+
+    [Test]
+    public void Versions_are_judged_here_if_the_log_tells_their_index_or_they_are_deletions()
+    {
+        ForgedRow[] rows =
+        [
+            Sketch.Applied(150), Sealer.Tombstone("a", 5), Sealer.Clear("b", 5, []), Sketch.Sealed("c", 5, key: 2),
+            Sealer.Clear("d", Sketch.Version(100), []), Sketch.Sealed("e", Sketch.Version(101)),
+        ];
+
+        var judged = Judge(Sketch.Node("n1", Sketch.Put(100, "d", []), Sketch.Put(101, "e", [1])).WithSnapshot(150, rows));
+
+        Assert.That(judged, Is.EqualTo([false, true, false, false, true, true]));
+        Assert.That(_notes.Said(), Is.Empty);
+    }
+
+    [TestCase(100UL, "at index 101")]
+    [TestCase(102UL, "after index 102 was applied")]
+    public void The_later_of_what_log_and_store_tell_counts(ulong applied, string when)
+    {
+        Judge(Sketch.Node("n1", Sketch.Put(101, "a", [])).WithStore(Sketch.Applied(1), Sketch.Applied(applied), Sealer.Clear("a", Sketch.Version(101), new byte[40])));
+
+        Assert.That(_notes.Said(), Is.EqualTo([$"clear-after-cutover: the row of a on n1 is in clear, though it was written {when}, after the storage cutover (100)"]));
+    }
+
+    [TestCase(100UL, false, true)]
+    [TestCase(101UL, false, false)]
+    [TestCase(100UL, true, false)]
+    public void The_next_note_of_a_store_bounds_its_own_rows_and_not_those_of_a_snapshot(ulong applied, bool isRewritten, bool isFound)
+    {
+        Judge(Sketch.Node("n1").WithSnapshot(150, Sketch.Sealed("b", 6)).WithStore(Sketch.Writer(1, "n1"), Sketch.Sealed("a", 5), Sketch.Applied(applied)), isRewritten);
+
+        const string Said = "sealed-too-early: the row of a on n1 is sealed, though it was written by index 100, before the storage cutover (100)";
+        Assert.That(_notes.Said().SingleOrDefault(), Is.EqualTo(isFound ? Said : null));
+    }
+
+    [TestCase(150UL, 0, true)]
+    [TestCase(151UL, 0, false)]
+    [TestCase(150UL, 1, false)]
+    public void A_node_in_its_very_first_epoch_has_a_key_only_above_the_rotation(ulong index, int epoch, bool isFound)
+    {
+        var own = (ushort)epoch;
+
+        Judge(Sketch.Node("n2", Sketch.Rotate(150, 3)).WithSnapshot(index, Sketch.Writer(3, "n2", own, own), Sketch.Sealed("a", 5, key: 3, epoch: own, by: "n2")));
+
+        const string Said = "key-too-early: the row of a on n2 is sealed under key 3, which came with index 150, though it was written by index 150";
+        Assert.That(_notes.Said().SingleOrDefault(), Is.EqualTo(isFound ? Said : null));
+    }
+
+    private bool[] Judge(ForgedNode node, bool isRewritten = false)
+    {
+        var run = Sketch.Run(node);
+        using var keys = new DiskKeys(run);
+        var (committed, written) = (CommittedLog.Of(run), new WrittenValues(run));
+        var (rotations, writes) = (Rotations.Of(run, keys, committed), LogWrites.Of(run, keys, committed, versions: null));
+        var rows = new RowAuditor(keys, new RestingCaptures(run), written, new Origins(keys, written), new RetiredKeys(run, keys, rotations), writes, _notes);
+        var placed = new PlacedRows(run, keys, writes, rotations, new Lazy<KnownWriters>(KnownWriters.Of(run, keys)), isRewritten, rows);
+        return [.. RowSources.Of(run.Disks[0]).SelectMany(source => source.Read().Select(row => placed.TryJudge(source, row)))];
+    }
+}

@@ -1,0 +1,35 @@
+using Elastickv.Jepsen.Checker.Disks.Envelopes;
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
+
+public sealed class RotationEffectTests
+{
+    [TestCase(257, "n1", 201UL, true)]
+    [TestCase(300, "n1", 201UL, true)]
+    [TestCase(256, "n1", 201UL, false)]
+    [TestCase(257, "n2", 201UL, false)]
+    [TestCase(257, "n1", 200UL, false)]
+    [TestCase(0, "n1", 201UL, false)]
+    public void A_leader_that_knows_of_the_rotation_seals_only_what_was_at_work_under_the_old_key(int entries, string writer, ulong commit, bool isFound)
+    {
+        var run = Sketch.Run(Sketch.Node("n1", Sketch.Rotate(201, 4)).CommittedTo(commit));
+        using var keys = new DiskKeys(run);
+        var notes = new AuditNotes();
+        var log = DiskWalk.Entries(run.Disks[0], notes, _ => { });
+        var effect = new RotationEffect(keys, Rotations.Of(run, keys, CommittedLog.Of(run)), notes);
+
+        for (var index = 201UL; index <= 201 + (ulong)entries; index++)
+            effect.Take(run.Disks[0], log, Sketch.At(index), keys.Ring.Find(2)!, new Nonce(Sketch.Id(writer), 1, index));
+        var violation = notes.Said().SingleOrDefault();
+        effect.Close();
+
+        const string Said = "rotation-without-effect: n1 sealed more than 256 entries under key 2 after it knew that key 4 had replaced it at index 201";
+        Assert.That(violation, Is.EqualTo(isFound ? Said : null));
+        Assert.That(notes.Result().Findings.Count(found => found.IsDoubt), Is.EqualTo(Math.Min(entries, 1)));
+    }
+}

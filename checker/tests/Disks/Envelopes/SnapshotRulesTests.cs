@@ -1,0 +1,37 @@
+using Elastickv.Jepsen.Checker.Disks.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Snapshots;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
+
+public sealed class SnapshotRulesTests
+{
+    [TestCase(199UL, 198UL, null)]
+    [TestCase(199UL, 200UL, "is of index 199 by its name, and of index 200 by its content")]
+    [TestCase(200UL, 200UL, "carries no raft cutover, though that is 200: a node that restores it misreads the log")]
+    public void A_snapshot_holds_no_more_than_its_name_says_and_carries_a_cutover_that_it_reaches(ulong index, ulong applied, string? what)
+    {
+        var result = Check(Sketch.Node("n1").WithSnapshot(index, Sketch.Applied(applied)));
+
+        Assert.That(result.Findings.Said().SingleOrDefault(), Is.EqualTo(what is null ? null : $"snapshot-header: the snapshot {index:x16}.fsm of n1 {what}"));
+        Assert.That(result.Looked["snapshot-headers"], Is.EqualTo(1));
+    }
+
+    [Test]
+    public void A_token_is_whole_and_names_its_own_index_and_the_checksum_of_that_snapshot()
+    {
+        const string Name = "2-0000000000000009.snap";
+        var node = Sketch.Node("n1").WithSnapshot(9, Sketch.Applied(9));
+        var checksum = SnapshotFile.ChecksumOf(RowSources.Of(node.Image("final")).Single().File)!.Value;
+        string? Said(byte[] token) => Check(node.WithFile($"data/n1/snap/{Name}", token)).Findings.Said().SingleOrDefault();
+
+        Assert.That(Said(ForgedSnapshot.Token(9, checksum)), Is.Null);
+        Assert.That(Said([1]), Is.EqualTo($"unreadable? the Raft snapshot {Name} of n1 is damaged: what it says was not compared"));
+        Assert.That(Said(ForgedSnapshot.Token(8, checksum)), Is.EqualTo($"snapshot-header: the snapshot {Name} of n1 names the snapshot of index 8"));
+        Assert.That(Said(ForgedSnapshot.Token(9, 7)), Does.EndWith($"checksum {checksum:x8}, and the Raft snapshot {Name} says 00000007: it is not the one that was taken"));
+    }
+
+    private static CheckResult Check(ForgedNode node) => new EnvelopeChecker().Check(Sketch.Run(node), CancellationToken.None);
+}

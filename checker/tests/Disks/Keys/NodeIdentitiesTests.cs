@@ -1,0 +1,39 @@
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Keys;
+
+public sealed class NodeIdentitiesTests
+{
+    [TestCase("host", "data/n1/group-1/wal/f", false, "n1")]
+    [TestCase("host", "group-1/wal/f", false, "group-1")]
+    [TestCase("host", "n1/wal/f", false, "n1")]
+    [TestCase("host", "wal/f", false, "host")]
+    [TestCase("host", "n1/wal/f", true, "n1")]
+    [TestCase("n2", "copy/wal/f", true, "n2")]
+    [TestCase("n2", "wal/f", true, "n2")]
+    [TestCase("n9", "n9/wal/f", true, "n9")]
+    public void The_folder_tells_unless_the_members_know_only_the_given_name(string given, string path, bool hasMembers, string raftId) =>
+        Assert.That(Identify(given, path, hasMembers), Is.EqualTo(new NodeIdentity(raftId)));
+
+    [TestCase("wal/f", true, "'host' (its members are n1, n2)")]
+    [TestCase("copy/wal/f", true, "'host', and no 'copy' as its folder is called (its members are n1, n2)")]
+    [TestCase("copy/wal/f", false, "'host', and no 'copy' as its folder is called")]
+    public void Names_that_neither_members_nor_registry_know_are_told(string path, bool hasMembers, string names)
+    {
+        var doubt = $"it is not known which node the disk given as host is of: the cluster has no member {names}. Give it by its raft id, as --disk RAFTID=PATH";
+
+        Assert.That(Identify("host", path, hasMembers, hasRegistry: !hasMembers), Is.EqualTo(new NodeIdentity("host", doubt, IsKnown: false)));
+    }
+
+    private static NodeIdentity Identify(string given, string path, bool hasMembers, bool hasRegistry = false)
+    {
+        static byte[] Member(ReadOnlySpan<byte> name) => [.. new byte[8], 0, 0, 0, 2, .. name, 0, 0, 0, 0];
+        var image = new Disk(given).With(path, [])
+            .With(RaftPeers.FileName, hasMembers ? [.. "EKVP"u8, 0, 0, 0, 1, .. new byte[8], 0, 0, 0, 2, .. Member("n1"u8), .. Member("n2"u8)] : [])
+            .With(Sketch.Store, hasRegistry ? Sketch.StoreLog(4, 1, Sketch.Writer(1, "n1")) : []).Image;
+        return new NodeIdentities(Sketch.RunOf(image))[image];
+    }
+}

@@ -1,0 +1,28 @@
+using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Logs;
+
+public sealed class LogStretchesTests
+{
+    [TestCase(3UL, 8UL, true)]
+    [TestCase(2UL, 8UL, false)]
+    [TestCase(3UL, 9UL, false)]
+    [TestCase(8UL, 8UL, true)]
+    [TestCase(9UL, 9UL, false)]
+    [TestCase(21UL, 22UL, true)]
+    public void Logs_complete_each_other_but_not_across_a_snapshot_that_was_installed(ulong first, ulong last, bool isHeld)
+    {
+        var run = Sketch.Run(
+            Sketch.Node("n1", [.. Sketch.Empty(6, 8), new ForgedEntry(2, 20, []) { IsSnapshot = true }, .. Sketch.Empty(21, 22)]), Sketch.Node("n2", Sketch.Empty(3, 5)));
+        var stretches = new LogStretches();
+        foreach (var image in run.Disks)
+        {
+            stretches.BeginLog();
+            DiskWalk.Entries(image, new AuditNotes(), stretches.Take);
+        }
+
+        Assert.That((stretches.Hold(first, last), stretches.Last), Is.EqualTo((isHeld, 22UL)));
+    }
+}

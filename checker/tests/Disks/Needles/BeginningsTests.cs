@@ -1,0 +1,16 @@
+using Elastickv.Jepsen.Checker.Disks.Needles;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
+
+public sealed class BeginningsTests
+{
+    [Test]
+    public void Only_what_was_added_passes([Values(0, 64, 65_535)] int added)
+    {
+        var beginnings = new Beginnings();
+
+        beginnings.Add((ushort)added);
+
+        Assert.That(Enumerable.Range(0, 1 << 16).Where(value => beginnings.Has((ushort)value)), Is.EqualTo([added]));
+    }
+}

@@ -1,0 +1,15 @@
+using Elastickv.Jepsen.Checker.Disks.Needles;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
+
+public sealed class LetterSetTests
+{
+    [Test]
+    public void What_stands_behind_the_text_is_no_part_of_a_run([Values(0, 10, 61, 100)] int before)
+    {
+        byte[] text = [.. new byte[before], .. "abcd"u8, .. new byte[200]];
+
+        Assert.That(Alphabets.Base32.IndexOfRun(text.AsSpan(0, before + 3), 4), Is.EqualTo(-1));
+        Assert.That(Alphabets.Base32.IndexOfRun(text.AsSpan(0, before + 4), 4), Is.EqualTo(before));
+    }
+}

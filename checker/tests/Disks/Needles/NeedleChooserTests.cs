@@ -1,0 +1,25 @@
+using Elastickv.Jepsen.Checker.Disks.Needles;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
+
+public sealed class NeedleChooserTests
+{
+    /// <summary>Twenty markers that share nothing stand beside those that begin alike.</summary>
+    [TestCase(16, 16, 40, 0)]
+    [TestCase(17, 16, 40, 16)]
+    [TestCase(260, 8, 100, 8)]
+    [TestCase(17, 16, 20, 4)]
+    [TestCase(17, 16, 17, 1)]
+    public void A_needle_begins_behind_what_more_than_sixteen_markers_share_as_far_as_there_is_room(int alike, int common, int length, int offset)
+    {
+        var random = new Random(1);
+        var markers = Enumerable.Range(0, alike + 20).Select(_ => new byte[length]).ToList();
+        markers.ForEach(random.NextBytes);
+        markers[..alike].ForEach(marker => Array.Clear(marker, 0, common));
+
+        var needles = NeedleChooser.Choose([.. markers]);
+
+        Assert.That(needles.Select(needle => needle.Offset), Is.EqualTo([.. Enumerable.Repeat(offset, alike), .. new int[20]]));
+        Assert.That(needles[0].Bytes.ToArray(), Is.EqualTo(markers[0].Skip(offset).Take(NeedleIndex.MaximumNeedle)));
+    }
+}

@@ -1,0 +1,9 @@
+using Elastickv.Jepsen.Checker.Disks.Needles;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
+
+public sealed class UnusedBitsTests
+{
+    [Test]
+    public void Bits_that_no_string_has_stand_in_each_byte() => Assert.That(UnusedBits.Of(["\u0001\u0003"u8.ToArray(), "A"u8.ToArray()]), Is.EqualTo(0xBCBCBCBCBCBCBCBC));
+}

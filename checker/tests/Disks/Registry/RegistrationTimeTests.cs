@@ -1,0 +1,35 @@
+using Elastickv.Jepsen.Checker.Disks.Registry;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Registry;
+
+public sealed class RegistrationTimeTests
+{
+    [TestCase(5, RunEventKind.NodeStart, "", "n1", true)]
+    [TestCase(6, RunEventKind.NodeStart, "", "n1", false)]
+    [TestCase(6, RunEventKind.NodeStart, "", "n2", true)]
+    [TestCase(6, RunEventKind.RolloutEnd, "", "n2", false)]
+    [TestCase(6, RunEventKind.Phase, "", "n2", false)]
+    [TestCase(6, RunEventKind.Capture, "early", "n1", true)]
+    [TestCase(0, RunEventKind.Note, RunNote.CaptureBegins, "n1", true)]
+    [TestCase(1, RunEventKind.Note, RunNote.CaptureBegins, "n1", false)]
+    [TestCase(15, RunEventKind.Note, RunNote.CaptureBegins, "n1", false)]
+    public void Fifteen_quiet_seconds_before_the_capture_are_enough(int second, string kind, string name, string node, bool isEnough) =>
+        Assert.That(WasEnough(At(1, RunEventKind.Healed), At(second, kind, name, node), At(20, RunEventKind.Capture, "final")), Is.EqualTo(isEnough));
+
+    [TestCase(0, "n1", false)]
+    [TestCase(1, "n1", true)]
+    [TestCase(2, "n2", false)]
+    public void So_is_the_word_of_the_leader_since(int second, string node, bool isEnough) => Assert.That(
+        WasEnough(At(1, RunEventKind.Healed), At(second, RunEventKind.Note, RunNote.WritersRegistered, node), At(3, RunEventKind.Capture, "final")), Is.EqualTo(isEnough));
+
+    [TestCase(RunEventKind.Healed)]
+    [TestCase(RunEventKind.Capture)]
+    public void A_time_without_a_beginning_or_an_end_is_enough(string kind) => Assert.That(WasEnough(At(1, kind, "final")), Is.True);
+
+    private static RunEvent At(int second, string kind, string name = "", string node = "n1") => new(second * 1_000_000_000L, kind, name, [node], null);
+
+    private static bool WasEnough(params RunEvent[] events) => new RegistrationTime(Sketch.Run() with { Timeline = [.. events] }).WasEnough(new Disk("n1").Image);
+}

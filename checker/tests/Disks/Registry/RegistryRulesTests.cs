@@ -1,0 +1,134 @@
+using Elastickv.Jepsen.Checker.Disks.Registry;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Registry;
+
+public sealed class RegistryRulesTests
+{
+    private const string Of = "the writer registry of n1";
+
+    private static string N1 => $"{Sketch.Node("n1").FullId:x16}";
+
+    [Test]
+    public void Each_mistake_in_a_row_is_named()
+    {
+        ForgedRow[] rows = [ForgedCluster.Registry(1, 7, 8, 1, 1), Sketch.Writer(2, "n1", 3, 2), Sketch.Writer(9, "n1"), new(Sketch.Writer(3, "n1").Key, [])];
+
+        var findings = Check(Sketch.Node("n1").WithSnapshot(9, rows));
+
+        Assert.That(findings.Said(), Is.EqualTo(
+        [
+            $"registry-malformed: a row of {Of} is malformed",
+            $"registry-node: {Of} lists node 0007 under key 1 with the full id 0000000000000008, which does not end so",
+            $"registry-epochs: {Of} says that node {N1} under key 2 was last seen in epoch 2, before its first, 3",
+            $"registry-stray: {Of} lists node {N1} under key 9, which no sidecar lists",
+        ]));
+        Assert.That(findings.Select(Sketch.Whereabouts), Is.All.StartsWith("n1 final data/n1/fsm-snap/0000000000000009.fsm !encryption|writers|"));
+    }
+
+    [Test]
+    public void Two_nodes_with_one_short_id_collide()
+    {
+        var findings = Check(
+            Sketch.Node("n2").WithSnapshot(9, ForgedCluster.Registry(1, 7, 7, 1, 1)), Sketch.Node("n1").WithSnapshot(9, ForgedCluster.Registry(1, 7, 0x10007, 1, 1)));
+
+        Assert.That(findings.Said(), Is.EqualTo(
+            [$"registry-collision: {Of} gives node 0007 under key 1 to 0000000000010007, but n2 gives it to 0000000000000007: both would use the same nonces"]));
+    }
+
+    [Test]
+    public void Rows_stay_and_epochs_do_not_fall()
+    {
+        var findings = Check(Sketch.Node("n1").WithSnapshot(8, Sketch.Writer(1, "n1", 1, 2), Sketch.Writer(2, "n1")).WithSnapshot(9, Sketch.Writer(1, "n1")));
+
+        Assert.That(findings.Said(), Is.EqualTo(
+        [
+            $"epoch-fell: {Of} says that node {N1} under key 1 was last seen in epoch 1, after epoch 2 in data/n1/fsm-snap/0000000000000008.fsm",
+            $"registry-lost: {Of} has lost the row of node {N1} under key 2, which data/n1/fsm-snap/0000000000000008.fsm still has",
+        ]));
+        Assert.That(findings[1].Offset, Is.Zero);
+    }
+
+    [Test]
+    public void What_the_log_registers_is_missed_above_its_first_committed_entry()
+    {
+        ForgedEntry[] log = [Sketch.Register(5, 2, "n1", 1), Sketch.Register(6, 1, "n1", 1), Sketch.Register(7, 2, "n1", 1), Sketch.Register(8, 4, "n1", 1)];
+
+        var findings = Check(
+            Sketch.Node("n2", log[1..]).CommittedTo(7).WithSnapshot(9),
+            Sketch.Node("n1", log).CommittedTo(7).WithSnapshot(5, Sketch.Writer(3, "n1")).WithSnapshot(9, Sketch.Writer(3, "n1")));
+
+        Assert.That(findings.Said(), Is.EqualTo(
+        [
+            $"registry-lost: {Of} at index 9 lacks node {N1} under key 2, which entry 5 of the log registers",
+            $"registry-lost: {Of} at index 9 lacks node {N1} under key 1, which entry 6 of the log registers",
+        ]));
+        Assert.That(findings[0].Whereabouts(), Is.EqualTo("n1 final data/n1/fsm-snap/0000000000000009.fsm"));
+    }
+
+    [TestCase(4UL, false)]
+    [TestCase(5UL, true)]
+    [TestCase(6UL, false)]
+    public void An_epoch_needs_an_entry_where_the_log_is_whole_since_its_key_came(ulong index, bool isFound)
+    {
+        var said = $"registry-not-logged: {Of} lists node {N1} under key 3 in epoch 2, which no entry of the log registers, though all of them since that key came are there";
+
+        Assert.That(Check(Sketch.Node("n1", Sketch.Rotate(5, 3)).WithSnapshot(index, Sketch.Writer(3, "n1", 1, 2))).Said().SingleOrDefault(), Is.EqualTo(isFound ? said : null));
+    }
+
+    [TestCase(5UL, false)]
+    [TestCase(6UL, true)]
+    public void An_epoch_falls_in_the_log_unless_the_higher_one_was_replaced(ulong index, bool isFound)
+    {
+        var findings = Check(Sketch.Node("n1", Sketch.Register(5, 1, "n1", 2), Sketch.Register(index, 1, "n1", 1)));
+
+        var said = $"epoch-fell: entry 6 in the Raft log of n1 registers node {N1} under key 1 with epoch 1, after epoch 2 in entry 5";
+        Assert.That(findings.Said().SingleOrDefault(), Is.EqualTo(isFound ? said : null));
+        Assert.That(findings.Select(Sketch.Whereabouts), Is.All.EqualTo($"n1 final {Sketch.Wal} node {N1} under key 1"));
+    }
+
+    [Test]
+    public void At_rest_sidecar_and_registry_agree()
+    {
+        var run = Sketch.Run(Sketch.Node("n1").WithSnapshot(9, Sketch.Writer(1, "n1", 1, 2), Sketch.Writer(2, "n1", 0, 0), Sketch.Writer(3, "n1", 0, 0)));
+
+        var findings = AtRest(run);
+
+        Assert.That(findings.Said(), Is.EqualTo(
+        [
+            "epoch-behind: the sidecar of n1 is in epoch 1 under key 1, but epoch 2 was registered: it was rolled back",
+            "registry-missing: n1 is in epoch 1 under the active key 3, but only epoch 0 is registered",
+            "registry-missing: n1 is not registered as a writer under the active key 4",
+        ]));
+        Assert.That(findings[2].Whereabouts(), Is.EqualTo("n1 final encryption/keys.json keys.4.local_epoch"));
+        Assert.That(findings[2].Offset, Is.EqualTo(Captured.Bytes(SidecarFile.Of(run.Disks[0])!).AsSpan().IndexOf("\"4\""u8)));
+    }
+
+    [Test]
+    public void A_node_that_had_no_time_or_was_waited_for_in_vain_is_a_doubt()
+    {
+        RunEvent[] events =
+            [new(1, RunEventKind.Healed, "", [], null), new(2, RunEventKind.Note, RunNote.NotRegistered, ["n2"], "why"), new(3, RunEventKind.Capture, "final", [], null)];
+
+        var findings = AtRest(Sketch.Run(Sketch.Node("n1").WithSnapshot(9, Sketch.Writer(3, "n1"))) with { Timeline = [.. events] });
+
+        Assert.That(findings.Said(), Is.EqualTo(
+        [
+            "registry-late? n1 was captured too soon after it got key 4, or was started, to tell whether it registers as a writer under it",
+            "registry-late? n2 did not come to be registered as a writer while the run waited for it: why",
+        ]));
+        Assert.That(findings.Select(Sketch.Whereabouts), Is.EqualTo(["n1 final", "n2"]));
+    }
+
+    [Test]
+    public void Without_any_registry_nobody_is_missing_from_it() =>
+        Assert.That(AtRest(Sketch.Run(Sketch.Node("n1"))).Said(), Is.EqualTo(["control-dark? keys were bootstrapped, but no disk shows a row of the writer registry"]));
+
+    private static Finding[] AtRest(RunRecord run) => [.. new RegistryChecker().Check(run with { PhasesReached = [Phase.Bootstrapped] }, CancellationToken.None).Findings];
+
+    private static Finding[] Check(params ForgedNode[] nodes) => [.. new RegistryChecker().Check(Sketch.Run(nodes), CancellationToken.None).Findings];
+}

@@ -1,0 +1,82 @@
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.Replicas;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
+
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+public sealed class LogDiffTests
+{
+    private readonly AuditNotes _notes = new();
+    private readonly HashSet<UInt128> _told = [];
+
+    [Test]
+    public void A_row_holds_what_its_entry_writes([Values(null, 1, 2)] int? logged, [Values(null, 1)] int? held)
+    {
+        Judge([Sketch.Put(2, "a", logged is null ? null : [(byte)logged])], 2, held is null ? Sealer.Tombstone("a", Sketch.Version(2)) : Row("a", 2));
+
+        string[] found = [$"log-not-applied: n1, at index 2, holds something else as version {Sketch.Version(2)} of a than entry 2 of the log writes"];
+        Assert.That(_notes.Said(), Is.EqualTo(logged == held ? [] : found));
+        Assert.That(_notes.Counted("rows-compared-with-log"), Is.EqualTo(1));
+    }
+
+    [Test]
+    public void An_entry_is_applied_as_a_whole_but_for_its_fences()
+    {
+        Judge([Sketch.Put(2, "a", [1], ("b", [1]), ("fence", []))], 2, Row("a", 2));
+
+        Assert.That(_notes.Said(), Is.EqualTo(
+            [$"log-not-applied: n1, at index 2, does not hold version {Sketch.Version(2)} of b, which entry 2 of the log writes, though it holds other rows of that entry"]));
+        Assert.That(_notes.Result().Findings[0].Whereabouts(), Is.EqualTo("n1 final store b"));
+    }
+
+    [TestCase(1UL, 0UL)]
+    [TestCase(2UL, 5UL)]
+    public void Nothing_is_missed_of_a_store_that_is_behind_or_drops_old_versions(ulong index, ulong retained)
+    {
+        Judge([Sketch.Put(2, "a", [1], ("b", [1]))], index, Row("a", 2), Sketch.Meta("min_retained_ts", retained));
+
+        Assert.That(_notes.Said(), Is.Empty);
+    }
+
+    [Test]
+    public void A_deletion_is_missed_only_if_it_hides_a_value([Values] bool hides)
+    {
+        Judge([Sketch.Put(2, "a", null, ("b", [1]))], 3, Row("b", 2), Row("a", 3), hides ? Row("a", 1) : Sealer.Tombstone("a", Sketch.Version(1)));
+
+        Assert.That(_notes.Said(), Has.Length.EqualTo(hides ? 1 : 0));
+    }
+
+    [Test]
+    public void Entries_that_left_nothing_are_a_doubt()
+    {
+        Judge([Sketch.Put(2, "a", [1]), Sketch.Put(3, "fence", []), Sketch.Put(4, "gone", null), Sketch.Put(5, "b", [1], ("c", [1])), Sketch.Put(6, "later", [1])], 5);
+
+        Assert.That(_notes.Said().Single(), Is.EqualTo(
+            "part-missing? n1, at index 5, has nothing of what 2 entries of the log write, the first being entry 2 with a version of a: a part of its store may be missing"));
+        Assert.That(_notes.Result().Findings[0].Whereabouts(), Is.EqualTo("n1 final store a"));
+    }
+
+    [Test]
+    public void Rows_in_which_the_nodes_differ_are_not_told_again()
+    {
+        _told.UnionWith([RowDigest.Of(Row("b", 2).Key), RowDigest.Of(Row("c", 2).Key)]);
+
+        Judge([Sketch.Put(2, "a", [1], ("b", [2]), ("c", [1]))], 2, Row("a", 2), Row("b", 2));
+
+        Assert.That(_notes.Said(), Is.Empty);
+    }
+
+    private static ForgedRow Row(string key, ulong index) => Sealer.Clear(key, Sketch.Version(index), [1]);
+
+    private void Judge(ForgedEntry[] log, ulong index, params ForgedRow[] rows)
+    {
+        var run = Sketch.Run(Sketch.Node("n1", log));
+        using var keys = new DiskKeys(run);
+        var committed = CommittedLog.Of(run);
+        new LogDiff(LogWrites.Of(run, keys, committed, LoggedVersions.Of(run, keys, committed)), keys.Ring, _told, _notes).Judge(Sketch.State("n1", index, rows));
+    }
+}

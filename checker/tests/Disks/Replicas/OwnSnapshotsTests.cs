@@ -1,0 +1,47 @@
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Replicas;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
+
+public sealed class OwnSnapshotsTests
+{
+    [Test]
+    public void What_a_store_has_changed_or_lost_is_named_and_a_missing_part_only_of_a_whole_folder([Values] bool isWhole)
+    {
+        var snapshot = Sketch.State("n1", 8, Row("a", 5), Row("b", 5), Row("c", 5), Sealer.Tombstone("d", 5), Row("e", 6), Row("f", 6));
+        var store = Sketch.State("n1", 9, Sketch.Sealed("a", 5), Sealer.Clear("c", 5, [2]));
+        var notes = new AuditNotes();
+        using var keys = Sketch.Keys();
+
+        new OwnSnapshots(keys.Ring, isWhole ? [("n1", "final")] : [], notes).Judge([snapshot with { IsSnapshot = true, File = "snapshot" }, store]);
+
+        string[] said =
+        [
+            "snapshot-differs: the snapshot of n1 at index 8 has version 5 of b, and its store does not have it any more, at index 9",
+            "snapshot-differs: the snapshot of n1 at index 8 has version 5 of c, and its store holds something else there, at index 9",
+            "part-missing? the store of n1, at index 9, has nothing of what wrote 2 rows that its snapshot at index 8 has: a part of it may be missing",
+        ];
+        Assert.That(notes.Said(), Is.EqualTo(isWhole ? said : said[..2]));
+        Assert.That(notes.Result().Findings[^1].Whereabouts(), Is.EqualTo(isWhole ? "n1 final store" : "n1 final snapshot c"));
+    }
+
+    [TestCase("n1", 9UL, 1UL, 1)]
+    [TestCase("n1", 10UL, 1UL, 0)]
+    [TestCase("n1", 9UL, 2UL, 0)]
+    [TestCase("n2", 9UL, 1UL, 0)]
+    public void A_store_that_retains_all_is_compared_with_the_own_snapshots_that_it_has_reached(string node, ulong index, ulong retained, int compared)
+    {
+        var notes = new AuditNotes();
+        using var ring = new KeyRing();
+        var store = Sketch.State("n1", 9, Sketch.Meta("min_retained_ts", retained));
+
+        new OwnSnapshots(ring, [("n1", "final")], notes).Judge([Sketch.State(node, index) with { IsSnapshot = true }, store]);
+
+        Assert.That(notes.Counted("snapshots-compared-with-store"), Is.EqualTo(compared));
+        Assert.That(notes.Said(), Is.Empty);
+    }
+
+    private static ForgedRow Row(string key, ulong version) => Sealer.Clear(key, version, [1]);
+}

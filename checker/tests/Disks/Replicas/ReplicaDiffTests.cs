@@ -1,0 +1,63 @@
+using Elastickv.Jepsen.Checker.Disks.Replicas;
+using Elastickv.Jepsen.Checker.Disks.States;
+using Elastickv.Jepsen.Checker.Disks.Values;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
+
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+public sealed class ReplicaDiffTests
+{
+    private readonly AuditNotes _notes = new();
+
+    [Test]
+    public void Each_difference_is_named()
+    {
+        Compare(
+            Sketch.State("n1", 9, Row("a", 5), Row("b", 5), Row("c", 5), Row("d", 5)),
+            Sketch.State("n2", 9, Sealer.Tombstone("a", 5), Sealer.Clear("b", 5, [1], expireAt: 8), Sealer.Clear("c", 5, [2]), Row("e", 5), new ForgedRow([.. "f"u8], [])));
+
+        Assert.That(_notes.Said(), Is.EqualTo(
+        [
+            "replica-differs: the row of a, version 5, is deleted on one of n1 and n2 at index 9",
+            "replica-differs: the row of b, version 5, expires at 0 on one and at 8 on the other of n1 and n2 at index 9",
+            "replica-differs: the row of c, version 5, holds different values of n1 and n2 at index 9",
+            "replica-differs: the row of d, version 5, is on n1, but not on n2 at index 9",
+            "replica-differs: the row of e, version 5, is on n2, but not on n1 at index 9",
+            "replica-differs: the row of f is on n2, but not on n1 at index 9",
+        ]));
+        Assert.That(_notes.Result().Findings[4].Whereabouts(), Is.EqualTo("n2 final store e"));
+    }
+
+    [Test]
+    public void At_different_indexes_only_what_both_retain_and_have_applied_is_missed([Range(4, 8)] int version, [Values] bool isSwapped)
+    {
+        var ahead = Sketch.State("n1", 10, Row("a", (ulong)version), Sketch.Writer(1, "n1"), Sketch.Meta("last_commit_ts", 9));
+        var behind = Sketch.State("n2", 9, Sketch.Meta("min_retained_ts", 5), Sketch.Meta("last_commit_ts", 7));
+
+        Compare(isSwapped ? behind : ahead, isSwapped ? ahead : behind);
+
+        string[] missed = [$"replica-differs? the row of a, version {version}, is on n1, but not on n2 at indexes {(isSwapped ? "9 and 10" : "10 and 9")}"];
+        Assert.That(_notes.Said(), Is.EqualTo(version is >= 5 and <= 7 ? missed : []));
+    }
+
+    [Test]
+    public void Rows_are_compared_opened_and_counted_where_that_is_needed_and_fails()
+    {
+        static ForgedRow Broken(string key) => new(Sealer.RowKey(key, 5), Sketch.Sealed("other", 5).Value);
+
+        Compare(Sketch.State("n1", 9, Row("a", 5), Row("b", 5), Broken("c")), Sketch.State("n2", 9, Sketch.Sealed("a", 5), Broken("b"), Broken("c")));
+
+        Assert.That(_notes.Said(), Is.Empty);
+        Assert.That((_notes.Counted("rows-compared"), _notes.Counted("rows-not-opened")), Is.EqualTo((3L, 1L)));
+    }
+
+    private static ForgedRow Row(string key, ulong version) => Sealer.Clear(key, version, [1]);
+
+    private void Compare(ReplicaState one, ReplicaState other)
+    {
+        using var keys = Sketch.Keys();
+        new ReplicaDiff(one, other, keys.Ring, new Origins(keys, new WrittenValues(Sketch.Run())), _notes).Run();
+    }
+}

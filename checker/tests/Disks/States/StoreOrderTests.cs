@@ -1,0 +1,30 @@
+using Elastickv.Jepsen.Checker.Disks.States;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.States;
+
+public sealed class StoreOrderTests
+{
+    [TestCase(0UL, 0UL, 10UL)]
+    [TestCase(1UL, 0UL, 20UL)]
+    [TestCase(2UL, 20UL, 30UL)]
+    [TestCase(4UL, 20UL, 30UL)]
+    [TestCase(5UL, 30UL, null)]
+    public void An_operation_stands_between_two_notes_of_which_the_very_first_proves_nothing(ulong sequence, ulong before, ulong? behind)
+    {
+        var order = StoreOrder.Of(TwoLogs());
+
+        Assert.That((order.AppliedBefore(sequence), order.AppliedBehind(sequence)), Is.EqualTo((before, behind)));
+    }
+
+    [Test]
+    public void Numbers_that_no_log_of_the_store_has_are_a_gap() => Assert.That(StoreGaps.Of(TwoLogs()), Is.EqualTo([(3UL, 5UL)]));
+
+    private static DiskImage TwoLogs() => Sketch.Node("n1")
+        .WithFile("data/n1/fsm.db/000005.log", Sketch.StoreLog(5, 5, Sketch.Applied(30)))
+        .WithFile("data/n1/fsm.db/000006.log", new ForgedPebbleLog(6).Batch(6).ToArray())
+        .WithFile("elsewhere/000007.log", Sketch.StoreLog(7, 50, Sketch.Applied(40)))
+        .WithStore(Sketch.Applied(10), Sketch.Applied(20))
+        .Image("final");
+}

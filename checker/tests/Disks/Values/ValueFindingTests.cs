@@ -1,0 +1,70 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Disks.Values;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Values;
+
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+public sealed class ValueFindingTests
+{
+    private readonly AuditNotes _notes = new();
+    private readonly HistoryBuilder _history = new HistoryBuilder().Write(OperationValue.Of("a"), 0, 1);
+
+    [TestCase(1, null)]
+    [TestCase(2, "0 wrote")]
+    [TestCase(4, "2 read")]
+    public void A_key_is_missed_by_the_last_proof_before_the_capture(long before, string? proof)
+    {
+        _history.Read(OperationValue.Of("a"), 2, 3);
+
+        var said = $"lost-value: n1 holds no version of x, though operation {proof} a value and the node applied what came later";
+        Assert.That(Judge("a", before).SingleOrDefault(), Is.EqualTo(proof is null ? null : said));
+    }
+
+    [TestCase(3, 1UL, 0)]
+    [TestCase(4, 2UL, 1)]
+    [TestCase(4, 1UL, 2)]
+    public void A_later_write_makes_a_value_stale_and_is_missed_while_all_is_retained(long before, ulong retained, int findings)
+    {
+        _history.Write(OperationValue.Of("b"), 2, 3);
+
+        string[] said =
+        [
+            "lost-version: n1 holds no version of x with the value of operation 2, though the write was acknowledged and the node applied what came later",
+            "stale-value: the newest version of x on n1 is what operation 0 wrote, though after that operation 2 wrote another value, and the node applied what came later still",
+        ];
+        Assert.That(Judge("ab", before, Row(5, "a"), Sketch.Meta("min_retained_ts", retained)), Is.EqualTo(said[^findings..]));
+    }
+
+    [Test]
+    public void A_write_that_failed_leaves_no_version()
+    {
+        _history.FailedWrite(OperationValue.Of("b"), 2, 3);
+
+        Assert.That(Judge("ab", 4, Row(5, "a"), Row(6, "b")), Is.EqualTo(
+            ["failed-value: n1 holds the value of operation 2 as version 6 of x, though its client was told that the write had failed"]));
+        Assert.That(_notes.Counted("versions-booked"), Is.EqualTo(2));
+    }
+
+    [TestCase("a", "a", true)]
+    [TestCase("aa", "a", false)]
+    [TestCase("a", "a+", false)]
+    public void A_value_has_two_versions_only_if_it_was_written_again_or_appended_to(string written, string second, bool isFound) => Assert.That(
+        Judge(written, 2, Row(5, "a"), Row(6, second)).SingleOrDefault(),
+        Is.EqualTo(isFound ? "value-twice: n1 holds the value of operation 0 as version 5 of x, and also as version 6, though it was written once" : null));
+
+    private static ForgedRow Row(ulong version, string value) => Sealer.Clear("!redis|str|x", version, Sealer.StringBody(Encoding.ASCII.GetBytes(value)));
+
+    /// <summary>Each letter that was written is a value.</summary>
+    private string[] Judge(string written, long before, params ForgedRow[] rows)
+    {
+        var run = _history.ToRun() with { Canaries = [.. written.Select(letter => new Canary(Phase.Phase0, "x", new[] { (byte)letter }, Acked: true))] };
+        using var keys = Sketch.Keys();
+        new NewestValues(keys.Ring, new WrittenValues(run), _notes).Judge(Sketch.State("n1", 9, rows), before);
+        return _notes.Said();
+    }
+}

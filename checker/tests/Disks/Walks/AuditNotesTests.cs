@@ -1,0 +1,66 @@
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Walks;
+
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+public sealed class AuditNotesTests
+{
+    private readonly AuditNotes _notes = new();
+
+    [Test]
+    public void Twenty_of_a_kind_are_described_and_the_rest_is_counted([Values(20, 21, 23)] int count, [Values] bool isDoubt)
+    {
+        var described = 0;
+        Action<string, string?, Func<string, Finding>> note = isDoubt ? _notes.Doubt : _notes.Violation;
+        for (var i = 0; i < count; i++)
+            note("kind", "n1", kind => new Finding(kind, $"{++described}") { Node = "n1" });
+
+        var findings = _notes.Result().Findings;
+
+        Assert.That(described, Is.EqualTo(20));
+        Assert.That(findings.Skip(19).Select(found => found.Message), Is.EqualTo(count == 20 ? ["20"] : new[] { "20", $"{count - 20} more findings like these" }));
+        Assert.That(findings.Select(found => (found.Kind, found.Node, found.IsDoubt)), Is.All.EqualTo(("kind", "n1", isDoubt)));
+    }
+
+    [Test]
+    public void A_thousand_keys_are_told_once_each_and_all_are_counted()
+    {
+        for (var i = 0; i < 2002; i++)
+            _notes.ViolationOfKey("kind", "n1", $"{i / 2}", () => new Finding("kind", $"{i}"));
+
+        Assert.That((_notes.Said().Length, _notes.Said()[^1], _notes.Counted("kind")), Is.EqualTo((1000, "kind: 1998", 2002L)));
+    }
+
+    [Test]
+    public void What_is_found_in_a_damaged_file_is_damage_and_takes_no_room_from_violations()
+    {
+        Add("old", 21);
+        _notes.Provisionally(() => Add("new", 1), () => false);
+        Add("new", 20);
+
+        Assert.That(_notes.Said().Distinct(), Is.EqualTo(
+            ["old: it is wrong", "new: it is wrong", "old: 1 more findings like these", "damaged? f is damaged, its checksum is wrong, and that is why it is wrong"]));
+    }
+
+    [Test]
+    public void A_file_without_violations_is_not_read_again() =>
+        Assert.That(() => _notes.Provisionally(() => _notes.Count("rows"), () => throw new IOException()), Throws.Nothing);
+
+    [Test]
+    public void Damage_is_told_with_its_place()
+    {
+        _notes.Unreadable(new Disk("n1").Image, "f", [(9, "torn")]);
+
+        Assert.That(_notes.Said(), Is.EqualTo(["unreadable? f of n1 cannot be read at 9: torn"]));
+        Assert.That((_notes.Result().Checker, _notes.Result().Findings[0].Whereabouts()), Is.EqualTo(("", "n1 final f")));
+    }
+
+    private void Add(string kind, int count)
+    {
+        for (var i = 0; i < count; i++)
+            _notes.Violation(new Finding(kind, "it is wrong") { File = "f" });
+    }
+}
