@@ -1,4 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Registry;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
@@ -26,6 +28,21 @@ public sealed class NodeIdentitiesTests
         var doubt = $"it is not known which node the disk given as host is of: the cluster has no member {names}. Give it by its raft id, as --disk RAFTID=PATH";
 
         Assert.That(Identify("host", path, hasMembers, hasRegistry: !hasMembers), Is.EqualTo(new NodeIdentity("host", doubt, IsKnown: false)));
+    }
+
+    [Test]
+    public void A_disk_under_the_name_of_another_member_is_doubted() =>
+        Assert.That(Identify("n2", "n1/wal/f", hasMembers: true).Doubt, Is.EqualTo("the disk given as n2 is that of n1, by the name of its folder: give it by that name"));
+
+    [Test]
+    public void So_is_one_disk_under_two_names()
+    {
+        var image = Sketch.Node("n1").Image("final");
+        var run = Sketch.RunOf(image, image with { Node = "copy" }) with { PhasesReached = [Phase.Bootstrapped] };
+
+        var found = new RegistryChecker().Check(run, CancellationToken.None).Findings[0];
+
+        Assert.That((found.Whereabouts(), found.Message), Is.EqualTo(("n1 final", "the disks given as copy and n1 are all that of n1: they prove nothing about each other")));
     }
 
     private static NodeIdentity Identify(string given, string path, bool hasMembers, bool hasRegistry = false)

@@ -23,4 +23,8 @@ public sealed class CommittedLogTests
 
         Assert.That((log.IsCommitted(Sketch.At(index, term)), log.IsLost(Sketch.At(index, term)), log.Last), Is.EqualTo((isCommitted, isLost, 15UL)));
     }
+
+    [Test]
+    public void The_last_committed_index_may_lie_amid_a_term() =>
+        Assert.That(CommittedLog.Of(Sketch.Run(Sketch.Node("n1", Sketch.Empty(5, 9)).CommittedTo(7))).Last, Is.EqualTo(7));
 }

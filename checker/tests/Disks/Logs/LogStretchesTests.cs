@@ -25,4 +25,14 @@ public sealed class LogStretchesTests
 
         Assert.That((stretches.Hold(first, last), stretches.Last), Is.EqualTo((isHeld, 22UL)));
     }
+
+    [Test]
+    public void An_entry_that_is_written_again_does_not_shorten_a_stretch()
+    {
+        var stretches = new LogStretches();
+
+        DiskWalk.Entries(Sketch.Node("n1", [.. Sketch.Empty(3, 8), new ForgedEntry(3, 5, [])]).Image("final"), new AuditNotes(), stretches.Take);
+
+        Assert.That(stretches.Last, Is.EqualTo(8));
+    }
 }

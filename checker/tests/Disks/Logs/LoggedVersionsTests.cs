@@ -62,6 +62,9 @@ public sealed class LoggedVersionsTests
         Assert.That((log.MayHaveWritten(Sealer.Clear("any", (ulong)((long)Sketch.Version(2) + risen), []).Stored()), log.NeedsBeginning), Is.EqualTo((mayHave, true)));
     }
 
+    [Test]
+    public void Nor_is_one_without_a_framing() => Assert.That(Of(Sketch.Node("n1", new ForgedEntry(2, 2, [0]))).HasAll(2, 2), Is.False);
+
     private static LoggedVersions Of(params ForgedNode[] nodes)
     {
         var run = Sketch.Run(nodes);

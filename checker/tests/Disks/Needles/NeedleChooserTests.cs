@@ -22,4 +22,15 @@ public sealed class NeedleChooserTests
         Assert.That(needles.Select(needle => needle.Offset), Is.EqualTo([.. Enumerable.Repeat(offset, alike), .. new int[20]]));
         Assert.That(needles[0].Bytes.ToArray(), Is.EqualTo(markers[0].Skip(offset).Take(NeedleIndex.MaximumNeedle)));
     }
+
+    [Test]
+    public void Markers_that_are_rare_or_cannot_move_stay_while_others_do()
+    {
+        static IEnumerable<byte[]> Alike(byte tag, int count, int length) =>
+            Enumerable.Range(0, count).Select(i => (byte[])[tag, .. new byte[7], (byte)i, .. new byte[length - 9]]);
+
+        var needles = NeedleChooser.Choose([.. Alike(1, 16, 40), .. Alike(1, 1, 16), .. Alike(2, 17, 40)]);
+
+        Assert.That(needles.Select(needle => needle.Offset), Is.EqualTo([.. new int[17], .. Enumerable.Repeat(8, 17)]));
+    }
 }

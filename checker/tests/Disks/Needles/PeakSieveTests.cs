@@ -27,6 +27,18 @@ public sealed class PeakSieveTests
         Assert.That(kept, Has.Length.LessThanOrEqualTo(entered.Length + (positions.Length / 4)));
     }
 
+    [Test]
+    public void A_full_sieve_of_four_bits_an_entry_still_drops_most_strangers()
+    {
+        var text = new byte[1100];
+        new Random(1).NextBytes(text);
+        var sieve = new PeakSieve(256);
+        for (var position = Side; position < Side + 256; position++)
+            sieve.Add(text, position);
+
+        Assert.That(sieve.Sift(text, [.. Enumerable.Range(400, 600)]), Is.LessThan(200));
+    }
+
     private static void Enter(PeakSieve sieve, byte[] text, int position, bool mirrored)
     {
         var around = text[(position - Side)..(position + Side + 1)];

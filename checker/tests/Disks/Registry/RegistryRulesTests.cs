@@ -1,5 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Registry;
+using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
@@ -127,6 +129,19 @@ public sealed class RegistryRulesTests
     [Test]
     public void Without_any_registry_nobody_is_missing_from_it() =>
         Assert.That(AtRest(Sketch.Run(Sketch.Node("n1"))).Said(), Is.EqualTo(["control-dark? keys were bootstrapped, but no disk shows a row of the writer registry"]));
+
+    [Test]
+    public void A_store_may_have_more_than_a_snapshot_of_the_same_index()
+    {
+        using var keys = Sketch.Keys();
+        var notes = new AuditNotes();
+        var store = new RegistryState(new Disk("n1").Image, "f", 9, new Dictionary<(uint KeyId, ushort Node), RegistryRow> { [(1, 7)] = new(1, 7, 7, 1, 1) });
+
+        new RegistryRules(keys, new EndedKeys(Sketch.Run(), keys, []), notes)
+            .JudgeOverTime([store, store with { IsSnapshot = true, Rows = new Dictionary<(uint KeyId, ushort Node), RegistryRow>() }]);
+
+        Assert.That(notes.Said(), Is.Empty);
+    }
 
     private static Finding[] AtRest(RunRecord run) => [.. new RegistryChecker().Check(run with { PhasesReached = [Phase.Bootstrapped] }, CancellationToken.None).Findings];
 

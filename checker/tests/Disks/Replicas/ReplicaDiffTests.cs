@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Replicas;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
@@ -51,6 +52,18 @@ public sealed class ReplicaDiffTests
 
         Assert.That(_notes.Said(), Is.Empty);
         Assert.That((_notes.Counted("rows-compared"), _notes.Counted("rows-not-opened")), Is.EqualTo((3L, 1L)));
+    }
+
+    [Test]
+    public void The_writes_of_both_values_are_named()
+    {
+        static Canary Written(byte value) => new(Phase.Phase0, "k", new[] { value }, Acked: true) { Operation = value };
+        static ReplicaState Holding(byte value) => Sketch.State($"n{value}", 9, Sealer.Clear("!redis|str|k", 5, Sealer.StringBody([value])));
+        using var keys = Sketch.Keys();
+
+        new ReplicaDiff(Holding(1), Holding(2), keys.Ring, new Origins(keys, new WrittenValues(Sketch.Run() with { Canaries = [Written(1), Written(2)] })), _notes).Run();
+
+        Assert.That(_notes.Result().Findings.Single().Operations, Is.EqualTo([1L, 2L]));
     }
 
     private static ForgedRow Row(string key, ulong version) => Sealer.Clear(key, version, [1]);

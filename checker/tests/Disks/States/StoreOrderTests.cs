@@ -21,6 +21,12 @@ public sealed class StoreOrderTests
     [Test]
     public void Numbers_that_no_log_of_the_store_has_are_a_gap() => Assert.That(StoreGaps.Of(TwoLogs()), Is.EqualTo([(3UL, 5UL)]));
 
+    [TestCase(1UL, ulong.MaxValue)]
+    [TestCase(2UL, 7UL)]
+    public void A_note_of_the_highest_index_is_one_like_any_other(ulong sequence, ulong behind) => Assert.That(
+        StoreOrder.Of(Sketch.Node("n1").WithStore(Sketch.Applied(ulong.MaxValue), Sketch.Applied(ulong.MaxValue), Sketch.Applied(7)).Image("final")).AppliedBehind(sequence),
+        Is.EqualTo(behind));
+
     private static DiskImage TwoLogs() => Sketch.Node("n1")
         .WithFile("data/n1/fsm.db/000005.log", Sketch.StoreLog(5, 5, Sketch.Applied(30)))
         .WithFile("data/n1/fsm.db/000006.log", new ForgedPebbleLog(6).Batch(6).ToArray())

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Walks;
@@ -19,5 +20,15 @@ public sealed class DiskWalkTests
 
         Assert.That(notes.Said(), Is.EqualTo([$"unreadable? {named} of n1 cannot be read: gone"]));
         Assert.That(notes.Result().Findings[0].Whereabouts(), Is.EqualTo($"n1 final {named}"));
+    }
+
+    [Test]
+    public void So_is_a_record_of_the_log_that_holds_no_entry()
+    {
+        var notes = new AuditNotes();
+
+        DiskWalk.Entries(new Disk("n1").With(Sketch.Wal, new ForgedWal().Entry(2, 0, []).ToArray()).Image, notes, _ => { });
+
+        Assert.That(notes.Said(), Is.EqualTo([$"unreadable? {Sketch.Wal} of n1 cannot be read at {new ForgedWal().Length}: a record holds no entry"]));
     }
 }
