@@ -26,7 +26,7 @@ public sealed class AccountChecker : IChecker
         var moments = new CaptureMoments(run);
         foreach (var image in run.Disks)
         {
-            foreach (var file in image.Files.Where(file => file.Length > 0 && IsOfDataFolder(file)))
+            foreach (var file in image.Files.Where(file => file.Length > 0))
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 DiskWalk.Guard(image, notes, file.Path, () => Account(image, file, moments.IsLast(image), notes));
@@ -41,6 +41,8 @@ public sealed class AccountChecker : IChecker
 
     private static void Account(DiskImage image, DiskFile file, bool isLast, AuditNotes notes)
     {
+        if (!IsOfDataFolder(file))
+            return;
         var account = FileAccounts.Of(image, file);
         var known = new ByteRanges();
         known.Add(account.Parsed);

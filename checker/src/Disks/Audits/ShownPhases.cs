@@ -21,7 +21,7 @@ internal static class ShownPhases
         if (sidecars.Any(sidecar => sidecar.ActiveStorage != 0))
             known.Add((1, Phase.Bootstrapped));
         if (sidecars.Any(sidecar => sidecar.StorageEnvelopeActive))
-            known.Add((keys.StorageCutover, Phase.Phase1));
+            known.Add((Math.Max(1, keys.StorageCutover), Phase.Phase1));
         if (keys.RaftCutover != 0)
             known.Add((keys.RaftCutover, Phase.Phase2));
         var rotations = Rotations(run, keys);

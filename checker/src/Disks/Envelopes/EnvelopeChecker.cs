@@ -58,8 +58,8 @@ public sealed class EnvelopeChecker : IChecker
                 if (source is SnapshotRows snapshot)
                     snapshots.Judge(snapshot, meta);
             });
-            snapshots.JudgeTokens(image);
-            missing.Judge(image, entries.Judge(image), applied, snapshotted);
+            DiskWalk.Guard(image, notes, "snap", () => snapshots.JudgeTokens(image));
+            DiskWalk.Guard(image, notes, "data", () => missing.Judge(image, entries.Judge(image), applied, snapshotted));
             if (notes.Counted("rows") + notes.Counted("wal-entries") == before)
                 notes.Doubt(new Finding("nothing-read", $"the disk of {image.Node} shows neither a row of the store nor an entry of the Raft log: nothing was judged on it") { Node = image.Node, Capture = image.Label });
         }

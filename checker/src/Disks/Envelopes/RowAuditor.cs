@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Rows;
@@ -15,9 +14,6 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 /// <summary>Judges one row after the other by spec §2: flags, envelope, key, binding, nesting, and whether it holds what a client wrote.</summary>
 internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, WrittenValues written, Origins origins, RetiredKeys retired, LogWrites writes, AuditNotes notes)
 {
-    /// <summary>Longer plain texts of compressed bodies are refused.</summary>
-    private const int MaximumPlain = 64 << 20;
-
     public void Judge(RowSource source, StoredRow row)
     {
         notes.Count("rows");
@@ -89,17 +85,10 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
 
     private void JudgePlain(RowSource source, StoredRow row, Envelope envelope, KnownKey key, ReadOnlySpan<byte> plain)
     {
-        if ((envelope.Flag & Envelope.Compressed) != 0)
+        if (!CompressedBody.TryUnpack(envelope, ref plain))
         {
-            var length = SnappyBlock.PlainLength(plain);
-            var inflated = new byte[Math.Clamp(length, 0, MaximumPlain)];
-            if (length is < 0 or > MaximumPlain || !SnappyBlock.TryDecode(plain, inflated, out _, out _))
-            {
-                Found(source, row, "envelope-compression", "says that it is compressed, but what it holds is not");
-                return;
-            }
-
-            plain = inflated;
+            Found(source, row, "envelope-compression", "says that it is compressed, but what it holds is not");
+            return;
         }
 
         if (CompareWithWritten(source, row, plain) is { } value && writes.IndexOf(row.CommitTimestamp) is null && retired.SealedLate(key, value))

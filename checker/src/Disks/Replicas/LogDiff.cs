@@ -46,7 +46,8 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
     /// <summary>Entries that left nothing, though nothing in the log was in their way: a part of the store may have been lost, of all nodes alike.</summary>
     private void JudgeAbsent(ReplicaState state, HashSet<ulong> entries)
     {
-        var absent = writes.Rows.Values.Where(row => row.IsCertain && row.Index <= state.Index && row.Plaintext is { } text && text != Nothing && !entries.Contains(row.Index)).ToList();
+        var absent = writes.Rows.Where(row => !told.Contains(row.Key)).Select(row => row.Value)
+            .Where(row => row.IsCertain && row.Index <= state.Index && row.Plaintext is { } text && text != Nothing && !entries.Contains(row.Index)).ToList();
         if (absent.Count == 0)
             return;
         var first = absent.MinBy(row => row.Index)!;

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 
@@ -19,7 +20,7 @@ internal readonly record struct RowMeaning(bool Tombstone, ulong ExpireAt, UInt1
         if (!Envelope.Fits(row.Body) || ring.Find(envelope.KeyId) is not { } key)
             return null;
         var bound = AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]);
-        return ring.TryOpen(key, envelope, bound, out var plain)
+        return ring.TryOpen(key, envelope, bound, out var plain) && CompressedBody.TryUnpack(envelope, ref plain)
             ? new RowMeaning(Tombstone: false, header.ExpireAt, RowDigest.Of(plain))
             : null;
     }

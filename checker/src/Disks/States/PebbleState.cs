@@ -22,12 +22,12 @@ internal static class PebbleState
     {
         var rows = new SortedDictionary<ReadOnlyMemory<byte>, (ulong Sequence, StoredRow? Row)>(ByBytes);
         var isPart = false;
-        DiskWalk.Rows(image, notes, source =>
+        var isRead = DiskWalk.Rows(image, notes, source =>
         {
             if (source is PebbleRows pebble)
                 isPart |= !TryMerge(pebble, rows) || pebble.Damage.Any();
         });
-        return rows.Count == 0 || isPart ? null : [.. rows.Values.Where(entry => entry.Row is not null).Select(entry => entry.Row!)];
+        return rows.Count == 0 || isPart || !isRead ? null : [.. rows.Values.Where(entry => entry.Row is not null).Select(entry => entry.Row!)];
     }
 
     private static bool TryMerge(PebbleRows source, SortedDictionary<ReadOnlyMemory<byte>, (ulong Sequence, StoredRow? Row)> rows)

@@ -9,17 +9,20 @@ namespace Elastickv.Jepsen.Checker.Disks.Walks;
 internal static class DiskWalk
 {
     /// <summary>Visits every source of rows.</summary>
-    public static void Rows(DiskImage image, AuditNotes notes, Action<RowSource> visit)
+    /// <returns>False if reading failed, so that a source was not visited to its end.</returns>
+    public static bool Rows(DiskImage image, AuditNotes notes, Action<RowSource> visit)
     {
-        Guard(image, notes, "fsm.db", () =>
+        var areRead = true;
+        var areFound = Guard(image, notes, "fsm.db", () =>
         {
             foreach (var source in RowSources.Of(image))
             {
                 notes.Count("row-files");
-                Guard(image, notes, source.File.Path, () => notes.Provisionally(() => visit(source), source.IsIntact));
+                areRead &= Guard(image, notes, source.File.Path, () => notes.Provisionally(() => visit(source), source.IsIntact));
                 notes.Unreadable(image, source.File.Path, source.Damage);
             }
         });
+        return areFound && areRead;
     }
 
     /// <summary>Visits every entry of the Raft log.</summary>
@@ -42,15 +45,18 @@ internal static class DiskWalk
     }
 
     /// <summary>Reads something, and notes what it is if it cannot be read.</summary>
-    public static void Guard(DiskImage image, AuditNotes notes, string file, Action read)
+    /// <returns>Whether it could be read.</returns>
+    public static bool Guard(DiskImage image, AuditNotes notes, string file, Action read)
     {
         try
         {
             read();
+            return true;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or InvalidDataException)
         {
             notes.Doubt(new Finding("unreadable", $"{file} of {image.Node} cannot be read: {exception.Message}") { Node = image.Node, Capture = image.Label, File = file });
+            return false;
         }
     }
 }

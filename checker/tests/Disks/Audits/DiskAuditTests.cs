@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Accounts;
 using Elastickv.Jepsen.Checker.Disks.Audits;
 using Elastickv.Jepsen.Checker.Disks.Registry;
 using Elastickv.Jepsen.Checker.Disks.Replicas;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -46,5 +47,13 @@ public sealed class DiskAuditTests
 
         Assert.That(result.Verdict, Is.EqualTo(verdict));
         Assert.That(result.Looked.Select(one => $"{one.Key} {one.Value}"), Is.EqualTo(["files 2", "left-behind 0", $"parsed {wal.Length}", $"unexplained {count}", "zeros 65"]));
+    }
+
+    [Test]
+    public void A_stray_file_that_cannot_be_opened_is_a_doubt()
+    {
+        var run = Sketch.RunOf(new DiskImage("n1", "final", [new DiskFile("stray", 4096, () => throw new IOException("gone"))]));
+
+        Assert.That(new AccountChecker().Check(run, CancellationToken.None).Findings.Said(), Is.EqualTo(["unreadable? stray of n1 cannot be read: gone"]));
     }
 }

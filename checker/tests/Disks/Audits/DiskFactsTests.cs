@@ -41,4 +41,8 @@ public sealed class DiskFactsTests
     public void Keys_of_one_purpose_show_no_rotation_of_the_other() => Assert.That(
         DiskFacts.Of(Sketch.Run(Sketch.Node("n1").WithSidecar("\"raft\",", "\"storage\",").WithSidecar("\"raft\": 4", "\"raft\": 0"))).Phases,
         Is.EqualTo([Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.Phase2, Phase.RotatedStorage]));
+
+    [Test]
+    public void A_sidecar_of_version_1_has_no_storage_cutover_and_phase_1_follows_the_bootstrap_all_the_same() => Assert.That(
+        DiskFacts.Of(Sketch.Run(Sketch.Node("n1").WithSidecar("\"version\": 2", "\"version\": 1"))).Phases.Take(3), Is.EqualTo([Phase.Phase0, Phase.Bootstrapped, Phase.Phase1]));
 }

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Envelopes;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -53,6 +54,18 @@ public sealed class EnvelopeCheckerPartsTests
         var node = Sketch.Node("n1").CommittedTo(0).WithFile("raft-engine", []).WithSnapshot(90, Sketch.Applied(90)).WithSnapshot(95).WithStore(Sketch.Applied(5));
 
         Assert.That(Check(Sketch.Run(node)).Findings.Said(), Has.One.Contains("behind index 5: its log is committed, or its snapshots reach, up to 90"));
+    }
+
+    [TestCase(Sketch.Store, "data")]
+    [TestCase("data/n1/snap/a.snap", "snap")]
+    public void A_file_that_cannot_be_opened_hides_no_violation_in_another(string path, string named)
+    {
+        var image = Sketch.Node("n1", Sketch.Entry(5, [6])).WithFile("raft-engine", []).Image("final");
+
+        var result = Check(Sketch.RunOf(image with { Files = image.Files.Add(new DiskFile(path, 4096, () => throw new IOException("gone"))) }));
+
+        Assert.That(result.Findings.Said(), Has.One.StartsWith("opcode-reserved"));
+        Assert.That(result.Findings.Said(), Has.Member($"unreadable? {named} of n1 cannot be read: gone"));
     }
 
     private static CheckResult Check(RunRecord run) => new EnvelopeChecker().Check(run, CancellationToken.None);

@@ -70,6 +70,27 @@ public sealed class LogDiffTests
         Assert.That(_notes.Said(), Is.Empty);
     }
 
+    [Test]
+    public void Nor_is_an_entry_missed_whose_only_row_was_told()
+    {
+        _told.Add(RowDigest.Of(Row("a", 2).Key));
+
+        Judge([Sketch.Put(2, "a", [1])], 2, Row("a", 2));
+
+        Assert.That(_notes.Said(), Is.Empty);
+    }
+
+    /// <summary>Snappy of one byte; what does not unpack is told by the checker of envelopes.</summary>
+    [TestCase("010001", 0)]
+    [TestCase("010002", 1)]
+    [TestCase("09", 0)]
+    public void A_compressed_row_is_compared_unpacked(string packed, int findings)
+    {
+        Judge([Sketch.Put(2, "a", [1])], 2, Sketch.Compressed("a", Sketch.Version(2), Convert.FromHexString(packed)));
+
+        Assert.That(_notes.Said(), Has.Length.EqualTo(findings));
+    }
+
     private static ForgedRow Row(string key, ulong index) => Sealer.Clear(key, Sketch.Version(index), [1]);
 
     private void Judge(ForgedEntry[] log, ulong index, params ForgedRow[] rows)

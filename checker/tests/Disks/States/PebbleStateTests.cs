@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Pebble;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
@@ -28,5 +29,14 @@ public sealed class PebbleStateTests
 
         Assert.That(PebbleState.Of(node.Image("final"), notes), Is.Null);
         Assert.That(notes.Said(), Has.Some.StartsWith("unreadable? data/n1/fsm.db/000001.sst of n1 cannot be read at 0"));
+    }
+
+    [Test]
+    public void Nor_is_one_with_a_file_that_cannot_be_opened([Values("000005.log", "000005.sst")] string name, [Values] bool isFirst)
+    {
+        var image = new Disk("n1").With(Sketch.Store, Sketch.StoreLog(4, 1, Sketch.Applied(9))).Image;
+        var file = new DiskFile($"data/n1/fsm.db/{name}", 4096, () => throw new IOException());
+
+        Assert.That(PebbleState.Of(image with { Files = image.Files.Insert(isFirst ? 0 : 1, file) }, new AuditNotes()), Is.Null);
     }
 }

@@ -57,6 +57,10 @@ public sealed class ValueFindingTests
         Judge(written, 2, Row(5, "a"), Row(6, second)).SingleOrDefault(),
         Is.EqualTo(isFound ? "value-twice: n1 holds the value of operation 0 as version 5 of x, and also as version 6, though it was written once" : null));
 
+    [Test]
+    public void A_compressed_version_is_booked_like_any_other() =>
+        Assert.That(Judge("a", 2, Row(5, "a"), Sketch.Compressed("!redis|str|x", 6, [4, 3 << 2, .. Sealer.StringBody("a"u8)])), Has.One.StartsWith("value-twice"));
+
     private static ForgedRow Row(ulong version, string value) => Sealer.Clear("!redis|str|x", version, Sealer.StringBody(Encoding.ASCII.GetBytes(value)));
 
     /// <summary>Each letter that was written is a value.</summary>
