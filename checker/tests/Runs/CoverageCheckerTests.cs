@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
@@ -123,6 +124,30 @@ public class CoverageCheckerTests
             Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
             Assert.That(result.Findings.Single().Message, Is.EqualTo("Planned and not done: f7 kill: the time was up."));
         });
+    }
+
+    [Test]
+    public void Every_gap_is_a_doubt_of_its_own_kind()
+    {
+        var result = Check(
+            new(0, RunEventKind.Unseen, "live", [], "a folder"),
+            new(0, RunEventKind.Capture, "early", ["n2"], null),
+            new(0, RunEventKind.Note, RunNote.FaultDropped, ["n3"], "f7 kill: no time"),
+            new(0, RunEventKind.Note, RunNote.FaultUnavailable, [], null),
+            new(0, RunEventKind.Note, RunNote.CutShort, [], null),
+            new(0, RunEventKind.Note, RunNote.Abandoned, [], "healing"));
+
+        Assert.That(result.Findings.Select(finding => finding.IsDoubt), Has.All.True);
+        Assert.That(VerifiedText.Told(result).ToString(), Is.EqualTo("""
+            coverage Unknown
+            captures 1, fault-unavailable 1, faults 0
+            not-captured at no node of no key by : Not captured: a folder.
+            capture-lost at n2 of no key by : The capture early of n2 was made and is no longer there: put it back, or judge a whole run.
+            fault-dropped at n3 of no key by : Planned and not done: f7 kill: no time.
+            cut-short at no node of no key by : A person stopped the run after 0.0 s, before its plan was done.
+            abandoned at no node of no key by : A person gave the run up after 0.0 s, at its stage healing: its disks were not captured.
+
+            """));
     }
 
     /// <summary>Only the final disk of n1 is there.</summary>

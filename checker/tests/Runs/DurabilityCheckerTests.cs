@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -86,6 +87,43 @@ public sealed class DurabilityCheckerTests
             var invalid = new DurabilityChecker().Check(run, CancellationToken.None).Verdict == Verdict.Invalid;
             Assert.That(invalid, Is.EqualTo(IsLost(CallTable.Pair(events).ToArray(), from)), $"seed {seed}");
         }
+    }
+
+    [Test]
+    public void Findings_name_the_write_and_what_was_read_in_its_place()
+    {
+        var run = Run().Write(1, 0, 1).Cas(1, 2, 2, 3).Write(5, 4, 5, "y")
+            .Read(1, 100, 101, node: "n1").Read(OperationValue.Nil, 102, 103, node: "n2").Read(9, 104, 105, node: "n2").Read(2, 106, 107);
+
+        Assert.That(VerifiedText.Told(Check(run)).ToString().Split('\n'), Is.EqualTo(new[]
+        {
+            "durable Invalid",
+            "acknowledged-writes 3, final-reads 4, keys 2",
+            "lost-write at n1 of x by 3 7: key x: the acknowledged #3 (cas [1 2] by process 1) is lost: "
+                + "the final #7 (read 1 by process 3 at n1) saw the older #1 (write 1 by process 0).",
+            "lost-write at n2 of x by 3 9: key x: the acknowledged #3 (cas [1 2] by process 1) is lost: the final #9 (read nil by process 4 at n2) saw nothing.",
+            "garbage-read at n2 of x by 11: key x: the final #11 (read 9 by process 5 at n2) saw a value that no write can have written.",
+            "not-read at n1 of y by : key y was not read in the end from n1, n2.",
+            "",
+        }));
+    }
+
+    [Test]
+    public void A_pair_that_is_written_is_one_value() =>
+        Expect(Verdict.Valid, null, Run().Nodes("n1").Write(OperationValue.Of(1, 2), 0, 1).Read(OperationValue.Of(1, 2), 101, 102, node: "n1"));
+
+    [Test]
+    public void What_cannot_be_judged_says_why()
+    {
+        HistoryBuilder[] runs = [new(), Run().Nodes(), Run().Write(1, 1, 0)];
+
+        Assert.That(runs.SelectMany(run => Check(run).Findings).Select(finding => $"{finding.Kind}: {finding.Message}"), Is.EqualTo(new[]
+        {
+            "no-final-reads: The run did not come to its final reads, so what is left was not looked at.",
+            "no-nodes: No node is known from which the keys should have been read.",
+            "no-keys: No key was written, so there was nothing to lose.",
+            "malformed-history: operation 0: process 0 completes an operation that it did not invoke",
+        }));
     }
 
     private static bool IsLost(Call[] calls, long from)

@@ -1,5 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -52,6 +54,53 @@ public sealed class LivenessCheckerTests
 
     [Test]
     public void Without_nodes_nothing_is_known() => Expect(Verdict.Unknown, "no-nodes", new HistoryBuilder().At(1, RunEventKind.Healed));
+
+    [Test]
+    public void Each_node_is_told_with_how_it_was_tried()
+    {
+        const long Second = 1_000_000_000;
+        var run = new HistoryBuilder().Nodes("quick", "late", "never", "idle", "after", "before").At(Second, RunEventKind.Healed)
+            .Write(1, Second, Second + 1, node: "quick").Write(2, 8 * Second, 9 * Second, node: "quick")
+            .FailedWrite(3, Second + 2, Second + 3, node: "late").Write(4, 4 * Second, 5 * Second, node: "late")
+            .FailedWrite(5, Second + 4, 3 * Second, node: "never").FailedWrite(6, Second + 5, Second + 6, node: "never")
+            .Read(1, 2 * Second, 3 * Second, node: "idle")
+            .FailedWrite(7, 3 * Second, 4 * Second, node: "after")
+            .FailedWrite(8, 2 * Second, (3 * Second) - 1, node: "before");
+
+        Assert.That(VerifiedText.Told(new LivenessChecker(TimeSpan.FromSeconds(2)).Check(run.ToRun(), CancellationToken.None)).ToString(), Is.EqualTo("""
+            live Invalid
+            nodes 6, slowest-ms 4000, tries 8
+            not-live at late of no key by 2: late had to acknowledge a write within 2 s after everything was healed, and did so only after 4.0 s in 2 tries.
+            not-live at never of no key by 4: never had to acknowledge a write within 2 s after everything was healed, and did so never in 2 tries.
+            not-tried at idle of no key by : Nobody tried to write through idle after everything was healed.
+            not-tried at after of no key by : Nobody tried to write through after before the 2 s were over.
+            not-tried at before of no key by : The tries to write through before ended before the 2 s were over.
+
+            """));
+    }
+
+    [Test]
+    public void What_cannot_be_judged_says_why()
+    {
+        HistoryBuilder[] runs = [new(), Run().Nodes(), Run().Write(1, 1, 0)];
+
+        Assert.That(runs.SelectMany(run => Check(run).Findings).Select(finding => $"{finding.Kind}: {finding.Message}"), Is.EqualTo(new[]
+        {
+            "not-healed: The run did not come to the point where everything was healed.",
+            "no-nodes: No node is known that should have served.",
+            "malformed-history: operation 0: process 0 completes an operation that it did not invoke",
+        }));
+    }
+
+    [TestCase(RunNote.NoMajority, "n1 had to acknowledge a write after everything was healed, and could not: of 3 nodes 1 ran.")]
+    [TestCase(RunNote.Commit, "The tries to write through n1 ended before the 0.333 s were over.")]
+    public void A_try_that_nobody_saw_end_proves_something_only_without_a_majority(string note, string message)
+    {
+        var run = Run().Nodes("n1").Write(1, 110, 120, node: "n1").ToRun();
+        run = run with { History = new History([run.History[0]]), Timeline = [.. run.Timeline, new(101, RunEventKind.Note, note, [], "of 3 nodes 1 ran")] };
+
+        Assert.That(new LivenessChecker(TimeSpan.FromSeconds(1) / 3).Check(run, CancellationToken.None).Findings.Single().Message, Is.EqualTo(message));
+    }
 
     private static HistoryBuilder Run() => new HistoryBuilder().Nodes("n1", "n2").At(100, RunEventKind.Healed);
 

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
@@ -110,6 +111,53 @@ public class RefusalCheckerTests
 
     [Test]
     public void Without_any_start_nothing_was_looked_at() => Assert.That(Check().Verdict, Is.EqualTo(Verdict.Unknown));
+
+    [Test]
+    public void Violations_are_told_before_what_is_left_open() =>
+        Assert.That(VerifiedText.Told(Check(Everything())).ToString(), Is.EqualTo("""
+            refusals Invalid
+            deaths 2, refusals 1, starts 4, tampered-starts 2
+            started-in-spite at n2 of no key by : n2 started with a changed sidecar at 1.0 s, where it had to refuse.
+            hung-in-spite at n2 of no key by : n2 neither refused nor served when it was started with flags left out at 1.0 s, where it had to refuse.
+            refused-without-cause at n2 of no key by : n2 at 1.0 s, started after restart, refused: exit 1: no
+            changed-by-refusal at n1 of no key by : n1 refused to start at 2.0 s, and changed its sidecar all the same.
+            died at n1 of no key by : n1 ended by itself at 3.0 s: exit 2: panic
+            silent-start at n2 of no key by : n2 neither answered nor exited when it was started at 1.0 s.
+            killed at n3 of no key by : n3 was killed at 4.0 s, and not by this suite: was the machine short of memory?
+            no-control at no node of no key by : A node got a wrong-kek, and no start shows what it did about it.
+
+            """));
+
+    [Test]
+    public void Events_that_name_no_node_are_judged_all_the_same() =>
+        Assert.That(Check([.. Everything().Select(happened => happened with { Nodes = [] })]).Findings.Select(finding => finding.Node), Is.EqualTo(new string?[8]));
+
+    [Test]
+    public void The_last_tampering_with_the_node_until_its_start_is_named()
+    {
+        var start = Start(StartReason.WrongKek, "ready");
+        var other = Tampered(StartReason.WrongKek) with { Time = start.Time, Detail = "other" };
+
+        var result = Check(other with { Time = 0 }, other with { Detail = "this" }, other with { Nodes = ["n1"] }, start, other with { Time = start.Time + 1 });
+
+        Assert.That(result.Findings.Single().Message, Does.Contain("(this)"));
+    }
+
+    [Test]
+    public void An_empty_timeline_says_what_it_lacks() =>
+        Assert.That(Check().Findings.Select(finding => (finding.Kind, finding.Message)), Is.EqualTo(new[] { ("no-starts", "No start of any node is on record.") }));
+
+    private static RunEvent[] Everything() =>
+    [
+        Tampered(StartReason.WrongKek),
+        Start(StartReason.ForgedSidecar, StartOutcome.Ready),
+        Start(StartReason.DroppedFlags, StartOutcome.Silent),
+        Start(StartReason.Restart, "refused: exit 1: no"),
+        Start(StartReason.Restart, StartOutcome.Silent),
+        new(2_000_000_000, RunEventKind.Note, RunNote.ChangedByRefusal, ["n1"], null),
+        new(3_000_000_000, RunEventKind.NodeExit, ExitReason.Itself, ["n1"], "exit 2: panic"),
+        new(4_000_000_000, RunEventKind.NodeExit, ExitReason.Itself, ["n3"], "exit 137: "),
+    ];
 
     private static CheckResult Check(params RunEvent[] timeline) =>
         new RefusalChecker().Check(new RunRecord { History = new History([]), Timeline = [.. timeline] }, CancellationToken.None);

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
@@ -34,6 +35,19 @@ public class RolloutCheckerTests
     [Test]
     public void A_step_that_was_not_reached_makes_the_run_unknown() =>
         Assert.That(Check(End("one", "done: through n1")).Findings.Single().Message, Is.EqualTo("The step two was not reached."));
+
+    [Test]
+    public void A_step_that_the_node_lacks_is_neither_owed_nor_done()
+    {
+        var attempt = new RunEvent(0, RunEventKind.RolloutAttempt, "two", [], "done");
+
+        Assert.That(VerifiedText.Told(Check(End("one", "unavailable"), attempt, End("two", "no leader"), End("two", "no time"))).ToString(), Is.EqualTo("""
+            rollout Unknown
+            attempts 1, done 0, steps 2
+            step-not-done at no node of no key by : The step two was not done: no time.
+
+            """));
+    }
 
     private static CheckResult Check(params RunEvent[] timeline) =>
         new RolloutChecker(["one", "two"]).Check(new RunRecord { History = new History([]), Timeline = [.. timeline] }, CancellationToken.None);

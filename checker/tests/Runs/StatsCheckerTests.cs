@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -24,6 +25,16 @@ public sealed class StatsCheckerTests
 
     [Test]
     public void Without_a_completed_read_it_is_unknown() => Expect("no-reads", new HistoryBuilder().Write(1, 0, 1));
+
+    [Test]
+    public void An_empty_history_lacks_both() =>
+        Assert.That(VerifiedText.Told(Check(new HistoryBuilder())).ToString(), Is.EqualTo("""
+            stats Unknown
+            operations 0
+            no-reads at no node of no key by : No read was completed in the whole run.
+            no-writes at no node of no key by : No write was completed in the whole run.
+
+            """));
 
     private static void Expect(string kind, HistoryBuilder builder)
     {

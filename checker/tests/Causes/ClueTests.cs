@@ -1,0 +1,15 @@
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Causes;
+
+public sealed class ClueTests
+{
+    [TestCase(-1, null)]
+    [TestCase(0, 5L)]
+    [TestCase(1, 7L)]
+    [TestCase(2, null)]
+    public void Only_an_operation_of_the_history_tells_the_time(long index, long? time) =>
+        Assert.That(new Clue(new HistoryBuilder().Read(1, 5, 7).ToRun(), new Finding("stale", "") { Operations = [index] }, IsViolation: true).Time, Is.EqualTo(time));
+}

@@ -1,0 +1,48 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
+
+namespace Elastickv.Jepsen.Checker.Tests.Evidence;
+
+public sealed class RestingCapturesTests
+{
+    private const string CutOff = "the run was cut off before its faults were healed, or its nodes before they were at rest";
+    private static readonly DiskImage Final = new("n1", CaptureLabel.Final, []);
+    private static readonly RunEvent Healed = new(10, RunEventKind.Healed, "", [], null);
+
+    [Test]
+    public void Without_a_timeline_the_last_images_are_at_rest()
+    {
+        Assert.That(Of().Contains(Final), Is.True);
+        Assert.That(Of().WhyNot(Final with { Label = "early" }), Is.EqualTo("it was captured earlier than the last time"));
+        Assert.That(Of().IsOfRest(Final with { Label = "early" }), Is.False);
+    }
+
+    [Test]
+    public void What_was_left_behind_or_never_healed_is_not()
+    {
+        var left = Final with { Label = CaptureLabel.LeftBehind };
+
+        Assert.That(new RestingCaptures(TestRun.Of([left], [])).WhyNot(left), Is.EqualTo(CutOff));
+        Assert.That(Of(Healed with { Kind = RunEventKind.Note }).WhyNot(Final), Is.EqualTo(CutOff));
+    }
+
+    [TestCase(9, RunEventKind.Capture, "final", "n1", CutOff)]
+    [TestCase(9, RunEventKind.Capture, "final", null, CutOff)]
+    [TestCase(10, RunEventKind.Capture, "final", "n1", null)]
+    [TestCase(9, RunEventKind.Capture, "final", "n2", null)]
+    [TestCase(9, RunEventKind.Capture, "early", "n1", null)]
+    [TestCase(9, RunEventKind.Note, "final", "n1", null)]
+    [TestCase(10, RunEventKind.Note, RunNote.NotCaughtUp, "n1", "the node was still behind its leader")]
+    [TestCase(9, RunEventKind.Note, RunNote.NotCaughtUp, "n1", null)]
+    [TestCase(11, RunEventKind.Note, RunNote.NotCaughtUp, "n2", null)]
+    public void Only_what_happened_to_its_node_excuses_an_image(long time, string kind, string name, string? node, string? why) =>
+        Assert.That(Of(Healed with { Time = 1 }, new(time, kind, name, node is null ? [] : [node], null), Healed).WhyNot(Final), Is.EqualTo(why));
+
+    [TestCase("n1", null)]
+    [TestCase("n2", "the node did not run when everything was healed")]
+    public void A_node_at_rest_ran_when_everything_was_healed(string running, string? why) =>
+        Assert.That(Of(Healed with { Nodes = [running] }).WhyNot(Final), Is.EqualTo(why));
+
+    private static RestingCaptures Of(params RunEvent[] timeline) => new(TestRun.Of([Final], []) with { Timeline = [.. timeline] });
+}

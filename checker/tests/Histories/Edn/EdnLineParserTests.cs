@@ -1,0 +1,36 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Histories.Edn;
+
+namespace Elastickv.Jepsen.Checker.Tests.Histories.Edn;
+
+public sealed class EdnLineParserTests
+{
+    private static readonly Operation Least = new() { Index = Operation.Unnumbered, Time = 0, Process = Operation.NoProcess, Type = OperationType.Ok, Function = "read" };
+
+    [Test]
+    public void Every_field_is_read() =>
+        Assert.That(
+            Parse("""{:index 1 :time 2 :process 3 :type :info :f :write :key "k" :value 4 :error [:no 5] :node :n1}"""),
+            Is.EqualTo(Least with { Index = 1, Time = 2, Process = 3, Type = OperationType.Info, Function = "write", Key = "k", Value = 4, Error = "[:no 5]", Node = "n1" }));
+
+    [TestCase("{:type :ok :f :read :error nil :node nil :key nil :process nil}")]
+    [TestCase("""{:type "ok" :f "read"}""")]
+    [TestCase("""#tag {:a/type :ok "value" 1 [2] 3 :other 4 :f :read}""")]
+    public void What_is_nil_or_unknown_says_nothing(string line) => Assert.That(Parse(line), Is.EqualTo(Least));
+
+    [Test]
+    public void A_node_may_be_a_number() => Assert.That(Parse("{:type :ok :f :read :node 2}")!.Node, Is.EqualTo("2"));
+
+    [TestCase(" ; nothing")]
+    [TestCase("{:process :nemesis :type :info}")]
+    public void What_is_of_no_client_is_skipped(string line) => Assert.That(Parse(line), Is.Null);
+
+    [TestCase("]", "an unexpected ]")]
+    [TestCase("}", "an unexpected }")]
+    [TestCase("1", "something that is not an operation")]
+    [TestCase("{:type :maybe}", "an operation has no :type that is :invoke, :ok, :fail or :info")]
+    public void What_is_wrong_is_named(string line, string message) => Assert.That(() => Parse(line), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
+
+    private static Operation? Parse(string line) => new EdnLineParser().Parse(Encoding.UTF8.GetBytes(line));
+}

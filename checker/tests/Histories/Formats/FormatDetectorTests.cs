@@ -1,0 +1,25 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Histories.Formats;
+
+namespace Elastickv.Jepsen.Checker.Tests.Histories.Formats;
+
+public sealed class FormatDetectorTests
+{
+    [TestCase("", HistoryFormat.JsonLines)]
+    [TestCase("nonsense", HistoryFormat.JsonLines)]
+    [TestCase("\r\n[ { \"f\"", HistoryFormat.JsonLines)]
+    [TestCase("[]", HistoryFormat.Edn)]
+    [TestCase("jepsen begins", HistoryFormat.JepsenLog)]
+    [TestCase(":invoke", HistoryFormat.JepsenLog)]
+    [TestCase("0 :invoke :read nil", HistoryFormat.JepsenLog)]
+    public void The_beginning_tells_the_format(string text, HistoryFormat expected) =>
+        Assert.That(FormatDetector.Detect(Encoding.UTF8.GetBytes(text)), Is.EqualTo(expected));
+
+    [TestCase("{a}\n{", true)]
+    [TestCase("\n {a} \t\r\n", true)]
+    [TestCase("{a}", false)]
+    [TestCase("{a\n}\n", false)]
+    [TestCase("[{a}\n", false)]
+    public void The_first_line_tells_whether_each_is_an_object(string text, bool expected) =>
+        Assert.That(FormatDetector.HasObjectALine(Encoding.UTF8.GetBytes(text)), Is.EqualTo(expected));
+}

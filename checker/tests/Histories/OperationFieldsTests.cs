@@ -1,0 +1,34 @@
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Tests.Histories;
+
+public sealed class OperationFieldsTests
+{
+    [TestCase("2147483647", int.MaxValue)]
+    [TestCase("-2147483648", int.MinValue)]
+    [TestCase("\"-7\"", -7)]
+    [TestCase("nil", null)]
+    public void A_client_is_a_number_also_in_quotes(string process, int? expected) =>
+        Assert.That((With(process).Process, With(process).IsNotClient), Is.EqualTo((expected, false)));
+
+    [Test]
+    public void A_name_is_no_client([Values(":nemesis", "\"nemesis\"", "nemesis", ":7")] string process) => Assert.That(With(process).ToOperation("*"), Is.Null);
+
+    [TestCase("2147483648", "the process is not a number of 32 bits")]
+    [TestCase("-2147483649", "the process is not a number of 32 bits")]
+    [TestCase("true", "the process is neither a whole number nor a name")]
+    [TestCase("[1]", "the process is neither a whole number nor a name")]
+    public void Anything_else_is_no_process(string process, string message) =>
+        Assert.That(() => With(process), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
+
+    [Test]
+    public void A_list_without_function_is_a_transaction_even_of_no_steps() =>
+        Assert.That(new OperationFields { Type = OperationType.Ok, Value = OperationValue.Parse("[]") }.ToOperation("*")!.Function, Is.EqualTo("txn"));
+
+    private static OperationFields With(string process)
+    {
+        var fields = default(OperationFields);
+        fields.SetProcess(OperationValue.Parse($"[{process}]")[0]);
+        return fields;
+    }
+}

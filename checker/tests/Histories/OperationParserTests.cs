@@ -1,0 +1,24 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Tests.Histories;
+
+public sealed class OperationParserTests
+{
+    [TestCase("\"lost\"", "lost")]
+    [TestCase("null", null)]
+    [TestCase("[\"lost\", 1]", "[\"lost\", 1]")]
+    public void An_error_may_be_anything(string json, string? error) =>
+        Assert.That(
+            Parse($$"""{ "error":{{json}},"other":{"f":1},"index":1,"time":2,"process":3,"type":"fail","f":"re\u0061d","node":null}"""),
+            Is.EqualTo(new Operation { Index = 1, Time = 2, Process = 3, Type = OperationType.Fail, Function = "read", Error = error }));
+
+    [TestCase("""{"index":"1"}""", "\"index\" is not a whole number of 64 bits")]
+    [TestCase("""{"time":1.5}""", "\"time\" is not a whole number of 64 bits")]
+    [TestCase("""{"node":1}""", "\"node\" is not a text")]
+    [TestCase("""{"type":1}""", "\"type\" is not invoke, ok, fail or info")]
+    [TestCase("""{"process":2147483648}""", "the process is not a number of 32 bits")]
+    public void A_wrong_property_is_named(string line, string message) => Assert.That(() => Parse(line), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
+
+    private static Operation? Parse(string line) => new OperationParser().Parse(Encoding.UTF8.GetBytes(line));
+}

@@ -1,0 +1,18 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Tests.Histories;
+
+public sealed class RecentTextsTests
+{
+    [Test]
+    public void Most_texts_that_return_soon_are_the_same_copy([Values("*", "*v", "value-*", "a longer value *")] string form)
+    {
+        var recent = new RecentTexts();
+        var texts = Enumerable.Range(10, 50).Select(number => form.Replace("*", $"{number}", StringComparison.Ordinal)).ToList();
+        var copies = texts.ConvertAll(text => recent.Get(Encoding.ASCII.GetBytes(text)));
+
+        Assert.That(copies, Is.EqualTo(texts));
+        Assert.That(copies.Count(copy => ReferenceEquals(copy, recent.Get(Encoding.ASCII.GetBytes(copy)))), Is.GreaterThan(40));
+    }
+}

@@ -1,0 +1,19 @@
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Tests.Histories;
+
+public sealed class WordTests
+{
+    [TestCase(":a", "a")]
+    [TestCase(":space/name", "name")]
+    [TestCase(":", null)]
+    [TestCase("symbol", null)]
+    public void Only_a_keyword_has_a_name(string text, string? name) => Assert.That(new Word(text).Name, Is.EqualTo(name));
+
+    [Test]
+    public void Json_says_booleans_and_numbers_without_quotes([Values("true", "false", "1.5", "-0.5", "1E+30", "99999999999999999999")] string text) =>
+        Assert.That(new Word(text).IsJson, Is.True);
+
+    [Test]
+    public void Other_words_need_them([Values(":a", "a1", "1.5M", "-")] string text) => Assert.That(new Word(text).IsJson, Is.False);
+}

@@ -1,0 +1,38 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Verdicts;
+
+public sealed class VerdictFileTests
+{
+    private const string Whole = """
+        {"verdict":"invalid","results":[
+        {"checker":"a","verdict":"invalid","looked":{"keys":3},"findings":[
+        {"kind":"lost","message":"gone","doubt":true,"key":"k","node":"n1","capture":"final","file":"a/b","offset":7,"time":8,"operations":[1,2]}]},
+        {"checker":"b","verdict":"unknown","looked":{},"findings":[]},
+        {"checker":"c","verdict":"valid","looked":{},"findings":[]}],"causes":[
+        {"mechanism":"m","what":"w","expected":"e","findings":2,"time":5,"after":"kill","known":"K-1","nodes":["n1"],"keys":["k"],"first":{"kind":"x","message":"y"}},
+        {"mechanism":"n","what":"v","findings":1,"nodes":[],"keys":[],"first":{"kind":"x","message":"y"}}]}
+        """;
+
+    [Test]
+    public void Every_documented_property_is_written_as_it_was_read()
+    {
+        var stream = new MemoryStream();
+        VerdictFile.Write(Read(Whole), stream);
+
+        Assert.That(JsonNode.Parse(stream.ToArray())!.ToJsonString(), Is.EqualTo(Whole.ReplaceLineEndings("")));
+    }
+
+    [Test]
+    public void Causes_may_be_left_out() => Assert.That(Read("""{"results":[]}""").Causes, Is.Empty);
+
+    [TestCase("""{"results":[{"checker":null}]}""", "\"checker\" is null")]
+    [TestCase("""{"results":[{"checker":"a","verdict":"fine"}]}""", "\"fine\" is not a verdict")]
+    public void What_is_wrong_is_named(string text, string reason) =>
+        Assert.That(() => Read(text), Throws.TypeOf<MalformedInputException>().With.Message.EqualTo($"test: is not a verdict: {reason}"));
+
+    private static RunVerdict Read(string text) => VerdictFile.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "test");
+}
