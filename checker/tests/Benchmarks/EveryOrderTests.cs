@@ -30,4 +30,8 @@ public sealed class EveryOrderTests
 
         Assert.That((everyOrder.IsLinearizable(), everyOrder.Steps), Is.EqualTo((true, 2L)));
     }
+
+    [Test]
+    public void A_write_that_failed_explains_no_read() =>
+        Assert.That(new EveryOrder(CallTable.Pair(new HistoryBuilder().FailedWrite(1, 0, 1).Read(1, 2, 3).ToHistory())).IsLinearizable(), Is.False);
 }

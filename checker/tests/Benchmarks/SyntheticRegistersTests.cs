@@ -83,6 +83,23 @@ public sealed class SyntheticRegistersTests
             new SyntheticRegisters(1) { Operations = 0, Clients = 1, CrashedCas = 4 }.Make().Select(Describe).ToList(),
             Is.EqualTo(new[] { "1 Invoke cas [1 3]", "2 Invoke cas [2 4]", "3 Invoke cas [3 5]", "4 Invoke cas [4 3]" }));
 
+    [Test]
+    public void What_a_failed_compare_and_set_wanted_to_leave_is_never_read()
+    {
+        var calls = Calls(new(1) { Operations = 100, CasShare = 1 });
+        var failed = calls.Where(call => call.Outcome == OperationType.Fail).Select(call => call.Value[1]).ToList();
+
+        Assert.That(failed, Is.Not.Empty);
+        Assert.That(calls.Where(call => call.IsRead && failed.Contains(call.Value)), Is.Empty);
+    }
+
+    [Test]
+    public void Among_many_clients_writes_without_outcome_are_slow_to_take_effect()
+    {
+        var calls = Calls(new(1) { Operations = 400, Clients = 20, IndeterminateShare = 1 });
+        Assert.That(calls.Where(call => call.IsRead).DistinctBy(call => call.Value).Count(), Is.InRange(2, 25), "one at every twentieth of 200 reads");
+    }
+
     private static string Describe(Operation one) => $"{one.Process} {one.Type} {one.Function} {one.Value}";
 
     private static CallTable Calls(SyntheticRegisters registers) => CallTable.Pair(registers.Make());

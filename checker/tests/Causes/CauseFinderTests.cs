@@ -148,6 +148,37 @@ internal sealed class CauseFinderTests
         Assert.That(CauseFinder.Find(Run([]), [doubt, proof]).Select(cause => cause.Mechanism), Is.EqualTo(new[] { "cleartext" }));
     }
 
+    [Test]
+    public void A_doubt_counts_to_a_violation_of_its_kind_and_is_none_itself()
+    {
+        var causes = Find(new("canary-leak", ""), new("canary-leak", "") { IsDoubt = true }, new("no-keys", "") { IsDoubt = true });
+        Assert.That(causes.Select(cause => (cause.Mechanism, cause.Findings)), Is.EqualTo(new[] { ("cleartext", 2) }));
+    }
+
+    [Test]
+    public void A_halt_is_named_even_where_only_a_doubt_led_to_it()
+    {
+        var causes = FindWith([("n3", "panic: nil\n")], new("not-read", "") { Node = "n3", IsDoubt = true }, new("canary-leak", ""));
+        Assert.That(causes.Select(cause => cause.Mechanism), Is.EquivalentTo(new[] { "cleartext", "node-halted" }));
+    }
+
+    [Test]
+    public void Without_a_quorum_a_node_is_still_explained_by_its_own_end()
+    {
+        var causes = Find(new("died", "panic") { Node = "n1" }, new("died", "out of memory") { Node = "n2" }, new("not-live", "") { Node = "n2" });
+        Assert.That(causes.Select(cause => (cause.First.Node, cause.Findings)), Is.EqualTo(new[] { ("n1", 1), ("n2", 2) }));
+    }
+
+    [Test]
+    public void Two_stale_keys_may_have_met_one_node_by_chance() =>
+        Assert.That(Find(new("stale", "") { Key = "r1", Node = "n2" }, new("stale", "") { Key = "r2", Node = "n2" }).Single().Mechanism, Is.EqualTo("stale-read"));
+
+    [Test]
+    public void An_anomaly_need_not_be_of_one_key() => Assert.That(Find(new Finding("G0-process", "")).Single().Mechanism, Is.EqualTo("not-atomic"));
+
+    [Test]
+    public void A_finding_that_tells_its_time_is_believed() => Assert.That(Find(new Finding("stale", "") { Time = 1, Operations = [0] })[0].Time, Is.EqualTo(1));
+
     private static ImmutableArray<Cause> Find(params Finding[] findings) => FindWith([], findings);
 
     private static ImmutableArray<Cause> FindWith((string Node, string Text)[] logs, params Finding[] findings) =>

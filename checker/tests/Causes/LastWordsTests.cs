@@ -11,4 +11,10 @@ internal sealed class LastWordsTests
     [TestCase(": ", ": ")]
     [TestCase("", "")]
     public void Are_the_innermost_errors_that_tell_something(string message, string words) => Assert.That(LastWords.Of(message), Is.EqualTo(words));
+
+    [TestCase("outer: abcdefghij klmnopqrst", "abcdefghij klmnopqrst")]
+    [TestCase(": abcdefghij klmnopqrst", "abcdefghij klmnopqrst")]
+    [TestCase("outer: abcdefghij klmnopqrs", "outer: abcdefghij klmnopqrs")]
+    [TestCase("x", "x")]
+    public void Twenty_letters_tell_enough(string message, string words) => Assert.That(LastWords.Of(message), Is.EqualTo(words));
 }

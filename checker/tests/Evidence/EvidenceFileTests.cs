@@ -61,5 +61,12 @@ public sealed class EvidenceFileTests
     public void A_bad_canary_is_named_by_its_number(string line) =>
         Assert.That(() => CanaryReader.Read(Lines(line + "\n"), "canaries"), Throws.TypeOf<MalformedInputException>().With.Message.StartsWith("canaries:1: "));
 
+    [Test]
+    public void A_missing_file_is_bad_input()
+    {
+        Assert.That(() => CanaryReader.ReadFile("/nowhere/canaries.jsonl"), Throws.TypeOf<MalformedInputException>());
+        Assert.That(() => TimelineReader.ReadFile("/nowhere/timeline.jsonl"), Throws.TypeOf<MalformedInputException>());
+    }
+
     private static MemoryStream Lines(string text) => new(Encoding.UTF8.GetBytes(text));
 }

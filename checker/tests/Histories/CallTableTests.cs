@@ -59,6 +59,52 @@ public sealed class CallTableTests
     public void A_completion_needs_the_function_that_was_invoked() =>
         Assert.That(() => CallTable.Pair([Event(0, 1, OperationType.Invoke, "read"), Event(1, 1, OperationType.Ok, "write")]), Throws.TypeOf<MalformedHistoryException>());
 
+    [TestCase(OperationType.Invoke, "operation 1: process 7 invokes while its last operation is still open")]
+    [TestCase(OperationType.Ok, "operation 1: process 7 invoked read and completes write")]
+    public void What_cannot_follow_is_named(OperationType type, string message) =>
+        Assert.That(() => CallTable.Pair([Event(0, 7, OperationType.Invoke, "read"), Event(1, 7, type, "write")]), Throws.Exception.With.Message.EqualTo(message));
+
+    [Test]
+    public void A_completion_need_not_repeat_the_key_and_gives_the_call_its_index()
+    {
+        var call = CallTable.Pair([Event(5, 1, OperationType.Invoke, "read"), Event(0, 1, OperationType.Ok, "read") with { Key = null }])[0];
+        Assert.That((call.Key, call.Index), Is.EqualTo(("x", 0L)));
+    }
+
+    [Test]
+    public void A_transaction_that_does_not_say_what_it_read_may_have_taken_effect()
+    {
+        var steps = OperationValue.Parse("[[:r 1 nil]]");
+        var call = CallTable.Pair([Event(0, 1, OperationType.Invoke, "txn") with { Value = steps }, Event(1, 1, OperationType.Ok, "txn")])[0];
+
+        Assert.That((call.Outcome, call.Value, call.End), Is.EqualTo((OperationType.Info, steps, Call.Never)));
+    }
+
+    [Test]
+    public void A_read_of_several_keys_completes_with_the_same()
+    {
+        var history = new HistoryBuilder().Add("read", null, OperationValue.Parse("[[:x nil]]"), OperationValue.Parse("[[:y 1]]"), 0, 1, OperationType.Ok, null);
+        Assert.That(() => CallTable.Pair(history.ToHistory()), Throws.TypeOf<MalformedHistoryException>());
+    }
+
+    [Test]
+    public void Where_time_does_not_count_each_completion_alone_is_a_call()
+    {
+        var table = new CallTable(HistoryNeeds.OnlyProcess) { Event(0, 1, OperationType.Ok, "read", 5), Event(1, 1, OperationType.Ok, "read", 6) };
+
+        Assert.That((table.Count, table[0].Precedes(table[1]), table[0].Precedes(table[0])), Is.EqualTo((2, true, false)));
+        Assert.That(() => new CallTable(HistoryNeeds.All).Add(Event(0, 1, OperationType.Ok, "read")), Throws.TypeOf<MalformedHistoryException>());
+    }
+
+    [Test]
+    public void A_whole_call_is_two_events()
+    {
+        var call = CallTable.Pair(new HistoryBuilder().Write(1, 2, 3, node: "n1").ToHistory())[0];
+        var table = new CallTable { call };
+
+        Assert.That((table[0], table.EventCount), Is.EqualTo((call, 2)));
+    }
+
     private static Operation Event(int index, int process, OperationType type, string function, long? value = null) => new()
     {
         Index = index,

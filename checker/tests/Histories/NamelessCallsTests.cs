@@ -1,6 +1,7 @@
 using System.Text;
 using Elastickv.Jepsen.Checker.Consistency.Limits;
 using Elastickv.Jepsen.Checker.Consistency.Models;
+using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Histories.Formats;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -45,6 +46,27 @@ public sealed class NamelessCallsTests
     public void Two_invocations_that_it_could_complete_are_an_error() => Assert.That(
         () => Check("register", "{:type :invoke :f :read}\n{:type :invoke :f :read}\n{:type :ok :f :read :value 1}\n"),
         Throws.InstanceOf<FormatException>().With.Message.Contains("several invocations"));
+
+    [Test]
+    public void Key_and_value_tell_which_invocation_is_completed_and_each_is_so_once()
+    {
+        Operation[] invocations = [Write("x", 1), Write("y", 1), Write("x", 2)];
+        Operation[] completions = [Write(null, 2), Write("y", 1), Write("x", 1), Write("x", 1)];
+        var nameless = new NamelessCalls(HistoryNeeds.OnlyTime);
+
+        var processes = invocations.Concat(completions.Select(one => one with { Type = OperationType.Ok })).Select(one => nameless.Identify(one).Process).ToList();
+
+        Assert.That(processes, Is.EqualTo(new[] { -1, -2, -3, -3, -2, -1, -4 }));
+    }
+
+    [Test]
+    public void Who_needs_processes_is_told_that_one_is_missing() =>
+        Assert.That(
+            () => new NamelessCalls(HistoryNeeds.All).Identify(Write("x", 1)),
+            Throws.Exception.With.Message.EqualTo("operation 0: names no process, and here it counts who did what"));
+
+    private static Operation Write(string? key, long value) =>
+        new() { Index = 0, Time = 0, Process = Operation.NoProcess, Type = OperationType.Invoke, Function = "write", Key = key, Value = value };
 
     private static Verdict Check(string model, string history, string? consistency = null)
     {

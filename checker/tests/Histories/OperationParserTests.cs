@@ -20,5 +20,16 @@ public sealed class OperationParserTests
     [TestCase("""{"process":2147483648}""", "the process is not a number of 32 bits")]
     public void A_wrong_property_is_named(string line, string message) => Assert.That(() => Parse(line), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
 
+    [Test]
+    public void A_property_without_value_is_no_json([Values("type", "time")] string name) =>
+        Assert.That(() => Parse($$"""{"{{name}}":,"type":"ok","f":"read"}"""), Throws.InstanceOf<System.Text.Json.JsonException>());
+
+    [Test]
+    public void One_copy_of_a_name_is_kept()
+    {
+        var parser = new OperationParser();
+        Assert.That(parser.Parse("""{ "type":"ok","f":"read"}"""u8)!.Function, Is.SameAs(parser.Parse("""{ "type":"fail","f":"read"}"""u8)!.Function));
+    }
+
     private static Operation? Parse(string line) => new OperationParser().Parse(Encoding.UTF8.GetBytes(line));
 }

@@ -40,6 +40,31 @@ public sealed class ValueScannerTests
         Assert.That(new ValueScanner().TryScan(System.Text.Encoding.UTF8.GetBytes(text), ref at, out _), Is.False);
     }
 
+    [Test]
+    public void Broken_lists_are_left_alone([Values("", "[", "[1,", "[01]", "[1.5]", "[1 2]", "[null\"a\"]", "[[1,]]", "[9999999999999999999]")] string text) =>
+        Assert.That(Scan(text), Is.Null);
+
+    [TestCase(32, true)]
+    [TestCase(33, false)]
+    public void Deep_lists_are_left_alone(int depth, bool isRead) => Assert.That(Scan(new string('[', depth) + new string(']', depth)).HasValue, Is.EqualTo(isRead));
+
+    [Test]
+    public void Lists_of_numbers_may_be_long() =>
+        Assert.That(Scan($"[{string.Join(',', Enumerable.Range(0, 200))}]")!.Value.ToString(), Is.EqualTo($"[{string.Join(' ', Enumerable.Range(0, 200))}]"));
+
+    [Test]
+    public void Inner_lists_that_return_are_the_same_copy()
+    {
+        var lists = Scan("[[1,2],[1,2]]")!.Value;
+        Assert.That(lists[0].Numbers.Overlaps(lists[1].Numbers), Is.True);
+    }
+
+    private static OperationValue? Scan(string text)
+    {
+        var at = 0;
+        return new ValueScanner().TryScan(System.Text.Encoding.UTF8.GetBytes(text), ref at, out var value) ? value : null;
+    }
+
     private static OperationValue Invent(Random random, int depth) => random.Next(depth == 0 ? 3 : 6) switch
     {
         0 => OperationValue.Nil,

@@ -61,6 +61,13 @@ public sealed class RunVerdictTests
     public void Anything_else_is_bad_input(string text) =>
         Assert.That(() => VerdictFile.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "v"), Throws.TypeOf<MalformedInputException>());
 
+    [Test]
+    public void A_breakdown_is_a_doubt()
+    {
+        var finding = RunVerdict.Judge(Nothing, [new Answering(() => throw new InvalidOperationException("boom"))], CancellationToken.None).Results[0].Findings[0];
+        Assert.That((finding.Kind, finding.IsDoubt), Is.EqualTo(("checker-failed", true)));
+    }
+
     private sealed class Answering(Func<Verdict> answer) : IChecker
     {
         public string Name => "answering";

@@ -32,5 +32,8 @@ public sealed class EdnLineParserTests
     [TestCase("{:type :maybe}", "an operation has no :type that is :invoke, :ok, :fail or :info")]
     public void What_is_wrong_is_named(string line, string message) => Assert.That(() => Parse(line), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
 
+    [Test]
+    public void The_value_of_a_name_that_is_no_keyword_is_no_field() => Assert.That(Parse("""{"other" :value :type :ok :f :read}"""), Is.EqualTo(Least));
+
     private static Operation? Parse(string line) => new EdnLineParser().Parse(Encoding.UTF8.GetBytes(line));
 }

@@ -52,6 +52,12 @@ public sealed class EdnTextTests
         Assert.That(Read($"[{string.Join(' ', Enumerable.Range(0, 100))}]")[99].Integer, Is.EqualTo(99));
     }
 
+    [Test]
+    public void A_symbol_that_ends_in_digits_is_no_number() => Assert.That(Read("--1"), Is.EqualTo(OperationValue.Of(new Word("--1"))));
+
+    [Test]
+    public void An_empty_tag_takes_nothing_of_its_value() => Assert.That(Read("#(1 2)"), Is.EqualTo(OperationValue.Of(1, 2)));
+
     private static OperationValue Read(string text)
     {
         var reader = new EdnText(Encoding.UTF8.GetBytes(text), new EdnWords());

@@ -197,6 +197,29 @@ public sealed class HistoryInputTests
             Throws.TypeOf<MalformedInputException>());
     }
 
+    [Test]
+    public void A_format_that_is_told_is_believed()
+    {
+        using var input = HistoryInput.Read(Stream("0 :ok :read nil\n0 :ok :read 1"), "test", HistoryFormat.JepsenLog, NilReads.Unknown);
+        Assert.That((input.ReadAll().Count(), input.UnknownReads, input.TornTail), Is.EqualTo((2, 1L, false)));
+    }
+
+    [Test]
+    public void An_operation_without_index_gets_its_position()
+    {
+        using var input = Open("{:index 7 :type :ok :f :read} {:type :ok :f :read}");
+        Assert.That(input.ReadAll().Select(operation => operation.Index).ToList(), Is.EqualTo(new long[] { 7, 1 }));
+    }
+
+    [Test]
+    public void What_cannot_be_read_is_closed()
+    {
+        var stream = Stream("this is not packed");
+
+        Assert.That(() => HistoryInput.Read(new GZipStream(stream, CompressionMode.Decompress), "test"), Throws.TypeOf<MalformedInputException>());
+        Assert.That(stream.CanRead, Is.False);
+    }
+
     private static byte[] Pack(string text)
     {
         var packed = new MemoryStream();

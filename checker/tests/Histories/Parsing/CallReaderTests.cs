@@ -107,6 +107,17 @@ public sealed class CallReaderTests
             Throws.TypeOf<MalformedInputException>().With.Message.EqualTo("test:80001: operation 40000: process 0 completes an operation that it did not invoke"));
     }
 
+    [Test]
+    public void Progress_is_told_now_and_then_and_in_the_end()
+    {
+        using var input = HistoryInput.Read(new MemoryStream(Encoding.UTF8.GetBytes(string.Concat(Enumerable.Repeat("0 :invoke :read\n", 4100)))), "test");
+        var told = new List<long>();
+
+        CallReader.ReadInto(new EventLog(), input, told.Add);
+
+        Assert.That(told, Is.EqualTo(new long[] { 4096, 4100 }));
+    }
+
     private static List<Call>? Try(byte[] text, Func<byte[], IEnumerable<Call>> read)
     {
         try

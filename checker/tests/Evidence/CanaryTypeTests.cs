@@ -1,0 +1,12 @@
+using Elastickv.Jepsen.Checker.Evidence;
+
+namespace Elastickv.Jepsen.Checker.Tests.Evidence;
+
+public sealed class CanaryTypeTests
+{
+    [Test]
+    public void Collections_hold_parts([Values("list", "hash", "stream", "object", "message")] string type) => Assert.That(CanaryType.IsPart(type), Is.True);
+
+    [Test]
+    public void Anything_else_is_a_whole_value([Values("string", "never-heard-of")] string type) => Assert.That(CanaryType.IsPart(type), Is.False);
+}

@@ -1,0 +1,21 @@
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Histories.Parsing;
+
+namespace Elastickv.Jepsen.Checker.Tests.Histories.Parsing;
+
+public sealed class CallBatchTests
+{
+    [Test]
+    public void Events_are_given_once_and_keep_an_index_of_their_own()
+    {
+        var log = new EventLog();
+        var batch = new CallBatch(log);
+
+        batch.Parse("""{"index":7,"type":"ok","f":"read"}"""u8);
+        batch.GiveAll();
+        batch.Parse("""{"type":"ok","f":"write"}"""u8);
+        batch.GiveAll();
+
+        Assert.That(log.Select(operation => (operation.Index, operation.Function)), Is.EqualTo(new[] { (7L, "read"), (1L, "write") }));
+    }
+}
