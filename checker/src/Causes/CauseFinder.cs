@@ -56,7 +56,7 @@ public static class CauseFinder
     {
         var gone = groups.Where(group => group[0].Mechanism.Scope == MechanismScope.Node).ToList();
         var nodes = gone.SelectMany(group => group.Select(clue => clue.Finding.Node)).Distinct(StringComparer.Ordinal).Count();
-        return gone.Find(group => group.Exists(clue => clue.Finding.Node == finding.Node)) ?? (nodes * 2 > run.Nodes.Length ? gone[0] : null);
+        return gone.Find(group => group.Exists(clue => clue.Finding.Node == finding.Node)) ?? (nodes * 2 >= run.Nodes.Length ? gone.FirstOrDefault() : null);
     }
 
     private static Cause New(RunRecord run, List<Clue> clues)

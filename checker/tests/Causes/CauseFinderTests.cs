@@ -179,6 +179,23 @@ internal sealed class CauseFinderTests
     [Test]
     public void A_finding_that_tells_its_time_is_believed() => Assert.That(Find(new Finding("stale", "") { Time = 1, Operations = [0] })[0].Time, Is.EqualTo(1));
 
+    [TestCase(2, 1)]
+    [TestCase(3, 2)]
+    public void Half_of_the_nodes_are_no_quorum(int nodes, int causes)
+    {
+        var run = Run([]) with { Nodes = [.. Enumerable.Range(1, nodes).Select(node => $"n{node}")] };
+        var result = new CheckResult("a", Verdict.Invalid, [new("died", "") { Node = "n1" }, new("not-live", "") { Node = "n2" }], ImmutableSortedDictionary<string, long>.Empty);
+
+        Assert.That(CauseFinder.Find(run, [result]), Has.Length.EqualTo(causes));
+    }
+
+    [Test]
+    public void A_run_that_knows_no_nodes_has_none_that_are_gone()
+    {
+        var result = new CheckResult("a", Verdict.Unknown, [new("no-final-reads", "")], ImmutableSortedDictionary<string, long>.Empty);
+        Assert.That(CauseFinder.Find(Run([]) with { Nodes = [] }, [result]).Single().Mechanism, Is.EqualTo("not-serving"));
+    }
+
     private static ImmutableArray<Cause> Find(params Finding[] findings) => FindWith([], findings);
 
     private static ImmutableArray<Cause> FindWith((string Node, string Text)[] logs, params Finding[] findings) =>

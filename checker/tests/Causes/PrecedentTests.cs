@@ -14,6 +14,10 @@ public sealed class PrecedentTests
     public void A_fault_is_under_way_from_its_beginning_to_its_end(int second, string? expected) =>
         Assert.That(At(second, Begin(1, 1), End(2, 1), Begin(4, 2), End(4, 2), Begin(6, 3)), Is.EqualTo(expected));
 
+    [Test]
+    public void The_end_of_another_fault_of_its_name_is_not_its_own() =>
+        Assert.That(At(4, Begin(1, 1), Begin(2, 2), End(3, 1), End(5, 2)), Is.EqualTo("kill n2 (since 2.0 s)"));
+
     private static string? At(int second, params RunEvent[] timeline) => Precedent.Of([.. timeline], second * 1_000_000_000L);
 
     private static RunEvent Begin(int second, int fault) => new(second * 1_000_000_000L, RunEventKind.FaultBegin, "kill", [$"n{fault}"], $"f{fault}");
