@@ -14,4 +14,8 @@ public sealed class CallTextTests
     [TestCase(64, "")]
     [TestCase(65, "…")]
     public void A_value_is_cut_after_64_characters(int length, string end) => Assert.That(CallText.Shorten(new string('a', length)), Is.EqualTo(new string('a', 64) + end));
+
+    [Test]
+    public void The_outcome_of_a_call_that_failed_is_known() =>
+        Assert.That(CallText.Of(CallTable.Pair(new HistoryBuilder().FailedWrite(6, 0, 1).ToHistory())[0]), Is.EqualTo("#1 (write 6 by process 0, failed)"));
 }
