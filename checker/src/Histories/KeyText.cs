@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
@@ -12,9 +13,10 @@ internal static class KeyText
 
     public static string OfText(string text) => IsPlain(text) ? text : $"\"{text}\"";
 
-    /// <summary>Whether the first byte of a text tells that it can be taken for nothing else; false if that takes a closer look.</summary>
+    /// <summary>Whether the beginning of a text tells that it can be taken for nothing else; false if that takes a closer look.</summary>
     public static bool IsSurelyPlain(ReadOnlySpan<byte> text) =>
-        !text.IsEmpty && (text[0] is >= (byte)'A' and <= (byte)'Z' or (byte)'_' or (>= (byte)'a' and <= (byte)'z' and not ((byte)'t' or (byte)'f' or (byte)'n')));
+        !text.IsEmpty && (text[0] is >= (byte)'A' and <= (byte)'Z' or (byte)'_' or (>= (byte)'a' and <= (byte)'z' and not ((byte)'t' or (byte)'f' or (byte)'n')))
+        && !BeginsAsNamedNumber(text);
 
     /// <summary>What a key is that has such a name.</summary>
     public static OperationValue Parse(string name)
@@ -25,6 +27,10 @@ internal static class KeyText
             return OperationValue.Of(number);
         return IsPlain(name) ? OperationValue.Of(name) : OperationValue.Of(new Word(name));
     }
+
+    /// <summary>NaN and Infinity are numbers, in capitals or not.</summary>
+    private static bool BeginsAsNamedNumber(ReadOnlySpan<byte> text) =>
+        text.Length >= 3 && (Ascii.EqualsIgnoreCase(text[..3], "nan"u8) || Ascii.EqualsIgnoreCase(text[..3], "inf"u8));
 
     private static bool IsPlain(string text) =>
         text.Length > 0 && text[0] is not (':' or '"' or '[') && text is not ("nil" or "true" or "false") && !double.TryParse(text, CultureInfo.InvariantCulture, out _);

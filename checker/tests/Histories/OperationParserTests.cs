@@ -31,5 +31,12 @@ public sealed class OperationParserTests
         Assert.That(parser.Parse("""{ "type":"ok","f":"read"}"""u8)!.Function, Is.SameAs(parser.Parse("""{ "type":"fail","f":"read"}"""u8)!.Function));
     }
 
+    [Test]
+    public void A_key_has_one_name_however_its_line_is_written([Values("NaN", "infinity", "info", "key")] string key)
+    {
+        var line = $$"""{"key":"{{key}}","type":"ok","f":"read"}""";
+        Assert.That(Parse(line), Is.EqualTo(Parse(" " + line)));
+    }
+
     private static Operation? Parse(string line) => new OperationParser().Parse(Encoding.UTF8.GetBytes(line));
 }

@@ -16,4 +16,8 @@ public sealed class WordTests
 
     [Test]
     public void Other_words_need_them([Values(":a", "a1", "1.5M", "-")] string text) => Assert.That(new Word(text).IsJson, Is.False);
+
+    [Test]
+    public void Digits_at_both_ends_make_no_number([Values("1/3", "09", "10.0.0.1", "2026-01-01", "1a2")] string text) =>
+        Assert.That((new Word(text).IsJson, OperationValue.Parse(text)), Is.EqualTo((false, OperationValue.Of(text))));
 }

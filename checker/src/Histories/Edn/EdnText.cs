@@ -20,7 +20,7 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
     private int _depth;
 
     /// <summary>Skips what says nothing. Returns the first byte of what follows, or 0 at the end.</summary>
-    /// <exception cref="FormatException">Something is discarded that is not there.</exception>
+    /// <exception cref="FormatException">Something is discarded that is not there, or a zero byte would pass for the end.</exception>
     public byte SkipBlank()
     {
         while (_at < _text.Length)
@@ -32,6 +32,8 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
                 SkipLine();
             else if (next == '#' && _at + 1 < _text.Length && _text[_at + 1] == '_')
                 Discard();
+            else if (next == End)
+                throw new FormatException("an unexpected zero byte");
             else
                 return next;
         }
@@ -190,8 +192,8 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
         var word = ReadWord();
         if (EdnNumber.TryPlain(word, out var number))
             return OperationValue.Of(number);
-        if (word.IsEmpty || word.SequenceEqual(":"u8))
-            throw new FormatException(word.IsEmpty ? "an unexpected character" : "a colon without a name");
+        if (word.SequenceEqual(":"u8))
+            throw new FormatException("a colon without a name");
         if (word.SequenceEqual("nil"u8))
             return OperationValue.Nil;
         var digit = word[0] is (byte)'-' or (byte)'+' && word.Length > 1 ? word[1] : word[0];

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
 /// <summary>
 /// Turns the lines that Jepsen logs into operations: <c>INFO  jepsen.util - 0	:invoke	:write	3</c>, with anything before the process. Lines
-/// that name no type of event are other log lines, and those without a number before it are not a client's; both are skipped.
+/// that name no type of event are other log lines, and those of the nemesis are not a client's; both are skipped.
 /// </summary>
 internal sealed class JepsenLogParser : ILineParser<Operation>
 {
@@ -32,16 +32,21 @@ internal sealed class JepsenLogParser : ILineParser<Operation>
         return fields.ToOperation("the line has no *");
     }
 
+    /// <summary>The first in the line: a value or an error behind it may have the name of another.</summary>
     private static (int Type, int At) FindType(ReadOnlySpan<byte> line)
     {
+        var first = (Type: 0, At: -1);
         for (var type = 0; type < Types.Length; type++)
         {
             var at = line.IndexOf(Types[type]);
             if (at > 0 && IsWord(line, at, Types[type].Length))
-                return (type, at);
+            {
+                first = (type, at);
+                line = line[..at];
+            }
         }
 
-        return (-1, -1);
+        return first;
     }
 
     private static bool IsWord(ReadOnlySpan<byte> line, int at, int length) => IsBlank(line[at - 1]) && (at + length == line.Length || IsBlank(line[at + length]));

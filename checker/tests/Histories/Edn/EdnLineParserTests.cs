@@ -35,5 +35,9 @@ public sealed class EdnLineParserTests
     [Test]
     public void The_value_of_a_name_that_is_no_keyword_is_no_field() => Assert.That(Parse("""{"other" :value :type :ok :f :read}"""), Is.EqualTo(Least));
 
+    [Test]
+    public void A_zero_byte_hides_no_operation() =>
+        Assert.That(() => Parse("\0{:type :ok :f :read}"), Throws.TypeOf<FormatException>().With.Message.EqualTo("an unexpected zero byte"));
+
     private static Operation? Parse(string line) => new EdnLineParser().Parse(Encoding.UTF8.GetBytes(line));
 }

@@ -22,6 +22,11 @@ public sealed class JepsenLogParserTests
     [TestCase("1 :ok 2", "the line has no f")]
     public void What_is_wrong_is_named(string line, string message) => Assert.That(() => Parse(line), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
 
+    [TestCase("1 :info :write :ok", "1 Info write :ok")]
+    [TestCase("1 :ok :read :fail", "1 Ok read :fail")]
+    [TestCase(":nemesis :info :start {:n1 :ok :n2 :ok}", null)]
+    public void A_value_may_have_the_name_of_a_type(string line, string? expected) => Assert.That(Parse(line), Is.EqualTo(expected));
+
     private static string? Parse(string line) =>
         new JepsenLogParser().Parse(Encoding.UTF8.GetBytes(line)) is { } found ? $"{found.Process} {found.Type} {found.Function} {found.Value}" : null;
 }
