@@ -9,11 +9,11 @@ internal sealed class TermsOfLog
 {
     private readonly WalLog _log;
     private readonly List<WalState> _suspect = [];
+    private readonly bool _isWhole;
     private ulong _firstTerm = ulong.MaxValue;
     private WalState _state;
     private ulong _termOfEntries;
     private ulong _termOfEntriesAtState;
-    private bool _isWhole;
 
     public TermsOfLog(DiskImage image)
     {
@@ -21,12 +21,12 @@ internal sealed class TermsOfLog
         _log = new WalLog(image) { OnState = Take };
 
         // What cannot be read is told by the checker of envelopes.
-        DiskWalk.Guard(image, new AuditNotes(), "wal", () =>
+        var isRead = DiskWalk.Guard(image, new AuditNotes(), "wal", () =>
         {
             foreach (var entry in _log.Entries())
                 Take(entry);
-            _isWhole = _log.Damage.Count == 0;
         });
+        _isWhole = isRead && _log.Damage.Count == 0;
     }
 
     public DiskImage Image { get; }

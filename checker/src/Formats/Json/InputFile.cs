@@ -7,7 +7,7 @@ public static class InputFile
 {
     private const int BufferSize = 1 << 16;
 
-    /// <exception cref="MalformedInputException">The file does not exist, is a folder, or cannot be read.</exception>
+    /// <exception cref="MalformedInputException">The file does not exist, is a folder or a pipe, or cannot be read.</exception>
     public static Stream Open(string path)
     {
         if (Directory.Exists(path))
@@ -15,12 +15,16 @@ public static class InputFile
         try
         {
             var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, BufferSize, FileOptions.SequentialScan);
-            return IsGzip(file) ? new GzipFile(file) : file;
+            if (file.CanSeek)
+                return IsGzip(file) ? new GzipFile(file) : file;
+            file.Dispose();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new MalformedInputException(path, 0, $"cannot be opened: {e.Message.TrimEnd('.')}", e);
         }
+
+        throw new MalformedInputException(path, 0, "is a pipe, which cannot be read twice: write it to a file first");
     }
 
     private static bool IsGzip(FileStream file)

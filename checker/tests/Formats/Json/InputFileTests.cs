@@ -14,6 +14,17 @@ public sealed class InputFileTests
     public void Remove() => Directory.Delete(_folder, recursive: true);
 
     [Test]
+    public void A_pipe_is_refused_with_the_remedy()
+    {
+        using var pipe = new System.IO.Pipes.AnonymousPipeServerStream();
+
+        Assert.That(
+            () => InputFile.Open($"/dev/fd/{pipe.GetClientHandleAsString()}"),
+            Throws.TypeOf<MalformedInputException>().With.Message.EndsWith(": is a pipe, which cannot be read twice: write it to a file first"));
+        pipe.DisposeLocalCopyOfClientHandle();
+    }
+
+    [Test]
     public void What_is_no_gzip_is_read_as_it_is_even_while_it_is_written([Values("", "1f", "1f00", "008b")] string content)
     {
         using var written = JsonLinesWriter<int>.CreateFile(_folder + "/f");

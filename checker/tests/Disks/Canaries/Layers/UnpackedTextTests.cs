@@ -54,7 +54,7 @@ public sealed class UnpackedTextTests
         var budget = new UnpackBudget(length + 1);
         budget.Spend(Somewhere, 1);
         using var broken = new Failing(new InvalidDataException());
-        using var text = new UnpackedText(new PrefixedStream(Plain[..length], broken), AsItIs, Somewhere, budget);
+        using var text = new UnpackedText(new PrefixedStream(Plain.AsMemory(..length), broken), AsItIs, Somewhere, budget);
 
         Assert.That((Drain(text), text.IsProven, budget.IsSpent(Somewhere)), Is.EqualTo((length, length == Piece, length == Piece)));
     }
