@@ -37,6 +37,19 @@ public class BankBalancesTests
         Assert.That(Judge().Verdict, Is.EqualTo(expected));
     }
 
+    [TestCase(
+        "transfer [a b 1]; transfer? [a b 2]; read [[a 5] [b 5]]",
+        "wrong-balance #5: #5 (read [[a 5] [b 5]] by process 2) shows 5 on a, where there can only have been from 2 to 4.")]
+    [TestCase("transfer [a b]", "not-in-model: a bank has no transfer like #1 (transfer [a b] by process 0).")]
+    [TestCase("transfer [a b c]", "not-in-model: a bank has no transfer like #1 (transfer [a b c] by process 0).")]
+    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("bank-balances", history), Is.EqualTo(expected));
+
+    [TestCase("read [[a 1]]; read [[a 2]]; read [[a 2]]", "wrong-total #1 #3, wrong-balance #1")]
+    [TestCase("read [[a 2]]; read [[a nil] 7]", "no-balance #3")]
+    [TestCase("read? [[a 1]]; read? [[a 1]]; read [[a 2]]", "")]
+    public void Accounts_began_with_what_most_completed_reads_say(string history, string expected) =>
+        Assert.That(CallScript.Found("bank-balances", history), Is.EqualTo(expected));
+
     private void Call(int process, string function, OperationType outcome, string? asked, string? answered = null)
     {
         var argument = asked is null ? OperationValue.Nil : OperationValue.Parse(asked);

@@ -49,6 +49,27 @@ public sealed class CausalRegistersTests
         Assert.That(found, Is.GreaterThan(Thoroughness.Of(20_000) / 200), "a store that delivers in any order should be caught now and then");
     }
 
+    [TestCase("read 7", "garbage-read #1: #1 (read 7 by process 0) saw a value that nobody wrote.")]
+    [TestCase("0:write 1; 0:read", "causality-violation #1 #3: #3 (read nil by process 0) saw nothing written, although it follows from #1 (write 1 by process 0).")]
+    [TestCase(
+        "0:write 1; 0:write 2; 0:read 1",
+        "causality-violation #1 #3 #5: #5 (read 1 by process 0) follows from #3 (write 2 by process 0), which replaced the value that it saw.")]
+    [TestCase("0:read 1; 0:write 1", "causal-cycle #1 #3: #1 (read 1 by process 0) saw what #3 (write 1 by process 0) wrote, which itself followed from that read.")]
+    [TestCase("write 1; write 1", "written-twice: #3 (write 1 by process 1) writes what was written before, so nobody can tell whose was read.")]
+    [TestCase("fly 1", "not-in-model: #1 (fly 1 by process 0) is neither a read nor a write.")]
+    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("causal", history), Is.EqualTo(expected));
+
+    [TestCase("write! 1; read 1", "garbage-read #3")]
+    [TestCase("0:write 1; 0:read 7", "garbage-read #3")]
+    [TestCase("write/x 1; write/y 1; read/y 1; read?/y; read-init/x 0", "")]
+    [TestCase("0:write 1; 1:read 1; 1:write 2; 1:read", "causality-violation #1 #7")]
+    [TestCase("0:read 2; 0:read 1; 1:write 1; 1:write 2", "causality-violation #3 #5 #7")]
+    [TestCase("0:write 1; 1:read 1; 1:write 2; 1:read 1", "causality-violation #1 #5 #7")]
+    public void A_wrong_read_is_found_once(string history, string expected) => Assert.That(CallScript.Found("causal", history), Is.EqualTo(expected));
+
+    [TestCase("write 1; read 1; read?", "operations 3, reads 1")]
+    public void Completed_reads_are_counted(string history, string expected) => Assert.That(CallScript.Counted("causal", history), Is.EqualTo(expected));
+
     private static IEnumerable<Operation> Events(string history)
     {
         var index = 0;

@@ -32,4 +32,23 @@ public sealed class CounterInvariantTests
     [Test]
     public void An_increment_returns_at_least_one_more_than_was_certain() =>
         IsOnly("out-of-bounds", Check("counter-bounds", new HistoryBuilder().Does("incr", 1, 0, 1).Does("incr", 1, 2, 3)));
+
+    [TestCase("add 1; add 5; add 2; read 4", "out-of-bounds #3 #7")]
+    [TestCase("add 1; add 5; add 2; read 5", "out-of-bounds #3 #5 #7")]
+    [TestCase("add -1; add -5; add -2; read -4", "out-of-bounds #3 #7")]
+    [TestCase("add -1; add -5; add -2; read -5", "out-of-bounds #3 #5 #7")]
+    [TestCase("add? -2; add 5; add 2; read 3", "out-of-bounds #3 #5 #7")]
+    [TestCase("add? 2; add -5; add -2; read -3", "out-of-bounds #3 #5 #7")]
+    [TestCase("incr; incr; read 0", "out-of-bounds #1 #5")]
+    [TestCase("add/y 9; add/x 1; read/x 0; add/x 8", "out-of-bounds #3 #5")]
+    [TestCase("add 1; read 2", "out-of-bounds #3")]
+    [TestCase("add 1; read 0; read 0", "out-of-bounds #1 #3, out-of-bounds #5")]
+    public void The_first_wrong_read_is_proven_by_the_fewest_changes(string history, string expected) =>
+        Assert.That(CallScript.Found("counter-bounds", history), Is.EqualTo(expected));
+
+    [TestCase("fly 1", "not-in-model: a counter has no operation like #1 (fly 1 by process 0).")]
+    public void Another_operation_cannot_be_judged(string history, string expected) => Assert.That(CallScript.Told("counter-bounds", history), Is.EqualTo(expected));
+
+    [TestCase("add/x 1; read/y 0; incr/x 2; read?/x", "operations 4, reads 2")]
+    public void Whatever_returned_a_sum_is_a_read(string history, string expected) => Assert.That(CallScript.Counted("counter-bounds", history), Is.EqualTo(expected));
 }

@@ -23,4 +23,21 @@ public sealed class InsertOrderTests
 
     [Test]
     public void What_nobody_wrote_is_a_violation() => IsOnly("garbage-read", Check("comments", InTurn.Does("read", OperationValue.Of(1, 2, 3), 4, 5)));
+
+    [TestCase(
+        "insert 1; add 2; read [2]",
+        "reversed #1 #3 #5: #5 (read [2] by process 2) saw 2 without 1, although #1 (insert 1 by process 0) had ended when #3 (add 2 by process 1) began.")]
+    [TestCase("read [1]; write 1", "garbage-read #1: #1 (read [1] by process 0) saw 1, which nobody had begun to write.")]
+    [TestCase("fly 1", "not-in-model: #1 (fly 1 by process 0) is neither a write nor a read of all that was written.")]
+    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("comments", history), Is.EqualTo(expected));
+
+    [TestCase("write 1; write 2; write 3; read [1 3]", "reversed #3 #5 #7")]
+    [TestCase("write 1; write 2; write 3; read [3 1]", "reversed #3 #5 #7")]
+    [TestCase("write 1; write 2; write 3; read [3]", "reversed #1 #5 #7")]
+    [TestCase("write? 1; write 1; write 2; read [2]", "reversed #3 #5 #7")]
+    [TestCase("write 1; write 2; write 1; read [2]", "reversed #1 #3 #7")]
+    [TestCase("write? 1; read [1]; write? 1", "")]
+    [TestCase("write? 1; write 2; read [2]; read []", "")]
+    [TestCase("write! 1; read [1]", "garbage-read #3")]
+    public void A_read_is_held_to_the_latest_write_that_it_saw(string history, string expected) => Assert.That(CallScript.Found("comments", history), Is.EqualTo(expected));
 }

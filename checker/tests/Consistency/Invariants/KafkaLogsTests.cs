@@ -40,6 +40,33 @@ public sealed class KafkaLogsTests
     public void What_nobody_polled_in_the_end_is_not_known() =>
         Assert.That(Check(Sent + Poll(1, "[[:poll {1 [[0 10]]}]]")).Findings.Single().Kind, Is.EqualTo("unseen"));
 
+    [TestCase("send [[:send k [0 a]]]; poll [[:poll {k [[1 a]]}]]", "duplicate #1 #3: a stands in log k at 0 (#1) and at 1 (#3).")]
+    [TestCase("send [[:send k [0 a]]]; send [[:send k [0 b]]]", "inconsistent-offsets #1 #3: In log k at 0 stands a (#1) and b (#3).")]
+    [TestCase("poll [[:poll {k [[0 a]]}]]", "garbage-read #1: #1 polled a of log k, which nobody sent.")]
+    [TestCase("txn [[:send k [0 a]] [:poll {k [[0 a]]}]]", "precommitted-read #1: #1 polled a of log k, which it sent itself and had not committed.")]
+    [TestCase("send! [[:send k a]]; poll [[:poll {k [[0 a]]}]]", "G1a #1 #3: #3 polled a of log k, but #1, which sent it, failed.")]
+    [TestCase("poll [[:poll {k [[0 a]]}]]; send [[:send k [0 a]]]", "future-read #1 #3: #1 polled a of log k before #3 began to send it.")]
+    [TestCase(
+        "send [[:send k [0 a]] [:send k [1 b]]]; poll [[:poll {k [[1 b]]}]]",
+        "lost-write #1 #3: a is lost: #1 sent it to log k at 0, nobody polled it, but #3 polled b behind it, at 1.")]
+    [TestCase("send [[:send k [0 a]]]", "unseen: a was sent to log k by #1 and never polled: let consumers poll everything in the end.")]
+    [TestCase("fly 1", "not-in-model: a log has no operation like #1 (fly 1 by process 0).")]
+    [TestCase("txn [[:fly]]", "not-in-model: #1 (txn [[:fly]] by process 0) has other steps than [send k v] and [poll].")]
+    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("kafka", history), Is.EqualTo(expected));
+
+    [TestCase("assign [k]; subscribe [k]; crash; debug-topic-partitions", "no-reads")]
+    [TestCase("fly [[:send k [0 a]] [:send k [0 b]] [:poll {k [[0 c]]}]]", "not-in-model")]
+    [TestCase("txn [[:send k [0 a]] [:send k [0 b]] [:poll {k [[0 c]]}] [:fly]]", "not-in-model")]
+    [TestCase("poll? [[:poll {k [[1 a] [0 b]]}]]", "no-reads")]
+    public void Only_sends_and_completed_polls_say_something(string history, string expected) => Assert.That(CallScript.Found("kafka", history), Is.EqualTo(expected));
+
+    [TestCase("send [[:send k [0 a]] [:send k [1 b]]]; poll [[:poll {k [[0 a]]}]]", "operations 2, reads 1, unseen 1")]
+    public void Messages_are_counted(string history, string expected) => Assert.That(CallScript.Counted("kafka", history), Is.EqualTo(expected));
+
+    [TestCase("send [[:send k [0 a]]]; poll [[:poll {k [[1 a] [2 a]]}]]", "duplicate #3")]
+    public void A_call_that_contradicts_itself_needs_no_other_to_prove_it(string history, string expected) =>
+        Assert.That(CallScript.Found("kafka", history), Is.EqualTo(expected));
+
     private static string Poll(int process, string value) =>
         $"{{:process {process} :type :invoke :f :poll :value [[:poll]]}}\n{{:process {process} :type :ok :f :poll :value {value}}}\n";
 

@@ -17,4 +17,11 @@ public sealed class OperationStatisticsTests
             Assert.That(result.Findings.Single().Kind, Is.EqualTo("never-succeeded"));
         });
     }
+
+    [TestCase("fly? 1; fly? 2", "never-succeeded #1: No fly succeeded; #1 (fly 1 by process 0, outcome unknown) was the first.")]
+    [TestCase("fly! 1; fly 2; fly! 3", "")]
+    public void One_success_of_each_kind_is_enough(string history, string expected) => Assert.That(CallScript.Told("stats", history), Is.EqualTo(expected));
+
+    [TestCase("fly; fly; fly!", "fly-fail 1, fly-ok 2, operations 3, reads 2")]
+    public void Every_success_says_something(string history, string expected) => Assert.That(CallScript.Counted("stats", history), Is.EqualTo(expected));
 }

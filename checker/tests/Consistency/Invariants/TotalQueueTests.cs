@@ -63,5 +63,35 @@ public sealed class TotalQueueTests
         Check("total-queue", Two.Does("dequeue", 2, 4, 5).Does("dequeue", 1, 6, 7).Does("drain", List(), 8, 9), "unordered").Verdict,
         Is.EqualTo(Verdict.Valid));
 
+    [TestCase("dequeue 1", "unexpected #1: #1 (dequeue 1 by process 0) took 1, which nobody can have put in.")]
+    [TestCase("dequeue 1; enqueue 1", "future-read #1 #3: #1 (dequeue 1 by process 0) took 1 before anybody had begun to put it in.")]
+    [TestCase(
+        "enqueue 7; dequeue 7; dequeue 7; dequeue 7",
+        "duplicated #1 #5 #7: 7 was put in 1 times at most, but came out 3 times: #5 (dequeue 7 by process 2), #7 (dequeue 7 by process 3).")]
+    [TestCase("enqueue 1; dequeue", "lost #1 #3: 1 is lost: #1 (enqueue 1 by process 0) put it in, nobody took it out, and #3 found the queue empty.")]
+    [TestCase(
+        "enqueue 7; enqueue 8; enqueue 9; dequeue?; drain []",
+        "lost #1 #3 #9: of 3 elements that were put in and never came out, such as 7, only 1 can have been taken by dequeues of unknown outcome.")]
+    [TestCase("enqueue 1; enqueue 2", "not-drained: 2 elements did not come out, but the queue was never seen empty: drain it in the end.")]
+    [TestCase("fly 1", "not-in-model: a queue has no operation like #1 (fly 1 by process 0).")]
+    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("total-queue", history), Is.EqualTo(expected));
+
+    [TestCase("dequeue; enqueue 1", "")]
+    [TestCase("enqueue 1; dequeue 1", "")]
+    [TestCase("enqueue [1 2]; dequeue [1 2]", "")]
+    [TestCase("enqueue 1; enqueue 2; drain?; drain []", "")]
+    [TestCase("enqueue 1; dequeue!; drain!; drain []", "lost #1 #7")]
+    [TestCase("enqueue 1; enqueue 2; dequeue?; drain []", "lost #1 #3 #7")]
+    [TestCase("enqueue 1; dequeue 1; enqueue 1; dequeue 1", "")]
+    [TestCase("enqueue 1; dequeue 1; dequeue 1; enqueue 1", "future-read #1 #5 #7")]
+    [TestCase("enqueue 1; enqueue 2; enqueue 3; drain [1 3 2]", "out-of-order #3 #5 #7")]
+    [TestCase("enqueue 1; enqueue 2; dequeue 2; dequeue 1", "out-of-order #1 #3 #5 #7")]
+    [TestCase("enqueue? 1; enqueue 2; drain [2 1]", "")]
+    public void Only_what_is_certain_counts_against_the_queue(string history, string expected) => Assert.That(CallScript.Found("total-queue", history), Is.EqualTo(expected));
+
+    [TestCase("enqueue 1; dequeue?; drain [1]", "operations 3, perhaps-taken 0, reads 1")]
+    public void What_was_acknowledged_and_came_out_is_neither_recovered_nor_perhaps_taken(string history, string expected) =>
+        Assert.That(CallScript.Counted("total-queue", history), Is.EqualTo(expected));
+
     private static OperationValue List(params long[] elements) => OperationValue.Of([.. elements.Select(element => OperationValue.Of(element))]);
 }

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Histories.Formats;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
@@ -80,6 +81,35 @@ public sealed class HistoryJudgeTests
         () => JudgeAsync(HistoryModelCatalogue.Find("register")!, SearchLimits.Default, text: "nonsense\n"),
         Throws.InstanceOf<MalformedInputException>());
 
+    [Test]
+    public async Task A_model_that_stops_when_it_is_told_to_knows_nothing()
+    {
+        var judgement = await JudgeAsync(new Deciding(() => throw new OperationCanceledException()), SearchLimits.Default);
+
+        IsUnknown(judgement, "Undecided at the time limit of 60 s, while judging after 2 events.");
+        Assert.That(judgement.Report.Result.Findings[0].Kind, Is.EqualTo("gave-up"));
+    }
+
+    [Test]
+    public async Task One_thread_among_several_that_is_out_of_memory_is_enough() => IsUnknown(
+        await JudgeAsync(new Deciding(() => throw new AggregateException(new IOException(), new InsufficientMemoryException())), SearchLimits.Default),
+        "the memory limit of 1024 MiB");
+
+    [Test]
+    public async Task The_time_that_reading_took_is_not_left_for_the_decision()
+    {
+        var clock = new FakeTimeProvider();
+        var check = new Deciding(() => { }) { Take = () => clock.Advance(TimeSpan.FromSeconds(5)) };
+        using var input = HistoryInput.Read(new MemoryStream(Encoding.UTF8.GetBytes(History)), "test");
+        await new HistoryJudge(check, SearchLimits.Default, clock).JudgeAsync(input, "eventual", CancellationToken.None);
+
+        Assert.That((check.Limits.Time, check.Request?.Consistency), Is.EqualTo((TimeSpan.FromSeconds(50), "eventual")));
+    }
+
+    [Test]
+    public async Task Memory_may_run_out_while_it_reads() => IsUnknown(
+        await JudgeAsync(new Deciding(() => { }) { Take = () => throw new InsufficientMemoryException() }, SearchLimits.Default), "while reading after 1 events");
+
     private static async Task<Judgement> JudgeAsync(IHistoryModel model, SearchLimits limits, string text = History, CancellationToken cancellationToken = default)
     {
         using var input = HistoryInput.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "test", HistoryFormat.JsonLines);
@@ -107,11 +137,17 @@ public sealed class HistoryJudgeTests
 
         public SearchLimits Limits { get; private set; } = SearchLimits.Default;
 
-        public IHistoryCheck Begin(CheckRequest request) => this;
+        public Action? Take { get; init; }
 
-        public void Add(Operation operation)
+        public CheckRequest? Request { get; private set; }
+
+        public IHistoryCheck Begin(CheckRequest request)
         {
+            Request = request;
+            return this;
         }
+
+        public void Add(Operation operation) => Take?.Invoke();
 
         public CheckReport Decide(SearchLimits limits, CancellationToken cancellationToken)
         {

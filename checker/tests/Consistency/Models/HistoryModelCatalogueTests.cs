@@ -102,6 +102,24 @@ public sealed class HistoryModelCatalogueTests
         Assert.That(check.Decide(SearchLimits.Default, CancellationToken.None).Result.Verdict, Is.EqualTo(Verdict.Invalid));
     }
 
+    [Test]
+    public void Where_time_means_nothing_invocations_may_be_missing([Values("bank", "unique-ids", "monotonic-reads", "causal", "adya-g2", "stats")] string model) =>
+        Assert.That(() => HistoryModelCatalogue.Find(model)!.Begin(new CheckRequest()).Add(CallScript.Events("read 1")[1]), Throws.Nothing);
+
+    [Test]
+    public void Three_models_judge_transactions() => Assert.That(
+        HistoryModelCatalogue.All.Where(model => model.HasTransactions).Select(model => model.Name), Is.EqualTo(new[] { "list-append", "rw-register", "long-fork" }));
+
+    [TestCase("long-fork", null, Verdict.Valid)]
+    [TestCase("long-fork", "strict-serializable", Verdict.Invalid)]
+    [TestCase("rw-register", null, Verdict.Invalid)]
+    public void A_model_is_held_to_its_usual_consistency_unless_another_is_asked_for(string model, string? consistency, Verdict expected)
+    {
+        var result = CallScript.Check(model, "txn [[:w x 1]]; txn [[:r x nil]]; txn [[:r x 1]]", new CheckRequest { Consistency = consistency });
+
+        Assert.That(result.Verdict, Is.EqualTo(expected));
+    }
+
     private static IEnumerable<string> Names => HistoryModelCatalogue.All.Select(model => model.Name);
 
     private static CheckReport Check(string model, HistoryBuilder builder)

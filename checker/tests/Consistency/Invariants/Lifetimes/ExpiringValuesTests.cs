@@ -62,6 +62,31 @@ public class ExpiringValuesTests
     [Test]
     public void Without_a_read_nothing_is_known() => Assert.That(Judge().Verdict, Is.EqualTo(Verdict.Unknown));
 
+    [TestCase("read/k 1; write/k [1 9]", "garbage-read #1: key k: #1 (read 1 by process 0) saw a value that no write can have written.")]
+    [TestCase(
+        "write/k 1; write/k 2; read/k 1",
+        "stale-read #1 #3 #5: key k: #5 (read 1 by process 2) saw what #1 (write 1 by process 0) wrote, though #3 (write 2 by process 1) had replaced it.")]
+    [TestCase(
+        "write/k [1 9]; read/k 1 @900-901",
+        "served-after-end #1 #3: key k: #3 (read 1 by process 1) saw what #1 (write [1 9] by process 0) wrote for 9 ms, though that time was over.")]
+    [TestCase(
+        "write/k [1 900]; read/k",
+        "gone-before-end #1 #3: key k: #3 (read nil by process 1) saw nothing, though #1 (write [1 900] by process 0) had written a value for 900 ms.")]
+    [TestCase("fly 1", "not-in-model: #1 (fly 1 by process 0) is no read, nor a write of [v milliseconds].")]
+    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("expiry", history), Is.EqualTo(expected));
+
+    [TestCase("write [1 1000] @100-200; read 1 @1700-1800", "")]
+    [TestCase("write [1 1000] @100-200; read 1 @1701-1800", "served-after-end #1 #3")]
+    [TestCase("write [1 1000] @100-200; read @300-600", "")]
+    [TestCase("write [1 1000] @100-200; read @300-599", "gone-before-end #1 #3")]
+    [TestCase("write? [2 1000]; write 1 @100-200; read @300-599", "gone-before-end #3 #5")]
+    [TestCase("write 1; read @10-20; write [2 0] @20-30", "")]
+    [TestCase("write 1; read @10-20; write [2 0] @21-30", "gone-before-end #1 #3")]
+    public void Clocks_may_be_half_a_second_apart_and_no_more(string history, string expected) => Assert.That(CallScript.Found("expiry", history), Is.EqualTo(expected));
+
+    [TestCase("read; write 1; read 1; read 1", "operations 4, reads 3, seen-alive 2, seen-ended 1")]
+    public void Reads_are_counted_by_what_they_saw(string history, string expected) => Assert.That(CallScript.Counted("expiry", history), Is.EqualTo(expected));
+
     private void Write(int process, OperationType outcome, double at, string value, long milliseconds)
     {
         var written = OperationValue.Of(OperationValue.Of(value), OperationValue.Of(milliseconds));

@@ -37,6 +37,16 @@ public class HeldMessagesTests
         Assert.That(Judge(run with { Timeline = [new RunEvent(0, RunEventKind.FaultBegin, "clock-jump", ["n1"], null)] }).Verdict, Is.EqualTo(Verdict.Unknown));
     }
 
+    [TestCase(
+        "receive/q 1 @100-200; receive/q 1 @300-1599",
+        "delivered-twice #1 #3: queue q: #1 (receive 1 by process 0) and #3 (receive 1 by process 1) got the same message within 2 s.")]
+    [TestCase("receive/q 1 @100-200; receive/q 1 @300-1600", "")]
+    [TestCase("receive/q 1 @100-1800; receive/q 1 @300-400", "")]
+    public void The_moments_farthest_apart_decide(string history, string expected) => Assert.That(CallScript.Told("visibility", history), Is.EqualTo(expected));
+
+    [TestCase("receive 1; receive; receive; drain [1]; drain [1]; receive?", "operations 6, reads 5, received 1")]
+    public void Drains_and_empty_answers_hold_no_message(string history, string expected) => Assert.That(CallScript.Counted("visibility", history), Is.EqualTo(expected));
+
     private static HistoryBuilder Received(long message, long from, long to) =>
         new HistoryBuilder().Add("receive", "m1", default, message, from * Millisecond, to * Millisecond, OperationType.Ok, null);
 

@@ -1,0 +1,22 @@
+using Elastickv.Jepsen.Checker.Consistency.Models;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.Lifetimes;
+
+public sealed class NodeClocksTests
+{
+    [TestCase("read @0-0", null, "no-times: The history does not tell when anything happened, so it is not known how long anything was there.")]
+    [TestCase("read @1-2", 2, "clocks-set: Somebody set the clock of a node before anything was seen that hangs on it.")]
+    [TestCase("read 7 @1-2", null, "clocks-unknown: No timeline.jsonl lies with the history: it is taken for granted that nobody set the clock of a node.")]
+    [TestCase("read @1-2", 3, null)]
+    [TestCase("read @1-2", null, null)]
+    public void What_is_not_known_of_clocks_is_told_where_it_matters(string history, int? until, string? expected)
+    {
+        var result = CallScript.Check("expiry", history, new CheckRequest { ClocksUntil = until * CallScript.Millisecond });
+
+        Assert.That(result.Findings.Select(finding => $"{finding.Kind}: {finding.Message}").LastOrDefault(), Is.EqualTo(expected));
+    }
+
+    [TestCase("", "no-reads")]
+    [TestCase("write 1 @1-2", "no-reads")]
+    public void Clocks_are_not_blamed_where_nobody_read(string history, string expected) => Assert.That(CallScript.Found("expiry", history), Is.EqualTo(expected));
+}
