@@ -70,6 +70,19 @@ public sealed class CausalRegistersTests
     [TestCase("write 1; read 1; read?", "operations 3, reads 1")]
     public void Completed_reads_are_counted(string history, string expected) => Assert.That(CallScript.Counted("causal", history), Is.EqualTo(expected));
 
+    [Test]
+    public void More_clocks_than_fit_in_memory_are_not_followed()
+    {
+        var (table, read) = (new CallTable(), CallScript.Calls("read")[0]);
+        for (var process = 0; process <= 1 << 14; process++)
+            table.Add(read with { Process = process });
+        var observations = new Checker.Consistency.Invariants.Observations();
+        new Checker.Consistency.Invariants.CausalRegisters().Judge(table, observations, CancellationToken.None);
+        var doubt = observations.ToResult("causal", table.Count).Findings.Single();
+
+        Assert.That($"{doubt.Kind}: {doubt.Message}", Is.EqualTo("memory-limit: 16385 operations of 16385 processes are too many to follow: check a part of the keys or of the time."));
+    }
+
     private static IEnumerable<Operation> Events(string history)
     {
         var index = 0;

@@ -67,6 +67,9 @@ public sealed class KafkaLogsTests
     public void A_call_that_contradicts_itself_needs_no_other_to_prove_it(string history, string expected) =>
         Assert.That(CallScript.Found("kafka", history), Is.EqualTo(expected));
 
+    [TestCase("send? [[:send k [0 a]] [:send k b] [:send k c]]; send? [[:send k [0 b]] [:send k [0 c]]]", "inconsistent-offsets #3, no-reads")]
+    public void Nor_does_one_that_puts_two_messages_at_one_offset(string history, string expected) => Assert.That(CallScript.Found("kafka", history), Is.EqualTo(expected));
+
     private static string Poll(int process, string value) =>
         $"{{:process {process} :type :invoke :f :poll :value [[:poll]]}}\n{{:process {process} :type :ok :f :poll :value {value}}}\n";
 

@@ -22,4 +22,7 @@ public sealed class SetHistoryTests
     [TestCase("add 1; read []; read [1]", "operations 3, reads 2, stable 1, stale 1")]
     [TestCase("add? 1; read []", "operations 2, reads 1")]
     public void Only_known_elements_are_counted(string history, string expected) => Assert.That(CallScript.Counted("set-full", history), Is.EqualTo(expected));
+
+    [TestCase("add 1; read [1]; read [1 1]", "duplicate-element #5")]
+    public void An_element_seen_twice_is_not_taken_for_stale(string history, string expected) => Assert.That(CallScript.Found("set-full", history), Is.EqualTo(expected));
 }

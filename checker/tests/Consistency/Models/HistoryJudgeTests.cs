@@ -110,6 +110,24 @@ public sealed class HistoryJudgeTests
     public async Task Memory_may_run_out_while_it_reads() => IsUnknown(
         await JudgeAsync(new Deciding(() => { }) { Take = () => throw new InsufficientMemoryException() }, SearchLimits.Default), "while reading after 1 events");
 
+    [Test]
+    public async Task How_far_it_read_is_noted_every_4096_events()
+    {
+        var taken = 0;
+        var check = new Deciding(() => { }) { Take = () => taken = taken < 4099 ? taken + 1 : throw new InsufficientMemoryException() };
+
+        IsUnknown(await JudgeAsync(check, SearchLimits.Default, string.Concat(Enumerable.Repeat(History, 2050))), "while reading after 4097 events");
+    }
+
+    [Test]
+    public async Task Whatever_the_model_left_running_is_told_to_stop()
+    {
+        var check = new Deciding(() => { });
+        await JudgeAsync(check, SearchLimits.Default);
+
+        Assert.That(check.Stop.IsCancellationRequested, Is.True);
+    }
+
     private static async Task<Judgement> JudgeAsync(IHistoryModel model, SearchLimits limits, string text = History, CancellationToken cancellationToken = default)
     {
         using var input = HistoryInput.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "test", HistoryFormat.JsonLines);
@@ -139,6 +157,8 @@ public sealed class HistoryJudgeTests
 
         public Action? Take { get; init; }
 
+        public CancellationToken Stop { get; private set; }
+
         public CheckRequest? Request { get; private set; }
 
         public IHistoryCheck Begin(CheckRequest request)
@@ -151,7 +171,7 @@ public sealed class HistoryJudgeTests
 
         public CheckReport Decide(SearchLimits limits, CancellationToken cancellationToken)
         {
-            Limits = limits;
+            (Limits, Stop) = (limits, cancellationToken);
             decide();
             return new CheckReport(ResultOf(Verdict.Valid));
         }

@@ -29,6 +29,11 @@ public sealed class ModelCheckerTests
         Assert.That((result.Verdict, result.Findings.Single().Kind), Is.EqualTo((Verdict.Unknown, "malformed-history")));
     }
 
+    [TestCase("rw-register", "txn [[:r x 1]]", "#1")]
+    [TestCase("message-queue", "send [a 1]; drain []; receive 2", "#3")]
+    public void The_explanation_is_that_of_the_model(string model, string history, string guilty) =>
+        Assert.That(Check(model, CallScript.Events(history)).Explanation?.Text, Does.Contain(guilty));
+
     private static CheckResult Check(string model, List<Operation> events) =>
         new ModelChecker("named", model).Check(new RunRecord { History = new History(events) }, CancellationToken.None);
 }

@@ -1,6 +1,9 @@
 using Elastickv.Jepsen.Checker.Consistency.Invariants;
+using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Consistency.SortedSets;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.SortedSets;
 
@@ -25,5 +28,16 @@ public sealed class MemberHistoryTests
         var members = new MemberHistory(new MemberNames(), new Observations());
 
         Assert.That(() => Array.ForEach(kept, index => members.Add(events[index])), Throws.TypeOf<MalformedHistoryException>().With.Message.EqualTo(expected));
+    }
+
+    [Test]
+    public void A_score_that_failed_to_be_set_is_not_there() => Assert.That(CallScript.Check("sorted-set", "add! [a 1]; read [[a 1]]").Verdict, Is.EqualTo(Verdict.Invalid));
+
+    [Test]
+    public void An_operation_that_never_ended_is_counted()
+    {
+        var run = new RunRecord { History = new History(CallScript.Events("read []; remove a")[..3]) };
+
+        Assert.That(new ModelChecker("scores", "sorted-set").Check(run, CancellationToken.None).Looked["operations"], Is.EqualTo(2));
     }
 }

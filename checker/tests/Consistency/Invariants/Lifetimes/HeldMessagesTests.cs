@@ -47,6 +47,9 @@ public class HeldMessagesTests
     [TestCase("receive 1; receive; receive; drain [1]; drain [1]; receive?", "operations 6, reads 5, received 1")]
     public void Drains_and_empty_answers_hold_no_message(string history, string expected) => Assert.That(CallScript.Counted("visibility", history), Is.EqualTo(expected));
 
+    [TestCase("receive 1 @0-0", "no-times")]
+    public void Without_times_nothing_is_known(string history, string expected) => Assert.That(CallScript.Found("visibility", history), Is.EqualTo(expected));
+
     private static HistoryBuilder Received(long message, long from, long to) =>
         new HistoryBuilder().Add("receive", "m1", default, message, from * Millisecond, to * Millisecond, OperationType.Ok, null);
 
