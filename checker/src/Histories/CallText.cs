@@ -9,7 +9,7 @@ internal static class CallText
     public static string Of(in Call call)
     {
         var place = call.Node is null ? "" : $" at {call.Node}";
-        var outcome = call.IsOk ? "" : ", outcome unknown";
+        var outcome = call.IsOk ? "" : call.Outcome == OperationType.Fail ? ", failed" : ", outcome unknown";
         return $"#{call.Index} ({call.Function} {OfValue(call.Value)} by process {call.Process}{place}{outcome})";
     }
 

@@ -11,7 +11,12 @@ internal static class CallSpan
     /// <summary>For example <c>from #3 to #5, 0.005000 to 0.008000 s</c>.</summary>
     public static string Of(in Call call)
     {
-        var end = call.IsOk ? FormattableString.Invariant($"to #{call.CompleteIndex}") : "on, outcome unknown";
+        var end = call.Outcome switch
+        {
+            OperationType.Ok => FormattableString.Invariant($"to #{call.CompleteIndex}"),
+            OperationType.Fail => "on, failed",
+            _ => "on, outcome unknown",
+        };
         var events = FormattableString.Invariant($"from #{call.InvokeIndex} {end}");
 
         // Not every history knows the time.

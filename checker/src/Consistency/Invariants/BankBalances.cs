@@ -33,7 +33,7 @@ internal sealed class BankBalances : IInvariant
     private static long? OpeningBalance(CallTable table) => table
         .Select((call, i) => call is { IsOk: true, IsRead: true } ? BankStatement.TryRead(i, call.Value) : null)
         .OfType<BankStatement>()
-        .GroupBy(statement => statement.Total / statement.Accounts.Split(' ').Length)
+        .GroupBy(statement => statement.Total / table[statement.Call].Value.Count)
         .MaxBy(group => group.Count())?.Key;
 
     private bool TryMove(in Call transfer)

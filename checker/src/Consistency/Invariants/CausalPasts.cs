@@ -82,8 +82,10 @@ internal sealed class CausalPasts
             var missing = new[] { before[call], sources[call] }.Where(other => other >= 0 && _clocks[other] is null).ToArray();
             if (missing.Length > 0 && !entered.Add(call))
             {
-                // Only a read of something that follows from it leads back.
-                Cycle = (sources[call] >= 0 ? sources[call] : missing[0], call);
+                // Only a read of something that follows from it leads back: the nearest of this process whose source is still open.
+                while (sources[call] < 0 || _clocks[sources[call]] is not null)
+                    call = before[call];
+                Cycle = (sources[call], call);
                 return;
             }
 

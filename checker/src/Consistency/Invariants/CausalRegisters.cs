@@ -20,6 +20,7 @@ internal sealed class CausalRegisters : IInvariant
         var calls = Gather(table, observations);
         if (calls is null)
             return;
+        observations.Reads = calls.Count(call => IsRead(call));
         var pasts = new CausalPasts(calls, [.. calls.Select(call => SourceOf(call) ?? -1)], _numberOfProcess);
         if (pasts.Cycle is { } cycle)
         {
@@ -60,7 +61,6 @@ internal sealed class CausalRegisters : IInvariant
 
     private void Judge(Call[] calls, int read, CausalPasts pasts, Observations observations)
     {
-        observations.Reads++;
         var source = SourceOf(calls[read]);
         if (source is null && !IsInitial(calls[read].Value))
         {

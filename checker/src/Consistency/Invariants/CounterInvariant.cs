@@ -40,7 +40,8 @@ internal sealed class CounterInvariant : IInvariant
     /// <summary>The fewest certain changes before a read with which it saw too little or too much.</summary>
     private static Call[] Proof(CallTable table, Call read, long least, long most)
     {
-        var isLow = read.Value.Integer < least;
+        var seen = read.Value.Integer ?? 0;
+        var isLow = seen < least;
         var before = table.Where(call => call.IsOk && call.Precedes(read) && string.Equals(call.Key, read.Key, StringComparison.Ordinal) && (isLow ? Amount(call) > 0 : Amount(call) < 0))
             .OrderByDescending(call => Math.Abs(Amount(call)))
             .ToList();
@@ -48,7 +49,7 @@ internal sealed class CounterInvariant : IInvariant
         // What is not certain counts in full; the certain changes make up for the rest.
         var rest = (isLow ? least : most) - before.Sum(Amount);
         var proof = new List<Call>();
-        while (proof.Count < before.Count && (isLow ? rest <= read.Value.Integer : rest >= read.Value.Integer))
+        while (proof.Count < before.Count && (isLow ? rest <= seen : rest >= seen))
         {
             rest += Amount(before[proof.Count]);
             proof.Add(before[proof.Count]);

@@ -10,32 +10,27 @@ internal sealed class InsertOrder : IInvariant
 {
     public void Judge(CallTable table, Observations observations, CancellationToken cancellationToken)
     {
-        var writes = new Dictionary<OperationValue, Call>();
+        var all = new List<Call>();
         var reads = new List<Call>();
         foreach (var call in table)
         {
             if (call.Function is FunctionName.Write or FunctionName.Insert or FunctionName.Add)
-                Add(writes, call);
+                all.Add(call);
             else if (!call.IsRead)
                 observations.Doubt("not-in-model", $"{CallText.Of(call)} is neither a write nor a read of all that was written.");
             else if (call.IsOk)
                 reads.Add(call);
         }
 
-        var acknowledged = writes.Values.Where(write => write.IsOk).OrderBy(write => write.End).ToArray();
+        // Who sees a value that was written several times may have seen the first of these writes.
+        var writes = all.Where(write => write.Outcome != OperationType.Fail).DistinctBy(write => write.Value).ToDictionary(write => write.Value);
+        var acknowledged = all.Where(write => write.IsOk).OrderBy(write => write.End).ToArray();
         observations.Reads = reads.Count;
         foreach (var read in reads)
         {
             cancellationToken.ThrowIfCancellationRequested();
             Judge(read, writes, acknowledged, observations);
         }
-    }
-
-    /// <summary>Of several writes of one value the first counts that took effect for certain.</summary>
-    private static void Add(Dictionary<OperationValue, Call> writes, in Call write)
-    {
-        if (write.Outcome != OperationType.Fail && (!writes.TryGetValue(write.Value, out var known) || (write.IsOk && !known.IsOk)))
-            writes[write.Value] = write;
     }
 
     private static void Judge(in Call read, Dictionary<OperationValue, Call> writes, Call[] acknowledged, Observations observations)

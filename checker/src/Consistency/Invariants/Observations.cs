@@ -39,7 +39,7 @@ internal sealed class Observations
     }
 
     /// <summary>Something that makes it impossible to call the history valid.</summary>
-    public void Doubt(string kind, string message) => _doubt ??= new Finding(kind, message);
+    public void Doubt(string kind, string message) => _doubt ??= new Finding(kind, message) { IsDoubt = true };
 
     public CheckResult ToResult(string name, long operations)
     {

@@ -16,30 +16,29 @@ internal sealed class SmallestViolations(CallTable table, IReadOnlyCollection<st
     {
         var named = result.Findings.SelectMany(finding => finding.Operations).ToHashSet();
         var calls = table.Where(call => named.Contains(call.Index)).ToDictionary(call => call.Index);
-        var smallest = result.Findings.Select(finding => Shrink(finding, calls)).DistinctBy(one => one.Finding.Message, StringComparer.Ordinal).ToList();
-        var told = smallest.Where(one => !smallest.Exists(other => IsPart(other.Finding, one.Finding))).ToList();
-        var first = told[0].Finding;
-        var explanation = told[0].Explanation ?? (first == result.Findings[0] ? result.Explanation : ViolationExplanation.Of(first, [.. first.Operations.Select(operation => calls[operation])]));
-        return result with { Findings = [.. told.Select(one => one.Finding)], Explanation = explanation };
+        var smallest = result.Findings.Select(finding => Shrink(finding, calls)).DistinctBy(one => one.Message, StringComparer.Ordinal).ToList();
+        var told = smallest.Where(one => !smallest.Exists(other => IsPart(other, one))).ToList();
+        var first = told[0];
+        var explanation = first == result.Findings[0] ? result.Explanation : ViolationExplanation.Of(first, [.. first.Operations.Select(operation => calls[operation])]);
+        return result with { Findings = [.. told], Explanation = explanation };
     }
 
     /// <summary>Whether a violation of the same kind shows by some of the calls alone that another one names.</summary>
     private static bool IsPart(Finding part, Finding whole) => string.Equals(part.Kind, whole.Kind, StringComparison.Ordinal)
         && !part.Operations.IsEmpty && part.Operations.Length < whole.Operations.Length && part.Operations.All(whole.Operations.Contains);
 
-    /// <summary>The same kind of violation among ever fewer calls, and its explanation if it is another one.</summary>
-    private (Finding Finding, Explanation? Explanation) Shrink(Finding finding, Dictionary<long, Call> calls)
+    /// <summary>The same kind of violation among ever fewer calls.</summary>
+    private Finding Shrink(Finding finding, Dictionary<long, Call> calls)
     {
-        Explanation? explanation = null;
         for (var left = kinds.Contains(finding.Kind) ? 0 : int.MaxValue; left < finding.Operations.Length && finding.Operations.Length > 1 && !budget.TimeIsUp;)
         {
             var rest = judge(CallExcerpt.Of(finding.Operations.RemoveAt(left).Select(operation => calls[operation]), needs));
             if (rest.Findings.FirstOrDefault(other => string.Equals(other.Kind, finding.Kind, StringComparison.Ordinal) && !other.Operations.IsEmpty) is { } smaller)
-                (finding, explanation, left) = (smaller, rest.Explanation, 0);
+                (finding, left) = (smaller, 0);
             else
                 left++;
         }
 
-        return (finding, explanation);
+        return finding;
     }
 }

@@ -118,7 +118,8 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
             return;
         }
 
-        missing.RemoveAll(entry => table[entry.Value.Acknowledged[0]].End > table[_lastEmpty].Start);
+        // A value that was put in several times must have been acknowledged by then once more than it came out.
+        missing.RemoveAll(entry => entry.Value.Acknowledged.Take(entry.Value.TakenBy.Count + 1).Any(put => !table[put].Precedes(table[_lastEmpty])));
         observations.Count("perhaps-taken", Math.Min(missing.Count, _unknownTakes));
         if (missing.Count <= _unknownTakes)
             return;

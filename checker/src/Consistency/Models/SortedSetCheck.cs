@@ -44,7 +44,7 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
             Verdict = scores.Select(score => score.Verdict).Append(whole.Verdict).Max(),
             Findings = [.. whole.Findings, .. scores.SelectMany(score => score.Findings)],
             Looked = whole.Looked.SetItem("members", scores.Sum(score => score.Looked["keys"])),
-            Explanation = scores.Select(score => score.Explanation).FirstOrDefault(explanation => explanation is not null),
+            Explanation = scores.Select(score => score.Explanation).Append(whole.Explanation).FirstOrDefault(explanation => explanation is not null),
         };
         return new CheckReport(result, result.Explanation);
     }

@@ -50,6 +50,9 @@ public class BankBalancesTests
     public void Accounts_began_with_what_most_completed_reads_say(string history, string expected) =>
         Assert.That(CallScript.Found("bank-balances", history), Is.EqualTo(expected));
 
+    [TestCase("read [[\"first account\" 6] [b 6]]", "")]
+    public void Names_of_accounts_may_have_blanks(string history, string expected) => Assert.That(CallScript.Found("bank-balances", history), Is.EqualTo(expected));
+
     private void Call(int process, string function, OperationType outcome, string? asked, string? answered = null)
     {
         var argument = asked is null ? OperationValue.Nil : OperationValue.Parse(asked);

@@ -80,7 +80,9 @@ public sealed class CausalRegistersTests
         new Checker.Consistency.Invariants.CausalRegisters().Judge(table, observations, CancellationToken.None);
         var doubt = observations.ToResult("causal", table.Count).Findings.Single();
 
-        Assert.That($"{doubt.Kind}: {doubt.Message}", Is.EqualTo("memory-limit: 16385 operations of 16385 processes are too many to follow: check a part of the keys or of the time."));
+        Assert.That(
+            $"{doubt.Kind}: {doubt.Message}",
+            Is.EqualTo("memory-limit: 16385 operations of 16385 processes are too many to follow: check a part of the keys or of the time."));
     }
 
     private static IEnumerable<Operation> Events(string history)

@@ -51,4 +51,8 @@ public sealed class CounterInvariantTests
 
     [TestCase("add/x 1; read/y 0; incr/x 2; read?/x", "operations 4, reads 2")]
     public void Whatever_returned_a_sum_is_a_read(string history, string expected) => Assert.That(CallScript.Counted("counter-bounds", history), Is.EqualTo(expected));
+
+    [TestCase("add 1; read", "out-of-bounds #1 #3")]
+    public void A_read_of_nothing_is_proven_wrong_as_one_of_zero_is(string history, string expected) =>
+        Assert.That(CallScript.Found("counter-bounds", history), Is.EqualTo(expected));
 }

@@ -40,4 +40,9 @@ public sealed class InsertOrderTests
     [TestCase("write? 1; write 2; read [2]; read []", "")]
     [TestCase("write! 1; read [1]", "garbage-read #3")]
     public void A_read_is_held_to_the_latest_write_that_it_saw(string history, string expected) => Assert.That(CallScript.Found("comments", history), Is.EqualTo(expected));
+
+    [TestCase("write? 1; read [1]; write 1", "")]
+    [TestCase("write? 1; write 2; write 1; read [1]", "")]
+    public void A_write_that_was_repeated_may_have_taken_effect_the_first_time(string history, string expected) =>
+        Assert.That(CallScript.Found("comments", history), Is.EqualTo(expected));
 }

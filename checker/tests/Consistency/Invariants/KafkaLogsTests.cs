@@ -70,6 +70,10 @@ public sealed class KafkaLogsTests
     [TestCase("send? [[:send k [0 a]] [:send k b] [:send k c]]; send? [[:send k [0 b]] [:send k [0 c]]]", "inconsistent-offsets #3, no-reads")]
     public void Nor_does_one_that_puts_two_messages_at_one_offset(string history, string expected) => Assert.That(CallScript.Found("kafka", history), Is.EqualTo(expected));
 
+    [Test]
+    public void A_shortened_proof_does_not_blame_a_poll_for_the_send_that_was_left_out() => Assert.That(
+        CallScript.Check("kafka", "send [[:send k [0 a]]]; poll [[:poll {k [[1 a] [2 a]]}]]").Explanation?.Text, Does.StartWith("These operations prove it (duplicate)"));
+
     private static string Poll(int process, string value) =>
         $"{{:process {process} :type :invoke :f :poll :value [[:poll]]}}\n{{:process {process} :type :ok :f :poll :value {value}}}\n";
 

@@ -36,4 +36,8 @@ public sealed class ObservationsTests
 
         Assert.That((result.Verdict, result.Findings.Single().Message), Is.EqualTo((Verdict.Unknown, "No read was completed, so nothing was seen that could be judged.")));
     }
+
+    [Test]
+    public void A_doubt_beside_a_violation_is_marked_as_such() =>
+        Assert.That(CallScript.Check("set-full", "read [1]; fly").Findings.Select(finding => finding.IsDoubt), Is.EqualTo(new[] { false, true }));
 }

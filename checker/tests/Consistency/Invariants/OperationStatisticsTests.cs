@@ -24,4 +24,7 @@ public sealed class OperationStatisticsTests
 
     [TestCase("fly; fly; fly!", "fly-fail 1, fly-ok 2, operations 3, reads 2")]
     public void Every_success_says_something(string history, string expected) => Assert.That(CallScript.Counted("stats", history), Is.EqualTo(expected));
+
+    [TestCase("fly! 1", "never-succeeded #1: No fly succeeded; #1 (fly 1 by process 0, failed) was the first.")]
+    public void The_outcome_of_a_failure_is_known(string history, string expected) => Assert.That(CallScript.Told("stats", history), Is.EqualTo(expected));
 }

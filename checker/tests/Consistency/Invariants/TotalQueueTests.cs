@@ -93,5 +93,10 @@ public sealed class TotalQueueTests
     public void What_was_acknowledged_and_came_out_is_neither_recovered_nor_perhaps_taken(string history, string expected) =>
         Assert.That(CallScript.Counted("total-queue", history), Is.EqualTo(expected));
 
+    [TestCase("enqueue 1; drain [1]; enqueue 1", "")]
+    [TestCase("enqueue 1; drain []; enqueue 1", "lost #1 #3")]
+    public void A_value_that_is_put_in_again_after_the_last_drain_may_still_be_there(string history, string expected) =>
+        Assert.That(CallScript.Found("total-queue", history), Is.EqualTo(expected));
+
     private static OperationValue List(params long[] elements) => OperationValue.Of([.. elements.Select(element => OperationValue.Of(element))]);
 }

@@ -8,7 +8,8 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 public sealed class ModelCheckerTests
 {
     [Test]
-    public void An_unknown_model_is_refused() => Assert.That(() => new ModelChecker("sums", "abacus"), Throws.ArgumentException.With.Message.StartsWith("there is no model abacus"));
+    public void An_unknown_model_is_refused() =>
+        Assert.That(() => new ModelChecker("sums", "abacus"), Throws.ArgumentException.With.Message.StartsWith("there is no model abacus"));
 
     [TestCase("register", "read/x 1; read/y 1; read/z 1", 3)]
     [TestCase("sorted-set", "add [a 1]; add [b 1]; add [c 1]; read []", 3)]
@@ -30,6 +31,8 @@ public sealed class ModelCheckerTests
     }
 
     [TestCase("rw-register", "txn [[:r x 1]]", "#1")]
+    [TestCase("sorted-set", "read [[a 1]]", "#1")]
+    [TestCase("sorted-set", "add [a 1]; read [[b 1]]", "write 1")]
     [TestCase("message-queue", "send [a 1]; drain []; receive 2", "#3")]
     public void The_explanation_is_that_of_the_model(string model, string history, string guilty) =>
         Assert.That(Check(model, CallScript.Events(history)).Explanation?.Text, Does.Contain(guilty));

@@ -9,9 +9,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Kafka;
 /// </summary>
 internal sealed class KafkaLogs : IInvariant
 {
-    /// <summary>The violations that some calls show whatever the others did.</summary>
-    public static readonly IReadOnlyCollection<string> Lasting =
-        ["inconsistent-offsets", "duplicate", "nonmonotonic-poll", "nonmonotonic-send", "int-nonmonotonic-poll", "int-nonmonotonic-send"];
+    /// <summary>The violations that some calls show whatever the others did, and of whose two calls one may be enough.</summary>
+    public static readonly IReadOnlyCollection<string> Lasting = ["inconsistent-offsets", "duplicate"];
 
     private readonly Dictionary<OperationValue, KafkaLog> _logs = [];
 
