@@ -92,7 +92,7 @@ public sealed class HistoryJudgeTests
 
     [Test]
     public async Task One_thread_among_several_that_is_out_of_memory_is_enough() => IsUnknown(
-        await JudgeAsync(new Deciding(() => throw new AggregateException(new IOException(), new InsufficientMemoryException())), SearchLimits.Default),
+        await JudgeAsync(new Deciding(() => throw new AggregateException(new IOException(), OutOfMemory())), SearchLimits.Default),
         "the memory limit of 1024 MiB");
 
     [Test]
@@ -108,13 +108,13 @@ public sealed class HistoryJudgeTests
 
     [Test]
     public async Task Memory_may_run_out_while_it_reads() => IsUnknown(
-        await JudgeAsync(new Deciding(() => { }) { Take = () => throw new InsufficientMemoryException() }, SearchLimits.Default), "while reading after 1 events");
+        await JudgeAsync(new Deciding(() => { }) { Take = () => throw OutOfMemory() }, SearchLimits.Default), "while reading after 1 events");
 
     [Test]
     public async Task How_far_it_read_is_noted_every_4096_events()
     {
         var taken = 0;
-        var check = new Deciding(() => { }) { Take = () => taken = taken < 4099 ? taken + 1 : throw new InsufficientMemoryException() };
+        var check = new Deciding(() => { }) { Take = () => taken = taken < 4099 ? taken + 1 : throw OutOfMemory() };
 
         IsUnknown(await JudgeAsync(check, SearchLimits.Default, string.Concat(Enumerable.Repeat(History, 2050))), "while reading after 4097 events");
     }
@@ -176,4 +176,6 @@ public sealed class HistoryJudgeTests
             return new CheckReport(ResultOf(Verdict.Valid));
         }
     }
+
+    private static Exception OutOfMemory() => new InsufficientMemoryException();
 }
