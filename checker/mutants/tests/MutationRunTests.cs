@@ -29,7 +29,7 @@ public sealed class MutationRunTests : IDisposable
     [Test]
     public void Each_mutant_meets_its_fate_and_none_is_blamed_for_what_another_left_behind()
     {
-        File.WriteAllText(At("reasons.txt"), $"# One.cs\n\n{_mutants[Specimen.Harmless].Id} {_mutants[Specimen.HarmlessAtLoad].Id} equivalent: it is the same number\n");
+        File.WriteAllText(At("reasons.txt"), $"# One.cs\n\n{_mutants[Specimen.Harmless].Id} {_mutants[Specimen.HarmlessAtLoad].Id} {_mutants[Specimen.Wrong].Id} equivalent: it is the same number\n");
 
         var (code, told) = Run("--filter", nameof(SpecimenTests), "--area", "Disks");
 
@@ -41,6 +41,7 @@ public sealed class MutationRunTests : IDisposable
         Assert.That(fates[Fate.Survived], Is.EqualTo([Specimen.Harmless, Specimen.HarmlessAtLoad, Specimen.Spoiling, Specimen.AfterSpoiling]));
         Assert.That(code, Is.EqualTo(1));
         Assert.That(told, Does.Contain("| Disks | 10 | 10 | 5 | 50.0 % | 85 %, **missed** | 2 | 0 | 0 | 3 |").And.Contain(":1 not reached  x → m2").And.Not.Contain("x → m1"));
+        Assert.That(told, Does.Contain($"{_mutants[Specimen.Wrong].Id} is listed as equivalent, but "));
         Assert.That(File.ReadAllText(At("out/survivors.txt")), Does.Contain("x → m1\n      equivalent: it is the same number"));
         Assert.That(File.ReadAllText(At("out/report.html")), Does.Contain("\"status\":\"Timeout\""));
     }

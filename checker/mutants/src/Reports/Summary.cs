@@ -26,6 +26,10 @@ internal sealed class Summary(IReadOnlyList<Part> parts, IReadOnlyDictionary<Mut
             .OrderBy(mutant => mutant.File, StringComparer.Ordinal).ThenBy(mutant => (mutant.Line, mutant.Number))
             .GroupBy(mutant => mutant.File).SelectMany(file => file.Select(Told).Prepend(file.Key));
 
+    /// <summary>Mutants that have a reason to survive and did not: the reason is out of date, or the test fails for something else.</summary>
+    public IEnumerable<string> Contradictions() =>
+        outcomes.Values.Where(outcome => outcome.IsNoticed && reasons.ContainsKey(outcome.Id)).Select(outcome => $"{outcome.Id} is listed as {reasons[outcome.Id].Kind}, but {outcome.By} notices it");
+
     private string Told(Mutant mutant) =>
         $"  {mutant.Id} :{mutant.Line}{(outcomes[mutant].Fate == Fate.NoCoverage ? " not reached" : "")}  {mutant.Change}{(reasons.TryGetValue(mutant.Id, out var reason) ? $"\n      {reason}" : "")}";
 

@@ -40,16 +40,19 @@ internal sealed class Trial(TestOrder order, double patience)
         return new Outcome(mutant.Id, fate);
     }
 
-    /// <summary>The control: without the mutant the test must get well past that point. If not, something was left behind in the process, and each run gets a new one.</summary>
+    /// <summary>
+    /// Without the mutant the test must get well past that point, and with it fail again. If it fails without, something was left behind in the process, and each run gets a new one.
+    /// A process that ended has told no steps.
+    /// </summary>
     private static bool IsTheMutantsDoing(IWorker worker, Request request, Reply reply)
     {
-        var control = request with { Mutant = MutantSwitch.None, FromLoad = false, Steps = (2 * reply.Steps) + (SpareSteps / Endless) };
+        var control = request with { Mutant = MutantSwitch.None, FromLoad = false, Steps = reply.Steps == 0 ? request.Steps : (2 * reply.Steps) + (SpareSteps / Endless) };
         if (Holds(worker.Ask(control)))
-            return true;
+            return reply.Ending == Ending.CutOff || worker.Ask(request).Ending == reply.Ending;
         worker.Reset();
         return Alone(request).Ending == reply.Ending && Holds(Alone(control));
 
-        static bool Holds(Reply sound) => sound.Ending is Ending.Passed or Ending.CutOff;
+        bool Holds(Reply sound) => sound.Ending == Ending.Passed || (sound.Ending == Ending.CutOff && reply.Ending != Ending.CutOff);
 
         Reply Alone(Request one)
         {

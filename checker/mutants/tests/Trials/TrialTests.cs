@@ -13,10 +13,21 @@ public sealed class TrialTests
     [TestCase(0.1, true, "Survived")]
     [TestCase(9, false, "Survived")]
     public void A_test_that_was_given_only_a_part_of_its_steps_is_not_taken_for_endless(double seconds, bool isCutOff, string fate) =>
-        Assert.That(Try(_ => new Reply(Ending.CutOff), lastBy: null, Test("long", seconds) with { IsCutOff = isCutOff }).Fate.ToString(), Is.EqualTo(fate));
+        Assert.That(Try(request => new Reply(request.Mutant == 1 ? Ending.CutOff : Ending.Passed), lastBy: null, Test("long", seconds) with { IsCutOff = isCutOff }).Fate.ToString(), Is.EqualTo(fate));
 
     [Test]
     public void A_test_that_fails_without_the_mutant_too_notices_nothing() => Assert.That(Try(_ => new Reply(Ending.Failed), lastBy: null, Test("broken", 0.1)).IsNoticed, Is.False);
+
+    [Test]
+    public void Nor_does_one_that_is_endless_without_it() => Assert.That(Try(_ => new Reply(Ending.CutOff), lastBy: null, Test("endless", 0.1)).IsNoticed, Is.False);
+
+    [Test]
+    public void Nor_does_one_that_fails_once_by_chance()
+    {
+        var runs = 0;
+
+        Assert.That(Try(_ => new Reply(runs++ == 0 ? Ending.Failed : Ending.Passed), lastBy: null, Test("flaky", 0.1)).IsNoticed, Is.False);
+    }
 
     [Test]
     public void Nor_does_one_that_passes_only_once_in_a_process()

@@ -119,13 +119,13 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         }
 
         // A value that was put in several times must have been acknowledged by then once more than it came out.
-        missing.RemoveAll(entry => entry.Value.Acknowledged.Take(entry.Value.TakenBy.Count + 1).Any(put => !table[put].Precedes(table[_lastEmpty])));
+        missing.RemoveAll(entry => PutBefore(entry.Value).Count <= entry.Value.TakenBy.Count);
         observations.Count("perhaps-taken", Math.Min(missing.Count, _unknownTakes));
         if (missing.Count <= _unknownTakes)
             return;
         if (_unknownTakes > 0)
         {
-            Call[] proof = [.. missing.Take((int)_unknownTakes + 1).Select(entry => table[entry.Value.Acknowledged[0]]), table[_lastEmpty]];
+            Call[] proof = [.. missing.Take((int)_unknownTakes + 1).Select(entry => PutBefore(entry.Value)[0]), table[_lastEmpty]];
             var message = $"of {missing.Count} elements that were put in and never came out, such as {missing[0].Key}, only {_unknownTakes} can have been taken by dequeues of unknown outcome.";
             observations.Violation("lost", message, proof);
             return;
@@ -133,9 +133,11 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
 
         foreach (var (value, element) in missing)
         {
-            var (put, empty) = (table[element.Acknowledged[0]], table[_lastEmpty]);
+            var (put, empty) = (PutBefore(element)[0], table[_lastEmpty]);
             observations.Violation("lost", $"{value} is lost: {CallText.Of(put)} put it in, nobody took it out, and #{empty.Index} found the queue empty.", put, empty);
         }
+
+        List<Call> PutBefore(QueuedElement element) => [.. element.Acknowledged.Select(put => table[put]).Where(put => put.Precedes(table[_lastEmpty]))];
     }
 
     /// <summary>What one drain returns stands in the order in which it was put in.</summary>

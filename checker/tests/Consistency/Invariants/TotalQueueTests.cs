@@ -95,6 +95,7 @@ public sealed class TotalQueueTests
 
     [TestCase("enqueue 1; drain [1]; enqueue 1", "")]
     [TestCase("enqueue 1; drain []; enqueue 1", "lost #1 #3")]
+    [TestCase("enqueue 1 @0-1; enqueue 1 @2-20; enqueue 1 @3-4; drain [1] @5-6", "lost #1 #6")]
     public void A_value_that_is_put_in_again_after_the_last_drain_may_still_be_there(string history, string expected) =>
         Assert.That(CallScript.Found("total-queue", history), Is.EqualTo(expected));
 
