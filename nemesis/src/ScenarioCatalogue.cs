@@ -52,6 +52,6 @@ public static class ScenarioCatalogue
         new LeaseOutslept(),
         new SlowSuccession(),
         new TornLog(),
-        new WipedTwice(),
+        new WipedAfterRestart(),
     ];
 }

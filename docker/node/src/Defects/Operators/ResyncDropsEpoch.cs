@@ -7,7 +7,7 @@ internal sealed class ResyncDropsEpoch() : Defect("resync-drops-epoch", "D-94")
 {
     public override string Summary => "A rebuilt sidecar has epoch 0 for every key, whatever epochs the node has used.";
 
-    public override Detector FoundBy => new("wiped-twice", "refusals");
+    public override Detector FoundBy => new("wiped-after-restart", "refusals");
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { RebuiltSidecar = path => new Reborn(path) };
 

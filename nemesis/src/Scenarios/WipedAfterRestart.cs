@@ -6,12 +6,12 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A node that has never restarted has no epoch to forget. After the first loss it has one, under the same keys.</summary>
-public sealed class WipedTwice : Scenario
+/// <summary>A node that has never restarted has no epoch to forget. One that leads after a restart has one, and has registered it.</summary>
+public sealed class WipedAfterRestart : Scenario
 {
-    public override string Name => "wiped-twice";
+    public override string Name => "wiped-after-restart";
 
-    public override string Summary => "After the rollout one node loses its keys.json, writes again, and loses it once more.";
+    public override string Summary => "After the rollout all nodes restart and write again; then the leader loses its keys.json.";
 
     public override ImmutableArray<string> Ids => ["D-94", "D-122"];
 
@@ -22,7 +22,7 @@ public sealed class WipedTwice : Scenario
 
     public override void Write(Script script)
     {
-        var first = script.RollOut().Grow(10).Begin(new WipeSidecar(), FaultTarget.Follower(1));
-        script.End(first).Grow(60).Do(new WipeSidecar(), 0, FaultTarget.SameAs(first)).Grow(30);
+        script.RollOut().Grow(10).Do(new Kill(), 0, script.Everyone);
+        script.Elect().Grow(60).Do(new WipeSidecar(), 0, FaultTarget.Leader).Grow(30);
     }
 }
