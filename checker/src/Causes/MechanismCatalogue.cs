@@ -24,6 +24,7 @@ internal static class MechanismCatalogue
         new("not-atomic", "transactions did not take effect one after the other", "a transaction takes effect as a whole, and after those that were over when it began", MechanismScope.Key,
             "G0", "G1b", "G1c", "G-single-item", "G-nonadjacent-item", "G2-item", "internal", "lost-update", "fractured-read", "causality-violation", "long-fork", "incompatible-order", "cyclic-versions", "not-consistent", "wrong-total", "wrong-balance", "wrong-accounts", "negative-balance"),
         new("wrong-order", "what was put in first came out later", "a queue gives things back, and a sorted set lists them, in their order", MechanismScope.Key, "out-of-order", "wrong-order"),
+        new("left-out", "a read of a range left out a member", "a range of a sorted set lists every member whose score is in it", MechanismScope.Key, "left-out"),
         new("wrong-lifetime", "a value was gone before its end, or served after it", "a value that is to expire lives as long as its client said, as the clocks of both allow", MechanismScope.Key, "gone-before-end", "served-after-end"),
         new("delivered-twice", "a message was given to two receivers at once", "whoever receives a message has it for himself as long as he was promised", MechanismScope.Key, "delivered-twice"),
         new("not-linearizable", "what clients saw has no order", "what clients see can be explained by one order of their operations", MechanismScope.Key, "not-linearizable", "out-of-bounds"),

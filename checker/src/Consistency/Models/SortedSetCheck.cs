@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
 /// <summary>
-/// Asks whether sorted sets behaved: each answer is in order of score and then of member, holds nobody whom nobody added, and every score is explained by one order of
-/// the operations on its member.
+/// Asks whether sorted sets behaved: each answer is in order of score and then of member, holds nobody whom nobody added and everybody who was certainly in its range,
+/// and every score is explained by one order of the operations on its member.
 /// </summary>
 internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
 {

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Elastickv.Jepsen.Checker.Consistency.Invariants;
 using Elastickv.Jepsen.Checker.Histories;
 
@@ -12,6 +13,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.SortedSets;
 internal sealed class MemberHistory(MemberNames names, Observations observations)
 {
     private readonly Dictionary<int, (Operation Invocation, List<(int Process, MemberCall Call)> Calls)> _open = [];
+    private readonly Dictionary<(string? Set, string Member), PossibleScores> _scores = [];
     private int _processes;
 
     /// <summary>Scores that are set and removed.</summary>
@@ -34,9 +36,16 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
         var calls = CallsOf(operation).Select(call => (Process: _processes++, Call: call)).ToList();
         if (!_open.TryAdd(operation.Process, (operation, calls)))
             throw new MalformedHistoryException(operation.Index, $"process {operation.Process} invokes while its last operation is still open");
+        var range = ScoreRange.Of(operation.Value);
         foreach (var (process, call) in calls)
+        {
             Record(operation, OperationType.Invoke, process, call, call.Score);
+            ScoresOf(operation, call).Invoke(process, call, range);
+        }
     }
+
+    private PossibleScores ScoresOf(Operation invocation, MemberCall call) =>
+        CollectionsMarshal.GetValueRefOrAddDefault(_scores, (invocation.Key, call.Member), out _) ??= new PossibleScores();
 
     private IEnumerable<MemberCall> CallsOf(Operation invocation)
     {
@@ -75,8 +84,19 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
             else if (shown.Has(call.Member) || open.Invocation.Value.IsNil)
                 Record(operation, OperationType.Ok, process, call, shown[call.Member]);
             else
-                Record(operation, OperationType.Info, process, call, OperationValue.Nil); // It may have had a score out of the range, or none.
+                LeftOut(open.Invocation, operation, process, call);
+            ScoresOf(open.Invocation, call).Complete(process, call, operation.Type);
         }
+    }
+
+    /// <summary>A range does not tell the score of a member that it leaves out; but that must have been able to be out of the range, or absent.</summary>
+    private void LeftOut(Operation invocation, Operation completion, int process, MemberCall call)
+    {
+        Record(completion, OperationType.Info, process, call, OperationValue.Nil);
+        if (!ScoresOf(invocation, call).IsOwedTo(process))
+            return;
+        var read = CallOf(invocation, completion);
+        observations.Violation("left-out", $"{CallText.Of(read)} leaves out {call.Member}, whose score was in the range {invocation.Value.Text} all the while.", read);
     }
 
     private ShownMembers Show(Operation read, Operation invocation)

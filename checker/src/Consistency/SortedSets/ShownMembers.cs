@@ -1,4 +1,3 @@
-using System.Globalization;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.SortedSets;
@@ -13,7 +12,7 @@ internal sealed class ShownMembers
     /// <param name="range">The least and the highest score that was asked for, as the text <c>5 9</c>; nil for all.</param>
     public ShownMembers(OperationValue result, OperationValue range)
     {
-        var (least, highest) = Bounds(range.Text);
+        var (least, highest) = ScoreRange.Of(range) ?? new ScoreRange(long.MinValue, long.MaxValue);
         (long Score, string Member)? last = null;
         for (var i = 0; i < result.Count; i++)
         {
@@ -43,10 +42,4 @@ internal sealed class ShownMembers
     public OperationValue this[string member] => _scores.GetValueOrDefault(member);
 
     public bool Has(string member) => _scores.ContainsKey(member);
-
-    private static (long Least, long Highest) Bounds(string? range) =>
-        range?.Split(' ') is [var least, var highest] && long.TryParse(least, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var from)
-            && long.TryParse(highest, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var to)
-            ? (from, to)
-            : (long.MinValue, long.MaxValue);
 }
