@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
 /// <summary>
 /// Asks whether writes become visible in the order in which they were made (Jepsen's causal-reverse, and the comments of its CockroachDB tests):
-/// who sees one sees each that was acknowledged before that one began.
+/// who sees one sees each that was acknowledged before that one began. A read of a key is about the writes of that key, one without a key about all.
 /// </summary>
 internal sealed class InsertOrder : IInvariant
 {
@@ -22,10 +22,17 @@ internal sealed class InsertOrder : IInvariant
                 reads.Add(call);
         }
 
+        observations.Reads = reads.Count;
+        var ofKey = all.ToLookup(write => write.Key, StringComparer.Ordinal);
+        foreach (var same in reads.GroupBy(read => read.Key, StringComparer.Ordinal))
+            Judge(same, same.Key is null ? all : [.. ofKey[same.Key]], observations, cancellationToken);
+    }
+
+    private static void Judge(IEnumerable<Call> reads, List<Call> all, Observations observations, CancellationToken cancellationToken)
+    {
         // Who sees a value that was written several times may have seen the first of these writes.
         var writes = all.Where(write => write.Outcome != OperationType.Fail).DistinctBy(write => write.Value).ToDictionary(write => write.Value);
         var acknowledged = all.Where(write => write.IsOk).OrderBy(write => write.End).ToArray();
-        observations.Reads = reads.Count;
         foreach (var read in reads)
         {
             cancellationToken.ThrowIfCancellationRequested();

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 /// <summary>
 /// Asks whether what went into a queue came out of it, once, and in order (Jepsen's total-queue, with the order): nothing is lost that was
 /// acknowledged before the queue was last found empty, nothing comes out that did not go in, or more often than it did, and no element is
-/// overtaken by one that came after it.
+/// overtaken by one that came after it. Each key is a queue of its own.
 /// </summary>
 /// <param name="inOrder">Whether the order counts.</param>
 internal sealed class TotalQueue(bool inOrder) : IInvariant
@@ -17,16 +17,24 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
 
     public void Judge(CallTable table, Observations observations, CancellationToken cancellationToken)
     {
-        for (var i = 0; i < table.Count; i++)
-            Add(i, table[i], observations);
-        cancellationToken.ThrowIfCancellationRequested();
+        foreach (var calls in Enumerable.Range(0, table.Count).GroupBy(number => table[number].Key, StringComparer.Ordinal))
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            new TotalQueue(inOrder).JudgeKey(calls, table, observations);
+        }
+    }
+
+    private void JudgeKey(IEnumerable<int> calls, CallTable table, Observations observations)
+    {
+        foreach (var number in calls)
+            Add(number, table[number], observations);
         foreach (var (value, element) in _elements)
             JudgeTakes(value, element, table, observations);
         JudgeLosses(table, observations);
         if (inOrder)
         {
             JudgeOrder(table, observations);
-            JudgeDrains(table, observations);
+            JudgeDrains(calls, table, observations);
         }
     }
 
@@ -141,9 +149,9 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
     }
 
     /// <summary>What one drain returns stands in the order in which it was put in.</summary>
-    private void JudgeDrains(CallTable table, Observations observations)
+    private void JudgeDrains(IEnumerable<int> calls, CallTable table, Observations observations)
     {
-        foreach (var drain in table.Where(call => call.IsOk && call.Function is FunctionName.Drain))
+        foreach (var drain in calls.Select(number => table[number]).Where(call => call.IsOk && call.Function is FunctionName.Drain))
         {
             Call? latest = null;
             for (var i = 0; i < drain.Value.Count; i++)

@@ -99,5 +99,10 @@ public sealed class TotalQueueTests
     public void A_value_that_is_put_in_again_after_the_last_drain_may_still_be_there(string history, string expected) =>
         Assert.That(CallScript.Found("total-queue", history), Is.EqualTo(expected));
 
+    [TestCase("enqueue/a 1; enqueue/b 2; drain/b nil -> [2]; drain/a nil -> [1]", true)]
+    [TestCase("enqueue/a 1; enqueue/a 2; enqueue/b 2; enqueue/b 1; drain/b nil -> [2 1]; drain/a nil -> [1 2]", true)]
+    [TestCase("enqueue/a 1; drain/b nil -> [1]", false)]
+    public void Each_key_is_a_queue_of_its_own(string history, bool isRight) => Assert.That(CallScript.Found("total-queue", history), isRight ? Is.Empty : Does.StartWith("unexpected"));
+
     private static OperationValue List(params long[] elements) => OperationValue.Of([.. elements.Select(element => OperationValue.Of(element))]);
 }
