@@ -47,7 +47,7 @@ public sealed class DurabilityChecker : IChecker
             .Add("acknowledged-writes", keys.Sum(key => (long)key.AcknowledgedCount))
             .Add("final-reads", keys.Sum(key => (long)key.FinalReads.Count));
         var verdict = !violations.IsEmpty ? Verdict.Invalid : gaps.IsEmpty ? Verdict.Valid : Verdict.Unknown;
-        return new CheckResult(Name, verdict, [.. violations, .. gaps], looked);
+        return new CheckResult(Name, verdict, [.. violations, .. gaps.Select(gap => gap with { IsDoubt = true })], looked);
     }
 
     private CheckResult Unknown(Finding finding) => new(Name, Verdict.Unknown, [finding], ImmutableSortedDictionary<string, long>.Empty);

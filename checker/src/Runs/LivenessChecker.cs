@@ -53,16 +53,18 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
     {
         var seconds = limit.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture);
         if (service.Tries == 0)
-            return new Finding("not-tried", $"Nobody tried to write through {service.Node} after everything was healed.") { Node = service.Node };
+            return NotTried(service, $"Nobody tried to write through {service.Node} after everything was healed.");
         if (!service.Served && few is not null)
             return NotLive(service, $"{service.Node} had to acknowledge a write after everything was healed, and could not: {few.Detail}.");
         if (service.FirstTry >= deadline)
-            return new Finding("not-tried", $"Nobody tried to write through {service.Node} before the {seconds} s were over.") { Node = service.Node };
+            return NotTried(service, $"Nobody tried to write through {service.Node} before the {seconds} s were over.");
         if (!service.Served && service.LastTry < deadline)
-            return new Finding("not-tried", $"The tries to write through {service.Node} ended before the {seconds} s were over.") { Node = service.Node };
+            return NotTried(service, $"The tries to write through {service.Node} ended before the {seconds} s were over.");
         var when = service.Served ? $"only after {(service.FirstAcknowledged - healed) / 1e9:0.0} s" : "never";
         return NotLive(service, $"{service.Node} had to acknowledge a write within {seconds} s after everything was healed, and did so {when} in {service.Tries} tries.");
     }
+
+    private static Finding NotTried(Service service, string message) => new("not-tried", message) { Node = service.Node, IsDoubt = true };
 
     private static Finding NotLive(Service service, string message) => new("not-live", message) { Node = service.Node, Operations = [service.FirstTryIndex] };
 

@@ -24,7 +24,7 @@ public sealed class RefusalChecker : IChecker
         var deaths = run.Timeline.Where(IsDeath).ToList();
         var changed = run.Timeline.Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.ChangedByRefusal }).Select(Changed);
         var violations = starts.Select(start => Judge(run, start)).OfType<Finding>().Concat(changed).Concat(deaths.Where(death => !WasKilled(death)).Select(Died)).ToImmutableArray();
-        var gaps = Gaps(run, starts).ToImmutableArray();
+        var gaps = Gaps(run, starts).Select(gap => gap with { IsDoubt = true }).ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("starts", starts.Count)
             .Add("tampered-starts", starts.Count(MustRefuse))

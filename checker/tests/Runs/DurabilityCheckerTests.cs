@@ -126,6 +126,10 @@ public sealed class DurabilityCheckerTests
         }));
     }
 
+    [Test]
+    public void A_node_that_was_not_read_stays_a_doubt_beside_a_violation() => Assert.That(
+        Check(Run().Write(1, 0, 1).Read(OperationValue.Nil, 101, 102, node: "n1")).Findings.Select(finding => finding.IsDoubt), Is.EqualTo([false, true]));
+
     private static bool IsLost(Call[] calls, long from)
     {
         var writes = calls.Where(call => call.Function == "write" && call.Outcome != OperationType.Fail).ToList();

@@ -102,6 +102,10 @@ public sealed class LivenessCheckerTests
         Assert.That(new LivenessChecker(TimeSpan.FromSeconds(1) / 3).Check(run, CancellationToken.None).Findings.Single().Message, Is.EqualTo(message));
     }
 
+    [Test]
+    public void A_node_that_was_not_tried_stays_a_doubt_beside_a_violation() => Assert.That(
+        Check(Run().UnknownWrite(1, 120, 1200, node: "n1")).Findings.Select(finding => (finding.Node, finding.IsDoubt)), Is.EqualTo([("n1", false), ("n2", true)]));
+
     private static HistoryBuilder Run() => new HistoryBuilder().Nodes("n1", "n2").At(100, RunEventKind.Healed);
 
     private static CheckResult Check(HistoryBuilder builder) => new LivenessChecker(Limit).Check(builder.ToRun(), CancellationToken.None);

@@ -147,6 +147,10 @@ public class RefusalCheckerTests
     public void An_empty_timeline_says_what_it_lacks() =>
         Assert.That(Check().Findings.Select(finding => (finding.Kind, finding.Message)), Is.EqualTo(new[] { ("no-starts", "No start of any node is on record.") }));
 
+    [Test]
+    public void A_silent_start_stays_a_doubt_beside_a_violation() => Assert.That(
+        Check(Start(StartReason.Restart, StartOutcome.Silent), Start(StartReason.WipedSidecar, StartOutcome.Ready)).Findings.Select(finding => finding.IsDoubt), Is.EqualTo([false, true]));
+
     private static RunEvent[] Everything() =>
     [
         Tampered(StartReason.WrongKek),
