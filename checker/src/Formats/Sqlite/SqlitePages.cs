@@ -17,12 +17,20 @@ internal sealed class SqlitePages : IDisposable
     public SqlitePages(DiskFile database, DiskFile? wal)
     {
         _database = new RandomAccessFile(database);
-        _log = wal is null ? null : new RandomAccessFile(wal);
-        var log = _log is null ? null : SqliteWal.Read(_log);
-        PageSize = log?.PageSize ?? ReadPageSize();
-        _newer = log?.CommittedPages() ?? [];
-        var reserved = Read(1) is { } first && first.AsSpan().StartsWith(Magic) ? first[20] : throw new InvalidDataException("it is no database");
-        UsableSize = PageSize - reserved;
+        try
+        {
+            _log = wal is null ? null : new RandomAccessFile(wal);
+            var log = _log is null ? null : SqliteWal.Read(_log);
+            PageSize = log?.PageSize ?? ReadPageSize();
+            _newer = log?.CommittedPages() ?? [];
+            var reserved = Read(1) is { } first && first.AsSpan().StartsWith(Magic) ? first[20] : throw new InvalidDataException("it is no database");
+            UsableSize = PageSize - reserved;
+        }
+        catch
+        {
+            Dispose();
+            throw;
+        }
     }
 
     public int PageSize { get; }

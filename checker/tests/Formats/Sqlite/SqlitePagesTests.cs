@@ -46,4 +46,13 @@ public sealed class SqlitePagesTests
             () => new SqlitePages(FileOf([]), FileOf(ForgedDatabase.Log(false, (1, true, Filled(512))))),
             Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("it is no database"));
     }
+
+    [Test]
+    public void What_is_no_database_is_closed_again()
+    {
+        using var stream = new MemoryStream(new byte[512]);
+
+        Assert.That(() => new SqlitePages(FileOf(new byte[512]) with { Open = () => stream }, wal: null), Throws.TypeOf<InvalidDataException>());
+        Assert.That(stream.CanRead, Is.False);
+    }
 }

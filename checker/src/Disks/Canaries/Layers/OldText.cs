@@ -9,12 +9,15 @@ internal static class OldText
     private const int ShortestAscii85 = NeedleIndex.MinimumNeedle * 5 / 4;
     private const int Radix = 85;
 
+    /// <summary>Stands for a whole group of zeros.</summary>
+    private const byte Zeros = (byte)'z';
+
     /// <summary>So many signs of a run are taken for its end at most.</summary>
     private const int MostQuotes = 8;
 
     public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)
     {
-        var view = ArrayPool<byte>.Shared.Rent(run.Length + sizeof(ulong));
+        var view = ArrayPool<byte>.Shared.Rent(run.Length + (run.Count(Zeros) * sizeof(uint)) + sizeof(ulong));
         Uuencoded(run, view, sink);
         var rare = run.IndexOfAny(Alphabets.RareSigns);
         for (var position = 0; rare >= 0; rare = run[position..].IndexOfAny(Alphabets.RareSigns))
@@ -65,13 +68,22 @@ internal static class OldText
     {
         const int Group = 5;
         var length = 0;
-        for (; signs.Length > 1; signs = signs[Math.Min(Group, signs.Length)..])
+        while (!signs.IsEmpty)
         {
+            if (signs[0] == Zeros)
+            {
+                view.Slice(length, sizeof(uint)).Clear();
+                length += sizeof(uint);
+                signs = signs[1..];
+                continue;
+            }
+
             var value = 0UL;
             for (var i = 0; i < Group; i++)
                 value = (value * Radix) + (i < signs.Length ? (ulong)(signs[i] - '!') : Radix - 1);
             for (var i = 1; i < Math.Min(Group, signs.Length); i++)
                 view[length++] = (byte)(value >> (8 * (Group - 1 - i)));
+            signs = signs[Math.Min(Group, signs.Length)..];
         }
 
         return length;

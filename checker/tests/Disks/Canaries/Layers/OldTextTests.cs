@@ -50,5 +50,14 @@ public sealed class OldTextTests
         Views.Of(OldText.Decode, $"{Lines(Views.Sixteen)}\n{line}\n{Lines(Views.Sixteen)}", "uuencode"),
         Is.EqualTo(new[] { (0, Views.Sixteen), (27 + line.Length, Views.Sixteen) }));
 
+    [Test]
+    public void A_z_stands_for_four_zeros([Values(1, 2, 500)] int groups)
+    {
+        const string Plain = "Man is distinguished";
+        var (signs, zs, zeros) = (Views.Text(OldEncodings.Ascii85(Views.Bytes(Plain))), new string('z', groups), new string('\0', 4 * groups));
+
+        Assert.That(Views.Of(OldText.Decode, signs + zs + signs + zs, "Ascii85")[0].Text, Is.EqualTo(Plain + zeros + Plain + zeros));
+    }
+
     private static string Lines(string plain) => string.Join('\n', Views.Text(OldEncodings.Uuencode(Views.Bytes(plain))).Split('\n')[2..^3]);
 }
