@@ -33,10 +33,11 @@ internal sealed class CatchingUp
             {
                 foreach (var row in source.Read().Where(row => row.Kind == RowKind.Version && row.Header.IsLegal && !row.Header.IsTombstone))
                 {
-                    if (writes.IndexOf(row.CommitTimestamp) is not { } index)
+                    var index = writes.IndexOf(row.CommitTimestamp);
+                    if (index is null)
                         continue;
                     var begun = since(row);
-                    rows.Add(source, row.CommitTimestamp, index, begun, begun < index || mayBeReplayed(row));
+                    rows.Add(source, row.CommitTimestamp, index.Value, begun, begun < index || mayBeReplayed(row));
                 }
             });
         }

@@ -21,7 +21,11 @@ internal sealed class RotationEffect(DiskKeys keys, Rotations rotations, AuditNo
     /// <summary>Takes a sealed entry that opened, in the order of a log.</summary>
     public void Take(DiskImage image, WalLog log, WalEntry entry, KnownKey key, Nonce nonce)
     {
-        if (rotations.Last(KeyPurpose.Raft) is not { } rotation || entry.Index <= rotation.Index || entry.Term < rotation.Term || rotations.IsLost(entry))
+        var last = rotations.Last(KeyPurpose.Raft);
+        if (last is null)
+            return;
+        var rotation = last.Value;
+        if (entry.Index <= rotation.Index || entry.Term < rotation.Term || rotations.IsLost(entry))
             return;
         if (key.Id == rotation.Key)
         {

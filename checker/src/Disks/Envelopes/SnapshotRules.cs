@@ -36,7 +36,8 @@ internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
         {
             if (!file.Name.EndsWith(".snap", StringComparison.Ordinal))
                 continue;
-            if (SnapshotToken.Of(file) is not { } token)
+            var token = SnapshotToken.Of(file);
+            if (token is null)
             {
                 notes.Doubt(new Finding("unreadable", $"the Raft snapshot {file.Name} of {image.Node} is damaged: what it says was not compared") { Node = image.Node, Capture = image.Label, File = file.Path, Offset = 0 });
                 continue;

@@ -55,10 +55,11 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IChecke
             long ownHere = 0, foreignHere = 0;
             foreach (var row in source.Read())
             {
-                if (collector.Row(source, row) is not { } nonce)
+                var nonce = collector.Row(source, row);
+                if (nonce is null)
                     continue;
-                _ = nonce.Node == own ? ownHere++ : foreignHere++;
-                store.Take(source, row, nonce);
+                _ = nonce.Value.Node == own ? ownHere++ : foreignHere++;
+                store.Take(source, row, nonce.Value);
             }
 
             // A snapshot that is all another node's may have been received and not needed.

@@ -43,15 +43,18 @@ internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origin
         if (!RaftPayload.TryParse(entry.Data, out var payload) || payload.Framing != RaftPayload.Proposal || !Envelope.Fits(payload.Body))
             return;
         var envelope = new Envelope(payload.Body);
-        if (envelope.Version != Envelope.KnownVersion || keys.Ring.Find(envelope.KeyId) is not { } key)
+        var key = keys.Ring.Find(envelope.KeyId);
+        if (envelope.Version != Envelope.KnownVersion || key is null)
             return;
         notes.Count("sealed-entries");
         if (!keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out var plain))
             return;
-        var registers = EncryptionEntry.Parse(plain)?.Registrations ?? [];
+        var control = EncryptionEntry.Parse(plain);
         var nonce = Add(image, entry.File, entry.Offset, envelope, key, rowKey: null);
         // A node proposes nothing but its own registration before that is committed (spec §3.4).
-        if (writers.RegisteredAt(envelope.KeyId, nonce) is { } registered && entry.Index < registered && !registers.Any(writer => FullNodeId.Short(writer.FullNode) == nonce.Node))
+        var registered = writers.RegisteredAt(envelope.KeyId, nonce);
+        var registersItself = control is not null && control.Registrations.Any(writer => FullNodeId.Short(writer.FullNode) == nonce.Node);
+        if (entry.Index < registered && !registersItself)
         {
             notes.Violation("nonce-too-early", image.Node, kind => origins.WithOrigin(
                 About(kind, $"entry {entry.Index} carries the nonce {nonce}, though its writer registers in that epoch with entry {registered} only", image, entry.File, entry.Offset, key: null), entry));

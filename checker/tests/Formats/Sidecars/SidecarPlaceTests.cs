@@ -31,4 +31,7 @@ public sealed class SidecarPlaceTests
     {
         Assert.That((SidecarPlace.Of(Unreadable("f"), "a"), SidecarPlace.OfDamage(Unreadable("f")), SidecarPlace.Of(FileOf(Utf8("?")), "a")), Is.EqualTo((0L, 0L, 0L)));
     }
+
+    [Test]
+    public void A_name_behind_an_object_is_not_in_it() => Assert.That(SidecarPlace.Of(FileOf(Utf8("""{"a":{},"b":1}""")), "a", "b"), Is.EqualTo(1));
 }

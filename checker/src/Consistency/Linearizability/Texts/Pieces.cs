@@ -46,7 +46,9 @@ internal sealed class Pieces
             var begin = at;
             foreach (var length in _lengths)
             {
-                if (length > text.Length - begin || !lookup.TryGetValue(text.AsSpan(begin, length), out var writer))
+                if (length > text.Length - begin)
+                    continue;
+                if (!lookup.TryGetValue(text.AsSpan(begin, length), out var writer))
                     continue;
                 writers.Add(writer);
                 at += length;

@@ -33,7 +33,8 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
                 continue;
             _choices.BeginLevel();
             _choices.Choose(Literal.Of(pair, IsLikely(pair)), Clauses.None);
-            if (FindConflict() is not { } conflict)
+            var conflict = FindConflict();
+            if (conflict is null)
             {
                 order.CutBack(_choices.CutBack([Literal.Of(pair, IsLikely(pair))], order.Mark, ref _next));
                 continue;
@@ -41,7 +42,8 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
 
             Note(conflict);
             Learn(conflict);
-            if (FindConflict() is not { } contradiction)
+            var contradiction = FindConflict();
+            if (contradiction is null)
                 continue;
             Note(contradiction);
             return false;

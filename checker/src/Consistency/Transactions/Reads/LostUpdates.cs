@@ -13,9 +13,12 @@ internal static class LostUpdates
         var firsts = new LongMap();
         for (var step = 0; step < index.TransactionOf.Length; step++)
         {
-            if (index.Table.Steps[step].Kind != StepKind.Read || !chains.IsUpdated(step) || versionOf(step) is not { } version)
+            if (index.Table.Steps[step].Kind != StepKind.Read || !chains.IsUpdated(step))
                 continue;
-            var first = firsts.FindOrAdd(version, step);
+            var version = versionOf(step);
+            if (version is null)
+                continue;
+            var first = firsts.FindOrAdd(version.Value, step);
             var second = step;
             if (first != second)
                 log.Add(AnomalyName.LostUpdate, () => CommonAnomaly.LostUpdate(index, first, second));

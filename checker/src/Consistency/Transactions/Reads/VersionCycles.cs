@@ -26,9 +26,10 @@ internal sealed class VersionCycles(KeyIndex index, RegisterProof proof, Anomaly
             for (var level = OrderLevel.Data; level <= OrderLevel.RealTime; level++)
             {
                 var mask = DependencyMask.Of(level, DependencyKind.WriteWrite);
-                if (Components.Find(graph, mask, budget) is not [var component, ..])
+                var components = Components.Find(graph, mask, budget);
+                if (components.Count == 0)
                     continue;
-                var cycle = new ShortestCycle(graph, budget).Within(component, mask);
+                var cycle = new ShortestCycle(graph, budget).Within(components[0], mask);
                 var (edges, name) = (EdgesOf(cycle), AnomalyName.CyclicVersions + CycleName.Suffix(cycle.Level));
                 var at = key;
                 log.Add(name, () => Describe(name, at, edges));

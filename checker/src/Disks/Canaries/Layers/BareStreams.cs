@@ -32,7 +32,7 @@ internal static class BareStreams
     {
         using var bytes = new MemoryStream();
         var piece = new byte[1 << 16];
-        for (int read; bytes.Length <= MaximumBlock && (read = packed.Read(piece)) > 0;)
+        for (var read = packed.Read(piece); read > 0 && bytes.Length <= MaximumBlock; read = packed.Read(piece))
             bytes.Write(piece, 0, read);
         var block = bytes.GetBuffer().AsSpan(0, (int)bytes.Length);
         var plain = new byte[Math.Clamp(SnappyBlock.PlainLength(block), 0, MaximumBlock)];

@@ -44,8 +44,14 @@ internal sealed class UnpackedText(Stream packed, Packing packing, Origin origin
         Seen = Math.Min(SegmentScanner.Overlap, _filled);
         _piece.AsSpan(_filled - Seen, Seen).CopyTo(_piece);
         _filled = Seen;
-        for (int read; _filled < PieceSize && (read = Fill(_piece.AsSpan(_filled, PieceSize - _filled))) > 0; _filled += read)
-            continue;
+        while (_filled < PieceSize)
+        {
+            var read = Fill(_piece.AsSpan(_filled, PieceSize - _filled));
+            if (read == 0)
+                break;
+            _filled += read;
+        }
+
         IsProven |= !IsBroken;
         Spend();
         return _filled > Seen;
