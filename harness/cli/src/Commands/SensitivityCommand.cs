@@ -13,8 +13,8 @@ namespace Elastickv.Jepsen.Cli.Commands;
 /// <summary><c>sensitivity</c>: shows that every planted defect is found by the checker that must find it, and that a sound node is not blamed.</summary>
 internal static class SensitivityCommand
 {
-    private const string Summary = "Run the reference node with each of its planted defects in the scenario that shows it, and a sound one in the same scenarios, and print who found what. "
-        + "Ends with 1 if a defect is missed too often or found by another checker, or if the sound node is blamed. Runs that went as expected are removed from the store.";
+    private const string Summary = "Run the reference node with each of its planted defects in the scenario that shows it, and a sound one in every scenario, and print who found what. "
+        + "Ends with 1 if a defect is missed too often or found by another checker, or if the sound node is blamed; with 2 if a scenario never came to a verdict on it. Runs that went as expected are removed from the store.";
 
     public static Command Create(ImmutableArray<Fault> faults, Signals signals)
     {

@@ -35,24 +35,46 @@ internal sealed class Matrix
     /// <summary>The scenarios in which the sound node was blamed.</summary>
     public string Blamed => string.Join(' ', _sound.Where(row => !row.Holds).Select(row => row.Trial.Scenario.Name));
 
+    /// <summary>The scenarios in which no run of the sound node was decided: that it was not blamed says nothing there.</summary>
+    public string Undecided => string.Join(' ', _sound.Where(row => row.Unknown == row.Outcomes.Length).Select(row => row.Trial.Scenario.Name));
+
+    /// <summary>Whether something was run, and every row says something.</summary>
+    public bool IsDecided => _defects.Length + _sound.Length > 0 && Undecided.Length == 0;
+
     public void Write(TextWriter output)
     {
+        if (!_defects.IsEmpty)
+            WriteDefects(output);
+        if (!_sound.IsEmpty)
+            WriteSound(output);
+    }
+
+    private void WriteDefects(TextWriter output)
+    {
+        var runs = _defects.SelectMany(row => row.Outcomes).OrderBy(outcome => outcome.Lasted).ToList();
+        output.WriteLine();
+        output.WriteLine($"{runs.Count(run => run.IsExpected)} of {runs.Count} runs found their defect. From the start of the cluster to the verdict: median {Seconds(runs[runs.Count / 2].Lasted)}, "
+            + $"at most {Seconds(runs[^1].Lasted)} ({runs[^1].Trial.Row}).");
+        output.WriteLine();
         output.WriteLine("| defect | id | scenario | must be found by | was in | alarms | median | |");
         output.WriteLine("|---|---|---|---|---|---|---|---|");
         foreach (var row in _defects)
         {
             var defect = row.Trial.Defect!;
-            output.WriteLine($"| {defect.Name} | {defect.Id} | {defect.Scenario} | {defect.Checker} | {row.Expected} of {row.Outcomes.Length} | {string.Join(", ", row.Alarms)} | {Seconds(row)} | {Mark(row)} |");
+            output.WriteLine($"| {defect.Name} | {defect.Id} | {defect.Scenario} | {defect.Checker} | {row.Expected} of {row.Outcomes.Length} | {string.Join(", ", row.Alarms)} | {Seconds(row.Median)} | {Mark(row)} |");
         }
+    }
 
+    private void WriteSound(TextWriter output)
+    {
         output.WriteLine();
         output.WriteLine("| sound node in | not blamed | unknown | alarms | median | |");
         output.WriteLine("|---|---|---|---|---|---|");
         foreach (var row in _sound)
-            output.WriteLine($"| {row.Trial.Scenario.Name} | {row.Expected} of {row.Outcomes.Length} | {row.Unknown} | {string.Join(", ", row.Alarms)} | {Seconds(row)} | {Mark(row)} |");
+            output.WriteLine($"| {row.Trial.Scenario.Name} | {row.Expected} of {row.Outcomes.Length} | {row.Unknown} | {string.Join(", ", row.Alarms)} | {Seconds(row.Median)} | {Mark(row)} |");
     }
 
-    private static string Seconds(MatrixRow row) => string.Create(CultureInfo.InvariantCulture, $"{row.Median.TotalSeconds:0} s");
+    private static string Seconds(TimeSpan time) => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0} s");
 
-    private static string Mark(MatrixRow row) => row.Holds ? "" : "**missed**";
+    private static string Mark(MatrixRow row) => row.Holds ? "" : row.Trial.Defect is null ? "**blamed**" : "**missed**";
 }

@@ -19,7 +19,7 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
     /// <param name="results">Keeps what each came to, and has what some came to already; null to keep nothing.</param>
     /// <param name="report">Takes the matrix, too; null for none.</param>
     /// <param name="output">Told how it goes.</param>
-    /// <returns>The exit code: 0 if everything is as it must be, 1 if not, 2 if it was ended before.</returns>
+    /// <returns>The exit code: 0 if everything is as it must be, 1 if not, 2 if it was ended before or a row says nothing.</returns>
     public async Task<int> RunAsync(ImmutableArray<Trial> trials, Journal<TrialRecord>? results, string? report, TextWriter output)
     {
         var records = (results?.Entries ?? []).GroupBy(record => (record.Row, record.Seed)).ToDictionary(same => same.Key, same => same.Last());
@@ -44,15 +44,20 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
         }
 
         var matrix = new Matrix(known, outcomes);
-        await output.WriteLineAsync();
         matrix.Write(output);
         if (matrix.Missed.Length > 0)
             await output.WriteLineAsync($"\nmissed: {matrix.Missed}");
         if (matrix.Blamed.Length > 0)
             await output.WriteLineAsync($"\nblamed in: {matrix.Blamed}");
-        if (report is not null)
+        if (matrix.Undecided.Length > 0)
+            await output.WriteLineAsync($"\nundecided in: {matrix.Undecided}");
+        if (trials.IsEmpty)
+            await output.WriteLineAsync("No run was chosen, so nothing is known.");
+        else if (report is not null)
             Write(matrix, outcomes, outcomes.Select(outcome => records[(outcome.Trial.Row, outcome.Trial.Seed)].Build), report);
-        return outcomes.Count < trials.Length ? ExitCode.Unknown : matrix.Holds ? ExitCode.Valid : ExitCode.Invalid;
+        if (outcomes.Count < trials.Length)
+            return ExitCode.Unknown;
+        return !matrix.Holds ? ExitCode.Invalid : matrix.IsDecided ? ExitCode.Valid : ExitCode.Unknown;
     }
 
     private void Write(Matrix matrix, List<TrialOutcome> outcomes, IEnumerable<string> builds, string report)
@@ -61,14 +66,15 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
         using var file = new StreamWriter(report);
         file.WriteLine("# Sensitivity");
         file.WriteLine();
-        file.WriteLine($"What `make sensitivity` printed on {string.Join(" and ", builds.Distinct(StringComparer.Ordinal))}, {Environment.ProcessorCount} cores. `make repro-NAME` shows one.");
+        file.WriteLine($"What `make sensitivity` printed on {string.Join(", ", builds.Distinct(StringComparer.Ordinal).Select(CommitOf))}, with {Environment.ProcessorCount} cores. `make repro-NAME` shows one.");
         file.WriteLine($"{outcomes.Count} runs, {(seeds.Count == 1 ? "one" : $"up to {seeds.Count}")} a row, with the {(seeds.Count == 1 ? "seed" : "seeds")} {string.Join(", ", seeds)}.");
-        file.WriteLine();
         matrix.Write(file);
         var left = known.Where(defect => !outcomes.Exists(outcome => outcome.Trial.Defect == defect)).Select(defect => defect.Name).ToList();
         if (left.Count > 0)
             file.WriteLine($"\nNot run: {string.Join(", ", left)}.");
     }
+
+    private static string CommitOf(string build) => build.Split('+') is [_, { Length: > 7 } commit] ? commit[..7] : build;
 
     /// <summary>Version and commit, as the build notes them.</summary>
     private static string Build => typeof(SensitivityRun).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "an unknown build";

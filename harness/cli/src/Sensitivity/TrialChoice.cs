@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Sensitivity;
 
-/// <summary>Which trials are run: every defect in its scenario, then each of these scenarios on a sound node, all with every seed.</summary>
+/// <summary>Which trials are run: every defect in its scenario, then a sound node in every scenario (in those of the defects, if some are chosen), all with every seed.</summary>
 /// <param name="Seeds">Numbers, parted by spaces or commas.</param>
 /// <param name="Shard">Which part of how many, <c>1/4</c>; null for all.</param>
 /// <param name="Only">Names or ids of defects or names of scenarios, parted by spaces or commas; null for all.</param>
@@ -21,11 +21,14 @@ internal sealed record TrialChoice(string Seeds, string? Shard, string? Only)
     public ImmutableArray<Trial> Of(ImmutableArray<PlantedDefect> known)
     {
         var defects = Chosen(known);
-        var scenarios = DefectsOnly ? [] : defects.Select(defect => defect.Scenario).Distinct(StringComparer.Ordinal);
+        var others = Only is null ? ScenarioCatalogue.All.Select(scenario => scenario.Name) : [];
+        var scenarios = DefectsOnly ? [] : defects.Select(defect => defect.Scenario).Union(others, StringComparer.Ordinal);
         IEnumerable<(string Scenario, PlantedDefect? Defect)> rows =
             [.. defects.Select(defect => (defect.Scenario, (PlantedDefect?)defect)), .. scenarios.Select(scenario => (scenario, (PlantedDefect?)null))];
         var (part, parts) = ReadShard();
-        var seeds = Split(Seeds).Select(ReadSeed).ToList();
+        var seeds = Split(Seeds).Select(ReadSeed).Distinct().ToList();
+        if (seeds.Count == 0)
+            throw new BadInputException("--seeds names none: give some as \"1 2 3\".");
         return [.. rows.Where((_, place) => place % parts == part - 1).SelectMany(row => seeds.Select(seed => new Trial(ScenarioOf(row.Scenario), row.Defect, seed)))];
     }
 

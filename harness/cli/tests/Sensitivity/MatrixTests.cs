@@ -48,6 +48,30 @@ public sealed class MatrixTests
         Assert.That(table.ToString(), Does.Contain("| stale | D-184 | rollout-quiet | linearizable | 2 of 3 | linearizable 2, durable 1 | 12 s | **missed** |"));
     }
 
+    [TestCase(Verdict.Valid, "")]
+    [TestCase(Verdict.Unknown, "rollout-quiet")]
+    public void A_sound_node_that_was_never_judged_proves_nothing(Verdict second, string undecided)
+    {
+        var matrix = new Matrix(Known, [Outcome(null, Verdict.Unknown), Outcome(null, second)]);
+
+        Assert.That((matrix.Undecided, matrix.IsDecided), Is.EqualTo((undecided, second == Verdict.Valid)));
+    }
+
+    [Test]
+    public void No_run_proves_nothing() => Assert.That(new Matrix(Known, []).IsDecided, Is.False);
+
+    [Test]
+    public void The_times_of_all_runs_with_a_defect_are_summed_up()
+    {
+        var found = Outcome(Defect, Verdict.Invalid, "linearizable");
+        var slow = Outcome(Known[0], Verdict.Valid) with { Lasted = TimeSpan.FromSeconds(40) };
+        using var table = new StringWriter();
+
+        new Matrix(Known, [found, slow, found with { Lasted = TimeSpan.FromSeconds(3) }, Outcome(null, Verdict.Valid) with { Lasted = TimeSpan.FromSeconds(99) }]).Write(table);
+
+        Assert.That(table.ToString(), Does.Contain("2 of 3 runs found their defect. From the start of the cluster to the verdict: median 12 s, at most 40 s (grave-0)."));
+    }
+
     private static Matrix Of(PlantedDefect defect, int found, int of) =>
         new(Known, Enumerable.Range(0, of).Select(run => Outcome(defect, Verdict.Invalid, run < found ? "linearizable" : "durable")));
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Cli.Defects;
 using Elastickv.Jepsen.Cli.Sensitivity;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Sensitivity;
 
@@ -17,7 +18,7 @@ public sealed class TrialChoiceTests
     [Test]
     public void Every_defect_is_tried_in_its_scenario_and_a_sound_node_once_in_each()
     {
-        var trials = new TrialChoice("1 2", Shard: null, Only: null).Of(Known);
+        var trials = new TrialChoice("1 2 1", Shard: null, "stale clear blind").Of(Known);
 
         Assert.That(trials.Select(trial => $"{trial.Row} {trial.Scenario.Name} {trial.Seed}"), Is.EqualTo(
         [
@@ -25,6 +26,10 @@ public sealed class TrialChoiceTests
             "sound-stale-leader stale-leader 1", "sound-stale-leader stale-leader 2", "sound-rollout-quiet rollout-quiet 1", "sound-rollout-quiet rollout-quiet 2",
         ]));
     }
+
+    [Test]
+    public void Without_a_choice_the_sound_node_is_tried_in_every_scenario() =>
+        Assert.That(new TrialChoice("1", Shard: null, Only: null).Of(Known).Where(trial => trial.Defect is null).Select(trial => trial.Scenario), Is.EquivalentTo(ScenarioCatalogue.All));
 
     [Test]
     public void The_sound_node_can_be_left_out() =>
@@ -46,6 +51,7 @@ public sealed class TrialChoiceTests
     }
 
     [TestCase("one", null, null, "--seeds one")]
+    [TestCase(" ", null, null, "--seeds names none")]
     [TestCase("1", "3/2", null, "--shard 3/2")]
     [TestCase("1", "all", null, "--shard all")]
     [TestCase("1", null, "nonsense", "--only nonsense")]
