@@ -79,7 +79,7 @@ public sealed record Corrupt : SpoiltDiskFault
         scene.Clients.Hold(everybody);
         try
         {
-            await victim.StopAsync(Grace, cancellationToken);
+            await scene.Keeper.TakeDownAsync(victim, Grace, cancellationToken);
             var image = await victim.CaptureAsync($"{Name}-{scene.Time.GetTimestamp()}", cancellationToken);
             var (spoilt, places) = DiskDamage.Do(image, ByWay[Way], Damage);
             if (places > 0)

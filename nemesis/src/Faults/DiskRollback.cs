@@ -36,7 +36,7 @@ public sealed record DiskRollback : SpoiltDiskFault
         var victim = scene.Node(node);
         if (!CanSpare(scene, node))
             return null;
-        await victim.KillAsync(cancellationToken);
+        await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         _earlier[node] = await victim.CaptureAsync(string.Create(CultureInfo.InvariantCulture, $"{Name}-{scene.Time.GetTimestamp()}"), cancellationToken);
         if (!await scene.Keeper.BringBackAsync(victim, RejoinLimit, cancellationToken))
             return $"{node} does not run yet";
@@ -57,7 +57,7 @@ public sealed record DiskRollback : SpoiltDiskFault
         }
 
         await Task.Delay(Acquaintance, scene.Time, cancellationToken);
-        await victim.KillAsync(cancellationToken);
+        await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         var told = await StartWithAsync(scene, victim, earlier, "its earlier disk", cancellationToken);
         if (!Leads)
             await Task.Delay(Stay, scene.Time, cancellationToken);

@@ -42,7 +42,7 @@ public sealed record ForgedSidecar : NodeFault
         var forgery = SidecarForgeries.Get(Way);
         var isSettled = await scene.Sidecars.SettleFirstAsync(victim, cancellationToken)
             && (!forgery.HasOnlyEarlierEpochs || await UsedEpochs.LeaveFirstAsync(scene, victim, cancellationToken));
-        await victim.KillAsync(cancellationToken);
+        await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         if (!isSettled || await victim.ReadSidecarAsync(cancellationToken) is not { } original)
         {
             scene.Keeper.NothingToTamper(victim, Name, "it has no sidecar that it would have to refuse once spoilt");

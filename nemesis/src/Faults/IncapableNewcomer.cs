@@ -58,7 +58,7 @@ public sealed record IncapableNewcomer : MembershipFault
         }
 
         var answer = await JoinAsync(scene, member with { Id = id, IsLearner = true }, cancellationToken);
-        await newcomer.KillAsync(cancellationToken);
+        await scene.Keeper.TakeDownAsync(newcomer, grace: null, cancellationToken);
         await newcomer.WipeAsync(cancellationToken);
         await newcomer.ChangeStartAsync(new StartChange { Joins = true }, cancellationToken);
         return answer;

@@ -43,7 +43,7 @@ public sealed record KillAtStep : NodeFault
             return null;
         }
 
-        await victim.KillAsync(cancellationToken);
+        await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         await victim.ChangeStartAsync(new StartChange { KillAtStep = Step }, cancellationToken);
         await scene.Keeper.StartExcusedAsync(victim, StartReason.KillSwitch, cancellationToken);
         return string.Create(CultureInfo.InvariantCulture, $"at its step {Step}");
@@ -56,7 +56,7 @@ public sealed record KillAtStep : NodeFault
         if (!scene.Cluster.Abilities.KillsItself)
             return null;
         var fate = victim.State == NodeState.Stopped ? null : $"{node} had not come so far";
-        await victim.KillAsync(cancellationToken);
+        await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         await victim.ChangeStartAsync(new StartChange(), cancellationToken);
         return await base.RepairAsync(scene, node, cancellationToken) ?? fate;
     }

@@ -53,7 +53,7 @@ public sealed record NewKek : NodeFault
             return null;
         }
 
-        await victim.StopAsync(Grace, cancellationToken);
+        await scene.Keeper.TakeDownAsync(victim, Grace, cancellationToken);
         await scene.Keeper.TryStartAsync(victim, StartReason.WrongKek, "the one that was replaced", new StartChange { Keks = KekFiles.First }, cancellationToken);
         return await ChangedStart.RestartAsync(scene, victim, new StartChange { Keks = KekFiles.Next }, cancellationToken);
     }

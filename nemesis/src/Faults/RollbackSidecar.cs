@@ -27,7 +27,7 @@ public sealed record RollbackSidecar : NodeFault
     {
         var victim = scene.Node(node);
         await scene.Sidecars.SettleAsync(victim, cancellationToken);
-        await victim.KillAsync(cancellationToken);
+        await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         var original = await victim.ReadSidecarAsync(cancellationToken);
         if (original is null || scene.Sidecars.Older(node) is not { } older)
         {

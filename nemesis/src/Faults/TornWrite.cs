@@ -23,7 +23,7 @@ public sealed record TornWrite : NodeFault
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         var victim = scene.Node(node);
-        await victim.KillAsync(cancellationToken);
+        await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         if (TornRecord.Append(await victim.CaptureAsync($"{Name}-{scene.Time.GetTimestamp()}", cancellationToken)) is { } torn)
             await victim.RestoreAsync(torn, cancellationToken);
         else

@@ -26,7 +26,7 @@ public sealed record WipeSidecar : NodeFault
     {
         var victim = scene.Node(node);
         var isSettled = await scene.Sidecars.SettleFirstAsync(victim, cancellationToken);
-        await victim.KillAsync(cancellationToken);
+        await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         if (!isSettled || await victim.ReadSidecarAsync(cancellationToken) is not { } original)
         {
             scene.Keeper.NothingToTamper(victim, Name, "it has no sidecar that it must miss");

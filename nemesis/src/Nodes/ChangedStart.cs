@@ -12,7 +12,7 @@ internal static class ChangedStart
     /// <summary>Returns what is worth telling, or null.</summary>
     public static async Task<string?> RestartAsync(FaultScene scene, INode node, StartChange change, CancellationToken cancellationToken)
     {
-        await node.StopAsync(Grace, cancellationToken);
+        await scene.Keeper.TakeDownAsync(node, Grace, cancellationToken);
         await node.ChangeStartAsync(change, cancellationToken);
         return await scene.Keeper.BringBackAsync(node, StartLimit, cancellationToken) ? null : $"{node.Id} does not run yet";
     }

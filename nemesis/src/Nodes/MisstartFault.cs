@@ -36,7 +36,7 @@ public abstract record MisstartFault : NodeFault
     {
         var victim = scene.Node(node);
         var isSettled = await scene.Sidecars.SettleFirstAsync(victim, cancellationToken);
-        await victim.KillAsync(cancellationToken);
+        await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         if (!isSettled || !await MustRefuseAsync(scene, victim, cancellationToken))
         {
             scene.Keeper.NothingToTamper(victim, Name, "it has no keys that it would have to miss");

@@ -1,5 +1,3 @@
-using Elastickv.Jepsen.Harness.Clusters.Local;
-
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>The packet filter and the queue of one node, and what they have counted. One change at a time.</summary>

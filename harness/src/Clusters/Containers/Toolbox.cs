@@ -1,7 +1,6 @@
 using System.Net;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
-using Elastickv.Jepsen.Harness.Clusters.Local;
 using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;

@@ -57,6 +57,14 @@ public interface INodeKeeper
     Task<bool> StartExcusedAsync(INode node, string reason, CancellationToken cancellationToken);
 
     /// <summary>
+    /// Stops a node whose files or flags are to be changed, so that it stays stopped until it is started here. One that has just ended by itself would otherwise be brought back meanwhile.
+    /// </summary>
+    /// <param name="node">In any state.</param>
+    /// <param name="grace">How long it may take to end in order; null to kill it.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    Task TakeDownAsync(INode node, TimeSpan? grace, CancellationToken cancellationToken);
+
+    /// <summary>
     /// Brings a stopped node back: starts it, and if its sidecar was tampered with, rebuilds that and starts it again. One that is being replaced becomes a voter again. Gives up
     /// after <paramref name="limit"/>. Returns whether the node runs.
     /// </summary>

@@ -33,7 +33,7 @@ public sealed class ExitWatch(ICluster cluster, NodeKeeper keeper, Timeline time
                 continue;
             timeline.Record(RunEventKind.NodeExit, exit.WithHost ? ExitReason.Host : ExitReason.Itself, [node.Id], Describe(exit));
             if (++revivals <= MaxRevivals)
-                await keeper.BringBackAsync(node, RecoveryLimit, cancellationToken);
+                await keeper.ReviveAsync(node, RecoveryLimit, cancellationToken);
             else if (!exit.WithHost)
                 keeper.GiveUp(node);
         }

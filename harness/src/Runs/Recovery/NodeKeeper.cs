@@ -41,12 +41,22 @@ public sealed class NodeKeeper(ICluster cluster, IClusterControl control, Timeli
     /// <summary>The ids under which nodes belong to the group, where it is not their own.</summary>
     private readonly ConcurrentDictionary<string, string> _names = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Tampering> _tampered = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, SemaphoreSlim> _locks = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Turn> _turns = new(StringComparer.Ordinal);
 
     private readonly ConcurrentDictionary<string, byte> _excused = new(StringComparer.Ordinal);
 
     /// <summary>The exits that were answers to a start, or excused; every other unrequested exit is a death.</summary>
     private readonly ConcurrentDictionary<NodeExit, byte> _refusals = new(ReferenceEqualityComparer.Instance);
+
+    /// <summary>By node, the exit behind which a fault wants it stopped.</summary>
+    private readonly ConcurrentDictionary<string, NodeExit?> _takenDown = new(StringComparer.Ordinal);
+
+    public async Task TakeDownAsync(INode node, TimeSpan? grace, CancellationToken cancellationToken)
+    {
+        using var turn = await TurnOf(node).TakeAsync(cancellationToken);
+        await (grace is null ? node.KillAsync(cancellationToken) : node.StopAsync(grace.Value, cancellationToken));
+        _takenDown[node.Id] = node.LastExit;
+    }
 
     public async Task TamperAsync(INode node, Tampering tampering, byte[]? content, CancellationToken cancellationToken)
     {
@@ -60,21 +70,13 @@ public sealed class NodeKeeper(ICluster cluster, IClusterControl control, Timeli
 
     public async Task TryStartAsync(INode node, string reason, string detail, StartChange change, CancellationToken cancellationToken)
     {
-        var gate = LockOf(node);
-        await gate.WaitAsync(cancellationToken);
-        try
-        {
-            timeline.Record(RunEventKind.Tampered, reason, [node.Id], detail);
-            var sidecar = await node.ReadSidecarAsync(cancellationToken);
-            var start = await node.TryStartAsync(change, StartLimit, cancellationToken);
-            Record(node, reason, start);
-            if (!start.Ready)
-                await CompareAsync(node, sidecar, cancellationToken);
-        }
-        finally
-        {
-            gate.Release();
-        }
+        using var turn = await TurnOf(node).TakeAsync(cancellationToken);
+        timeline.Record(RunEventKind.Tampered, reason, [node.Id], detail);
+        var sidecar = await node.ReadSidecarAsync(cancellationToken);
+        var start = await node.TryStartAsync(change, StartLimit, cancellationToken);
+        Record(node, reason, start);
+        if (!start.Ready)
+            await CompareAsync(node, sidecar, cancellationToken);
     }
 
     public void NothingToTamper(INode node, string fault, string reason) =>
@@ -90,21 +92,13 @@ public sealed class NodeKeeper(ICluster cluster, IClusterControl control, Timeli
 
     public async Task<bool> StartExcusedAsync(INode node, string reason, CancellationToken cancellationToken)
     {
-        var gate = LockOf(node);
-        await gate.WaitAsync(cancellationToken);
-        try
-        {
-            Excuse(node);
-            return await StartAsync(node, reason, cancellationToken);
-        }
-        finally
-        {
-            gate.Release();
-        }
+        using var turn = await TurnOf(node).TakeAsync(cancellationToken);
+        Excuse(node);
+        return await StartAsync(node, reason, cancellationToken);
     }
 
     /// <summary>Whether the node is being started or brought back now.</summary>
-    public bool IsAtWork(INode node) => LockOf(node).CurrentCount == 0;
+    public bool IsAtWork(INode node) => TurnOf(node).IsTaken;
 
     /// <summary>Whether a node was removed from the group and could not be made a voter again.</summary>
     public bool IsOutside(INode node) => _replaced.ContainsKey(node.Id);
@@ -114,70 +108,51 @@ public sealed class NodeKeeper(ICluster cluster, IClusterControl control, Timeli
 
     public async Task<bool> BringBackAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
     {
-        var gate = LockOf(node);
-        await gate.WaitAsync(cancellationToken);
-        try
-        {
-            EndExcuse(node);
-            return await RunOrReplaceAsync(node, limit, cancellationToken) && await GiveVoteAsync(node, limit, cancellationToken);
-        }
-        finally
-        {
-            gate.Release();
-        }
+        using var turn = await TurnOf(node).TakeAsync(cancellationToken);
+        return await RejoinAsync(node, limit, cancellationToken);
+    }
+
+    /// <summary>Brings back a node that has ended by itself, unless a fault has taken it down since.</summary>
+    public async Task ReviveAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        using var turn = await TurnOf(node).TakeAsync(cancellationToken);
+        if (!ReferenceEquals(node.LastExit, _takenDown.GetValueOrDefault(node.Id)))
+            await RejoinAsync(node, limit, cancellationToken);
     }
 
     public async Task<bool> ReplaceAsync(INode node, bool asLearner, TimeSpan limit, CancellationToken cancellationToken)
     {
-        var gate = LockOf(node);
-        await gate.WaitAsync(cancellationToken);
-        try
-        {
-            EndExcuse(node);
-            return await RemoveAsync(node, limit, cancellationToken)
-                && await RunAsync(node, limit, cancellationToken)
-                && Tell(node, asLearner ? "added as a learner" : "added as a voter", await _group.AddAsync(node.Id, asLearner, limit, cancellationToken));
-        }
-        finally
-        {
-            gate.Release();
-        }
+        using var turn = await TurnOf(node).TakeAsync(cancellationToken);
+        EndExcuse(node);
+        return await RemoveAsync(node, limit, cancellationToken)
+            && await RunAsync(node, limit, cancellationToken)
+            && Tell(node, asLearner ? "added as a learner" : "added as a voter", await _group.AddAsync(node.Id, asLearner, limit, cancellationToken));
     }
 
     public async Task<bool> ReplaceByAnotherAsync(INode node, string id, TimeSpan limit, CancellationToken cancellationToken)
     {
-        var gate = LockOf(node);
-        await gate.WaitAsync(cancellationToken);
-        try
-        {
-            EndExcuse(node);
-            if (!await RemoveAsync(node, limit, cancellationToken))
-                return false;
-            (_names[node.Id], _replaced[node.Id]) = (id, false);
-            _group.Rename(node.Id, id);
-            await node.ChangeStartAsync(new StartChange { Joins = true, Id = id }, cancellationToken);
-            return await StartAsync(node, StartReason.Newcomer, cancellationToken)
-                && Tell(node, $"a voter as {id}", await _group.MakeVoterAsync(id, limit, cancellationToken));
-        }
-        finally
-        {
-            gate.Release();
-        }
+        using var turn = await TurnOf(node).TakeAsync(cancellationToken);
+        EndExcuse(node);
+        if (!await RemoveAsync(node, limit, cancellationToken))
+            return false;
+        (_names[node.Id], _replaced[node.Id]) = (id, false);
+        _group.Rename(node.Id, id);
+        await node.ChangeStartAsync(new StartChange { Joins = true, Id = id }, cancellationToken);
+        return await StartAsync(node, StartReason.Newcomer, cancellationToken)
+            && Tell(node, $"a voter as {id}", await _group.MakeVoterAsync(id, limit, cancellationToken));
     }
 
     public async Task<bool> TakeOutAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
     {
-        var gate = LockOf(node);
-        await gate.WaitAsync(cancellationToken);
-        try
-        {
-            EndExcuse(node);
-            return await RemoveAsync(node, limit, cancellationToken);
-        }
-        finally
-        {
-            gate.Release();
-        }
+        using var turn = await TurnOf(node).TakeAsync(cancellationToken);
+        EndExcuse(node);
+        return await RemoveAsync(node, limit, cancellationToken);
+    }
+
+    private async Task<bool> RejoinAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        EndExcuse(node);
+        return await RunOrReplaceAsync(node, limit, cancellationToken) && await GiveVoteAsync(node, limit, cancellationToken);
     }
 
     /// <summary>An exit that was excused goes on record as such.</summary>
@@ -307,7 +282,7 @@ public sealed class NodeKeeper(ICluster cluster, IClusterControl control, Timeli
     /// <summary>Who it is to the group.</summary>
     private string NameOf(INode node) => _names.GetValueOrDefault(node.Id, node.Id);
 
-    private SemaphoreSlim LockOf(INode node) => _locks.GetOrAdd(node.Id, _ => new SemaphoreSlim(1, 1));
+    private Turn TurnOf(INode node) => _turns.GetOrAdd(node.Id, _ => new Turn());
 
     private async Task<bool> StartAsync(INode node, string reason, CancellationToken cancellationToken)
     {

@@ -55,6 +55,25 @@ public class ExitWatchTests
     }
 
     [Test]
+    public async Task A_dead_node_that_a_fault_has_taken_down_is_not_revived_until_it_dies_again()
+    {
+        var cluster = new MemoryCluster();
+        await cluster.StartAsync(CancellationToken.None);
+        var keeper = new NodeKeeper(cluster, new MemoryControl(cluster), new EventList().Timeline, new FastTime(20));
+        var (node, limit) = (cluster.MemoryNodes[0], TimeSpan.FromSeconds(1));
+
+        node.Die("halting apply");
+        await keeper.TakeDownAsync(node, grace: null, CancellationToken.None);
+        await keeper.ReviveAsync(node, limit, CancellationToken.None);
+        Assert.That(node.State, Is.EqualTo(NodeState.Stopped));
+
+        await keeper.BringBackAsync(node, limit, CancellationToken.None);
+        node.Die("halting apply");
+        await keeper.ReviveAsync(node, limit, CancellationToken.None);
+        Assert.That(node.State, Is.EqualTo(NodeState.Running));
+    }
+
+    [Test]
     public async Task A_cluster_whose_majority_dies_again_and_again_is_lost()
     {
         var cluster = new MemoryCluster();
