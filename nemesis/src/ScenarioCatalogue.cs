@@ -53,5 +53,6 @@ public static class ScenarioCatalogue
         new SlowSuccession(),
         new TornLog(),
         new WipedAfterRestart(),
+        new CutoverInherited(),
     ];
 }

@@ -119,6 +119,11 @@ internal static class DefectCatalogue
         new KeyIdReused(),
         new SnapshotClear(),
         new ValuesInJournal(),
+        new NewLeaderHasty(),
+        new CutoverInclusive(),
+        new NonceFactoryShared(),
+        new SnapshotCutoverZero(),
+        new StorageKeyLingers(),
     ];
 
     /// <summary>The seams of a node with these defects; those of a sound node if there are none.</summary>

@@ -40,6 +40,10 @@ internal sealed record NodeSeams
     /// <summary>Takes framed and sealed data into the leader's log.</summary>
     public Func<Func<ReadOnlyMemory<byte>, ProposalResult>, NodeCipher?, Func<ReadOnlyMemory<byte>, ProposalResult>> Append { get; init; } = (append, _) => append;
 
+    /// <summary>Decides when a proposal goes into the log.</summary>
+    public Func<Func<ReadOnlyMemory<byte>, ProposalResult>, IProposalSealer, ulong, QuiescenceBarrier, Proposer> Proposer { get; init; } =
+        (append, sealer, firstId, barrier) => new Proposer(append, sealer, firstId, barrier);
+
     /// <summary>Keeps clear proposals from overtaking the raft cutover.</summary>
     public Func<QuiescenceBarrier> Barrier { get; init; } = () => new QuiescenceBarrier();
 

@@ -9,7 +9,10 @@ public static class FsmSnapshotWriter
 {
     /// <summary>Writes the file, durably. A file of this name is replaced as a whole; after an error nothing is left that takes space.</summary>
     /// <exception cref="IOException">It cannot be written, as on a full disk.</exception>
-    public static FsmSnapshot Write(string path, SnapshotHeader header, RowSnapshot rows)
+    public static FsmSnapshot Write(string path, SnapshotHeader header, RowSnapshot rows) => WriteEncoded(path, header.Encode(), rows);
+
+    /// <summary>The same with the bytes of a header.</summary>
+    internal static FsmSnapshot WriteEncoded(string path, byte[] header, RowSnapshot rows)
     {
         var files = FileOperations.Instance;
         var temporary = path + ".tmp";
@@ -30,10 +33,10 @@ public static class FsmSnapshotWriter
         var directory = Path.GetDirectoryName(Path.GetFullPath(path))!;
         files.SyncDirectory(directory);
         DurableSteps.Done(DurableStepKind.DirectorySynced, directory);
-        return new FsmSnapshot(path, header, rows.LastCommitTimestamp, checksum);
+        return new FsmSnapshot(path, SnapshotHeader.Decode(header, out _), rows.LastCommitTimestamp, checksum);
     }
 
-    private static uint WriteFile(FileOperations files, string path, SnapshotHeader header, RowSnapshot rows)
+    private static uint WriteFile(FileOperations files, string path, byte[] header, RowSnapshot rows)
     {
         using var file = files.CreateExclusive(path);
         var writer = new ChecksummedWriter(file);
@@ -48,9 +51,9 @@ public static class FsmSnapshotWriter
         return checksum;
     }
 
-    private static void WritePayload(ChecksummedWriter writer, SnapshotHeader header, RowSnapshot rows)
+    private static void WritePayload(ChecksummedWriter writer, byte[] header, RowSnapshot rows)
     {
-        writer.Write(header.Encode());
+        writer.Write(header);
         writer.Write(FsmSnapshot.StoreMagic);
         WriteUInt64(writer, rows.LastCommitTimestamp);
         var visitor = new RowWriter(writer);

@@ -26,6 +26,17 @@ public sealed partial class DefectCatalogueTests
     }
 
     [Test]
+    public void A_defect_is_at_one_seam_unless_it_is_named_here()
+    {
+        string[] onlyWatchAtSecond = ["spill-file", "values-in-journal", "nonce-count-per-term", "forwarded-writes-clear", "restored-clear", "snapshot-clear"];
+        string[] needTheirOccasionAtSecond = ["barrier-left-shut", "barrier-reopened", "seal-failure-swallowed", "lease-entries-clear"];
+
+        Assert.That(
+            DefectCatalogue.All.Select(defect => (defect.Name, Seams: SeamConflicts.Changed(defect).Count())).Where(defect => defect.Seams != 1),
+            Is.EquivalentTo(onlyWatchAtSecond.Concat(needTheirOccasionAtSecond).Select(name => (name, 2))));
+    }
+
+    [Test]
     public void Defects_of_different_parts_are_planted_together()
     {
         var both = DefectCatalogue.Plant(["stale-read", "log-unsynced"]);

@@ -14,7 +14,7 @@ namespace Elastickv.Node.Consensus.Proposals;
 /// <param name="sealer">The raft envelope.</param>
 /// <param name="firstId">Where proposal ids begin; random, so that ids of one process life do not repeat those of another.</param>
 /// <param name="barrier">Shut when it is given; null for a new one.</param>
-public sealed class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, IProposalSealer sealer, ulong firstId, QuiescenceBarrier? barrier = null)
+public class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, IProposalSealer sealer, ulong firstId, QuiescenceBarrier? barrier = null)
 {
     /// <summary>Proposals that wait for the log, and proposals in the log that are not applied yet.</summary>
     public const int Limit = 8192;
@@ -32,6 +32,9 @@ public sealed class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, 
     /// <summary>Whether the barrier is shut.</summary>
     public bool IsShut => _barrier.State != BarrierState.Open;
 
+    /// <summary>Whether no cutover marker of an earlier leader can be in the log without being applied.</summary>
+    protected virtual bool KnowsCutover => IsEstablished;
+
     /// <summary>Accepts a proposal of a leader. It may wait until it can be appended; <see cref="Pump"/> appends it.</summary>
     public void Submit(PendingProposal proposal)
     {
@@ -48,7 +51,7 @@ public sealed class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, 
     /// <summary>Appends what can be appended now.</summary>
     public void Pump()
     {
-        if (!IsEstablished)
+        if (!KnowsCutover)
             return;
         AppendDueMarker();
         if (_waiting.Count == 0)

@@ -129,7 +129,7 @@ internal sealed class GroupEngine : IAsyncDisposable
             State = state,
             Snapshots = new SnapshotKeeper(core, files.Wal, files.Snapshots, files.Rows, state, cipher, tuning, inbox, settings.Log, seams.Snapshots),
             SnapshotFiles = files.Snapshots,
-            Proposer = new Proposer(seams.Append(core.Propose, cipher), (IProposalSealer?)cipher ?? ClearProposals.Instance, (ulong)settings.Random.NextInt64(), seams.Barrier()),
+            Proposer = seams.Proposer(seams.Append(core.Propose, cipher), (IProposalSealer?)cipher ?? ClearProposals.Instance, (ulong)settings.Random.NextInt64(), seams.Barrier()),
             Membership = new MembershipRequests(core, members, index =>
             {
                 members.ChangedAt(index);

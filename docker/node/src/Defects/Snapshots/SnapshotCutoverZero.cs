@@ -1,0 +1,15 @@
+using Elastickv.Node.Seams;
+using Elastickv.Node.Snapshots;
+
+namespace Elastickv.Node.Defects.Snapshots;
+
+internal sealed class SnapshotCutoverZero() : Defect("snapshot-cutover-zero", "D-61")
+{
+    public override string Summary => "Snapshots get the header of version 2, but its raft cutover is left 0.";
+
+    public override Detector FoundBy => new("compaction-then-restart", "envelopes");
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Snapshots = seams.Snapshots with { Write = (path, header, rows) => FsmSnapshotWriter.WriteEncoded(path, Unfilled(header), rows) } };
+
+    private static byte[] Unfilled(SnapshotHeader header) => header.RaftEnvelopeCutover == 0 ? header.Encode() : [.. header.Encode()[..^sizeof(ulong)], .. new byte[sizeof(ulong)]];
+}

@@ -1,0 +1,39 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>
+/// Holds open the window of H-01, which on one machine is too short to be hit: over slow links the followers have the marker and never hear that it is committed, and their new
+/// leader takes long to commit it.
+/// </summary>
+public sealed class CutoverInherited : Scenario
+{
+    public override string Name => "cutover-inherited";
+
+    public override string Summary => "While all links are slow, the leader is lost before its followers hear that the raft cutover is committed.";
+
+    public override ImmutableArray<string> Ids => ["H-01", "D-54"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("A leader that has the cutover in its log and has not applied it proposes nothing in clear.", ["envelopes", "canary-scan", "refusals"]),
+    ];
+
+    public override PlanSettings Settle(PlanSettings usual) => usual with { Concurrency = 60, ElectionTimeout = TimeSpan.FromSeconds(1) };
+
+    public override void Write(Script script)
+    {
+        var slowLink = new SlowLink { Delay = TimeSpan.FromSeconds(0.15) };
+        script.RollOut(RolloutAction.RotateStorage);
+        var (one, other) = (script.Begin(slowLink, FaultTarget.Follower(1)), script.Begin(slowLink, FaultTarget.Follower(2)));
+        var cut = script.RollOut(RolloutAction.EnableRaftEnvelope).Begin(new PartitionLeader(), FaultTarget.Leader);
+        var kill = script.Begin(new Kill(), FaultTarget.SameAs(cut));
+        script.Elect().End(one, 0.5).End(other).End(cut).End(kill).RollOut();
+    }
+}
