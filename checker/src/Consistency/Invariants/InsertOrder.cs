@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
 /// <summary>
 /// Asks whether writes become visible in the order in which they were made (Jepsen's causal-reverse, and the comments of its CockroachDB tests):
-/// who sees one sees each that was acknowledged before that one began. A read of a key is about the writes of that key, one without a key about all.
+/// who sees one sees each that was acknowledged before that one began. Where every write has a key, a read of a key is about the writes of that key alone.
 /// </summary>
 internal sealed class InsertOrder : IInvariant
 {
@@ -25,7 +25,7 @@ internal sealed class InsertOrder : IInvariant
         observations.Reads = reads.Count;
         var ofKey = all.ToLookup(write => write.Key, StringComparer.Ordinal);
         foreach (var same in reads.GroupBy(read => read.Key, StringComparer.Ordinal))
-            Judge(same, same.Key is null ? all : [.. ofKey[same.Key]], observations, cancellationToken);
+            Judge(same, same.Key is null || ofKey.Contains(null) ? all : [.. ofKey[same.Key]], observations, cancellationToken);
     }
 
     private static void Judge(IEnumerable<Call> reads, List<Call> all, Observations observations, CancellationToken cancellationToken)

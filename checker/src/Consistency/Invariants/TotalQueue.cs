@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 /// <summary>
 /// Asks whether what went into a queue came out of it, once, and in order (Jepsen's total-queue, with the order): nothing is lost that was
 /// acknowledged before the queue was last found empty, nothing comes out that did not go in, or more often than it did, and no element is
-/// overtaken by one that came after it. Each key is a queue of its own.
+/// overtaken by one that came after it. Where every call has a key, each key is a queue of its own.
 /// </summary>
 /// <param name="inOrder">Whether the order counts.</param>
 internal sealed class TotalQueue(bool inOrder) : IInvariant
@@ -17,7 +17,8 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
 
     public void Judge(CallTable table, Observations observations, CancellationToken cancellationToken)
     {
-        foreach (var calls in Enumerable.Range(0, table.Count).GroupBy(number => table[number].Key, StringComparer.Ordinal))
+        var hasKeys = table.All(call => call.Key is not null);
+        foreach (var calls in Enumerable.Range(0, table.Count).GroupBy(number => hasKeys ? table[number].Key : null, StringComparer.Ordinal))
         {
             cancellationToken.ThrowIfCancellationRequested();
             new TotalQueue(inOrder).JudgeKey(calls, table, observations);

@@ -13,6 +13,9 @@ internal sealed class PossibleScores
     /// <summary>The writes that can be the last, each with the newest call at its acknowledgement. At first the member is absent.</summary>
     private readonly Dictionary<int, (long? Score, int EndedAfter)> _writes = new() { [Absent] = (null, Absent) };
 
+    /// <summary>The scores of writes without an answer, which may take effect at any time. Null, for a removal, is the least.</summary>
+    private readonly SortedSet<long?> _unanswered = [];
+
     /// <summary>The open reads whose range has had the member all the while.</summary>
     private readonly Dictionary<int, ScoreRange> _owed = [];
     private int _newest;
@@ -53,6 +56,10 @@ internal sealed class PossibleScores
             case (FunctionName.Write, OperationType.Fail):
                 _writes.Remove(number);
                 break;
+            case (FunctionName.Write, OperationType.Info):
+                _writes.Remove(number);
+                _unanswered.Add(call.Score.Integer);
+                break;
             case (FunctionName.Write, OperationType.Ok):
                 _writes[number] = (call.Score.Integer, _newest);
                 foreach (var replaced in _writes.Where(write => write.Value.EndedAfter < number))
@@ -63,6 +70,6 @@ internal sealed class PossibleScores
 
     /// <summary>Of a member that is both set and incremented nothing is known.</summary>
     private bool AreAllIn(ScoreRange range) => _isWritten
-        ? _mostIncrements == 0 && _writes.Values.All(write => range.Contains(write.Score))
+        ? _mostIncrements == 0 && _writes.Values.All(write => range.Contains(write.Score)) && (_unanswered.Count == 0 || (range.Contains(_unanswered.Min) && range.Contains(_unanswered.Max)))
         : _fewestIncrements > 0 && range.Contains(_fewestIncrements) && range.Contains(_mostIncrements);
 }

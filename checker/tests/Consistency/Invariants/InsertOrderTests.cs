@@ -47,6 +47,7 @@ public sealed class InsertOrderTests
         Assert.That(CallScript.Found("comments", history), Is.EqualTo(expected));
 
     [TestCase("write/a 1; write/b 2; read/b [2]", "")]
+    [TestCase("write 1; read/b [1]", "")]
     [TestCase("write/a 1; read/b [1]", "garbage-read #3")]
     [TestCase("write/a 1; write/b 2; read [2]", "reversed #1 #3 #5")]
     public void A_read_of_a_key_is_about_that_key_alone(string history, string expected) => Assert.That(CallScript.Found("causal-reverse", history), Is.EqualTo(expected));

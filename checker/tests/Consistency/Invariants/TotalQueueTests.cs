@@ -101,6 +101,7 @@ public sealed class TotalQueueTests
 
     [TestCase("enqueue/a 1; enqueue/b 2; drain/b nil -> [2]; drain/a nil -> [1]", true)]
     [TestCase("enqueue/a 1; enqueue/a 2; enqueue/b 2; enqueue/b 1; drain/b nil -> [2 1]; drain/a nil -> [1 2]", true)]
+    [TestCase("enqueue/a 1; drain nil -> [1]", true)]
     [TestCase("enqueue/a 1; drain/b nil -> [1]", false)]
     public void Each_key_is_a_queue_of_its_own(string history, bool isRight) => Assert.That(CallScript.Found("total-queue", history), isRight ? Is.Empty : Does.StartWith("unexpected"));
 

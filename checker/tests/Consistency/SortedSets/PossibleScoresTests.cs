@@ -25,6 +25,8 @@ public sealed class PossibleScoresTests
     [TestCase("add [m 3]; remove! m", true)]
     [TestCase("add? [m 9]; add [m 3]", false)]
     [TestCase("add? [m 3]", false)]
+    [TestCase("add? [m 2]; add? [m 4]; add [m 3]", true)]
+    [TestCase("add? [m 2]; remove? m; add [m 3]", false)]
     [TestCase("incr m -> [m 1]; incr? m", false)]
     [TestCase("incr m -> [m 1]; incr m -> [m 2]; incr? m; incr? m; incr! m", true)]
     [TestCase("incr m -> [m 1]; incr m -> [m 2]; incr? m; incr? m; incr? m", false)]

@@ -8,6 +8,7 @@ internal static class OldText
 {
     private const int ShortestAscii85 = NeedleIndex.MinimumNeedle * 5 / 4;
     private const int Radix = 85;
+    private const int Group = 5;
 
     /// <summary>Stands for a whole group of zeros.</summary>
     private const byte Zeros = (byte)'z';
@@ -50,6 +51,23 @@ internal static class OldText
     {
         for (var alignment = 0; alignment < 5; alignment++)
             sink.Take(view[..Groups(run[(start + alignment)..end], view)], start + alignment, "Ascii85");
+        if (run[start..end].Contains(Zeros))
+            sink.Take(view[..AroundZeros(run[start..end], view)], start, "Ascii85");
+    }
+
+    /// <summary>A <c>z</c> stands between two groups, and so tells their alignment.</summary>
+    private static int AroundZeros(ReadOnlySpan<byte> signs, Span<byte> view)
+    {
+        var length = 0;
+        for (var zeros = signs.IndexOf(Zeros); zeros >= 0; zeros = signs.IndexOf(Zeros))
+        {
+            length += Groups(signs[(zeros % Group)..zeros], view[length..]);
+            view.Slice(length, sizeof(uint)).Clear();
+            length += sizeof(uint);
+            signs = signs[(zeros + 1)..];
+        }
+
+        return length + Groups(signs, view[length..]);
     }
 
     /// <summary>A fifth of its signs are rare elsewhere.</summary>
@@ -66,24 +84,14 @@ internal static class OldText
     /// <summary>The last group may be shorter: then it stands for as many bytes less.</summary>
     private static int Groups(ReadOnlySpan<byte> signs, Span<byte> view)
     {
-        const int Group = 5;
         var length = 0;
-        while (!signs.IsEmpty)
+        for (; signs.Length > 1; signs = signs[Math.Min(Group, signs.Length)..])
         {
-            if (signs[0] == Zeros)
-            {
-                view.Slice(length, sizeof(uint)).Clear();
-                length += sizeof(uint);
-                signs = signs[1..];
-                continue;
-            }
-
             var value = 0UL;
             for (var i = 0; i < Group; i++)
                 value = (value * Radix) + (i < signs.Length ? (ulong)(signs[i] - '!') : Radix - 1);
             for (var i = 1; i < Math.Min(Group, signs.Length); i++)
                 view[length++] = (byte)(value >> (8 * (Group - 1 - i)));
-            signs = signs[Math.Min(Group, signs.Length)..];
         }
 
         return length;

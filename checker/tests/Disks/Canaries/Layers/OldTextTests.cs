@@ -51,12 +51,12 @@ public sealed class OldTextTests
         Is.EqualTo(new[] { (0, Views.Sixteen), (27 + line.Length, Views.Sixteen) }));
 
     [Test]
-    public void A_z_stands_for_four_zeros([Values(1, 2, 500)] int groups)
+    public void A_z_stands_for_four_zeros([Values(0, 1, 2, 500)] int groups, [Values("", "zone=", "size=", "a=")] string before)
     {
         const string Plain = "Man is distinguished";
         var (signs, zs, zeros) = (Views.Text(OldEncodings.Ascii85(Views.Bytes(Plain))), new string('z', groups), new string('\0', 4 * groups));
 
-        Assert.That(Views.Of(OldText.Decode, signs + zs + signs + zs, "Ascii85")[0].Text, Is.EqualTo(Plain + zeros + Plain + zeros));
+        Assert.That(Views.Of(OldText.Decode, before + signs + zs + signs, "Ascii85").Any(view => view.Text.EndsWith(Plain + zeros + Plain, StringComparison.Ordinal)));
     }
 
     private static string Lines(string plain) => string.Join('\n', Views.Text(OldEncodings.Uuencode(Views.Bytes(plain))).Split('\n')[2..^3]);
