@@ -26,8 +26,15 @@ public sealed class DuplicateForward : Scenario
     {
         script.RollOut();
         var idle = script.Begin(new Idle(), FaultTarget.Leader);
-        for (var reset = 0; reset < 12; reset++)
+        for (var round = 0; round < 6; round++)
+        {
             script.Pause(0.1).Do(new Reset(), 0, FaultTarget.SameAs(idle));
+
+            // On an idle machine a reset hardly ever meets a write on its way, unless the answers are held back.
+            var mute = script.Pause(0.2).Begin(new PartitionOneWay { Direction = LinkDirection.Outbound }, FaultTarget.SameAs(idle));
+            script.Pause(0.1).Do(new Reset(), 0, FaultTarget.SameAs(idle)).End(mute);
+        }
+
         script.End(idle, 0.3);
     }
 }

@@ -8,7 +8,7 @@ internal sealed class FollowerReads() : Defect("follower-reads", "D-184")
 {
     public override string Summary => "Every node answers reads from its own rows, whether it leads or not.";
 
-    public override Detector FoundBy => new("rollout-quiet", "linearizable");
+    public override Detector FoundBy => new("stale-leader", "linearizable");
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { Readers = group => new Everyone(group) };
 
