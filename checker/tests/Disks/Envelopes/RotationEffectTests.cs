@@ -30,6 +30,24 @@ public sealed class RotationEffectTests
 
         const string Said = "rotation-without-effect: n1 sealed more than 256 entries under key 2 after it knew that key 4 had replaced it at index 201";
         Assert.That(violation, Is.EqualTo(isFound ? Said : null));
+        Assert.That(notes.Result().Findings.Where(found => !found.IsDoubt).Select(found => found.Whereabouts()), Has.All.EqualTo("n1 final wal"));
         Assert.That(notes.Result().Findings.Count(found => found.IsDoubt), Is.EqualTo(Math.Min(entries, 1)));
+    }
+
+    [TestCase(2U, 1UL, false)]
+    [TestCase(2U, 3UL, true)]
+    [TestCase(4U, 2UL, false)]
+    public void Only_the_old_key_counts_and_only_from_the_term_of_the_rotation_on(uint key, ulong term, bool isFound)
+    {
+        var run = Sketch.Run(Sketch.Node("n1", Sketch.Rotate(201, 4)).CommittedTo(201));
+        using var keys = new DiskKeys(run);
+        var notes = new AuditNotes();
+        var log = DiskWalk.Entries(run.Disks[0], notes, _ => { });
+        var effect = new RotationEffect(keys, Rotations.Of(run, keys, CommittedLog.Of(run)), notes);
+
+        for (var index = 202UL; index <= 500; index++)
+            effect.Take(run.Disks[0], log, Sketch.At(index, term), keys.Ring.Find(key)!, new Nonce(Sketch.Id("n1"), 1, index));
+
+        Assert.That(notes.Said(), Has.Length.EqualTo(isFound ? 1 : 0));
     }
 }
