@@ -59,18 +59,25 @@ public class ExitWatchTests
     {
         var cluster = new MemoryCluster();
         await cluster.StartAsync(CancellationToken.None);
-        var keeper = new NodeKeeper(cluster, new MemoryControl(cluster), new EventList().Timeline, new FastTime(20));
-        var (node, limit) = (cluster.MemoryNodes[0], TimeSpan.FromSeconds(1));
+        var events = new EventList();
+        var time = new FastTime(20);
+        var keeper = new NodeKeeper(cluster, new MemoryControl(cluster), events.Timeline, time);
+        using var stop = new CancellationTokenSource();
+        var watching = new ExitWatch(cluster, keeper, events.Timeline, time).WatchAsync(stop.Token);
+        var (node, other) = (cluster.MemoryNodes[0], cluster.MemoryNodes[1]);
 
         node.Die("halting apply");
         await keeper.TakeDownAsync(node, grace: null, CancellationToken.None);
-        await keeper.ReviveAsync(node, limit, CancellationToken.None);
+        await Eventually.IsTrue(() => events.Details(RunEventKind.NodeExit).Contains("exit 1: halting apply"), "its death is noticed");
+        other.Die("halting apply");
+        await Eventually.IsTrue(() => other.State == NodeState.Running, "a node that died later runs again");
         Assert.That(node.State, Is.EqualTo(NodeState.Stopped));
 
-        await keeper.BringBackAsync(node, limit, CancellationToken.None);
+        await keeper.BringBackAsync(node, TimeSpan.FromSeconds(1), CancellationToken.None);
         node.Die("halting apply");
-        await keeper.ReviveAsync(node, limit, CancellationToken.None);
-        Assert.That(node.State, Is.EqualTo(NodeState.Running));
+        await Eventually.IsTrue(() => node.State == NodeState.Running, "it runs again after its next death");
+        await stop.CancelAsync();
+        await watching;
     }
 
     [Test]
