@@ -63,6 +63,9 @@ public sealed record NodeOptions
     /// <summary>At which durable step it ends itself, counted from 1; null for never.</summary>
     public int? KillAtStep { get; init; }
 
+    /// <summary>Whose surface the node presents (<c>ELASTICKV_PROFILE</c>).</summary>
+    public NodeProfile Profile { get; init; }
+
     public Tuning Tuning { get; init; } = new();
 
     /// <summary><c>&lt;raftDataDir&gt;/&lt;raftId&gt;</c> (spec §12.5).</summary>

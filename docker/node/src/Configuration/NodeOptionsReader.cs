@@ -43,6 +43,7 @@ public static class NodeOptionsReader
             SidecarPath = flags.String("encryptionSidecarPath"),
             Defects = extras ? ReadDefects(flags) : [],
             KillAtStep = extras ? ReadStep(flags.String("killAtStep")) : null,
+            Profile = NodeProfiles.Read(environment),
             Tuning = Tuning.FromEnvironment(environment),
         };
     }

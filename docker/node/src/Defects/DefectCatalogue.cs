@@ -14,6 +14,7 @@ using Elastickv.Node.Defects.Replicas;
 using Elastickv.Node.Defects.Rotation;
 using Elastickv.Node.Defects.Snapshots;
 using Elastickv.Node.Defects.Start;
+using Elastickv.Node.Defects.Upstream.Clients;
 using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects;
@@ -124,6 +125,7 @@ internal static class DefectCatalogue
         new NonceFactoryShared(),
         new SnapshotCutoverZero(),
         new StorageKeyLingers(),
+        .. UpstreamClientDefects.All,
     ];
 
     /// <summary>The seams of a node with these defects; those of a sound node if there are none.</summary>

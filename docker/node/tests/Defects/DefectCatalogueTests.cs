@@ -67,6 +67,6 @@ public sealed partial class DefectCatalogueTests
     [GeneratedRegex("^[a-z0-9]+(-[a-z0-9]+)*$", RegexOptions.ExplicitCapture)]
     private static partial Regex Name();
 
-    [GeneratedRegex("^(D-[0-9]{2,3}|H-(0[1-9]|1[0-2]))$", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex("^(D-[0-9]{2,3}|H-(0[1-9]|1[0-2])|U-[0-9]{2})$", RegexOptions.ExplicitCapture)]
     private static partial Regex Id();
 }

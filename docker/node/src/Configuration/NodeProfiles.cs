@@ -1,0 +1,15 @@
+namespace Elastickv.Node.Configuration;
+
+/// <summary>Reads the <see cref="NodeProfile"/> from the environment.</summary>
+internal static class NodeProfiles
+{
+    public const string Variable = "ELASTICKV_PROFILE";
+
+    /// <exception cref="RefusalException">The variable names no profile.</exception>
+    public static NodeProfile Read(Func<string, string?> environment) => environment(Variable) switch
+    {
+        null or "" or "reference" => NodeProfile.Reference,
+        "upstream" => NodeProfile.Upstream,
+        var other => throw new RefusalException($"{Variable}: unknown profile \"{other}\"; use reference or upstream"),
+    };
+}

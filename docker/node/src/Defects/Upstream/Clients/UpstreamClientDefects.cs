@@ -1,0 +1,9 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Node.Defects.Upstream.Clients;
+
+/// <summary>The bugs of the real elastickv in its client protocols. The id of each is its U-number.</summary>
+internal static class UpstreamClientDefects
+{
+    public static ImmutableArray<Defect> All { get; } = [];
+}
