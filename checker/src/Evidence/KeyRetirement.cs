@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>Steps that end a key (spec §9): every node's sidecar loses it, and its writer registry all rows under it.</summary>
@@ -11,5 +13,5 @@ public static class KeyRetirement
         .Any(begun => begun.Kind == RunEventKind.RolloutBegin && begun.Name.StartsWith(Step, StringComparison.Ordinal) && !timeline.Any(end => IsUnavailable(end, begun.Name)));
 
     private static bool IsUnavailable(RunEvent end, string step) =>
-        end.Kind == RunEventKind.RolloutEnd && end.Name == step && end.Detail?.StartsWith(RolloutOutcome.Unavailable, StringComparison.Ordinal) == true;
+        end.Name == step && end.Data is RolloutEnded { Result: RolloutResult.Unsupported };
 }

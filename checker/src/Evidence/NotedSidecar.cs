@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
@@ -15,12 +15,8 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// <param name="Applied">The sidecar's <c>raft_applied_index</c>; null in runs that were stored before it was noted.</param>
 public sealed record NotedSidecar(RunEvent Happened, string RaftId, ImmutableSortedDictionary<uint, ushort> Epochs, ulong? Applied)
 {
-    private const string AppliedMark = "; applied ";
-
     /// <summary>The detail of the note: <c>n1: 1=3, 2=0; applied 365</c>, each key with its epoch.</summary>
-    public static string Describe(string raftId, Sidecar sidecar) =>
-        $"{raftId}: {string.Join(", ", sidecar.Keys.Select(key => string.Create(CultureInfo.InvariantCulture, $"{key.Key}={key.Value.LocalEpoch}")))}"
-        + string.Create(CultureInfo.InvariantCulture, $"{AppliedMark}{sidecar.RaftAppliedIndex}");
+    public static string Describe(string raftId, Sidecar sidecar) => SidecarObserved.Of(raftId, sidecar).Describe();
 
     /// <summary>Those that notes of a name tell of, in their order.</summary>
     public static IEnumerable<NotedSidecar> In(IEnumerable<RunEvent> timeline, string note) => timeline
@@ -28,20 +24,6 @@ public sealed record NotedSidecar(RunEvent Happened, string RaftId, ImmutableSor
         .Select(Read)
         .OfType<NotedSidecar>();
 
-    private static NotedSidecar? Read(RunEvent happened)
-    {
-        if (happened.Detail?.Split(": ", 2) is not [var raftId, var rest])
-            return null;
-        var parts = rest.Split(AppliedMark, 2);
-        var epochs = ImmutableSortedDictionary.CreateBuilder<uint, ushort>();
-        foreach (var pair in parts[0].Split(", "))
-        {
-            if (pair.Split('=') is [var key, var epoch]
-                && uint.TryParse(key, NumberStyles.None, CultureInfo.InvariantCulture, out var keyId)
-                && ushort.TryParse(epoch, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
-                epochs[keyId] = number;
-        }
-
-        return new NotedSidecar(happened, raftId, epochs.ToImmutable(), parts is [_, var index] && ulong.TryParse(index, NumberStyles.None, CultureInfo.InvariantCulture, out var applied) ? applied : null);
-    }
+    private static NotedSidecar? Read(RunEvent happened) =>
+        happened.Data is SidecarObserved seen ? new NotedSidecar(happened, seen.RaftId, seen.Epochs, seen.Applied) : null;
 }

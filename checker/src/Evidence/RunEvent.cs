@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
 
@@ -7,5 +8,18 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// <param name="Kind">One of <see cref="RunEventKind"/>.</param>
 /// <param name="Name">What it is about: a fault, a rollout step, a phase, a node.</param>
 /// <param name="Nodes">The nodes concerned.</param>
-/// <param name="Detail">Result, exit code, or last log line.</param>
-public sealed record RunEvent(long Time, string Kind, string Name, ImmutableArray<string> Nodes, string? Detail);
+/// <param name="Detail">The event in words, for people only. Code reads <see cref="Data"/>.</param>
+public sealed record RunEvent(long Time, string Kind, string Name, ImmutableArray<string> Nodes, string? Detail)
+{
+    /// <summary>The version of the timeline format that this suite writes. Version 1 had no typed fields.</summary>
+    public const int CurrentVersion = 2;
+
+    /// <summary>
+    /// The typed fields, or null for an event that has none. An event made from its detail alone, as in version 1, is
+    /// upgraded here.
+    /// </summary>
+    public EventData? Data { get => field ?? TimelineUpgrade.Parse(Kind, Name, Detail); init; }
+
+    public static RunEvent Of(long time, string kind, string name, ImmutableArray<string> nodes, EventData data) =>
+        new(time, kind, name, nodes, data.Describe()) { Data = data };
+}

@@ -12,6 +12,9 @@ public sealed record Cause(string Mechanism, string What, Finding First, int Fin
     /// <summary>The mechanism of a node that lives on and does nothing; only its log says so.</summary>
     public const string NodeHalted = "node-halted";
 
+    /// <summary>Identifies the bug: equal across runs, seeds, nodes, paths and line numbers. Null in old verdicts.</summary>
+    public string? Signature { get; init; }
+
     /// <summary>What a sound database does instead, as a clause.</summary>
     public string? Expected { get; init; }
 

@@ -15,4 +15,7 @@ public sealed record CheckResult(
 {
     /// <summary>Why, for a person, where one of the findings deserves it. Not part of <c>verdict.json</c>.</summary>
     public Explanation? Explanation { get; init; }
+
+    /// <summary>What this checker knows to be untested.</summary>
+    public ImmutableArray<Untested> NotTested { get; init; } = [];
 }

@@ -28,4 +28,10 @@ public sealed record Finding(string Kind, string Message)
 
     /// <summary>Whether it is no violation, but the reason why something could not be judged.</summary>
     public bool IsDoubt { get; init; }
+
+    /// <summary>
+    /// For an inconclusive finding that only reports something untested: its <see cref="Untested.Name"/>. A waiver
+    /// of that name lifts the finding.
+    /// </summary>
+    public string? Subject { get; init; }
 }

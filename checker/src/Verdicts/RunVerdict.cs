@@ -9,6 +9,10 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     /// <summary>What stands behind the findings, in the order in which it showed.</summary>
     public ImmutableArray<Cause> Causes { get; init; } = [];
 
+    /// <summary>Everything that the checkers report as untested, each item once.</summary>
+    public ImmutableArray<Untested> NotTested =>
+        Results.IsDefault ? [] : [.. Results.SelectMany(result => result.NotTested).Distinct()];
+
     /// <summary>The most severe answer; <see cref="Verdict.Unknown"/> when nobody was asked.</summary>
     public Verdict Verdict => Results.IsDefaultOrEmpty ? Verdict.Unknown : Results.Max(result => result.Verdict);
 

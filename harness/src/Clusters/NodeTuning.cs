@@ -23,6 +23,15 @@ public sealed record NodeTuning
     /// <summary>The least time without a leader before there is an election (<c>ELASTICKV_RAFT_ELECTION_MS</c>).</summary>
     public TimeSpan? ElectionTimeout { get; init; }
 
+    /// <summary>Whether nodes start without encryption flags.</summary>
+    public bool Unencrypted { get; init; }
+
+    /// <summary>Arguments added to every node's command line.</summary>
+    public ImmutableArray<string> ExtraArguments { get; init; } = [];
+
+    /// <summary>Variables set in every node's environment. They override the suite's own.</summary>
+    public ImmutableSortedDictionary<string, string> ExtraVariables { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
     /// <summary>The variables, by name.</summary>
     internal ImmutableDictionary<string, string> Variables()
     {
@@ -31,7 +40,7 @@ public sealed record NodeTuning
         Add("ELASTICKV_RAFT_CATCH_UP_ENTRIES", CatchUpEntries);
         Add("ELASTICKV_RAFT_ELECTION_MS", ElectionTimeout?.TotalMilliseconds);
         Add("ELASTICKV_RAFT_HEARTBEAT_MS", ElectionTimeout?.TotalMilliseconds / HeartbeatsPerElection);
-        return variables.ToImmutable();
+        return variables.ToImmutable().SetItems(ExtraVariables);
 
         void Add(string name, double? value)
         {

@@ -49,7 +49,29 @@ public sealed record PlanSettings
     /// <summary>The nodes' election timeout, in seconds; null for the node's default.</summary>
     public TimeSpan? ElectionTimeout { get; init; }
 
+    /// <summary>Arguments added to every node's command line.</summary>
+    public ImmutableArray<string> NodeArgs { get; init; } = [];
+
+    /// <summary>Variables set in every node's environment. They override the suite's own.</summary>
+    public ImmutableSortedDictionary<string, string> NodeEnv { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    /// <summary>Whether nodes start without encryption flags. Such a plan has no rollout.</summary>
+    public bool Unencrypted { get; init; }
+
+    /// <summary>What is left out because of known issues.</summary>
+    public ImmutableArray<Avoidance> Avoid { get; init; } = [];
+
     /// <summary>The same for those who start nodes.</summary>
     [JsonIgnore]
-    public NodeTuning Tuning => new() { SnapshotCount = SnapshotCount, CatchUpEntries = CatchUpEntries, ElectionTimeout = ElectionTimeout };
+    public NodeTuning Tuning => new()
+    {
+        SnapshotCount = SnapshotCount,
+        CatchUpEntries = CatchUpEntries,
+        ElectionTimeout = ElectionTimeout,
+        Unencrypted = Unencrypted,
+        ExtraArguments = [.. Avoid.SelectMany(avoided => avoided.NodeArgs), .. NodeArgs],
+        ExtraVariables = ImmutableSortedDictionary<string, string>.Empty
+            .SetItems(Avoid.SelectMany(avoided => avoided.NodeEnv))
+            .SetItems(NodeEnv),
+    };
 }

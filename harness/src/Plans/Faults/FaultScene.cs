@@ -22,6 +22,9 @@ public sealed record FaultScene(
     IFaultEvidence Evidence,
     TimeProvider Time)
 {
+    /// <summary>What the build under test supports and how fast it is.</summary>
+    public NodeProfile Profile { get; init; } = NodeProfile.Assumed;
+
     /// <exception cref="ArgumentException">There is no such node.</exception>
     public INode Node(string id) =>
         Cluster.Nodes.FirstOrDefault(node => node.Id == id) ?? throw new ArgumentException($"no node is called {id}", nameof(id));

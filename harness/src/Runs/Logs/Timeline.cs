@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Runs.Logs;
 
@@ -11,15 +12,22 @@ public sealed class Timeline(RunClock clock, Action<RunEvent> write)
     /// <summary>Called with every event, in order. Must not call back.</summary>
     public event Action<RunEvent>? Recorded;
 
-    public void Record(string kind, string name, ImmutableArray<string> nodes, string? detail = null)
+    public void Record(string kind, string name, ImmutableArray<string> nodes, string? detail = null) =>
+        Append(new RunEvent(0, kind, name, nodes, detail));
+
+    /// <summary>Records an event with typed fields. Its detail is formatted from them.</summary>
+    public void RecordData(string kind, string name, ImmutableArray<string> nodes, EventData data) =>
+        Append(RunEvent.Of(0, kind, name, nodes, data));
+
+    public void Record(string kind, string name, string? detail = null) => Record(kind, name, [], detail);
+
+    private void Append(RunEvent untimed)
     {
         lock (_lock)
         {
-            var happened = new RunEvent(clock.Nanoseconds, kind, name, nodes, detail);
+            var happened = untimed with { Time = clock.Nanoseconds };
             write(happened);
             Recorded?.Invoke(happened);
         }
     }
-
-    public void Record(string kind, string name, string? detail = null) => Record(kind, name, [], detail);
 }

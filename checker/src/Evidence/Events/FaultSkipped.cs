@@ -1,0 +1,14 @@
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>
+/// A planned fault was not injected. The name of the note gives the category: <see cref="RunNote.FaultUnavailable"/>,
+/// <see cref="RunNote.FaultWithoutEffect"/> or <see cref="RunNote.FaultDropped"/>.
+/// </summary>
+/// <param name="Origin">The id of the plan's step, or of the node where the step is not known.</param>
+/// <param name="Fault">The name of the fault.</param>
+/// <param name="Reason">Why, for a person.</param>
+[EventType("fault-skipped")]
+public sealed record FaultSkipped(string Origin, string Fault, string Reason) : EventData
+{
+    public override string Describe() => $"{Origin} {Fault}: {Reason}";
+}

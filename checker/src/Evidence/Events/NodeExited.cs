@@ -1,0 +1,24 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>A node stopped working although the suite did not stop it (<see cref="RunEventKind.NodeExit"/>).</summary>
+/// <param name="ExitCode">The exit code; null if the process stayed alive with its ports closed.</param>
+/// <param name="Message">The last line that it printed, or the line in which it reported that it halted.</param>
+[EventType("node-exited")]
+public sealed record NodeExited(int? ExitCode, string? Message) : EventData
+{
+    public const int SigKill = 9;
+
+    /// <summary>A process that a signal ends is reported with this code plus the number of the signal.</summary>
+    private const int SignalBase = 128;
+
+    /// <summary>The number of the signal that ended the process, if one did.</summary>
+    public int? Signal => ExitCode > SignalBase ? ExitCode - SignalBase : null;
+
+    /// <summary>The last lines that it printed, such as a panic with its stack. Empty in version 1 timelines.</summary>
+    public ImmutableArray<string> Output { get; init; } = [];
+
+    public override string Describe() =>
+        ExitCode is null ? $"halted, alive with closed ports: {Message}" : $"exit {ExitCode}: {Message}";
+}

@@ -1,0 +1,24 @@
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>A rollout step ended (<see cref="RunEventKind.RolloutEnd"/>).</summary>
+[EventType("rollout-ended")]
+public sealed record RolloutEnded(RolloutResult Result) : EventData
+{
+    public int? Attempts { get; init; }
+
+    /// <summary>The storage key that the step made active, if it made one.</summary>
+    public uint? StorageKey { get; init; }
+
+    /// <summary>The Raft key that the step made active, if it made one.</summary>
+    public uint? RaftKey { get; init; }
+
+    /// <summary>What a completed step did, for a person.</summary>
+    public string? Note { get; init; }
+
+    public override string Describe() => Result switch
+    {
+        RolloutResult.Done => $"{RolloutOutcome.Done}: {Note}",
+        RolloutResult.NotDone => $"{RolloutOutcome.NotDone} after {Attempts} attempts",
+        _ => $"{RolloutOutcome.Unavailable}: the node has no such call",
+    };
+}

@@ -1,0 +1,11 @@
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>How a rollout step ended.</summary>
+public enum RolloutResult
+{
+    Done,
+    NotDone,
+
+    /// <summary>The node replied that it does not implement the call.</summary>
+    Unsupported,
+}

@@ -1,0 +1,14 @@
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>How the start of a node ended.</summary>
+public enum StartResult
+{
+    /// <summary>The node opened its ports.</summary>
+    Ready,
+
+    /// <summary>The node exited instead.</summary>
+    Refused,
+
+    /// <summary>The node neither opened its ports nor exited in time.</summary>
+    Silent,
+}

@@ -1,0 +1,7 @@
+namespace Elastickv.Jepsen.Checker.Verdicts;
+
+/// <summary>Something that a run did not test.</summary>
+/// <param name="Reason">The category.</param>
+/// <param name="Name">The fault, workload, rollout step, command or check, as <c>--allow-skip</c> takes it.</param>
+/// <param name="Why">The evidence or the remedy, for a person.</param>
+public sealed record Untested(UntestedReason Reason, string Name, string Why);

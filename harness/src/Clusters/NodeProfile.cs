@@ -1,0 +1,19 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Harness.Clusters;
+
+/// <summary>What the build under test supports and how fast it is, probed and measured before the plan runs.</summary>
+public sealed record NodeProfile
+{
+    /// <summary>The values that hold before anything is measured: a fast node that lacks nothing.</summary>
+    public static NodeProfile Assumed { get; } = new();
+
+    /// <summary>How long the cluster may need to replace a lost leader.</summary>
+    public TimeSpan ElectionTime { get; init; } = TimeSpan.FromSeconds(0.6);
+
+    /// <summary>How long an uncontended write through the leader takes.</summary>
+    public TimeSpan WriteLatency { get; init; } = TimeSpan.FromMilliseconds(5);
+
+    /// <summary>The admin calls that the node answered with gRPC Unimplemented, such as <c>RewrapDEKs</c>.</summary>
+    public ImmutableSortedSet<string> UnimplementedCalls { get; init; } = [];
+}

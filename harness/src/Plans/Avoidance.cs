@@ -1,0 +1,28 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Harness.Plans;
+
+/// <summary>What a run leaves out so that a known bug does not hide others. The verdict lists it as not tested.</summary>
+public sealed record Avoidance
+{
+    /// <summary>The id of the known issue.</summary>
+    public string Issue { get; init; } = "";
+
+    /// <summary>Requests that are never sent, by workloads or by faults, such as <c>SCAN</c>.</summary>
+    public ImmutableArray<string> Commands { get; init; } = [];
+
+    /// <summary>Faults that are not injected, at all or at some moments.</summary>
+    public ImmutableArray<AvoidedFault> Faults { get; init; } = [];
+
+    /// <summary>Whether writes go straight to the leader, so that no follower forwards them.</summary>
+    public bool Forwarding { get; init; }
+
+    /// <summary>Requests that go straight to the leader.</summary>
+    public ImmutableArray<string> ForwardedCommands { get; init; } = [];
+
+    /// <summary>Arguments added to every node's command line.</summary>
+    public ImmutableArray<string> NodeArgs { get; init; } = [];
+
+    /// <summary>Variables set in every node's environment.</summary>
+    public ImmutableSortedDictionary<string, string> NodeEnv { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+}
