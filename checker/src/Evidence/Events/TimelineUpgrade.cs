@@ -33,6 +33,23 @@ internal static partial class TimelineUpgrade
         _ => null,
     };
 
+    /// <summary>Version 1 spread the subject over the notes <c>driver</c>, <c>node</c> and <c>commit</c>.</summary>
+    public static RunSubject? ParseSubject(IReadOnlyCollection<RunEvent> timeline)
+    {
+        if (Note(RunNote.Node) is not { } node)
+            return null;
+        var driver = Note("driver") ?? "";
+        var isDocker = After("driver docker", driver) is not null;
+        return new RunSubject(isDocker ? RunSubject.DockerDriver : RunSubject.ProcessDriver, node)
+        {
+            IsNamed = After(isDocker ? "--image " : "--node-binary ", Tail(driver) ?? "") is not null,
+            Commit = Note(RunNote.Commit),
+        };
+
+        string? Note(string name) =>
+            timeline.FirstOrDefault(happened => happened.Kind == RunEventKind.Note && happened.Name == name)?.Detail;
+    }
+
     private static NodeExited ParseExit(string detail)
     {
         const string Halted = "halted, alive with closed ports: ";

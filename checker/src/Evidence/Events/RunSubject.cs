@@ -1,0 +1,50 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>What a run tested, and with which suite (<see cref="RunNote.Node"/>).</summary>
+/// <param name="Driver"><c>process</c> or <c>docker</c>.</param>
+/// <param name="Node">The absolute path of the binary, or the name of the image.</param>
+[EventType("subject")]
+public sealed record RunSubject(string Driver, string Node) : EventData
+{
+    public const string ProcessDriver = "process";
+    public const string DockerDriver = "docker";
+
+    /// <summary>Whether the user named the node with <c>--node-binary</c> or <c>--image</c>.</summary>
+    public bool IsNamed { get; init; }
+
+    /// <summary>The SHA-256 of the binary or the id of the image, as <c>sha256:…</c>; null in old runs.</summary>
+    public string? Digest { get; init; }
+
+    /// <summary>The commit of the node, if it is known.</summary>
+    public string? Commit { get; init; }
+
+    /// <summary>The arguments added to the suite's own flags on every node's command line.</summary>
+    public ImmutableArray<string> Arguments { get; init; } = [];
+
+    /// <summary>The variables added to every node's environment, each as <c>NAME=VALUE</c>.</summary>
+    public ImmutableArray<string> Variables { get; init; } = [];
+
+    /// <summary>The planted defects, if any.</summary>
+    public string? Defect { get; init; }
+
+    /// <summary>The value of <c>--client</c>, if it is not the default.</summary>
+    public string? Client { get; init; }
+
+    /// <summary>The value of <c>--known-issues</c> that the run was given, if any.</summary>
+    public string? KnownIssues { get; init; }
+
+    /// <summary>Whether the run was given <c>--accept-known</c>.</summary>
+    public bool AcceptsKnown { get; init; }
+
+    /// <summary>The version of the suite; null in old runs.</summary>
+    public string? Suite { get; init; }
+
+    /// <summary>The subject of a run of any version; null if the run did not record one.</summary>
+    public static RunSubject? In(IReadOnlyCollection<RunEvent> timeline) =>
+        timeline.Select(happened => happened.Data).OfType<RunSubject>().FirstOrDefault()
+        ?? TimelineUpgrade.ParseSubject(timeline);
+
+    public override string Describe() => Node;
+}
