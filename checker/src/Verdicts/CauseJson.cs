@@ -10,6 +10,8 @@ internal static class CauseJson
     {
         json.WriteStartObject();
         json.WriteString("mechanism"u8, cause.Mechanism);
+        if (cause.Signature is not null)
+            json.WriteString("signature"u8, cause.Signature);
         json.WriteString("what"u8, cause.What);
         if (cause.Expected is not null)
             json.WriteString("expected"u8, cause.Expected);
@@ -30,6 +32,7 @@ internal static class CauseJson
     public static Cause Parse(JsonElement cause) => new(
         JsonFields.Text(cause, "mechanism"), JsonFields.Text(cause, "what"), FindingJson.Parse(cause.GetProperty("first"u8)), cause.GetProperty("findings"u8).GetInt32())
     {
+        Signature = JsonFields.OptionalText(cause, "signature"),
         Expected = JsonFields.OptionalText(cause, "expected"),
         Time = cause.TryGetProperty("time"u8, out var time) ? time.GetInt64() : null,
         After = JsonFields.OptionalText(cause, "after"),

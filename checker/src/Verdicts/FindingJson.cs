@@ -12,6 +12,8 @@ internal static class FindingJson
         json.WriteString("message"u8, finding.Message);
         if (finding.IsDoubt)
             json.WriteBoolean("doubt"u8, value: true);
+        if (finding.Subject is not null)
+            json.WriteString("subject"u8, finding.Subject);
         if (finding.Key is not null)
             json.WriteString("key"u8, finding.Key);
         if (finding.Node is not null)
@@ -37,6 +39,7 @@ internal static class FindingJson
 
     public static Finding Parse(JsonElement finding) => new(JsonFields.Text(finding, "kind"), JsonFields.Text(finding, "message"))
     {
+        Subject = JsonFields.OptionalText(finding, "subject"),
         Key = JsonFields.OptionalText(finding, "key"),
         Node = JsonFields.OptionalText(finding, "node"),
         Capture = JsonFields.OptionalText(finding, "capture"),

@@ -4,16 +4,21 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
 /// <summary>
-/// <c>verdict.json</c>: <c>{"verdict":"valid","results":[{"checker":"linearizable","verdict":"valid","looked":{"keys":3},"findings":[…]}],"causes":[…]}</c>.
+/// <c>verdict.json</c>: <c>{"version":2,"verdict":"valid","results":[{"checker":"linearizable","verdict":"valid","looked":{"keys":3},"findings":[…]}],"causes":[…]}</c>.
 /// A finding has <c>kind</c> and <c>message</c>, and where they apply <c>doubt key node capture file offset time operations</c>; a cause has <c>mechanism what findings
 /// nodes keys first</c>, and where they are known <c>expected time after known</c>. Times are nanoseconds since the start of the run.
+/// Version 2 adds <c>not-tested</c> (of each result, and of all together), a finding's <c>subject</c> and a cause's
+/// <c>signature</c>. A file without a version is version 1.
 /// </summary>
 public static class VerdictFile
 {
+    internal const int CurrentVersion = 2;
+
     public static void Write(RunVerdict verdict, Stream stream)
     {
         using var json = new Utf8JsonWriter(stream, JsonText.Indented);
         json.WriteStartObject();
+        json.WriteNumber("version"u8, CurrentVersion);
         json.WriteString("verdict"u8, VerdictName.Of(verdict.Verdict));
         json.WriteStartArray("results"u8);
         foreach (var result in verdict.Results)
@@ -23,6 +28,7 @@ public static class VerdictFile
         foreach (var cause in verdict.Causes)
             CauseJson.Write(json, cause);
         json.WriteEndArray();
+        UntestedJson.Write(json, verdict.NotTested);
         json.WriteEndObject();
     }
 
@@ -32,6 +38,9 @@ public static class VerdictFile
         try
         {
             using var document = JsonDocument.Parse(stream);
+            var version = document.RootElement.TryGetProperty("version"u8, out var number) ? number.GetInt32() : 1;
+            if (version > CurrentVersion)
+                throw new MalformedInputException(source, 0, $"has version {version}; use a newer suite to read it");
             return VerdictParser.Parse(document.RootElement);
         }
         catch (Exception e) when (e is JsonException or FormatException or InvalidOperationException or KeyNotFoundException)
@@ -53,6 +62,7 @@ public static class VerdictFile
         foreach (var finding in result.Findings)
             FindingJson.Write(json, finding);
         json.WriteEndArray();
+        UntestedJson.Write(json, result.NotTested);
         json.WriteEndObject();
     }
 }

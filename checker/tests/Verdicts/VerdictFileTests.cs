@@ -8,13 +8,14 @@ namespace Elastickv.Jepsen.Checker.Tests.Verdicts;
 public sealed class VerdictFileTests
 {
     private const string Whole = """
-        {"verdict":"invalid","results":[
+        {"version":2,"verdict":"invalid","results":[
         {"checker":"a","verdict":"invalid","looked":{"keys":3},"findings":[
-        {"kind":"lost","message":"gone","doubt":true,"key":"k","node":"n1","capture":"final","file":"a/b","offset":7,"time":8,"operations":[1,2]}]},
-        {"checker":"b","verdict":"unknown","looked":{},"findings":[]},
+        {"kind":"lost","message":"gone","doubt":true,"subject":"kill","key":"k","node":"n1","capture":"final","file":"a/b","offset":7,"time":8,"operations":[1,2]}]},
+        {"checker":"b","verdict":"unknown","looked":{},"findings":[],"not-tested":[{"reason":"not-reached","name":"kill","why":"x"}]},
         {"checker":"c","verdict":"valid","looked":{},"findings":[]}],"causes":[
-        {"mechanism":"m","what":"w","expected":"e","findings":2,"time":5,"after":"kill","known":"K-1","nodes":["n1"],"keys":["k"],"first":{"kind":"x","message":"y"}},
-        {"mechanism":"n","what":"v","findings":1,"nodes":[],"keys":[],"first":{"kind":"x","message":"y"}}]}
+        {"mechanism":"m","signature":"m: s","what":"w","expected":"e","findings":2,"time":5,"after":"kill","known":"K-1","nodes":["n1"],"keys":["k"],"first":{"kind":"x","message":"y"}},
+        {"mechanism":"n","what":"v","findings":1,"nodes":[],"keys":[],"first":{"kind":"x","message":"y"}}],
+        "not-tested":[{"reason":"not-reached","name":"kill","why":"x"}]}
         """;
 
     [Test]
@@ -28,6 +29,10 @@ public sealed class VerdictFileTests
 
     [Test]
     public void Causes_may_be_left_out() => Assert.That(Read("""{"results":[]}""").Causes, Is.Empty);
+
+    [Test]
+    public void A_newer_version_is_refused_by_its_number() =>
+        Assert.That(() => Read("""{"version":3}"""), Throws.TypeOf<MalformedInputException>().With.Message.Contains("version 3"));
 
     [TestCase("""{"results":[{"checker":null}]}""", "\"checker\" is null")]
     [TestCase("""{"results":[{"checker":"a","verdict":"fine"}]}""", "\"fine\" is not a verdict")]

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
@@ -23,6 +24,9 @@ public sealed record KnownIssue(string Id, string Link)
 
     /// <summary>The nodes that have it: a part of their image, program or commit; empty for all.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
+
+    /// <summary>What other runs leave out so that this issue does not hide others; null for nothing.</summary>
+    public Avoidance? Avoid { get; init; }
 
     public override string ToString() => $"{Id} {Link}";
 

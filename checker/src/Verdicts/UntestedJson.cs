@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+
+namespace Elastickv.Jepsen.Checker.Verdicts;
+
+/// <summary>The <c>not-tested</c> list of <c>verdict.json</c>. It is left out when it is empty.</summary>
+internal static class UntestedJson
+{
+    private const string Name = "not-tested";
+
+    public static void Write(Utf8JsonWriter json, ImmutableArray<Untested> items)
+    {
+        if (items.IsDefaultOrEmpty)
+            return;
+        json.WriteStartArray(Name);
+        foreach (var item in items)
+        {
+            json.WriteStartObject();
+            json.WriteString("reason"u8, Format(item.Reason));
+            json.WriteString("name"u8, item.Name);
+            json.WriteString("why"u8, item.Why);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+    }
+
+    public static ImmutableArray<Untested> Parse(JsonElement parent) =>
+        parent.TryGetProperty(Name, out var items) ? [.. items.EnumerateArray().Select(ParseItem)] : [];
+
+    private static Untested ParseItem(JsonElement item) =>
+        new(ParseReason(JsonFields.Text(item, "reason")), JsonFields.Text(item, "name"), JsonFields.Text(item, "why"));
+
+    private static string Format(UntestedReason reason) => JsonNamingPolicy.KebabCaseLower.ConvertName(reason.ToString());
+
+    private static UntestedReason ParseReason(string name)
+    {
+        foreach (var reason in Enum.GetValues<UntestedReason>())
+        {
+            if (Format(reason) == name)
+                return reason;
+        }
+
+        throw new FormatException($"\"{name}\" is not a reason for leaving something untested");
+    }
+}
