@@ -6,6 +6,9 @@ namespace Elastickv.Node.Configuration;
 /// <summary>Makes <see cref="NodeOptions"/> of a command line and the environment.</summary>
 public static class NodeOptionsReader
 {
+    /// <summary>Names defects as <c>--defect</c> does, also where that flag does not exist.</summary>
+    internal const string DefectVariable = "ELASTICKV_DEFECT";
+
     /// <exception cref="UsageException">The command line cannot be read (exit code 2).</exception>
     /// <exception cref="HelpException">Help is asked for.</exception>
     /// <exception cref="RefusalException">It can be read but makes no sense (exit code 1).</exception>
@@ -41,7 +44,7 @@ public static class NodeOptionsReader
             RotatesOnStartup = flags.Bool("encryption-rotate-on-startup"),
             Compresses = flags.Bool("encryption-compress"),
             SidecarPath = flags.String("encryptionSidecarPath"),
-            Defects = extras ? ReadDefects(flags) : [],
+            Defects = [.. extras ? ReadDefects(flags) : [], .. SplitNames(environment(DefectVariable) ?? "")],
             KillAtStep = extras ? ReadStep(flags.String("killAtStep")) : null,
             Profile = NodeProfiles.Read(environment),
             Tuning = Tuning.FromEnvironment(environment),
@@ -120,5 +123,8 @@ public static class NodeOptionsReader
             ? throw new RefusalException($"raft id \"{id}\" cannot name a directory")
             : id;
 
-    internal static ImmutableArray<string> ReadDefects(GoFlags flags) => [.. flags.String("defect").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
+    internal static ImmutableArray<string> ReadDefects(GoFlags flags) => SplitNames(flags.String("defect"));
+
+    private static ImmutableArray<string> SplitNames(string text) =>
+        [.. text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
 }

@@ -7,7 +7,7 @@ namespace Elastickv.Node.Defects;
 /// it, and a line in <see cref="DefectCatalogue"/> makes it known.
 /// </summary>
 /// <param name="name">As the command line spells it.</param>
-/// <param name="id">The row of the specification's catalogue that it is an instance of (§14): D-nn or H-nn.</param>
+/// <param name="id">The row of the specification's catalogue that it is an instance of (§14): D-nn or H-nn; U-nn for a bug of the real elastickv.</param>
 internal abstract class Defect(string name, string id)
 {
     public string Name => name;
@@ -19,6 +19,15 @@ internal abstract class Defect(string name, string id)
 
     /// <summary>What must find it.</summary>
     public abstract Detector FoundBy { get; }
+
+    /// <summary>Defects that are part of this one. Each is planted once, however many include it.</summary>
+    public virtual IEnumerable<Defect> Includes => [];
+
+    /// <summary>
+    /// Properties of the seams whose earlier part this defect keeps working, so that it can share them with another
+    /// defect. Decorators of an interface are stacked without being named here.
+    /// </summary>
+    public virtual IEnumerable<string> Wraps => [];
 
     /// <summary>A node that was sound at these seams, with the mistake in it.</summary>
     public abstract NodeSeams Plant(NodeSeams seams);

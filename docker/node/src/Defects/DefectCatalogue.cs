@@ -22,6 +22,8 @@ namespace Elastickv.Node.Defects;
 /// <summary>Every defect that can be planted, the gravest first.</summary>
 internal static class DefectCatalogue
 {
+    private const string AllOfUpstream = "upstream";
+
     public static ImmutableArray<Defect> All { get; } =
     [
         new StaleRead(),
@@ -129,13 +131,10 @@ internal static class DefectCatalogue
     ];
 
     /// <summary>The seams of a node with these defects; those of a sound node if there are none.</summary>
-    /// <exception cref="UsageException">A name is unknown, or two defects would change the same part.</exception>
-    public static NodeSeams Plant(ImmutableArray<string> names)
-    {
-        var planted = names.Distinct(StringComparer.Ordinal).Select(Find).ToList();
-        SeamConflicts.Refuse(planted);
-        return planted.Aggregate(NodeSeams.Sound, (seams, defect) => defect.Plant(seams));
-    }
+    /// <param name="names">Names, U-numbers, or <c>upstream</c> for every defect with a U-number.</param>
+    /// <exception cref="UsageException">A name is unknown, or two defects would replace the same part.</exception>
+    public static NodeSeams Plant(ImmutableArray<string> names) =>
+        names.IsEmpty ? NodeSeams.Sound : SeamComposer.Compose(names.SelectMany(Find));
 
     /// <summary>One line a defect, its fields parted by tabs: name, id, scenario, checker, summary.</summary>
     public static void Write(TextWriter writer)
@@ -144,7 +143,16 @@ internal static class DefectCatalogue
             writer.WriteLine(string.Join('\t', defect.Name, defect.Id, defect.FoundBy.Scenario, defect.FoundBy.Checker, defect.Summary));
     }
 
-    private static Defect Find(string name) =>
-        All.FirstOrDefault(defect => defect.Name == name)
-        ?? throw new UsageException($"invalid value \"{name}\" for flag -defect: unknown defect, expected one of {string.Join(", ", All.Select(defect => defect.Name))}");
+    private static List<Defect> Find(string name)
+    {
+        var found = All.Where(defect => defect.Name == name || IsUpstreamBug(defect, name)).ToList();
+        return found.Count > 0 ? found : throw new UsageException(
+            $"unknown defect \"{name}\"; expected {AllOfUpstream}, a U-number, or one of "
+            + string.Join(", ", All.Select(defect => defect.Name)))
+        { ShowsUsage = false };
+    }
+
+    private static bool IsUpstreamBug(Defect defect, string name) =>
+        defect.Id.StartsWith("U-", StringComparison.Ordinal)
+        && (name == AllOfUpstream || defect.Id.Equals(name, StringComparison.OrdinalIgnoreCase));
 }

@@ -34,8 +34,12 @@ public static class NodeProgram
             if (options.KillAtStep is { } step)
                 DurableSteps.KillAt(step);
 
+            var seams = DefectCatalogue.Plant(options.Defects);
+            if (!options.Defects.IsEmpty)
+                log.Write($"planted defects: {string.Join(',', options.Defects.Distinct(StringComparer.Ordinal))}");
+
             // Halting means ending the process, not closing politely: the host is not disposed.
-            var host = await NodeHost.StartAsync(options, log, TimeProvider.System, new Random(), DefectCatalogue.Plant(options.Defects));
+            var host = await NodeHost.StartAsync(options, log, TimeProvider.System, new Random(), seams);
             await host.Ended;
             return Success;
         }
@@ -47,7 +51,8 @@ public static class NodeProgram
         catch (UsageException e)
         {
             await Console.Error.WriteLineAsync(e.Message);
-            WriteUsage(Console.Error, extras);
+            if (e.ShowsUsage)
+                WriteUsage(Console.Error, extras);
             return BadUsage;
         }
         catch (Exception e)

@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Text.RegularExpressions;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Defects;
@@ -19,10 +20,10 @@ public sealed partial class DefectCatalogueTests
     [Test]
     public void Every_defect_changes_a_seam_and_every_seam_serves_a_defect()
     {
-        var changed = DefectCatalogue.All.ToDictionary(defect => defect.Name, defect => SeamConflicts.Changed(defect).ToList(), StringComparer.Ordinal);
+        var changed = DefectCatalogue.All.ToDictionary(defect => defect.Name, defect => Changed(defect).ToList(), StringComparer.Ordinal);
 
         Assert.That(changed.Where(defect => defect.Value.Count == 0).Select(defect => defect.Key), Is.Empty, "these change nothing");
-        Assert.That(SeamConflicts.Seams.Select(seam => seam.Name).Except(changed.SelectMany(defect => defect.Value), StringComparer.Ordinal), Is.Empty, "these are needed by no defect");
+        Assert.That(Seam.All.Select(seam => seam.Group).Except(changed.SelectMany(defect => defect.Value), StringComparer.Ordinal), Is.Empty, "these are needed by no defect");
     }
 
     [Test]
@@ -32,7 +33,7 @@ public sealed partial class DefectCatalogueTests
         string[] needTheirOccasionAtSecond = ["barrier-left-shut", "barrier-reopened", "seal-failure-swallowed", "lease-entries-clear"];
 
         Assert.That(
-            DefectCatalogue.All.Select(defect => (defect.Name, Seams: SeamConflicts.Changed(defect).Count())).Where(defect => defect.Seams != 1),
+            DefectCatalogue.All.Where(defect => defect.Id[0] != 'U').Select(defect => (defect.Name, Seams: Changed(defect).Count())).Where(defect => defect.Seams != 1),
             Is.EquivalentTo(onlyWatchAtSecond.Concat(needTheirOccasionAtSecond).Select(name => (name, 2))));
     }
 
@@ -46,8 +47,37 @@ public sealed partial class DefectCatalogueTests
     }
 
     [Test]
-    public void Two_defects_in_one_part_are_refused_by_name() =>
-        Assert.That(() => DefectCatalogue.Plant(["stale-read", "ack-before-commit"]), Throws.TypeOf<UsageException>().With.Message.Contains("stale-read and ack-before-commit"));
+    public void Two_defects_that_replace_one_part_are_refused_in_one_line() => Assert.That(
+        () => DefectCatalogue.Plant(["barrier-stuck", "barrier-left-shut"]),
+        Throws.TypeOf<UsageException>().With.Message.EqualTo(
+            "defects barrier-stuck and barrier-left-shut both replace Barrier; plant one of them"));
+
+    [Test]
+    public void Decorators_of_one_part_are_stacked()
+    {
+        var outer = DefectCatalogue.Plant(["stale-read", "ack-before-commit"]).Clients(null!);
+        var inner = outer.GetType().BaseType!.GetFields(BindingFlags.Instance | BindingFlags.NonPublic).Single().GetValue(outer)!;
+
+        Assert.That(outer.GetType().DeclaringType!.Name, Is.EqualTo("AckBeforeCommit"));
+        Assert.That(inner.GetType().DeclaringType!.Name, Is.EqualTo("StaleRead"));
+    }
+
+    [Test]
+    public void Different_steps_of_one_record_are_planted_together()
+    {
+        var both = DefectCatalogue.Plant(["capable-without-kek", "newcomer-unchecked"]);
+
+        Assert.That(Seam.ChangedIn(both).Select(seam => seam.Name), Is.EquivalentTo(["Admin.Telling", "Admin.Admitting"]));
+    }
+
+    [Test]
+    public void The_environment_adds_defects_to_those_of_the_flag()
+    {
+        var options = NodeOptionsReader.Read(
+            ["--raftId", "n1", "--defect", "stale-read"], name => name == "ELASTICKV_DEFECT" ? "upstream, U-04" : null);
+
+        Assert.That(options.Defects, Is.EqualTo(["stale-read", "upstream", "U-04"]));
+    }
 
     [Test]
     public void An_unknown_name_is_answered_with_the_known_ones() =>
@@ -63,6 +93,9 @@ public sealed partial class DefectCatalogueTests
         Assert.That(lines.Select(line => line.Split('\t')[0]), Is.EqualTo(DefectCatalogue.All.Select(defect => defect.Name)));
         Assert.That(lines.Select(line => line.Split('\t').Count(field => field.Trim().Length > 0)), Has.All.EqualTo(Fields));
     }
+
+    private static IEnumerable<string> Changed(Defect defect) =>
+        Seam.ChangedIn(SeamComposer.Compose([defect])).Select(seam => seam.Group).Distinct(StringComparer.Ordinal);
 
     [GeneratedRegex("^[a-z0-9]+(-[a-z0-9]+)*$", RegexOptions.ExplicitCapture)]
     private static partial Regex Name();

@@ -18,8 +18,7 @@ public sealed class SoundNodeTests
     [Test]
     public void No_part_of_a_sound_node_is_made_by_a_defect()
     {
-        var (sound, snapshots) = (NodeSeams.Sound, NodeSeams.Sound.Snapshots);
-        var makers = SeamConflicts.Seams.Select(seam => seam.GetValue(sound)).OfType<Delegate>().Concat([sound.Log.Sync, sound.Log.Segment, sound.Log.Reader, sound.Admin.KeyInUse, snapshots.Write, snapshots.Judge, snapshots.Restore]).ToList();
+        var makers = Seam.All.Select(seam => seam.Get(NodeSeams.Sound)).OfType<Delegate>().ToList();
 
         Assert.That(makers, Has.Count.GreaterThan(10));
         Assert.That(makers.Select(maker => maker.Method.DeclaringType!.FullName), Has.None.StartsWith(Namespace));
