@@ -4,8 +4,10 @@ using System.Net.Sockets;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Redis.Configuration;
+using Elastickv.Node.Redis.Dialects;
 using Elastickv.Node.Redis.Forwarding;
 using Elastickv.Node.Redis.Metrics;
+using Elastickv.Node.Redis.PubSub;
 using Elastickv.Node.Redis.Requests;
 using Elastickv.Node.Redis.Routing;
 using Elastickv.Node.Redis.Sessions;
@@ -43,13 +45,23 @@ public sealed class RedisServer : IAsyncDisposable
         RedisServerOptions options, IConsensus consensus, IConsensus readers, IConsensus forwarded, Func<string, RouteOutcome> afterLoss, ISnapshotStore store, ITimestampSource clock,
         RedisMetrics metrics, TimeProvider time, Action<string> log)
     {
-        _options = options;
+        RedisDialect dialect = RedisDialect.Of(options.Profile);
+        _options = dialect.Configure(options);
         _log = log;
-        _forwarder = new LeaderForwarder(options, afterLoss);
-        var local = new LocalLeader(consensus, forwarded, store, clock, new ReadFence(readers, metrics, options.FenceLimit), options.Limits);
-        var router = new CommandRouter(consensus, local, _forwarder, options, time, _stop.Token);
-        var info = new NodeInfo(consensus, options, () => _sessions.Count);
-        _services = new SessionServices(readers, local, router, info, metrics, options);
+        _forwarder = new LeaderForwarder(_options, afterLoss);
+        var fence = new ReadFence(readers, metrics, _options.FenceLimit);
+        var local = new LocalLeader(consensus, forwarded, store, clock, fence, _options, time);
+        var router = new CommandRouter(consensus, local, _forwarder, _options, dialect, time, _stop.Token);
+        _services = new SessionServices(
+            readers,
+            local,
+            router,
+            new BlockingCommands(router, dialect, time),
+            new Publisher(consensus, _forwarder, _options),
+            new NodeInfo(consensus, _options, () => _sessions.Count),
+            metrics,
+            _options,
+            dialect);
     }
 
     /// <summary>Where it listens; with port 0 on the command line the port that was given. Valid after the start.</summary>
@@ -116,11 +128,26 @@ public sealed class RedisServer : IAsyncDisposable
             return;
         }
 
+        if (HasTooManyConnections(socket))
+        {
+            using (socket)
+                socket.Send("-ERR max connections per client exceeded\r\n"u8, SocketFlags.None, out _);
+
+            return;
+        }
+
         socket.NoDelay = true;
         var session = new Session(socket, _services, Interlocked.Increment(ref _lastId));
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _sessions[session] = ServeAsync(session, started.Task);
         started.SetResult();
+    }
+
+    private bool HasTooManyConnections(Socket socket)
+    {
+        int most = _options.ConnectionsPerClient;
+        IPAddress? client = Session.AddressOf(socket);
+        return most > 0 && _sessions.Count >= most && _sessions.Keys.Count(session => Equals(session.Address, client)) >= most;
     }
 
     private async Task ServeAsync(Session session, Task started)

@@ -11,7 +11,7 @@ namespace Elastickv.Node.S3;
 /// <summary>S3 on <c>--s3Address</c>: path style, any credentials, no chunked signatures. Status 4xx, 501 and 503 say that nothing was done, 500 that nobody knows.</summary>
 internal sealed class S3Server(CommandRouter router)
 {
-    private const int MaxBodyBytes = 8 * 1024 * 1024;
+    private const int MaxBodyBytes = 15 * 1024 * 1024;
 
     /// <exception cref="FormatException">The address is malformed.</exception>
     public static HttpEndpoint At(string address, CommandRouter router) => new(address, new S3Server(router).ServeAsync, MaxBodyBytes);

@@ -12,6 +12,13 @@ internal static class ArgumentReader
 
     public static double Float(this Arguments arguments, int index) => ParseFloat(arguments[index]);
 
+    /// <summary>The last word of a blocking pop: seconds, 0 for no limit.</summary>
+    public static double Timeout(this Arguments arguments) =>
+        Utf8Parser.TryParse(arguments[arguments.Count - 1], out double seconds, out int consumed)
+        && consumed == arguments[arguments.Count - 1].Length && double.IsFinite(seconds) && seconds >= 0
+            ? seconds
+            : throw new CommandException("ERR timeout is not a float or out of range");
+
     public static bool Is(this Arguments arguments, int index, ReadOnlySpan<byte> upperCaseWord) =>
         System.Text.Ascii.EqualsIgnoreCase(arguments[index], upperCaseWord);
 

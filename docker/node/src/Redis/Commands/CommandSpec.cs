@@ -1,3 +1,5 @@
+using Elastickv.Node.Redis.Protocol;
+
 namespace Elastickv.Node.Redis.Commands;
 
 /// <summary>A keyed command. Its first argument is a key.</summary>
@@ -36,7 +38,17 @@ public sealed class CommandSpec
     /// Whether it answers with a null array only once the time is over that its last argument says, in seconds; 0 for never. The connection waits, and looks again and again: in the log, in a
     /// transaction and in a script it is one look.
     /// </summary>
-    public bool Waits => Name is "blpop";
+    public bool Waits => Name is "blpop" or "bzpopmin";
+
+    internal bool IsScript => Name is "eval" or "evalsha";
+
+    internal bool ListsKeys => Name is "scan" or "keys" or "dbsize";
+
+    /// <summary>For a command of another front end: names what it may change, so that writes can conflict.</summary>
+    internal Func<Arguments, IEnumerable<string>>? WrittenKeys { get; init; }
+
+    /// <summary>For a command of another front end: how often it is tried if it conflicts; null for as often as Redis commands.</summary>
+    internal int? ConflictAttempts { get; init; }
 
     public bool Accepts(int words) => Arity >= 0 ? words == Arity : words >= -Arity;
 }

@@ -79,8 +79,7 @@ internal static class ListCommands
     private static void BLPop(WriteView view, Arguments arguments, RespWriter reply)
     {
         int last = arguments.Count - 1;
-        if (arguments.Float(last) is < 0 or double.PositiveInfinity)
-            throw new CommandException("ERR timeout is negative or out of range");
+        arguments.Timeout();
         for (int i = 1; i < last; i++)
         {
             ReadOnlySpan<byte> key = arguments[i];

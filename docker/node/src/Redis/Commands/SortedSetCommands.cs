@@ -18,6 +18,7 @@ internal static class SortedSetCommands
         new("zrevrange", -4, (view, arguments, reply) => ZRange(view, arguments, reply, isReversed: true)),
         new("zrangebyscore", -4, ZRangeByScore),
         new("zpopmin", -2, ZPopMin),
+        new("bzpopmin", -3, BZPopMin),
         new("zremrangebyrank", 4, ZRemRangeByRank),
         new("zremrangebyscore", 4, ZRemRangeByScore),
     ];
@@ -87,6 +88,26 @@ internal static class SortedSetCommands
         List<ScoredMember> popped = members.GetRange(0, (int)Math.Min(count, members.Count));
         DeleteAll(view, arguments[1], popped, members.Count);
         ReplyMembers(popped, withScores: true, reply);
+    }
+
+    /// <summary>One attempt to pop a member; see <see cref="CommandSpec.Waits"/>.</summary>
+    private static void BZPopMin(WriteView view, Arguments arguments, RespWriter reply)
+    {
+        arguments.Timeout();
+        for (int i = 1; i < arguments.Count - 1; i++)
+        {
+            if (OpenMembers(view, arguments[i]) is not [var least, ..] members)
+                continue;
+
+            DeleteAll(view, arguments[i], [least], members.Count);
+            reply.Array(3);
+            reply.Bulk(arguments[i]);
+            reply.Bulk(least.Member);
+            reply.Bulk(ScoreText.Format(least.Score));
+            return;
+        }
+
+        reply.NullArray();
     }
 
     private static void ZRemRangeByRank(WriteView view, Arguments arguments, RespWriter reply)

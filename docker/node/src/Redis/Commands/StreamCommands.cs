@@ -4,7 +4,7 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Commands on streams. None of them waits: BLOCK is refused.</summary>
+/// <summary>Commands on streams. XREAD answers at once here; the connection does the waiting.</summary>
 internal static class StreamCommands
 {
     public static CommandSpec[] All { get; } =
@@ -59,15 +59,9 @@ internal static class StreamCommands
 
     private static void XRead(ReadView view, Arguments arguments, RespWriter reply)
     {
-        int place = 1;
-        long count = long.MaxValue;
-        if (arguments.Is(place, "COUNT"u8))
-            (count, place) = (arguments.Integer(2), 3);
-        int keys = (arguments.Count - place - 1) / 2;
-        if (!arguments.Is(place, "STREAMS"u8) || keys == 0 || arguments.Count != place + 1 + (2 * keys))
-            throw CommandException.Syntax();
+        (long count, _, int first, int keys) = StreamRead.Parse(arguments);
         var found = new List<(int Key, List<StreamEntry> Entries)>();
-        for (int key = place + 1; key <= place + keys; key++)
+        for (int key = first; key < first + keys; key++)
         {
             // "$" is the last entry there is, after which a call that does not wait finds none.
             StreamId after = arguments[key + keys].SequenceEqual("$"u8) ? StreamId.Greatest : ParseId(arguments[key + keys], 0);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Node.Configuration;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Protocol;
 
@@ -36,6 +37,32 @@ public sealed record RedisServerOptions
     /// <summary>How long a fence may take before the read fails.</summary>
     public TimeSpan FenceLimit { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Connections to one leader (<c>ELASTICKV_REDIS_PER_PEER_CONNECTIONS</c>).</summary>
+    /// <summary>Connections to one leader.</summary>
     public int ConnectionsPerPeer { get; init; } = 256;
+
+    /// <summary>Whose replies and errors the node gives. The upstream profile also replaces timeouts and limits.</summary>
+    public NodeProfile Profile { get; init; }
+
+    internal ClientSeams Seams { get; init; } = new();
+
+    /// <summary>The value of an environment variable, or null.</summary>
+    internal Func<string, string?> Environment { get; init; } = System.Environment.GetEnvironmentVariable;
+
+    /// <summary>Replaces <see cref="ForwardLimit"/> for the requests of other front ends, unless it is null.</summary>
+    internal TimeSpan? InnerForwardLimit { get; init; }
+
+    /// <summary>How often a forward that had no effect is repeated before the leader is looked up again.</summary>
+    internal int ForwardRetries { get; init; }
+
+    /// <summary>Whether a write waits for the raft cutover's barrier to open, instead of failing.</summary>
+    internal bool WaitsForCutover { get; init; } = true;
+
+    /// <summary>Writes to one key that begin within this time conflict; zero if writes never conflict.</summary>
+    internal TimeSpan ConflictWindow { get; init; }
+
+    /// <summary>How many heavy commands may run at once; 0 for no limit.</summary>
+    internal int HeavyCommandSlots { get; init; }
+
+    /// <summary>How many connections one client address may hold; 0 for no limit.</summary>
+    internal int ConnectionsPerClient { get; init; }
 }

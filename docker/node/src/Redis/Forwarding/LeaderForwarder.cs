@@ -11,7 +11,7 @@ namespace Elastickv.Node.Redis.Forwarding;
 /// may try again; from the first byte on the outcome is the leader's answer, or unknown. Safe to use from any thread.
 /// </summary>
 /// <param name="options">Limits.</param>
-/// <param name="afterLoss">What becomes of a request whose answer was lost, from the error that says so.</param>
+/// <param name="afterLoss">What becomes of a Redis request whose answer was lost, from the error that says so.</param>
 internal sealed class LeaderForwarder(RedisServerOptions options, Func<string, RouteOutcome> afterLoss) : IDisposable
 {
     private readonly ConcurrentDictionary<string, LeaderConnectionPool> _pools = new();
@@ -46,7 +46,7 @@ internal sealed class LeaderForwarder(RedisServerOptions options, Func<string, R
         LeaderConnectionPool pool, LeaderConnection connection, string address, RoutedRequest request, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(options.ForwardLimit);
+        limit.CancelAfter((request.IsInner ? options.InnerForwardLimit : null) ?? options.ForwardLimit);
         using var message = new RespWriter(options.Limits.MaxReplyBytes);
         int replies = Write(request, message);
         try
@@ -59,14 +59,17 @@ internal sealed class LeaderForwarder(RedisServerOptions options, Func<string, R
         catch (OperationCanceledException)
         {
             pool.Discard(connection);
-            return afterLoss(ErrorReplies.ForwardTimedOut(address));
+            return AfterLoss(request, ErrorReplies.ForwardTimedOut(address));
         }
         catch (Exception e) when (e is IOException or SocketException or RespProtocolException)
         {
             pool.Discard(connection);
-            return afterLoss(ErrorReplies.ForwardBroken(address, e.Message));
+            return AfterLoss(request, ErrorReplies.ForwardBroken(address, e.Message));
         }
     }
+
+    private RouteOutcome AfterLoss(RoutedRequest request, string error) =>
+        request.IsInner ? RouteOutcome.Failed(error) : afterLoss(error);
 
     /// <returns>How many replies the leader will send.</returns>
     private static int Write(RoutedRequest request, RespWriter message)

@@ -11,6 +11,13 @@ internal static class ErrorReplies
 
     public const string DeadlineExceeded = "ERR context deadline exceeded";
 
+    public const string Busy = "BUSY server overloaded";
+
+    public const string NotLeading = "NOTLEADER etcd raft engine is not leader";
+
+    /// <summary>A write lost every attempt to other writes of its keys.</summary>
+    public const string RetryLimit = "ERR redis txn retry limit exceeded: write conflict";
+
     /// <summary>Between nodes only: the command arrived at a node that does not lead, and nothing was proposed.</summary>
     public const string NotProposed = "NOTPROPOSED not leader";
 

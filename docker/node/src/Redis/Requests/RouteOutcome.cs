@@ -6,6 +6,9 @@ namespace Elastickv.Node.Redis.Requests;
 /// <param name="IsOpen">Whether the request has certainly had no effect, so that another attempt is permitted.</param>
 internal readonly record struct RouteOutcome(ReadOnlyMemory<byte> Reply, string? Error, bool IsOpen)
 {
+    /// <summary>Whether the client gets an error, from the cluster or from the command.</summary>
+    public bool IsError => Error is not null || Reply.Span.StartsWith("-"u8);
+
     public static RouteOutcome Done(ReadOnlyMemory<byte> reply) => new(reply, null, IsOpen: false);
 
     /// <summary>The error is the answer.</summary>

@@ -11,4 +11,17 @@ namespace Elastickv.Node.Redis.Requests;
 internal sealed record RoutedRequest(IReadOnlyList<Arguments> Commands, bool IsMulti, CommandSpec? Read, bool IsForwarded)
 {
     public bool IsRead => Read is not null;
+
+    /// <summary>Whether it carries the request of another front end.</summary>
+    public bool IsInner { get; private init; }
+
+    /// <summary>The connection that it came from, or null. A connection's writes never conflict with each other.</summary>
+    public object? Client { get; init; }
+
+    /// <summary>A command that changes nothing, sent by this node.</summary>
+    public static RoutedRequest ForRead(Arguments command) =>
+        new([command], IsMulti: false, CommandTable.Find(command[0]), IsForwarded: false);
+
+    public static RoutedRequest ForInner(CommandSpec spec, Arguments words, bool isForwarded) =>
+        new([words], IsMulti: false, spec.Read is null ? null : spec, isForwarded) { IsInner = true };
 }

@@ -1,6 +1,7 @@
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Configuration;
+using Elastickv.Node.Redis.Dialects;
 using Elastickv.Node.Redis.Forwarding;
 using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.Redis.Requests;
@@ -8,18 +9,49 @@ using Elastickv.Node.Redis.Requests;
 namespace Elastickv.Node.Redis.Routing;
 
 /// <summary>
-/// Brings a request to the leader, here or elsewhere, and back (spec §13.2). While a request has certainly had no effect it looks for a leader;
-/// from the moment it may have had one it is answered with what is known.
+/// Brings a request to the leader, here or elsewhere, and back (spec §13.2). While a request has certainly had no
+/// effect it looks for a leader; from the moment it may have had one it is answered with what is known.
 /// </summary>
-internal sealed class CommandRouter(IConsensus consensus, LocalLeader local, LeaderForwarder forwarder, RedisServerOptions options, TimeProvider time, CancellationToken stopping)
+internal sealed class CommandRouter(
+    IConsensus consensus,
+    LocalLeader local,
+    LeaderForwarder forwarder,
+    RedisServerOptions options,
+    RedisDialect dialect,
+    TimeProvider time,
+    CancellationToken stopping)
 {
-    public async Task RouteAsync(RoutedRequest request, RespWriter reply)
+    private const int FirstBackoffMs = 8;
+
+    /// <summary>The slots that heavy commands share, whether they are routed or read locally.</summary>
+    public HeavySlots Slots { get; } = new(options.HeavyCommandSlots);
+
+    /// <summary>The group as this node knows it.</summary>
+    public GroupStatus Status => consensus.Status;
+
+    /// <summary>Carries out a request of a Redis client.</summary>
+    public async Task<RouteOutcome> RouteAsync(RoutedRequest request)
     {
-        RouteOutcome outcome = await AskAsync(request);
-        if (outcome.Error is not null)
-            reply.Error(outcome.Error);
-        else
-            reply.Raw(outcome.Reply.Span);
+        // A transaction takes its slot at the leader only.
+        bool isHeavy = (!request.IsMulti || Status.IsLeader)
+            && request.Commands.Any(command => CommandTable.Find(command[0]) is { } spec && dialect.IsHeavy(spec));
+        if (isHeavy && !Slots.TryTake())
+            return RouteOutcome.Failed(ErrorReplies.Busy);
+
+        try
+        {
+            RouteOutcome outcome = request is { IsRead: true, IsForwarded: false } && !Status.IsLeader
+                ? await options.Seams.FollowerRead(request.Commands[0], read => AskAsync(RoutedRequest.ForRead(read)))
+                : await AskAsync(request);
+            return outcome.Error is null || request.IsInner
+                ? outcome
+                : outcome with { Error = options.Seams.ErrorText(outcome.Error) };
+        }
+        finally
+        {
+            if (isHeavy)
+                Slots.Release();
+        }
     }
 
     /// <summary>The same, for a front end that speaks another protocol: its request travels as one of the inner commands.</summary>
@@ -27,7 +59,7 @@ internal sealed class CommandRouter(IConsensus consensus, LocalLeader local, Lea
     /// <param name="words">The command's words, its name first.</param>
     /// <param name="refusal">The code that errors of the command itself begin with, and a space.</param>
     public async Task<InnerAnswer> CallAsync(CommandSpec command, Arguments words, string refusal) =>
-        InnerAnswer.Of(await AskAsync(new RoutedRequest([words], IsMulti: false, command.Read is null ? null : command, IsForwarded: false)), refusal);
+        InnerAnswer.Of(await AskAsync(RoutedRequest.ForInner(command, words, isForwarded: false)), refusal);
 
     private async Task<RouteOutcome> AskAsync(RoutedRequest request)
     {
@@ -44,10 +76,13 @@ internal sealed class CommandRouter(IConsensus consensus, LocalLeader local, Lea
             RouteOutcome outcome = await AttemptAsync(request, cancellationToken);
             if (!outcome.IsOpen)
                 return outcome;
+
             if (request.IsForwarded)
                 return RouteOutcome.Failed(ErrorReplies.NotProposed);
+
             if (time.GetElapsedTime(start) + options.LeaderPoll > options.LeaderSearch)
                 return outcome;
+
             await Task.Delay(options.LeaderPoll, time, CancellationToken.None);
         }
     }
@@ -56,13 +91,35 @@ internal sealed class CommandRouter(IConsensus consensus, LocalLeader local, Lea
     {
         GroupStatus status = consensus.Status;
         if (status.IsLeader)
-            return await local.AttemptAsync(request, cancellationToken);
+        {
+            return request.IsMulti && dialect.FindTransactionError(request.Commands) is { } error
+                ? RouteOutcome.Failed(error)
+                : await local.AttemptAsync(request, cancellationToken);
+        }
+
+        if (!request.IsMulti && CommandTable.Find(request.Commands[0][0]) is { } spec && !dialect.Forwards(spec))
+            return local.RefuseScript(request.Commands[0]);
+
         if (status.LeaderAddress is not { Length: > 0 } leader || status.LeaderId == status.LocalId)
             return RouteOutcome.NotDone(ErrorReplies.LeaderNotFound);
+
         if (request.IsForwarded)
             return RouteOutcome.NotDone(ErrorReplies.NotProposed);
+
         return options.RedisByRaftAddress.TryGetValue(leader, out string? address)
-            ? await forwarder.AttemptAsync(address, request, cancellationToken)
+            ? await ForwardAsync(address, request, cancellationToken)
             : RouteOutcome.Failed(ErrorReplies.LeaderAddressUnknown(leader));
+    }
+
+    private async Task<RouteOutcome> ForwardAsync(string address, RoutedRequest request, CancellationToken cancellationToken)
+    {
+        RouteOutcome outcome = await forwarder.AttemptAsync(address, request, cancellationToken);
+        for (int retry = 0; outcome.IsOpen && retry < options.ForwardRetries; retry++)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(FirstBackoffMs << retry), time, CancellationToken.None);
+            outcome = await forwarder.AttemptAsync(address, request, cancellationToken);
+        }
+
+        return outcome.Error is null && !request.IsInner ? RouteOutcome.Done(dialect.Relay(request, outcome.Reply)) : outcome;
     }
 }

@@ -1,6 +1,7 @@
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Encryption;
 using Elastickv.Node.Redis.Commands;
+using Elastickv.Node.Redis.Configuration;
 using Elastickv.Node.Redis.Data;
 using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.Redis.Requests;
@@ -11,9 +12,19 @@ using Elastickv.Node.Storage.Mvcc;
 namespace Elastickv.Node.Redis.Routing;
 
 /// <summary>Carries out requests on a node that leads: writes through the log, reads from the local store behind a fence.</summary>
-internal sealed class LocalLeader(IConsensus consensus, IConsensus forwarded, ISnapshotStore store, ITimestampSource clock, ReadFence fence, RespLimits limits)
+internal sealed class LocalLeader(
+    IConsensus consensus,
+    IConsensus forwarded,
+    ISnapshotStore store,
+    ITimestampSource clock,
+    ReadFence fence,
+    RedisServerOptions options,
+    TimeProvider time)
 {
+    private const int ConflictAttempts = 50;
+
     private readonly ScriptCache _scripts = new();
+    private readonly KeyClaims _claims = new(options.ConflictWindow, time);
 
     /// <summary>Waits until reads of the local store are linearizable.</summary>
     /// <inheritdoc cref="ReadFence.WaitAsync"/>
@@ -39,7 +50,13 @@ internal sealed class LocalLeader(IConsensus consensus, IConsensus forwarded, IS
     }
 
     public Task<RouteOutcome> AttemptAsync(RoutedRequest request, CancellationToken cancellationToken) =>
-        request.IsRead ? ReadAsync(request) : ProposeAsync(request, cancellationToken);
+        request.IsRead ? ReadAsync(request)
+        : options.ConflictWindow > TimeSpan.Zero ? ProposeOptimisticallyAsync(request, cancellationToken)
+        : ProposeAsync(request, cancellationToken);
+
+    /// <summary>The answer to a script at a node that neither leads nor forwards it.</summary>
+    public RouteOutcome RefuseScript(Arguments command) =>
+        RouteOutcome.Failed(_scripts.Resolve(command).Is(0, "EVALSHA"u8) ? ScriptCache.Unknown : ErrorReplies.NotLeading);
 
     private async Task<RouteOutcome> ReadAsync(RoutedRequest request)
     {
@@ -56,9 +73,40 @@ internal sealed class LocalLeader(IConsensus consensus, IConsensus forwarded, IS
             return RouteOutcome.Failed(ErrorReplies.DeadlineExceeded);
         }
 
-        using var reply = new RespWriter(limits.MaxReplyBytes);
+        using var reply = new RespWriter(options.Limits.MaxReplyBytes);
         Read(request.Read!, request.Commands[0], reply);
         return RouteOutcome.Done(reply.Written.ToArray());
+    }
+
+    /// <summary>
+    /// A write that conflicts learns it only from the log: each lost attempt is an entry that changes nothing, and takes
+    /// as long as a commit.
+    /// </summary>
+    private async Task<RouteOutcome> ProposeOptimisticallyAsync(RoutedRequest request, CancellationToken cancellationToken)
+    {
+        string[] keys = [.. request.Commands.SelectMany(command => WrittenKeys.Of(command, options.Inner))];
+        int attempts = options.Inner.Find(request.Commands[0][0])?.ConflictAttempts ?? ConflictAttempts;
+        while (!_claims.TryClaim(keys, request.Client))
+        {
+            Task commit = Task.Delay(options.ConflictWindow, time, CancellationToken.None);
+            RouteOutcome lost = await ProposeAsync(request with { Commands = [], IsMulti = false }, cancellationToken);
+            if (lost.Error is not null)
+                return lost;
+
+            if (--attempts == 0)
+                return RouteOutcome.Failed(ErrorReplies.RetryLimit);
+
+            await commit;
+        }
+
+        try
+        {
+            return await ProposeAsync(request, cancellationToken);
+        }
+        finally
+        {
+            _claims.Release(keys);
+        }
     }
 
     private async Task<RouteOutcome> ProposeAsync(RoutedRequest request, CancellationToken cancellationToken)
@@ -81,7 +129,8 @@ internal sealed class LocalLeader(IConsensus consensus, IConsensus forwarded, IS
         }
         catch (CutoverInProgressException e)
         {
-            return RouteOutcome.NotDone(ErrorReplies.Refused(e.Message));
+            string error = ErrorReplies.Refused(e.Message);
+            return options.WaitsForCutover ? RouteOutcome.NotDone(error) : RouteOutcome.Failed(error);
         }
         catch (OperationCanceledException)
         {

@@ -1,12 +1,13 @@
 using System.Text;
 using Elastickv.Node.Redis.Commands;
+using Elastickv.Node.Redis.Dialects;
 using Elastickv.Node.Redis.Forwarding;
 using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Sessions;
 
 /// <summary>Commands about the connection and the node rather than about a key: answered by every node itself.</summary>
-internal sealed class ConnectionCommands(NodeInfo info, long clientId)
+internal sealed class ConnectionCommands(NodeInfo info, RedisDialect dialect, long clientId)
 {
     private string _clientName = "";
 
@@ -16,6 +17,9 @@ internal sealed class ConnectionCommands(NodeInfo info, long clientId)
     /// <returns>Whether the command is one of these; its reply is then written.</returns>
     public bool TryAnswer(Arguments arguments, RespWriter reply)
     {
+        if (dialect.TryAnswer(arguments, (info.Role, info.Leader), reply))
+            return true;
+
         if (arguments.Is(0, "PING"u8))
             Ping(arguments, reply);
         else if (arguments.Is(0, "INFO"u8))
@@ -53,9 +57,9 @@ internal sealed class ConnectionCommands(NodeInfo info, long clientId)
             reply.Error("ERR DB index is out of range");
     }
 
-    private static void Command(Arguments arguments, RespWriter reply)
+    private void Command(Arguments arguments, RespWriter reply)
     {
-        CommandSpec[] specs = [.. CommandTable.All];
+        CommandSpec[] specs = [.. CommandTable.All.Where(spec => dialect.Find(Encoding.ASCII.GetBytes(spec.Name)) is not null)];
         if (arguments.Count == 1)
             List(specs, reply);
         else if (arguments.Is(1, "COUNT"u8))

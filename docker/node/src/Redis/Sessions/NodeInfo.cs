@@ -12,6 +12,9 @@ internal sealed class NodeInfo(IConsensus consensus, RedisServerOptions options,
 
     public string Role => consensus.Status.IsLeader ? "master" : "slave";
 
+    /// <summary>The leader's Redis address, or an empty text.</summary>
+    public string Leader => LeaderAddress(consensus.Status);
+
     public byte[] Text()
     {
         GroupStatus status = consensus.Status;

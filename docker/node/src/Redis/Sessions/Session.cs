@@ -1,9 +1,11 @@
-using System.Diagnostics;
+using System.Net;
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
+using System.Threading.Channels;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Protocol;
+using Elastickv.Node.Redis.PubSub;
 using Elastickv.Node.Redis.Requests;
 using Elastickv.Node.Redis.Routing;
 
@@ -16,9 +18,6 @@ namespace Elastickv.Node.Redis.Sessions;
 internal sealed class Session : IDisposable
 {
     private const int FlushBytes = 64 * 1024;
-
-    /// <summary>Between two looks of a command that waits.</summary>
-    private static readonly TimeSpan LookPause = TimeSpan.FromMilliseconds(50);
 
     private readonly Socket _socket;
     private readonly SessionServices _services;
@@ -34,6 +33,9 @@ internal sealed class Session : IDisposable
 
     private bool _isClosing;
 
+    /// <summary>Set by the first SUBSCRIBE.</summary>
+    private SubscriberCommands? _subscriber;
+
     public Session(Socket socket, SessionServices services, long id)
     {
         RespLimits limits = services.Options.Limits;
@@ -43,8 +45,14 @@ internal sealed class Session : IDisposable
         _parser = new RespRequestParser(limits);
         _output = new RespWriter(limits.MaxReplyBytes);
         _transaction = new TransactionQueue(limits);
-        _connection = new ConnectionCommands(services.Info, id);
+        _connection = new ConnectionCommands(services.Info, services.Dialect, id);
+        Address = AddressOf(socket);
     }
+
+    /// <summary>The client's address.</summary>
+    public IPAddress? Address { get; }
+
+    public static IPAddress? AddressOf(Socket socket) => (socket.RemoteEndPoint as IPEndPoint)?.Address;
 
     /// <summary>Serves until the client leaves, breaks the protocol or the socket is closed.</summary>
     public async Task RunAsync()
@@ -62,6 +70,11 @@ internal sealed class Session : IDisposable
             _output.Error("ERR Protocol error: " + e.Message);
             await FlushAsync();
         }
+        finally
+        {
+            if (_subscriber is not null)
+                _services.Options.Seams.AfterSubscriberLeft();
+        }
     }
 
     /// <summary>Ends the connection from outside; what it has under way ends on its own.</summary>
@@ -69,6 +82,7 @@ internal sealed class Session : IDisposable
 
     public void Dispose()
     {
+        _subscriber?.Dispose();
         _socket.Dispose();
         _input.Dispose();
         _output.Dispose();
@@ -77,10 +91,40 @@ internal sealed class Session : IDisposable
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     private async ValueTask<bool> ReceiveAsync()
     {
+        if (_subscriber is not null && !await PushMessagesAsync(_subscriber.Subscriber.Messages))
+            return false;
+
         int received = await _socket.ReceiveAsync(_input.Room(), SocketFlags.None);
         _input.Received(received);
         _isFenced = false;
         return received > 0;
+    }
+
+    /// <summary>Sends published messages until the client sends something.</summary>
+    /// <returns>Whether the connection goes on; it ends if the client has missed messages.</returns>
+    private async Task<bool> PushMessagesAsync(ChannelReader<byte[]> messages)
+    {
+        using var stop = new CancellationTokenSource();
+        Task input = _socket.ReceiveAsync(Memory<byte>.Empty, SocketFlags.None).AsTask();
+        while (true)
+        {
+            Task<bool> published = messages.WaitToReadAsync(stop.Token).AsTask();
+            if (await Task.WhenAny(published, input) == input)
+                break;
+
+            if (!await published)
+                return false;
+
+            while (messages.TryRead(out byte[]? message))
+            {
+                _output.Raw(message);
+                await FlushAsync();
+            }
+        }
+
+        await stop.CancelAsync();
+        await input;
+        return true;
     }
 
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder))]
@@ -110,7 +154,7 @@ internal sealed class Session : IDisposable
     {
         long begun = _services.Metrics.Begin();
         int start = _output.Length;
-        CommandSpec? spec = CommandTable.Find(request[0]);
+        CommandSpec? spec = _subscriber is null ? _services.Dialect.Find(request[0]) : null;
         await (spec is null ? ServeUnkeyedAsync(request) : ServeAsync(spec, request));
         bool isError = _output.Length > start && _output.Written.Span[start] == (byte)'-';
         if (spec is not null)
@@ -121,17 +165,26 @@ internal sealed class Session : IDisposable
 
     private ValueTask ServeAsync(CommandSpec spec, Arguments request)
     {
-        if (!spec.Accepts(request.Count))
-            Refuse(CommandException.WrongArity(spec.Name).Message);
+        if (_services.Dialect.FindArityError(spec, request.Count) is { } error)
+            Refuse(error);
         else if (_transaction.IsOpen)
             Enqueue(request);
-        else if (spec.Read is not null && _services.Consensus.Status.IsLeader)
-            return ReadHereAsync(spec, request);
-        else if (spec.Waits && !_connection.IsPeer)
-            return WaitAsync(request);
         else
-            return RouteAsync(new RoutedRequest([request], IsMulti: false, spec.Read is null ? null : spec, _connection.IsPeer));
+            return RunAsync(spec, request);
         return ValueTask.CompletedTask;
+    }
+
+    private ValueTask RunAsync(CommandSpec spec, Arguments request)
+    {
+        if (spec.ListsKeys)
+            _services.Options.Seams.BeforeListingKeys(request, _services.Router.Status.IsLeader);
+
+        if (BlockingCommands.Serves(spec) && !_connection.IsPeer)
+            return WaitAsync(spec, request);
+
+        return spec.Read is not null && _services.Consensus.Status.IsLeader
+            ? ReadHereAsync(spec, request)
+            : RouteAsync([request], isMulti: false, spec.Read is null ? null : spec);
     }
 
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder))]
@@ -139,11 +192,21 @@ internal sealed class Session : IDisposable
     {
         if (!_isFenced && !await TryFenceAsync())
         {
-            await RouteAsync(new RoutedRequest([request], IsMulti: false, read, _connection.IsPeer));
-            return;
+            await RouteAsync([request], isMulti: false, read);
         }
-
-        _services.Local.Read(read, request, _output);
+        else if (!_services.Dialect.IsHeavy(read))
+        {
+            _services.Local.Read(read, request, _output);
+        }
+        else if (_services.Router.Slots.TryTake())
+        {
+            _services.Local.Read(read, request, _output);
+            _services.Router.Slots.Release();
+        }
+        else
+        {
+            _output.Error(ErrorReplies.Busy);
+        }
     }
 
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
@@ -162,47 +225,77 @@ internal sealed class Session : IDisposable
         return _isFenced;
     }
 
-    private async ValueTask RouteAsync(RoutedRequest request)
-    {
-        _isFenced = false;
-        await _services.Router.RouteAsync(request, _output);
-    }
+    private ValueTask RouteAsync(IReadOnlyList<Arguments> commands, bool isMulti, CommandSpec? read) => AnswerAsync(
+        _services.Router.RouteAsync(new RoutedRequest(commands, isMulti, read, _connection.IsPeer) { Client = this }));
 
-    /// <summary>Looks until there is something, the client's time is over, or it is gone: what came then would be lost.</summary>
-    private async ValueTask WaitAsync(Arguments request)
+    private async ValueTask WaitAsync(CommandSpec spec, Arguments request)
     {
         await FlushAsync();
-        long begun = Stopwatch.GetTimestamp();
-        while (true)
-        {
-            await RouteAsync(new RoutedRequest([request], IsMulti: false, Read: null, IsForwarded: false));
-            if (!_output.Written.Span.SequenceEqual("*-1\r\n"u8))
-                return;
-            double seconds = request.Float(request.Count - 1);
-            if ((seconds > 0 && Stopwatch.GetElapsedTime(begun).TotalSeconds >= seconds) || (_socket.Poll(0, SelectMode.SelectRead) && _socket.Available == 0))
-                return;
-            _output.Clear();
-            await Task.Delay(LookPause);
-        }
+        await AnswerAsync(_services.Blocking.ServeAsync(
+            spec, request, this, isGone: () => _socket.Poll(0, SelectMode.SelectRead) && _socket.Available == 0));
+    }
+
+    private async ValueTask AnswerAsync(Task<RouteOutcome> routed)
+    {
+        _isFenced = false;
+        RouteOutcome outcome = await routed;
+        if (outcome.Error is not null)
+            _output.Error(outcome.Error);
+        else
+            _output.Raw(outcome.Reply.Span);
     }
 
     private ValueTask ServeUnkeyedAsync(Arguments request)
     {
-        if (request.Is(0, "MULTI"u8))
+        if (request.Is(0, "QUIT"u8))
+            Quit();
+        else if (_subscriber is not null)
+            _subscriber.Answer(request, _output);
+        else if (request.Is(0, "MULTI"u8))
             Begin();
         else if (request.Is(0, "EXEC"u8))
             return ExecuteAsync();
         else if (request.Is(0, "DISCARD"u8))
             Discard();
-        else if (request.Is(0, "QUIT"u8))
-            Quit();
         else if (_transaction.IsOpen)
-            Refuse("ERR command is not allowed inside a transaction");
+            EnqueueUnkeyed(request);
+        else if (request.Is(0, "SUBSCRIBE"u8))
+            Subscribe(request);
+        else if (request.Is(0, "PUBLISH"u8))
+            return PublishAsync(request);
         else if (_connection.IsPeer && _services.Options.Inner.Find(request[0]) is { } inner)
-            return RouteAsync(new RoutedRequest([request], IsMulti: false, inner.Read is null ? null : inner, IsForwarded: true));
+            return AnswerAsync(_services.Router.RouteAsync(RoutedRequest.ForInner(inner, request, isForwarded: true)));
         else if (!_connection.TryAnswer(request, _output))
             RefuseUnknown(request[0]);
         return ValueTask.CompletedTask;
+    }
+
+    private void Subscribe(Arguments request)
+    {
+        if (request.Count < 2)
+        {
+            _output.Error(CommandException.WrongArity("subscribe").Message);
+            return;
+        }
+
+        _subscriber = new SubscriberCommands(_services.Publisher.Subscriptions);
+        _subscriber.Answer(request, _output);
+    }
+
+    private async ValueTask PublishAsync(Arguments request)
+    {
+        if (request.Count == 3)
+            _output.Integer(await _services.Publisher.PublishAsync(request, _connection.IsPeer));
+        else
+            _output.Error(CommandException.WrongArity("publish").Message);
+    }
+
+    private void EnqueueUnkeyed(Arguments request)
+    {
+        if (_services.Dialect.FindQueueingError(request) is { } error)
+            Refuse(error);
+        else
+            Enqueue(request);
     }
 
     private void Begin()
@@ -234,7 +327,7 @@ internal sealed class Session : IDisposable
         else if (_transaction.Commands.Count == 0)
             _output.Array(0);
         else
-            await RouteAsync(new RoutedRequest(_transaction.Commands, IsMulti: true, Read: null, _connection.IsPeer));
+            await RouteAsync(_transaction.Commands, isMulti: true, read: null);
         _transaction.End();
     }
 
@@ -256,13 +349,14 @@ internal sealed class Session : IDisposable
     private void RefuseUnknown(ReadOnlySpan<byte> name)
     {
         _services.Metrics.CountUnsupported();
-        Refuse(CommandTable.Unsupported(name));
+        Refuse(_services.Dialect.Unsupported(name));
     }
 
-    /// <summary>A command refused inside MULTI spoils the transaction.</summary>
     private void Refuse(string error)
     {
-        _transaction.Spoil();
+        if (_services.Dialect.AbortsTransactionOnError)
+            _transaction.Spoil();
+
         _output.Error(error);
     }
 }

@@ -56,7 +56,7 @@ public sealed class StreamCommandsTests
     [TestCase("XADD s * f a g", "-ERR wrong number of arguments")]
     [TestCase("XADD s x f a", "-ERR Invalid stream ID")]
     [TestCase("XADD s 0-0 f a", "-ERR The ID specified in XADD must be greater than 0-0")]
-    [TestCase("XREAD BLOCK 0 STREAMS s 0", "-ERR syntax error")]
+    [TestCase("XREAD BLOCK -1 STREAMS s 0", "-ERR syntax error")]
     [TestCase("XLEN text", "-WRONGTYPE")]
     [TestCase("XADD text * f a", "-WRONGTYPE")]
     public void What_cannot_be_done_is_refused(string line, string error)

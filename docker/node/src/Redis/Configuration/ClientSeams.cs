@@ -1,0 +1,21 @@
+using Elastickv.Node.Redis.Protocol;
+using Elastickv.Node.Redis.Requests;
+
+namespace Elastickv.Node.Redis.Configuration;
+
+/// <summary>The places in the Redis front end where another part can be put in. The defaults are correct.</summary>
+internal sealed record ClientSeams
+{
+    /// <summary>Runs before SCAN, KEYS or DBSIZE is served, with the command and whether this node leads.</summary>
+    public Action<Arguments, bool> BeforeListingKeys { get; init; } = (_, _) => { };
+
+    /// <summary>Runs when a connection that has subscribed to a channel is closed.</summary>
+    public Action AfterSubscriberLeft { get; init; } = () => { };
+
+    /// <summary>Answers a read at a follower, given the function that forwards a command to the leader.</summary>
+    public Func<Arguments, Func<Arguments, Task<RouteOutcome>>, Task<RouteOutcome>> FollowerRead { get; init; } =
+        (command, forward) => forward(command);
+
+    /// <summary>The text that a Redis client gets for an error of the cluster.</summary>
+    public Func<string, string> ErrorText { get; init; } = error => error;
+}

@@ -1,0 +1,19 @@
+namespace Elastickv.Node.Redis.Routing;
+
+/// <summary>Limits how many heavy commands run at once; none waits for a slot. Safe to use from any thread.</summary>
+/// <param name="count">The number of slots; 0 or less for no limit.</param>
+internal sealed class HeavySlots(int count)
+{
+    private int _taken;
+
+    public bool TryTake()
+    {
+        if (Interlocked.Increment(ref _taken) <= count || count <= 0)
+            return true;
+
+        Release();
+        return false;
+    }
+
+    public void Release() => Interlocked.Decrement(ref _taken);
+}

@@ -1,0 +1,60 @@
+namespace Elastickv.Node.Redis.Routing;
+
+/// <summary>
+/// Decides which of several concurrent writes to a key wins, as optimistic concurrency control would: a write
+/// conflicts with one that is in flight, and with one that another client began less than a commit's time ago.
+/// Safe to use from any thread.
+/// </summary>
+/// <param name="window">How long a commit is taken to last at least.</param>
+/// <param name="time">The clock.</param>
+internal sealed class KeyClaims(TimeSpan window, TimeProvider time)
+{
+    private const int PruneAt = 1024;
+
+    private readonly Lock _lock = new();
+    private readonly Dictionary<string, Claim> _claims = new(StringComparer.Ordinal);
+
+    /// <summary>Claims all keys or none.</summary>
+    /// <param name="keys">The keys.</param>
+    /// <param name="client">The connection, or null if requests do not belong to one.</param>
+    public bool TryClaim(IReadOnlyList<string> keys, object? client)
+    {
+        lock (_lock)
+        {
+            if (keys.Any(key => _claims.TryGetValue(key, out Claim claim) && Conflicts(claim, client)))
+                return false;
+
+            if (_claims.Count >= PruneAt)
+                Prune();
+
+            foreach (string key in keys)
+                _claims[key] = new Claim(client, time.GetTimestamp(), IsInFlight: true);
+
+            return true;
+        }
+    }
+
+    /// <summary>Ends a write that has claimed these keys.</summary>
+    public void Release(IReadOnlyList<string> keys)
+    {
+        lock (_lock)
+        {
+            foreach (string key in keys)
+                _claims[key] = _claims[key] with { IsInFlight = false };
+        }
+    }
+
+    private bool Conflicts(Claim claim, object? client) =>
+        claim.IsInFlight || ((client is null || claim.Client != client) && time.GetElapsedTime(claim.Since) < window);
+
+    private void Prune()
+    {
+        foreach ((string key, Claim claim) in _claims)
+        {
+            if (!Conflicts(claim, client: null))
+                _claims.Remove(key);
+        }
+    }
+
+    private readonly record struct Claim(object? Client, long Since, bool IsInFlight);
+}
