@@ -37,6 +37,18 @@ public sealed record NodeOptions
     /// <summary>Redis address by Raft address.</summary>
     public ImmutableDictionary<string, string> RedisByRaftAddress { get; init; } = ImmutableDictionary<string, string>.Empty;
 
+    /// <summary>DynamoDB address by Raft address.</summary>
+    public ImmutableDictionary<string, string> DynamoByRaftAddress { get; init; } =
+        ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>S3 address by Raft address.</summary>
+    public ImmutableDictionary<string, string> S3ByRaftAddress { get; init; } =
+        ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>SQS address by Raft address.</summary>
+    public ImmutableDictionary<string, string> SqsByRaftAddress { get; init; } =
+        ImmutableDictionary<string, string>.Empty;
+
     public bool EncryptionEnabled { get; init; }
 
     /// <summary>Empty if not given.</summary>

@@ -36,7 +36,10 @@ public static class NodeOptionsReader
             RaftDataDir = flags.String("raftDataDir"),
             BootstrapMembers = founders,
             JoinMembers = ReadJoinMembers(flags, founders),
-            RedisByRaftAddress = ReadRedisMap(flags.String("raftRedisMap")),
+            RedisByRaftAddress = ReadMap(flags, "raftRedisMap"),
+            DynamoByRaftAddress = ReadMap(flags, "raftDynamoMap"),
+            S3ByRaftAddress = ReadMap(flags, "raftS3Map"),
+            SqsByRaftAddress = ReadMap(flags, "raftSqsMap"),
             EncryptionEnabled = flags.Bool("encryption-enabled"),
             KekFile = flags.String("kekFile"),
             KekUri = flags.String("kekUri"),
@@ -80,11 +83,9 @@ public static class NodeOptionsReader
         return [.. ReadPairs("raftJoinMembers", text).Select(pair => new GroupMember(pair.Key, pair.Value, false))];
     }
 
-    private static ImmutableDictionary<string, string> ReadRedisMap(string text) =>
-        text.Length == 0
-            ? ImmutableDictionary<string, string>.Empty
-            : Pairs("raftRedisMap", text).ToImmutableDictionary(
-                p => Checked("raftRedisMap", p.Key), p => Checked("raftRedisMap", p.Value), StringComparer.Ordinal);
+    private static ImmutableDictionary<string, string> ReadMap(GoFlags flags, string flag) =>
+        Pairs(flag, flags.String(flag)).ToImmutableDictionary(
+            p => Checked(flag, p.Key), p => Checked(flag, p.Value), StringComparer.Ordinal);
 
     /// <summary>Reads <c>id=host:port,…</c>.</summary>
     /// <exception cref="RefusalException">An entry is malformed.</exception>
