@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Wal;
@@ -33,6 +34,12 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         notes.Count("wal-entries");
         if (entry.Type != 0 || entry.Data.IsEmpty)
             return;
+        if (OpenedEntries.UnknownFraming(entry, keys) is { } format)
+        {
+            notes.UnknownFormat("format-version", image, entry.File, entry.Offset, format);
+            return;
+        }
+
         if (!RaftPayload.TryParse(entry.Data, out var payload))
         {
             Found(image, entry, "framing-illegal", "has no legal framing header");
@@ -61,6 +68,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             Found(image, entry, "opcode-reserved", $"has the reserved opcode {body.Span[0]:x2}");
         if (Envelope.Fits(body) && OpensAsRaft(new Envelope(body)))
             Found(image, entry, "sealed-too-early", $"is sealed, though it stands at or below the raft cutover ({keys.RaftCutover})");
+        JudgeFormat(image, entry, body.Span);
     }
 
     private void JudgeSealed(DiskImage image, WalLog log, WalEntry entry, ReadOnlyMemory<byte> body)
@@ -111,10 +119,17 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         if (plain.IsEmpty || plain[0] is > LastOpcode and <= LastReserved)
             Found(image, entry, "opcode-reserved", "holds no legal opcode");
         var inner = plain.ToArray();
+        JudgeFormat(image, entry, inner);
         if (retired.Judge($"{image.Node} {image.Label}", entry, key, Nonce.Parse(envelope.NonceBytes), origins.In(inner)) is { } why)
             Found(image, entry, "rotated-key-used", $"is sealed under key {key.Id}, {why}");
         if (Envelope.Fits(inner) && OpensAsRaft(new Envelope(inner)))
             Found(image, entry, "double-envelope", "holds an envelope inside its envelope");
+    }
+
+    private void JudgeFormat(DiskImage image, WalEntry entry, ReadOnlySpan<byte> plain)
+    {
+        if (EntryFormat.Unknown(plain) is { } format)
+            notes.UnknownFormat("format-version", image, entry.File, entry.Offset, format);
     }
 
     private bool OpensAsRaft(Envelope envelope) =>

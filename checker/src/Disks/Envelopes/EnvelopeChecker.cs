@@ -42,7 +42,7 @@ public sealed class EnvelopeChecker : IChecker
         var entries = new EntryAuditor(keys, committed, rotations, resting, origins, retired, effect, notes);
         var placed = new PlacedRows(run, keys, writes, rotations, new Lazy<KnownWriters>(() => KnownWriters.Of(run, keys)), IsRewritten(run), rows);
         var snapshots = new SnapshotRules(keys, notes);
-        var missing = new MissingParts(keys, resting, new CaptureMoments(run), notes);
+        var missing = new MissingParts(keys, resting, new CaptureMoments(run), notes, writes);
         foreach (var image in run.Disks)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -101,12 +101,14 @@ public sealed class EnvelopeChecker : IChecker
         // What cannot be read was reported when the rows were judged.
         var ignored = new AuditNotes();
         var newest = new NewestValues(keys.Ring, written, notes);
-        var before = new AnsweredBefore(run);
+        var before = new AnsweredBefore(run, keys);
         foreach (var state in run.Disks.SelectMany(image => ReplicaStates.Of(image, ignored)))
         {
             cancellationToken.ThrowIfCancellationRequested();
             newest.Judge(state, before.In(state));
         }
+
+        newest.Close();
     }
 
     /// <summary>Only a string is a row by itself that can be compared: where clients wrote none, there is nothing to miss.</summary>

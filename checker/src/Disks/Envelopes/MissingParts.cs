@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -15,7 +16,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 /// Parts of a node's data folder (spec §12.5) that every node has and a disk lacks: what is not there cannot be judged, and must not pass for sound. A copy of single
 /// files, which has none of the folder's marks, is taken for what it is.
 /// </summary>
-internal sealed class MissingParts(DiskKeys keys, RestingCaptures resting, CaptureMoments moments, AuditNotes notes)
+internal sealed class MissingParts(DiskKeys keys, RestingCaptures resting, CaptureMoments moments, AuditNotes notes, LogWrites? writes = null)
 {
     /// <summary>What a node at rest may have committed and not noted as applied yet.</summary>
     private const ulong InFlight = 64;
@@ -34,6 +35,8 @@ internal sealed class MissingParts(DiskKeys keys, RestingCaptures resting, Captu
             Missing(image, "its store (fsm.db)");
         if (log.Files.Count == 0)
             Missing(image, "its Raft log (wal)");
+        if (PebbleFolder.UnknownFormat(image) is var (marker, version))
+            notes.UnknownFormat("format-version", image, marker.Path, 0, $"Pebble format major version {version}");
         foreach (var name in PebbleFolder.Missing(image))
             Missing(image, name);
         var runs = log.Terms.Runs;
@@ -53,15 +56,23 @@ internal sealed class MissingParts(DiskKeys keys, RestingCaptures resting, Captu
         var last = runs.Count == 0 ? 0 : runs[^1].Last;
         var known = Math.Max(snapshot, log.Committed);
         var reached = Math.Max(Math.Max(applied, known), keys.SidecarOf(image)?.RaftAppliedIndex ?? 0);
-        if (log.Files.Count > 0 && last < reached)
+        if (log.Files.Count > 0 && Math.Max(last, Received(image, log)) < reached)
             Missing(image, $"the entries {last + 1} to {reached} of its Raft log, which it has applied");
-        if (resting.Contains(image) && applied > 0 && applied + InFlight < known)
+        if (resting.Contains(image) && applied > 0 && applied + InFlight + (writes?.IdleBetween(applied, known) ?? 0) < known)
             Missing(image, $"what its store wrote behind index {applied}: its log is committed, or its snapshots reach, up to {known}");
         if (log.NewestSnapshot > 1 && !image.Files.Any(file => SnapshotToken.Of(file)?.Index == log.NewestSnapshot))
             Missing(image, $"the Raft snapshot of index {log.NewestSnapshot}, of which its log tells");
         else if (log.NewestSnapshot > 1 && !image.Files.Any(file => SnapshotFile.IndexOf(file) == log.NewestSnapshot))
             Missing(image, $"the store's snapshot of index {log.NewestSnapshot}, which its Raft snapshot names");
     }
+
+    /// <summary>
+    /// The index of a leader's snapshot that the node stored, and perhaps restored, before it was stopped: its log does
+    /// not tell of it yet, and never had the entries. 0 if there is none.
+    /// </summary>
+    private static ulong Received(DiskImage image, WalLog log) => image.Files.Select(SnapshotFile.IndexOf).OfType<ulong>()
+        .Where(index => index > log.NewestSnapshot && !image.Files.Any(file => SnapshotToken.Of(file)?.Index == index))
+        .DefaultIfEmpty().Max();
 
     private void JudgeSmall(DiskImage image, DiskFile file)
     {

@@ -53,8 +53,10 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
         var envelope = new Envelope(row.Body);
         if (!Envelope.Fits(row.Body))
             Found(source, row, "envelope-short", $"has an envelope of {row.Body.Length} bytes");
-        else if (envelope.Version != Envelope.KnownVersion)
-            Found(source, row, "envelope-version", $"has an envelope of version {envelope.Version}");
+        else if (!envelope.HasStorageVersion && OpenedRow.Of(row, keys.Ring, written)?.Value is not null)
+            Found(source, row, "row-flags", "is marked as sealed, but holds a client's value in clear");
+        else if (!envelope.HasStorageVersion)
+            notes.UnknownFormat("envelope-version", source.Image, source.File.Path, row.Offset, $"storage envelope version {envelope.Version}");
         else if ((envelope.Flag & ~Envelope.Compressed) != 0)
             Found(source, row, "envelope-flag", $"has an envelope with the flag byte {envelope.Flag:x2}");
         else if (keys.Ring.Find(envelope.KeyId) is { } key)
@@ -110,7 +112,7 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
     /// </summary>
     private bool IsEnvelope(ReadOnlySpan<byte> bytes, StoredRow row)
     {
-        if (bytes.Length < Envelope.Overhead || bytes[0] != Envelope.KnownVersion || (bytes[1] & ~Envelope.Compressed) != 0)
+        if (bytes.Length < Envelope.Overhead || bytes[0] is not (Envelope.KnownVersion or Envelope.CompressingVersion) || (bytes[1] & ~Envelope.Compressed) != 0)
             return false;
         var envelope = new Envelope(bytes.ToArray());
         if (keys.Ring.Find(envelope.KeyId) is not { } key)

@@ -37,6 +37,12 @@ internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
             if (!file.Name.EndsWith(".snap", StringComparison.Ordinal))
                 continue;
             var token = SnapshotToken.Of(file);
+            if (token is null && SnapshotToken.LaterVersion(file) is { } version)
+            {
+                notes.UnknownFormat("format-version", image, file.Path, 0, $"snapshot token version {version}");
+                continue;
+            }
+
             if (token is null)
             {
                 notes.Doubt(new Finding("unreadable", $"the Raft snapshot {file.Name} of {image.Node} is damaged: what it says was not compared") { Node = image.Node, Capture = image.Label, File = file.Path, Offset = 0 });

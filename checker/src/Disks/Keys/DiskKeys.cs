@@ -25,10 +25,12 @@ internal sealed class DiskKeys : IDisposable
         {
             if (SidecarFile.Of(image) is { } file && SidecarReader.Read(file, out _) is { } sidecar)
                 Add(run, image, sidecar);
+            else
+                _isOneMissing |= SidecarFile.Of(image) is { } unread && SidecarReader.IsOfLaterVersion(unread);
         }
 
         var resting = new RestingCaptures(run);
-        _isOneMissing = run.Disks.Any(image => _moments.IsLast(image) && !resting.Contains(image) && !_sidecars.ContainsKey(image));
+        _isOneMissing |= run.Disks.Any(image => _moments.IsLast(image) && !resting.Contains(image) && !_sidecars.ContainsKey(image));
     }
 
     /// <summary>Every key that could be unwrapped.</summary>

@@ -40,6 +40,10 @@ public sealed class KeyRing : IDisposable
     /// <returns>False when it does not authenticate.</returns>
     public bool TryOpen(KnownKey key, Envelope envelope, ReadOnlySpan<byte> aad, out ReadOnlySpan<byte> plaintext)
     {
+        // What an envelope of an unknown version holds may mean something else.
+        plaintext = default;
+        if (!envelope.HasStorageVersion)
+            return false;
         if (TryOne(key, envelope, aad, out plaintext))
             return true;
         foreach (var other in _others)

@@ -20,6 +20,7 @@ internal sealed class LogWrites
 
     private readonly Dictionary<ulong, ulong> _indexes = [];
     private readonly Dictionary<UInt128, LoggedRow> _rows = [];
+    private readonly HashSet<ulong> _idle = [];
 
     /// <summary>The rows that the log tells of, by the digest of their key with its version.</summary>
     public IReadOnlyDictionary<UInt128, LoggedRow> Rows => _rows;
@@ -40,8 +41,10 @@ internal sealed class LogWrites
             {
                 if (requests.ContainsKey(entry.Index) || !committed.IsCommitted(entry) || !OpenedEntries.TryPlain(entry, keys, out var plain))
                     return;
+                if (EntryFormat.IsControl(plain))
+                    writes._idle.Add(entry.Index);
                 var found = WriteRequest.Of(plain.ToArray()).ToList();
-                requests[entry.Index] = versions is not null ? found : found.ConvertAll(request => request with { Rows = [], Reads = [] });
+                requests[entry.Index] = versions is not null ? found : found.ConvertAll(WithoutValues);
             });
             DiskWalk.Rows(image, ignored, source =>
             {
@@ -56,6 +59,15 @@ internal sealed class LogWrites
 
     /// <summary>The index at which a version was written, or null where that is not known for certain.</summary>
     public ulong? IndexOf(ulong commitTimestamp) => _indexes.TryGetValue(commitTimestamp, out var index) && index != 0 ? index : null;
+
+    /// <summary>
+    /// How many entries above one index and up to another need not move the applied index of a store: clock leases,
+    /// encryption entries, and requests that may have been refused.
+    /// </summary>
+    public ulong IdleBetween(ulong above, ulong last) => (ulong)_idle.Count(index => index > above && index <= last);
+
+    private static WriteRequest WithoutValues(WriteRequest request) =>
+        request with { Rows = [.. request.Rows.Select(row => row with { Value = null })] };
 
     /// <summary>A version that seems to have been written at two indexes tells nothing.</summary>
     private void Note(ulong commitTimestamp, ulong index)
@@ -81,19 +93,29 @@ internal sealed class LogWrites
             if (!isExact)
                 continue;
             Note(request.Commit, index);
-            var isSure = !request.Reads.Concat(request.Rows.Select(row => row.UserKey)).Any(key => changed.GetValueOrDefault(RowDigest.Of(key.Span)) > request.Start);
+            var isSure = request.Previous == 0 && !request.Reads.Concat(request.Rows.Select(row => row.UserKey))
+                .Any(key => changed.GetValueOrDefault(RowDigest.Of(key.Span)) > request.Start);
+            if (!isSure)
+                _idle.Add(index);
 
             // What the log does not hold any more may have been in the way, too.
-            var isCertain = versions?.HasAll(LoggedVersions.First, index) == true;
+            var isCertain = isSure && versions?.HasAll(LoggedVersions.First, index) == true;
             foreach (var row in request.Rows)
             {
                 var (key, value) = (RowDigest.Of(row.UserKey.Span), row.Value is { } text ? RowDigest.Of(text.Span) : (UInt128?)null);
-                changed[key] = request.Commit;
+                changed[key] = Math.Max(request.Commit, changed.GetValueOrDefault(key));
+                if (versions is null)
+                    continue;
 
                 // A request that is tried again is known by its rows, and writes nothing if it did the first time.
                 var isNew = written.Add((key, value));
-                if (isSure && IndexOf(request.Commit) == index && _rows.Count < Maximum)
-                    _rows[KeyOf(row.UserKey.Span, request.Commit)] = new LoggedRow(index, PrintableKey.Of(row.UserKey.Span), key, request.Commit, value) { IsCertain = isCertain && isNew };
+                if (IndexOf(request.Commit) != index || _rows.Count >= Maximum)
+                    continue;
+                _rows[KeyOf(row.UserKey.Span, request.Commit)] = new LoggedRow(index, PrintableKey.Of(row.UserKey.Span), key, request.Commit, value)
+                {
+                    IsCertain = isCertain && isNew,
+                    MayBeRefused = !isSure,
+                };
             }
         }
     }

@@ -10,4 +10,7 @@ internal sealed record LoggedRow(ulong Index, string Name, UInt128 UserKey, ulon
 {
     /// <summary>Whether nothing can have kept its entry from writing.</summary>
     public bool IsCertain { get; init; }
+
+    /// <summary>Whether the log shows a reason why its request may have written nothing: a conflict, or an earlier attempt.</summary>
+    public bool MayBeRefused { get; init; }
 }

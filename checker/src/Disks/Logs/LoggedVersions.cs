@@ -59,6 +59,9 @@ internal sealed class LoggedVersions
         return from >= 0 && to >= 0 && (ulong)(to - from) == last - first;
     }
 
+    /// <summary>The last index that any log holds.</summary>
+    public ulong Last => _entries.Keys.LastOrDefault();
+
     /// <summary>Whether versions can only be told by a log that is held from its beginning.</summary>
     public bool NeedsBeginning => _open.Count > 0;
 
@@ -66,7 +69,7 @@ internal sealed class LoggedVersions
     public bool MayHaveWritten(StoredRow row)
     {
         var version = row.CommitTimestamp;
-        return row.UserKey.Span.StartsWith(OfTransactions) || _rows.Contains((version, RowDigest.Of(row.UserKey.Span)))
+        return row.IsRouteCatalog || row.UserKey.Span.StartsWith(OfTransactions) || _rows.Contains((version, RowDigest.Of(row.UserKey.Span)))
             || (NeedsBeginning && _open.GetViewBetween(version - Math.Min(version, _requests), version).Count > 0);
     }
 
@@ -85,7 +88,7 @@ internal sealed class LoggedVersions
     {
         if (entry.Type != 0 || entry.Data.IsEmpty)
             return true;
-        if (!OpenedEntries.TryPlain(entry, keys, out var plain))
+        if (!OpenedEntries.TryPlain(entry, keys, out var plain) || EntryFormat.Unknown(plain) is not null)
             return false;
         if (plain.IsEmpty || plain[0] > 1)
             return plain.IsEmpty || plain[0] <= LastOpcode;

@@ -12,6 +12,27 @@ internal static class OpenedEntries
     public static EncryptionEntry? EncryptionOf(WalEntry entry, DiskKeys keys) =>
         TryPlain(entry, keys, out var plain) ? EncryptionEntry.Parse(plain) : null;
 
+    /// <summary>Whether an entry has a format that is not known, at any level: it may have done anything.</summary>
+    public static bool IsOfUnknownFormat(WalEntry entry, DiskKeys keys) =>
+        UnknownFraming(entry, keys) is not null || (TryPlain(entry, keys, out var plain) && EntryFormat.Unknown(plain) is not null);
+
+    /// <summary>Names the unknown version of an entry's framing or of its raft envelope; null if it has none.</summary>
+    public static string? UnknownFraming(WalEntry entry, DiskKeys keys)
+    {
+        if (entry.Type != 0 || entry.Data.IsEmpty)
+            return null;
+        if (!RaftPayload.TryParse(entry.Data, out var payload))
+            return entry.Data.Span[0] > RaftPayload.LastFraming ? $"proposal framing version {entry.Data.Span[0]}" : null;
+        if (keys.RaftCutover == 0 || entry.Index <= keys.RaftCutover || !Envelope.Fits(payload.Body))
+            return null;
+
+        // The version of an envelope stands where a clear entry has its opcode. An envelope goes on with a raft key's id.
+        var envelope = new Envelope(payload.Body);
+        return envelope.Version > Envelope.KnownVersion && keys.Ring.Find(envelope.KeyId) is { Purpose: KeyPurpose.Raft }
+            ? $"raft envelope version {envelope.Version}"
+            : null;
+    }
+
     /// <summary>The FSM bytes of a proposal, valid until the next envelope is opened; false when it is none or cannot be opened.</summary>
     public static bool TryPlain(WalEntry entry, DiskKeys keys, out ReadOnlySpan<byte> plain)
     {
@@ -22,7 +43,7 @@ internal static class OpenedEntries
         if (keys.RaftCutover == 0 || entry.Index <= keys.RaftCutover)
             return true;
         var envelope = new Envelope(payload.Body);
-        return Envelope.Fits(payload.Body) && keys.Ring.Find(envelope.KeyId) is { } key
+        return Envelope.Fits(payload.Body) && envelope.Version == Envelope.KnownVersion && keys.Ring.Find(envelope.KeyId) is { } key
             && keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out plain);
     }
 }

@@ -13,6 +13,9 @@ internal sealed class Rotations(CommittedLog committed)
 {
     private readonly Dictionary<KeyPurpose, ImmutableArray<(ulong Index, ulong Term, uint Key)>> _ofPurpose = [];
 
+    /// <summary>The first entry of an unknown format. It may be a rotation, so from there on no key is known to be retired.</summary>
+    private ulong _firstUnknown = ulong.MaxValue;
+
     public static Rotations Of(RunRecord run, DiskKeys keys, CommittedLog committed)
     {
         // What cannot be read here is reported by the checkers that judge it.
@@ -23,6 +26,9 @@ internal sealed class Rotations(CommittedLog committed)
         {
             DiskWalk.Entries(image, ignored, entry =>
             {
+                if (entry.Index < rotations._firstUnknown && OpenedEntries.IsOfUnknownFormat(entry, keys))
+                    rotations._firstUnknown = entry.Index;
+
                 // Of several entries at an index that may yet be committed that of the highest term is the likeliest.
                 if (!committed.IsLost(entry) && OpenedEntries.EncryptionOf(entry, keys) is { Kind: EncryptionEntryKind.Rotation } rotation && !(found.TryGetValue(entry.Index, out var known) && known.Term >= entry.Term))
                     found[entry.Index] = (entry.Term, rotation.Purpose, rotation.KeyId);
@@ -37,8 +43,9 @@ internal sealed class Rotations(CommittedLog committed)
     /// <summary>The index of the first rotation of a purpose, 0 if no log holds one.</summary>
     public ulong First(KeyPurpose purpose) => _ofPurpose.TryGetValue(purpose, out var rotations) ? rotations[0].Index : 0;
 
-    /// <summary>The last rotation of a purpose, null if no log holds one.</summary>
-    public (ulong Index, ulong Term, uint Key)? Last(KeyPurpose purpose) => _ofPurpose.TryGetValue(purpose, out var rotations) ? rotations[^1] : null;
+    /// <summary>The last rotation of a purpose, null if no log holds one or it is not known to be the last.</summary>
+    public (ulong Index, ulong Term, uint Key)? Last(KeyPurpose purpose) =>
+        _firstUnknown == ulong.MaxValue && _ofPurpose.TryGetValue(purpose, out var rotations) ? rotations[^1] : null;
 
     /// <summary>The rotation that brought a key, null if no log holds it.</summary>
     public (ulong Index, ulong Term, uint Key)? Of(KnownKey key) =>
@@ -49,7 +56,7 @@ internal sealed class Rotations(CommittedLog committed)
     /// <param name="index">An index of the log: what stands there was sealed after every rotation below it.</param>
     public (ulong Index, ulong Term, uint Key)? Retired(KnownKey key, ulong index)
     {
-        if (!_ofPurpose.TryGetValue(key.Purpose, out var rotations))
+        if (index > _firstUnknown || !_ofPurpose.TryGetValue(key.Purpose, out var rotations))
             return null;
         (ulong Index, ulong Term, uint Key)? retired = null;
         foreach (var rotation in rotations.Where(rotation => rotation.Index < index))

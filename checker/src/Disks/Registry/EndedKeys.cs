@@ -7,6 +7,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Registry;
 internal sealed class EndedKeys
 {
     private readonly HashSet<(string Node, uint KeyId)> _ended = [];
+    private readonly Func<string, uint, bool> _isDropped = (_, _) => false;
 
     /// <param name="run">Tells whether any key was to be ended.</param>
     /// <param name="keys">Tell which keys a node still has.</param>
@@ -15,17 +16,18 @@ internal sealed class EndedKeys
     {
         if (!KeyRetirement.IsIn(run.Timeline))
             return;
+        _isDropped = (node, key) => run.Disks.Any(image => image.Node == node && !keys.IsListed(image, key));
         foreach (var node in states.GroupBy(state => state.Image.Node, StringComparer.Ordinal))
         {
             var newest = node.OrderBy(state => state.Index).ThenBy(state => !state.IsSnapshot).Last();
             var gone = node.SelectMany(state => state.Rows.Keys).Select(row => row.KeyId).Distinct().Where(key => !newest.Has(key));
-            _ended.UnionWith(gone.Where(key => run.Disks.Any(image => image.Node == node.Key && !keys.IsListed(image, key))).Select(key => (node.Key, key)));
+            _ended.UnionWith(gone.Where(key => _isDropped(node.Key, key)).Select(key => (node.Key, key)));
         }
     }
 
     /// <summary>Whether a node's registry may show rows of a key that is there no more.</summary>
     public bool Contains(string node, uint keyId) => _ended.Contains((node, keyId));
 
-    /// <summary>Whether a state lacks the rows of a key because it was ended.</summary>
-    public bool AreGone(RegistryState state, uint keyId) => Contains(state.Image.Node, keyId) && !state.Has(keyId);
+    /// <summary>Whether a state lacks the rows of a key because it was ended. No state from before that need be left.</summary>
+    public bool AreGone(RegistryState state, uint keyId) => _isDropped(state.Image.Node, keyId) && !state.Has(keyId);
 }

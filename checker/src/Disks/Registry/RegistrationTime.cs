@@ -15,13 +15,25 @@ internal sealed class RegistrationTime(RunRecord run)
     /// </summary>
     public bool WasEnough(DiskImage image)
     {
-        var begin = run.Timeline.Where(happened => IsBeginning(happened, image.Node)).Select(happened => happened.Time).DefaultIfEmpty(long.MinValue).Max();
-        if (run.Timeline.Any(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.WritersRegistered } && happened.Time >= begin && happened.Nodes.Contains(image.Node)))
-            return true;
+        var begin = Begin(image);
+        return HasPassed(image) || run.Timeline.Any(happened =>
+            happened is { Kind: RunEventKind.Note, Name: RunNote.WritersRegistered } && happened.Time >= begin && happened.Nodes.Contains(image.Node));
+    }
+
+    /// <summary>
+    /// The same by the time alone. A node need not report its present epoch, so what its leader said may have been about
+    /// the registration of an earlier one.
+    /// </summary>
+    public bool HasPassed(DiskImage image)
+    {
+        var begin = Begin(image);
         var end = run.Timeline.FirstOrDefault(happened => happened.Name == RunNote.CaptureBegins && happened.Time >= begin)
             ?? run.Timeline.FirstOrDefault(happened => happened.Kind == RunEventKind.Capture && happened.Name == image.Label);
         return end is null || begin == long.MinValue || end.Time - begin >= Enough.Ticks * 100;
     }
+
+    private long Begin(DiskImage image) =>
+        run.Timeline.Where(happened => IsBeginning(happened, image.Node)).Select(happened => happened.Time).DefaultIfEmpty(long.MinValue).Max();
 
     private static bool IsBeginning(RunEvent happened, string node) => happened.Kind switch
     {

@@ -1,9 +1,11 @@
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Entries;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -32,6 +34,8 @@ public sealed class RegistryChecker : IChecker
                 else
                     ReadRows(source, new StoreMeta(), notes);
             });
+            if (PebbleRegistry(image) is { } store)
+                states.Add(store);
         }
 
         states.RemoveAll(state => state.IsPart);
@@ -83,9 +87,23 @@ public sealed class RegistryChecker : IChecker
         var resting = new RestingCaptures(run);
         var time = new RegistrationTime(run);
         foreach (var image in run.Disks.Where(resting.Contains))
-            rules.JudgeRest(image, writers, time.WasEnough(image));
+            rules.JudgeRest(image, writers, time.WasEnough(image), time.HasPassed(image));
         foreach (var late in run.Timeline.Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.NotRegistered }))
             notes.Doubt(new Finding("registry-late", $"{late.Nodes[0]} did not come to be registered as a writer while the run waited for it: {late.Detail}") { Node = late.Nodes[0] });
+    }
+
+    /// <summary>The registry in a Pebble store, whose files were each read before.</summary>
+    private static RegistryState? PebbleRegistry(DiskImage image)
+    {
+        if (PebbleState.Of(image, new AuditNotes()) is not { } rows)
+            return null;
+        var meta = new StoreMeta();
+        foreach (var row in rows.Where(row => row.Kind == RowKind.Meta))
+            meta.Take(row);
+        var writers = rows.Where(row => row.Kind == RowKind.Registry).Select(RegistryRow.Parse).OfType<RegistryRow>();
+        return meta.AppliedIndex is { } index
+            ? new RegistryState(image, "fsm.db", index, writers.ToDictionary(row => (row.KeyId, row.Node))) { MayBeAhead = true }
+            : null;
     }
 
     private static RegistryState ReadState(RowSource source, AuditNotes notes)

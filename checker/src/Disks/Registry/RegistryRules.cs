@@ -53,7 +53,9 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         var ordered = states.OrderBy(state => state.Index).ThenBy(state => !state.IsSnapshot).ToList();
         for (var i = 1; i < ordered.Count; i++)
         {
-            var (before, after) = (ordered[i - 1], ordered[i]);
+            var (before, after) = (ordered.Take(i).LastOrDefault(state => !state.MayBeAhead), ordered[i]);
+            if (before is null)
+                continue;
             foreach (var (key, row) in before.Rows)
             {
                 if (!after.Rows.TryGetValue(key, out var later))
@@ -88,7 +90,8 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     {
         foreach (var state in states)
         {
-            foreach (var row in state.Rows.Values.Where(row => writers.BroughtAt(row.KeyId) is { } brought && brought <= state.Index && log.HasAll(brought, state.Index) && !writers.IsLogged(row.KeyId, row.Node, row.LastSeen)))
+            var reach = state.MayBeAhead ? Math.Max(state.Index, log.Last) : state.Index;
+            foreach (var row in state.Rows.Values.Where(row => writers.BroughtAt(row.KeyId) is { } brought && brought <= state.Index && log.HasAll(brought, reach) && !writers.IsLogged(row.KeyId, row.Node, row.LastSeen)))
                 Found(state, row, "registry-not-logged", $"lists {Describe(row)} in epoch {row.LastSeen}, which no entry of the log registers, though all of them since that key came are there");
         }
     }
@@ -129,7 +132,8 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     /// <param name="image">The node's disk.</param>
     /// <param name="writers">All that registered.</param>
     /// <param name="hadTime">Whether the node had the time to register under its newest key.</param>
-    public void JudgeRest(DiskImage image, KnownWriters writers, bool hadTime)
+    /// <param name="hadTimeAgain">The same for a node that an earlier epoch has registered; by default the same answer.</param>
+    public void JudgeRest(DiskImage image, KnownWriters writers, bool hadTime, bool? hadTimeAgain = null)
     {
         if (keys.SidecarOf(image) is not { } sidecar)
             return;
@@ -149,7 +153,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             }
             else if (lastSeen < key.LocalEpoch && IsActive(sidecar, id))
             {
-                Unregistered(image, raftId, id, hadTime, $"{raftId} is in epoch {key.LocalEpoch} under the active key {id}, but only epoch {lastSeen} is registered");
+                Unregistered(image, raftId, id, hadTimeAgain ?? hadTime, $"{raftId} is in epoch {key.LocalEpoch} under the active key {id}, but only epoch {lastSeen} is registered");
             }
             else if (lastSeen > key.LocalEpoch)
             {

@@ -21,6 +21,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
     {
         var seen = new HashSet<UInt128>();
         var entries = new HashSet<ulong>();
+        var requests = new HashSet<ulong>();
         foreach (var row in state.Read().Where(row => row.Kind == RowKind.Version))
         {
             var digest = RowDigest.OfKey(row);
@@ -29,15 +30,17 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
             notes.Count("rows-compared-with-log");
             seen.Add(digest);
             entries.Add(logged.Index);
+            requests.Add(logged.Commit);
             if (RowMeaning.Of(row, ring) is { } meaning && (meaning.Tombstone ? logged.Plaintext is not null : meaning.Plaintext != logged.Plaintext))
                 Found(state, logged, row.Offset, $"holds something else as version {logged.Commit} of {logged.Name} than entry {logged.Index} of the log writes");
         }
 
         // An entry of which no row is there may have written nothing, for a reason that the log does not show.
-        if (!state.Meta.RetainsAll)
-            return;
         JudgeAbsent(state, entries);
-        var missing = writes.Rows.Where(row => row.Value.Index <= state.Index && entries.Contains(row.Value.Index) && !seen.Contains(row.Key) && !told.Contains(row.Key)).Select(row => row.Value).ToList();
+        var missing = writes.Rows.Where(row => !seen.Contains(row.Key) && !told.Contains(row.Key)).Select(row => row.Value)
+            .Where(row => row.Index <= state.Index && state.Meta.Retains(row.Commit))
+            .Where(row => row.MayBeRefused ? requests.Contains(row.Commit) : entries.Contains(row.Index))
+            .ToList();
         var older = missing.Exists(row => row.Plaintext is null) ? OldestVersions(state) : [];
         foreach (var logged in missing.Where(row => row.Plaintext is { } text ? text != Nothing : older.GetValueOrDefault(row.UserKey, ulong.MaxValue) < row.Commit))
             Found(state, logged, offset: null, $"does not hold version {logged.Commit} of {logged.Name}, which entry {logged.Index} of the log writes, though it holds other rows of that entry");
@@ -46,7 +49,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
     /// <summary>Entries that left nothing, though nothing in the log was in their way: a part of the store may have been lost, of all nodes alike.</summary>
     private void JudgeAbsent(ReplicaState state, HashSet<ulong> entries)
     {
-        var absent = writes.Rows.Where(row => !told.Contains(row.Key)).Select(row => row.Value)
+        var absent = writes.Rows.Where(row => !told.Contains(row.Key)).Select(row => row.Value).Where(row => state.Meta.Retains(row.Commit))
             .Where(row => row.IsCertain && row.Index <= state.Index && row.Plaintext is { } text && text != Nothing && !entries.Contains(row.Index)).ToList();
         if (absent.Count == 0)
             return;

@@ -19,7 +19,7 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
     {
         foreach (var node in states.GroupBy(state => (state.Node, state.Label)))
         {
-            if (node.FirstOrDefault(state => !state.IsSnapshot) is not { Meta.RetainsAll: true } store)
+            if (node.FirstOrDefault(state => !state.IsSnapshot) is not { } store)
                 continue;
             foreach (var snapshot in node.Where(state => state.IsSnapshot && state.Index <= store.Index))
                 Compare(snapshot, store);
@@ -39,7 +39,7 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
                 there = held.MoveNext();
             if (!there || !held.Current.Key.Span.SequenceEqual(row.Key.Span))
             {
-                if (row.Header.IsTombstone)
+                if (row.Header.IsTombstone || row.IsRouteCatalog || !store.Meta.Retains(row.CommitTimestamp))
                     continue;
                 if (versions.Contains(row.CommitTimestamp))
                     Found(snapshot, store, row, "and its store does not have it any more");

@@ -16,7 +16,6 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
     /// <summary>The rows that differ, by the digest of their key.</summary>
     public HashSet<UInt128> Different { get; } = [];
 
-    private readonly ulong _retained = Math.Max(one.Meta.MinimumRetainedTimestamp ?? 0, other.Meta.MinimumRetainedTimestamp ?? 0);
 
     private readonly ulong _appliedByBoth = one.Index == other.Index
         ? ulong.MaxValue
@@ -69,7 +68,7 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
 
     private void Missing(StoredRow row, ReplicaState has, ReplicaState lacks)
     {
-        if (row.Kind == RowKind.Version && (row.CommitTimestamp < _retained || row.CommitTimestamp > _appliedByBoth))
+        if (row.Kind == RowKind.Version && (!lacks.Meta.Retains(row.CommitTimestamp) || row.CommitTimestamp > _appliedByBoth || row.IsRouteCatalog))
             return;
         if (row.Kind != RowKind.Version && one.Index != other.Index)
             return;

@@ -15,13 +15,24 @@ internal readonly record struct RowMeaning(bool Tombstone, ulong ExpireAt, UInt1
             return new RowMeaning(Tombstone: false, 0, RowDigest.Of(row.Value.Span));
         var header = row.Header;
         if (!header.IsSealed)
-            return new RowMeaning(header.IsTombstone, header.ExpireAt, RowDigest.Of(row.Body.Span));
+            return new RowMeaning(header.IsTombstone, header.ExpireAt, Digest(row, row.Body.Span));
         var envelope = new Envelope(row.Body);
         if (!Envelope.Fits(row.Body) || ring.Find(envelope.KeyId) is not { } key)
             return null;
         var bound = AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]);
         return ring.TryOpen(key, envelope, bound, out var plain) && CompressedBody.TryUnpack(envelope, ref plain)
-            ? new RowMeaning(Tombstone: false, header.ExpireAt, RowDigest.Of(plain))
+            ? new RowMeaning(Tombstone: false, header.ExpireAt, Digest(row, plain))
             : null;
+    }
+
+    /// <summary>
+    /// A transaction's lock is version ‖ BE8 start ‖ BE8 expiry ‖ …, and each node takes the expiry from its own clock.
+    /// </summary>
+    private static UInt128 Digest(StoredRow row, ReadOnlySpan<byte> plain)
+    {
+        const int ExpiryStart = 9, ExpiryEnd = 17;
+        return row.Key.Span.StartsWith("!txn|lock|"u8) && plain.Length >= ExpiryEnd
+            ? RowDigest.Of([.. plain[..ExpiryStart], .. plain[ExpiryEnd..]])
+            : RowDigest.Of(plain);
     }
 }

@@ -32,7 +32,11 @@ internal sealed class ExpectedSidecar
             expected._held.BeginLog();
             DiskWalk.Entries(image, ignored, (log, entry) =>
             {
-                expected._held.Take(log, entry);
+                // An entry of an unknown format may have changed the keys: the log is not known there.
+                if (OpenedEntries.IsOfUnknownFormat(entry, keys))
+                    expected._held.BeginLog();
+                else
+                    expected._held.Take(log, entry);
                 if (!entries.ContainsKey(entry.Index) && committed.IsCommitted(entry) && OpenedEntries.EncryptionOf(entry, keys) is { Kind: not EncryptionEntryKind.Registration } found)
                     entries[entry.Index] = found;
             });
@@ -65,6 +69,10 @@ internal sealed class ExpectedSidecar
 
     private void Apply(ulong index, EncryptionEntry entry)
     {
+        // Only the first bootstrap takes effect.
+        if (entry.Kind == EncryptionEntryKind.Bootstrap && _applied != 0)
+            return;
+
         // A rotation may stand where no log reaches.
         _storage = _storage is { } storage && _held.Hold(storage.Index, index) ? storage : null;
         _raft = _raft is { } raft && _held.Hold(raft.Index, index) ? raft : null;

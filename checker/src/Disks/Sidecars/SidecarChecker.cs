@@ -1,9 +1,12 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Registry;
+using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Snapshots;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Sidecars;
@@ -32,14 +35,28 @@ public sealed class SidecarChecker : IChecker
             return new CheckResult(Name, Verdict.Unknown, [new Finding("no-sidecar", "no disk holds a sidecar, though keys were bootstrapped") { IsDoubt = true }], looked);
 
         // A node that is down or behind may lawfully differ; only nodes that had come to rest must agree.
-        findings.AddRange(Disagreements(run, read, [.. last.Where(rest.Contains)], bootstrapped));
+        var excuses = last.Select(image => (Image: image, Why: rest.WhyNot(image) ?? WhyBehind(run, image))).ToList();
+        findings.AddRange(Disagreements(run, read, [.. excuses.Where(node => node.Why is null).Select(node => node.Image)], bootstrapped));
         var doubts = findings.Where(finding => finding.IsDoubt).ToList();
         findings.RemoveAll(finding => finding.IsDoubt);
-        doubts.AddRange(last.Where(image => !rest.Contains(image)).GroupBy(image => rest.WhyNot(image), StringComparer.Ordinal).Select(Unrested));
+        doubts.AddRange(excuses.Where(node => node.Why is not null).GroupBy(node => node.Why, node => node.Image, StringComparer.Ordinal).Select(Unrested));
         if (read.Count > 0 && run.Kek.Length != KeyWrap.KeySize)
             doubts.Add(new Finding("no-kek", "without the KEK no wrapped key can be opened") { IsDoubt = true });
         var verdict = findings.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
         return new CheckResult(Name, verdict, [.. findings, .. doubts], looked);
+    }
+
+    /// <summary>A node gets its sidecar with the bootstrap. One whose log and snapshots end before that owes none yet.</summary>
+    private static string? WhyBehind(RunRecord run, DiskImage image)
+    {
+        if (HasSidecar(image))
+            return null;
+        using var keys = new DiskKeys(run);
+        var writers = KnownWriters.Of(run, keys);
+        var bootstrap = keys.Ring.Keys.Select(key => writers.BroughtAt(key.Id)).Min();
+        var log = DiskWalk.Entries(image, new AuditNotes(), _ => { });
+        var reached = Math.Max(log.Committed, image.Files.Max(SnapshotFile.IndexOf) ?? 0);
+        return reached > 0 && reached < bootstrap ? $"its disk ends at index {reached}, before the keys came with index {bootstrap}" : null;
     }
 
     private static IEnumerable<Finding> Disagreements(RunRecord run, List<FoundSidecar> read, List<DiskImage> resting, bool bootstrapped)
@@ -97,15 +114,14 @@ public sealed class SidecarChecker : IChecker
             read.Add(new FoundSidecar(image, file, sidecar));
         }
 
-        findings.AddRange(Unread(unread, read.Count > 0));
+        findings.AddRange(Unread(unread));
         return read;
     }
 
-    /// <summary>Where all sidecars are of a later version than the specification knows, that is no fault of the nodes.</summary>
-    private static IEnumerable<Finding> Unread(List<(DiskImage Image, DiskFile File, string Error)> unread, bool isAnyRead)
+    /// <summary>A sidecar of a later version than the specification knows is no fault of its node.</summary>
+    private static IEnumerable<Finding> Unread(List<(DiskImage Image, DiskFile File, string Error)> unread)
     {
-        var isLater = !isAnyRead && unread.TrueForAll(found => SidecarReader.IsOfLaterVersion(found.File));
-        return unread.Select(found => isLater
+        return unread.Select(found => SidecarReader.IsOfLaterVersion(found.File)
             ? About(found.Image, found.File, "sidecar-version", $"the sidecar of {found.Image.Node} is of a later version than is read here: {found.Error}", "version") with { IsDoubt = true }
             : About(found.Image, found.File, "sidecar-illegal", $"the sidecar of {found.Image.Node} cannot be read: {found.Error}") with { Offset = SidecarPlace.OfDamage(found.File) });
     }

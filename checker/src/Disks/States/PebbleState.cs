@@ -22,9 +22,13 @@ internal static class PebbleState
     {
         var rows = new SortedDictionary<ReadOnlyMemory<byte>, (ulong Sequence, StoredRow? Row)>(ByBytes);
         var isPart = false;
+
+        // A compaction may set the sequence numbers in a table to 0, so what a flushed log still holds would seem newer.
+        HashSet<DiskFile> flushed = [];
+        DiskWalk.Guard(image, notes, "fsm.db", () => flushed = PebbleFolder.MissingContent(image).Any() ? [] : PebbleFolder.FlushedLogs(image));
         var isRead = DiskWalk.Rows(image, notes, source =>
         {
-            if (source is PebbleRows pebble)
+            if (source is PebbleRows pebble && !flushed.Contains(source.File))
                 isPart |= !TryMerge(pebble, rows) || pebble.Damage.Any();
         });
         return rows.Count == 0 || isPart || !isRead ? null : [.. rows.Values.Where(entry => entry.Row is not null).Select(entry => entry.Row!)];

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Pebble;
 
 namespace Elastickv.Jepsen.Checker.Disks.States;
 
-/// <summary>Pebble numbers the operations of a store one after the other: where its logs skip numbers, something was lost.</summary>
+/// <summary>Pebble numbers the operations of a store one after the other: where its live logs skip numbers, something was lost.</summary>
 internal static class StoreGaps
 {
     /// <summary>The numbers that no log has between those that the logs have: the first, and the one behind the last.</summary>
@@ -12,7 +12,8 @@ internal static class StoreGaps
     public static IEnumerable<(ulong First, ulong End)> Of(DiskImage image)
     {
         var next = 0UL;
-        foreach (var file in image.Files.Where(file => Places.Of(file.Path) == Place.Store && RowSources.IsPebbleLog(file)).OrderBy(file => file.Name, StringComparer.Ordinal))
+        var flushed = PebbleFolder.FlushedLogs(image);
+        foreach (var file in image.Files.Where(file => Places.Of(file.Path) == Place.Store && RowSources.IsPebbleLog(file) && !flushed.Contains(file)).OrderBy(file => file.Name, StringComparer.Ordinal))
         {
             foreach (var batch in new LogFile(file).Batches().Where(batch => batch.Count > 0))
             {

@@ -1,6 +1,9 @@
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Values;
@@ -10,7 +13,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Values;
 /// holds, has applied everything that was answered before, if there are enough logs: what was answered is in those of a majority. Captures of a cluster that
 /// was still at work are of no one moment.
 /// </summary>
-internal sealed class AnsweredBefore(RunRecord run)
+internal sealed class AnsweredBefore(RunRecord run, DiskKeys? keys = null)
 {
     private readonly RestingCaptures _resting = new(run);
     private readonly Dictionary<string, ulong> _lastProposal = new(StringComparer.Ordinal);
@@ -29,6 +32,10 @@ internal sealed class AnsweredBefore(RunRecord run)
         return logs.Count >= run.Nodes.Length - (run.Nodes.Length / 2) && logs.TrueForAll(image => _resting.IsOfRest(image));
     }
 
+    /// <summary>Clock leases go on after the last write, and a store need not note them as applied.</summary>
+    private bool IsControl(WalEntry entry) =>
+        keys is not null && OpenedEntries.TryPlain(entry, keys, out var plain) && EntryFormat.IsControl(plain);
+
     /// <summary>The highest index of a proposal in any log of a capture; out of reach when a log cannot be read.</summary>
     private ulong LastProposal(string label)
     {
@@ -40,7 +47,7 @@ internal sealed class AnsweredBefore(RunRecord run)
         {
             DiskWalk.Entries(image, notes, entry =>
             {
-                if (entry.Type == 0 && RaftPayload.TryParse(entry.Data, out var payload) && payload.Framing == RaftPayload.Proposal)
+                if (entry.Type == 0 && RaftPayload.TryParse(entry.Data, out var payload) && payload.Framing == RaftPayload.Proposal && !IsControl(entry))
                     last = Math.Max(last, entry.Index);
             });
         }

@@ -12,18 +12,33 @@ namespace Elastickv.Jepsen.Checker.Disks.Values;
 /// </summary>
 internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNotes notes)
 {
+    private readonly PartFinder _parts = new(ring, written);
+
     /// <param name="state">A whole state of a node's store.</param>
     /// <param name="answeredBefore">What was answered before this place in the history is in the state; null if only its own values tell.</param>
     public void Judge(ReplicaState state, long? answeredBefore)
     {
         var newest = new Dictionary<string, (StoredRow Row, WrittenValue? Value)>(StringComparer.Ordinal);
         var ledger = new VersionLedger(state, written, notes);
+        var parts = new PartLedger(_parts, ledger, notes);
+        var retained = new RetainedWrites(state);
         var horizon = answeredBefore ?? -1;
-        foreach (var row in state.Read())
+        foreach (var row in state.Read().Where(row => row.Kind == RowKind.Version))
         {
             if (OpenedRow.Of(row, ring, written) is not { } opened)
+            {
+                retained.Take(row, value: null);
+                foreach (var part in parts.Add(row))
+                {
+                    horizon = Math.Max(horizon, part.Invoked ?? -1);
+                    retained.Take(row, part);
+                }
+
                 continue;
+            }
+
             horizon = Math.Max(horizon, opened.Value?.Invoked ?? -1);
+            retained.Take(row, opened.Value);
             if (opened.Value is { } booked)
                 ledger.Add(row, booked, opened.Length);
             else if (!row.Header.IsTombstone)
@@ -32,7 +47,10 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
                 newest[opened.Key] = (row, opened.Value);
         }
 
-        ledger.Close(newest.Keys, horizon);
+        ledger.Close(newest.Keys, horizon, retained);
+        parts.Close(horizon, retained);
+        if (retained.MayHaveDropped && horizon >= 0)
+            notes.NotApplicable("old-versions", $"{state.Node} may have dropped versions below its retention mark; only newer ones were demanded");
         foreach (var (key, (row, value)) in newest)
         {
             if (value is not null && row.Header.ExpireAt == 0)
@@ -40,8 +58,11 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
         }
 
         foreach (var key in written.ObservedKeys.Where(key => !newest.ContainsKey(key)))
-            JudgeMissing(state, key, horizon);
+            JudgeMissing(state, key, horizon, retained);
     }
+
+    /// <summary>Says which values had no ledger; to be called after all states were judged.</summary>
+    public void Close() => _parts.Report(notes);
 
     private void Compare(ReplicaState state, string key, StoredRow row, WrittenValue value, long horizon)
     {
@@ -61,10 +82,10 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
         });
     }
 
-    /// <summary>Versions may be dropped once a node retains no old ones any more; before that a key that was written has one.</summary>
-    private void JudgeMissing(ReplicaState state, string key, long horizon)
+    /// <summary>A key that was written has a version, unless the node need not retain that write.</summary>
+    private void JudgeMissing(ReplicaState state, string key, long horizon, RetainedWrites retained)
     {
-        if (!state.Meta.RetainsAll || Last(key, horizon) is not { } last)
+        if (Last(key, horizon) is not { } last || !retained.Includes(last.Value))
             return;
         notes.Violation(new Finding("lost-value", $"{state.Node} holds no version of {key}, though operation {last.Begin} {(last.IsRead ? "read" : "wrote")} a value and the node applied what came later")
         {

@@ -23,7 +23,8 @@ internal readonly record struct OpenedRow(string Key, WrittenValue? Value, int L
         return StringValue.TryValue(plain, out var value) ? new OpenedRow(key, written.Find(key, value), value.Length) : new OpenedRow(key, Value: null, 0);
     }
 
-    private static bool TryOpen(StoredRow row, KeyRing ring, out ReadOnlySpan<byte> plain)
+    /// <summary>The plaintext of a sealed row, valid until the next envelope is opened.</summary>
+    public static bool TryOpen(StoredRow row, KeyRing ring, out ReadOnlySpan<byte> plain)
     {
         plain = default;
         var envelope = new Envelope(row.Body);

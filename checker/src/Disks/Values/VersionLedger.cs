@@ -36,16 +36,16 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
     }
 
     /// <summary>Demands every value that was acknowledged before a place in the history, of keys that the store has.</summary>
-    public void Close(IEnumerable<string> keys, long horizon)
+    public void Close(IEnumerable<string> keys, long horizon, RetainedWrites retained)
     {
-        // Once a node retains no old versions, they may be gone.
-        if (!state.Meta.RetainsAll)
-            return;
-        foreach (var value in keys.Where(key => !_unclear.Contains(key)).SelectMany(written.ValuesOf).Where(value => value.Acknowledged < horizon && !_first.ContainsKey(value)))
+        // Deleting a key of any type may leave a tombstone where its string would be.
+        var values = keys.Where(key => !_unclear.Contains(key)).SelectMany(written.ValuesOf).Where(value => value.IsWhole);
+        foreach (var value in values.Where(value => value.Acknowledged < horizon && !_first.ContainsKey(value) && retained.Includes(value)))
             Found("lost-version", value, row: null, "though the write was acknowledged and the node applied what came later");
     }
 
-    private void Found(string kind, WrittenValue value, StoredRow? row, string why) => notes.ViolationOfKey(kind, state.Node, value.Key, () => new Finding(
+    /// <summary>Reports a value, with the version that holds it or as one that no version holds.</summary>
+    public void Found(string kind, WrittenValue value, StoredRow? row, string why) => notes.ViolationOfKey(kind, state.Node, value.Key, () => new Finding(
         kind, row is null ? $"{state.Node} holds no version of {value.Key} with the value of operation {value.Invoked}, {why}"
             : $"{state.Node} holds the value of operation {value.Invoked} as version {row.CommitTimestamp} of {value.Key}, {why}")
     {

@@ -19,6 +19,8 @@ internal sealed class AuditNotes(string checker = "")
     private readonly Dictionary<(string Kind, string? Node), long> _seen = [];
     private readonly HashSet<(string Kind, string Node, string Key)> _keys = [];
     private readonly HashSet<(DiskImage Image, string What, uint KeyId)> _keysNotKnown = [];
+    private readonly HashSet<(string Node, string Format)> _unknownFormats = [];
+    private readonly List<Untested> _notTested = [];
     private readonly SortedDictionary<string, long> _looked = new(StringComparer.Ordinal);
 
     /// <summary>Something that must not be: the verdict becomes invalid.</summary>
@@ -56,6 +58,23 @@ internal sealed class AuditNotes(string checker = "")
     {
         if (_keysNotKnown.Add((image, what, keyId)))
             Doubt(new Finding("key-not-known", $"{what} of {image.Node} are sealed under key {keyId}, which cannot be had from the sidecars that there are") { Node = image.Node, Capture = image.Label, File = file });
+    }
+
+    /// <summary>A format version that the suite does not know is inconclusive. It is named once for each node.</summary>
+    public void UnknownFormat(string kind, DiskImage image, string file, long offset, string format)
+    {
+        Count("unknown-formats");
+        if (!_unknownFormats.Add((image.Node, format)))
+            return;
+        var message = $"{file} of {image.Node} uses {format}, which this suite does not know: what it holds was not checked";
+        Doubt(new Finding(kind, message) { Node = image.Node, Capture = image.Label, File = file, Offset = offset });
+    }
+
+    /// <summary>A part of the check that the evidence rules out. It does not change the verdict; the first reason is kept.</summary>
+    public void NotApplicable(string check, string why)
+    {
+        if (!_notTested.Exists(other => other.Name == check))
+            _notTested.Add(new Untested(UntestedReason.NotApplicable, check, why));
     }
 
     /// <summary>Looks at something of which it is known only afterwards whether it is damaged: then nothing that was found in it is a violation, but all of it damage.</summary>
@@ -100,7 +119,10 @@ internal sealed class AuditNotes(string checker = "")
     public CheckResult Result()
     {
         var verdict = _violations.Count > 0 ? Verdict.Invalid : _doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
-        return new CheckResult(checker, verdict, [.. Ordered(_violations), .. Ordered(_doubts)], _looked.ToImmutableSortedDictionary(StringComparer.Ordinal));
+        return new CheckResult(checker, verdict, [.. Ordered(_violations), .. Ordered(_doubts)], _looked.ToImmutableSortedDictionary(StringComparer.Ordinal))
+        {
+            NotTested = [.. _notTested],
+        };
     }
 
     private bool IsKept(string kind, string? node)

@@ -31,7 +31,8 @@ internal static class SmallFiles
         var finalName = file.Name.EndsWith(TemporarySuffix, StringComparison.Ordinal) ? file.Name[..^TemporarySuffix.Length] : file.Name;
         return finalName switch
         {
-            Mark => content.SequenceEqual("etcd\n"u8),
+            // The mark is not flushed, so a power loss may leave it empty, or with its length and without its bytes.
+            Mark => content.SequenceEqual("etcd\n"u8) || !content.ContainsAnyExcept((byte)0),
             RaftPeers.FileName => RaftPeers.IsWhole(content),
             var name when name.EndsWith(".snap", StringComparison.Ordinal) => SnapshotToken.IsWhole(content),
             var name when name.StartsWith(Settings, StringComparison.Ordinal) => AreSettings(content),

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Pebble;
 
@@ -10,6 +11,9 @@ internal static class PebbleFolder
     private const string FormatMarker = "marker.format-version.";
     private const string Manifest = "MANIFEST-";
     private const string Settings = "OPTIONS-";
+
+    /// <summary>The newest format major version of Pebble 2.1, whose logs and tables are read here.</summary>
+    private const int NewestFormat = 24;
 
     private static readonly string[] Markers = [Marker, FormatMarker];
 
@@ -39,6 +43,31 @@ internal static class PebbleFolder
             yield return $"the table {name}, which the manifest of its store names";
         if (manifest.FirstLog > 0 && !files.Exists(held => RowSources.IsPebbleLog(held) && string.CompareOrdinal(held.Name, $"{manifest.FirstLog:d6}") >= 0))
             yield return $"the log of its store, which is numbered {manifest.FirstLog:d6} or higher";
+    }
+
+    /// <summary>The marker of a format major version that is not known here, with that version.</summary>
+    public static (DiskFile Marker, int Version)? UnknownFormat(DiskImage image)
+    {
+        foreach (var file in FilesOf(image).Where(file => file.Name.StartsWith(FormatMarker, StringComparison.Ordinal)))
+        {
+            if (int.TryParse(file.Name.AsSpan(file.Name.LastIndexOf('.') + 1), CultureInfo.InvariantCulture, out var version) && version > NewestFormat)
+                return (file, version);
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// The logs whose operations are all in tables by now. Pebble deletes some of them and keeps others for reuse, under
+    /// their old name or already under a new one.
+    /// </summary>
+    /// <exception cref="IOException">The manifest or a log cannot be read.</exception>
+    public static HashSet<DiskFile> FlushedLogs(DiskImage image)
+    {
+        var files = FilesOf(image);
+        var name = ManifestOf(files);
+        var first = files.Find(file => file.Name == name) is { } manifest ? ManifestFile.FirstLogOf(manifest) : 0;
+        return first == 0 ? [] : [.. files.Where(file => RowSources.IsPebbleLog(file) && LogFile.NumberOf(file) < first)];
     }
 
     /// <summary>Whether a file is a manifest that does not read as one.</summary>

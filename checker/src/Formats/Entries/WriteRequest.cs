@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 
@@ -6,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Entries;
 
 /// <summary>
 /// What a proposal of opcode 0x00 or 0x01 (spec §6) writes, with its version. Upstream's request is a protobuf message {1: in a transaction, 2: phase, 3: start timestamp,
-/// 4: mutations {1: operation, 2: key, 3: value}, 5: keys that were read}, whose first mutation of a transaction, <c>!txn|meta|</c>, holds the commit timestamp behind nine bytes. The
+/// 4: mutations {1: operation, 2: key, 3: value}, 5: keys that were read}, whose first mutation of a transaction, <see cref="TransactionMeta"/>, holds the commit timestamp. The
 /// reference node's is {1: timestamp, 2: commands {1: arguments}}: of those only a plain SET says by itself which row it leaves, and its version is later if the store has that one already.
 /// </summary>
 /// <param name="Start">The timestamp at which it read.</param>
@@ -18,14 +17,14 @@ internal sealed record WriteRequest(ulong Start, ulong Commit, ImmutableArray<Re
     /// <summary>Whether <see cref="Commit"/> is raised above the last version of the store when it is applied.</summary>
     public bool MayRise { get; private init; }
 
-    private const int CommitOffset = 9;
+    /// <summary>The commit timestamp of the attempt that it repeats, or 0. If that one wrote, this one does not.</summary>
+    public ulong Previous { get; private init; }
+
     private const ulong Put = 0;
     private const ulong Delete = 1;
 
     /// <summary>No hybrid timestamp is smaller: it has milliseconds since 1970 above 16 bits.</summary>
     private const ulong SmallestTimestamp = 1UL << 40;
-
-    private static ReadOnlySpan<byte> TransactionMeta => "!txn|meta|"u8;
 
     /// <summary>The requests of an entry; none when it is of another kind, malformed, or one step of several.</summary>
     public static IReadOnlyList<WriteRequest> Of(ReadOnlyMemory<byte> payload) => Of(payload, out _);
@@ -95,12 +94,16 @@ internal sealed record WriteRequest(ulong Start, ulong Commit, ImmutableArray<Re
             return null;
         if (first >= SmallestTimestamp && commands.Count > 0)
             return new WriteRequest(first, first, OfCommands(commands), []) { MayRise = true };
-        return start >= SmallestTimestamp && OfMutations(mutations, start, out var commit) is { } rows ? new WriteRequest(start, commit, rows, reads.ToImmutable()) : null;
+
+        // A transaction starts at the last version of its store, which is 1 in a new cluster.
+        return start > 0 && OfMutations(mutations, start, out var meta) is { } rows && meta.Commit >= SmallestTimestamp
+            ? new WriteRequest(start, meta.Commit, rows, reads.ToImmutable()) { Previous = meta.Previous }
+            : null;
     }
 
-    private static ImmutableArray<RequestedRow>? OfMutations(List<byte[]> mutations, ulong start, out ulong commit)
+    private static ImmutableArray<RequestedRow>? OfMutations(List<byte[]> mutations, ulong start, out TransactionMeta meta)
     {
-        commit = start;
+        meta = new TransactionMeta(start, 0);
         var rows = ImmutableArray.CreateBuilder<RequestedRow>();
         foreach (var mutation in mutations)
         {
@@ -119,10 +122,10 @@ internal sealed record WriteRequest(ulong Start, ulong Commit, ImmutableArray<Re
 
             if (!cursor.IsEmpty || operation > Delete)
                 return null;
-            if (!key.Span.SequenceEqual(TransactionMeta))
+            if (!key.Span.SequenceEqual(TransactionMeta.Key))
                 rows.Add(new RequestedRow(key, operation == Delete ? (ReadOnlyMemory<byte>?)null : value));
-            else if (value.Length >= CommitOffset + sizeof(ulong) && BinaryPrimitives.ReadUInt64BigEndian(value.Span[CommitOffset..]) is >= SmallestTimestamp and var stamp)
-                commit = stamp;
+            else if (TransactionMeta.Parse(value.Span) is { } parsed)
+                meta = parsed;
             else
                 return null;
         }

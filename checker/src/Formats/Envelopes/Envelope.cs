@@ -12,13 +12,19 @@ public readonly record struct Envelope(ReadOnlyMemory<byte> Bytes)
     private const int PrefixSize = 6;
     private const int CiphertextOffset = PrefixSize + Nonce.Size;
 
-    /// <summary>The only version there is.</summary>
+    /// <summary>The first version, and the only one of raft envelopes.</summary>
     public const byte KnownVersion = 1;
+
+    /// <summary>The version of storage envelopes whose body may be compressed (spec §15.1). Its layout is the same.</summary>
+    internal const byte CompressingVersion = 2;
 
     /// <summary>Flag bit of a body that was compressed before it was sealed.</summary>
     public const byte Compressed = 1;
 
     public byte Version => Bytes.Span[0];
+
+    /// <summary>Whether its version is known as that of a storage envelope.</summary>
+    internal bool HasStorageVersion => Version is KnownVersion or CompressingVersion;
 
     public byte Flag => Bytes.Span[1];
 

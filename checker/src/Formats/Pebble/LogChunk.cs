@@ -16,7 +16,7 @@ internal readonly record struct LogChunk(LogChunkPart Part, uint? LogNumber, int
     public const int SmallestHeader = 7;
 
     public const int LargestHeader = SyncHeader;
-    private const int RecyclableHeader = 11;
+    public const int RecyclableHeader = 11;
     private const byte FirstRecyclable = 5;
     private const int SyncHeader = 19;
     private const byte FirstSync = 9;
@@ -40,6 +40,13 @@ internal readonly record struct LogChunk(LogChunkPart Part, uint? LogNumber, int
         chunk = header;
         return true;
     }
+
+    /// <summary>
+    /// The number of the log that an end mark at the beginning of a span closes; null if there is none. The mark is an
+    /// empty chunk without a checksum that carries the next number.
+    /// </summary>
+    public static uint? ClosedLog(ReadOnlySpan<byte> bytes) =>
+        bytes is [0, 0, 0, 0, 0, 0, FirstRecyclable, ..] && TryParseHeader(bytes, out var mark) && mark.LogNumber > 0 ? mark.LogNumber - 1 : null;
 
     /// <summary>What a header says, whether there is a whole chunk behind it or not.</summary>
     public static bool TryParseHeader(ReadOnlySpan<byte> bytes, out LogChunk chunk)

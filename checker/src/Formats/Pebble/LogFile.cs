@@ -1,3 +1,4 @@
+using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 
@@ -32,6 +33,16 @@ internal sealed class LogFile(DiskFile file)
 
     /// <summary>Where the last of them ends.</summary>
     public long End { get; private set; }
+
+    /// <summary>The number of the log that a file holds: by its first chunk, else by its name.</summary>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public static ulong? NumberOf(DiskFile file)
+    {
+        using var opened = new RandomAccessFile(file);
+        if (opened.TryRead(0, Math.Min(BlockSize, opened.Length), out var block) && LogChunk.TryParse(block, out var chunk) && chunk.LogNumber is { } number)
+            return number;
+        return ulong.TryParse(Path.GetFileNameWithoutExtension(file.Name), CultureInfo.InvariantCulture, out var named) ? named : null;
+    }
 
     /// <summary>The records, reassembled, each with the offset of its first chunk.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
@@ -93,6 +104,10 @@ internal sealed class LogFile(DiskFile file)
         if (TryOwnChunk(out var chunk))
             return chunk;
         var gap = _blockStart + _at;
+
+        // A log that was closed empty begins with its end mark.
+        if (gap == 0 && LogChunk.ClosedLog(_block) is { } closed)
+            (_begun, _logNumber) = (true, closed);
         var rest = LogRest.Of(_block, _at, _begun ? _logNumber : null, isLast: cursor.Left == 0);
         if (Damage.Count >= MaximumGaps || !FindAgain(cursor, rest, out chunk))
         {

@@ -11,10 +11,12 @@ internal sealed class LogRest
 
     private readonly bool _isOwnChunk;
     private readonly bool _isEnd;
+    private readonly uint? _logNumber;
     private bool _anything;
     private bool _olderLog;
 
-    private LogRest(bool isOwnChunk, bool isEnd, bool anything) => (_isOwnChunk, _isEnd, _anything) = (isOwnChunk, isEnd, anything);
+    private LogRest(bool isOwnChunk, bool isEnd, bool anything, uint? logNumber) =>
+        (_isOwnChunk, _isEnd, _anything, _logNumber) = (isOwnChunk, isEnd, anything, logNumber);
 
     /// <summary>Whether something of the log is lost here.</summary>
     public bool IsDamage => !_isEnd && _anything && (_isOwnChunk || !_olderLog);
@@ -31,14 +33,15 @@ internal sealed class LogRest
         var isCutOff = isLast && (rest.Length < LogChunk.LargestHeader || (isHeader && chunk.Size > rest.Length));
         var isTorn = isHeader && chunk.Size <= rest.Length && EndsInEmptySector(block[..(at + chunk.Size)], at);
         var isTrailer = isHeader && chunk.Size == chunk.HeaderSize && !rest[..6].ContainsAnyExcept((byte)0);
-        return new LogRest(isOwn, isCutOff || isTorn || isTrailer, rest.ContainsAnyExcept((byte)0));
+        return new LogRest(isOwn, isCutOff || isTorn || isTrailer, rest.ContainsAnyExcept((byte)0), logNumber);
     }
 
     /// <summary>Takes note of a later block.</summary>
     public void SeeMore(ReadOnlySpan<byte> block) => _anything |= block.ContainsAnyExcept((byte)0);
 
-    /// <summary>Takes note of a chunk that is not this log's, if one stands here.</summary>
-    public void SeeOther(ReadOnlySpan<byte> bytes) => _olderLog = _olderLog || (bytes[6] != 0 && LogChunk.TryParse(bytes, out _));
+    /// <summary>Takes note of a chunk that is not this log's, or of the end mark of an older log, if one stands here.</summary>
+    public void SeeOther(ReadOnlySpan<byte> bytes) =>
+        _olderLog = _olderLog || (bytes[6] != 0 && (LogChunk.TryParse(bytes, out _) || LogChunk.ClosedLog(bytes) < _logNumber));
 
     /// <summary>A disk writes whole sectors: what was cut off by a crash ends in one that was never written.</summary>
     private static bool EndsInEmptySector(ReadOnlySpan<byte> blockToEnd, int at)

@@ -55,6 +55,21 @@ internal sealed class ManifestFile
         return log.Damage.Count == 0 ? manifest : null;
     }
 
+    /// <summary>The <see cref="FirstLog"/> of any manifest: an edit names it before any field that may be unknown here.</summary>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public static ulong FirstLogOf(DiskFile file)
+    {
+        var manifest = new ManifestFile();
+        foreach (var (_, edit) in new LogFile(file).Records())
+        {
+            var cursor = new ByteCursor(edit);
+            while (manifest.TryApply(ref cursor))
+                continue;
+        }
+
+        return manifest.FirstLog;
+    }
+
     /// <summary>Whether a manifest does not read as a log of edits, whatever they say: even that of a new store has one.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static bool IsDamaged(DiskFile file)

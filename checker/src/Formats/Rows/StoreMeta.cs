@@ -8,6 +8,8 @@ internal sealed class StoreMeta
 {
     private static readonly string[] Names = ["_meta_applied_index", "_meta_last_commit_ts", "_meta_min_retained_ts", "_meta_pending_min_retained_ts", "_meta_encryption_applied_index"];
 
+    private ulong _pendingMark;
+
     public ulong? AppliedIndex { get; private set; }
 
     public ulong? LastCommitTimestamp { get; private set; }
@@ -15,13 +17,19 @@ internal sealed class StoreMeta
     /// <summary>Versions older than this may have been compacted away, on each node by itself.</summary>
     public ulong? MinimumRetainedTimestamp { get; private set; }
 
+    /// <summary>Versions above this are all still there. A compaction that has begun and not ended counts, too.</summary>
+    public ulong RetentionMark => Math.Max(MinimumRetainedTimestamp ?? 0, _pendingMark);
+
     /// <summary>Whether every version that was ever written must still be there. A store that never dropped any may note the number 1.</summary>
-    public bool RetainsAll => MinimumRetainedTimestamp is null or <= 1;
+    public bool RetainsAll => RetentionMark <= 1;
 
     /// <summary>Whether a row of kind <see cref="RowKind.Meta"/> is one that stores keep about themselves: a number, or how far a rewrite of old values has come, which is a byte of 0 or 1 and a row's key.</summary>
     public static bool IsLegal(StoredRow row) => row.IsRewriteCursor
         ? row.Value.Length > 0 && row.Value.Span[0] <= 1
         : row.Value.Length == sizeof(ulong) && Array.Exists(Names, name => Ascii.Equals(name, row.Key.Span));
+
+    /// <summary>Whether a version must still be there.</summary>
+    public bool Retains(ulong commitTimestamp) => RetainsAll || commitTimestamp > RetentionMark;
 
     /// <summary>Takes a row of kind <see cref="RowKind.Meta"/>; false when it has not the form of one.</summary>
     public bool Take(StoredRow row)
@@ -35,6 +43,8 @@ internal sealed class StoreMeta
             LastCommitTimestamp = value;
         else if (row.Key.Span.SequenceEqual("_meta_min_retained_ts"u8))
             MinimumRetainedTimestamp = value;
+        else if (row.Key.Span.SequenceEqual("_meta_pending_min_retained_ts"u8))
+            _pendingMark = value;
         return true;
     }
 }

@@ -35,6 +35,13 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
     /// <summary>Whether it says how far a node's own rewrite of old values has come.</summary>
     public bool IsRewriteCursor => Key.Span.StartsWith(CursorPrefix);
 
+    /// <summary>
+    /// Whether it belongs to the catalog of routes. A node that finds none at its start writes one by itself, outside
+    /// the log, at the version after the last of its own store.
+    /// </summary>
+    internal bool IsRouteCatalog =>
+        Key.Span.StartsWith("!dist|meta|"u8) || Key.Span.StartsWith("!dist|route|"u8) || Key.Span.StartsWith("!dist|delta|"u8);
+
     /// <summary>The key without its version; for <see cref="RowKind.Version"/> rows.</summary>
     public ReadOnlyMemory<byte> UserKey => Key[..^TimestampSize];
 

@@ -30,11 +30,22 @@ internal sealed record SnapshotToken(ulong Index, uint Checksum)
             : new SnapshotToken(BinaryPrimitives.ReadUInt64BigEndian(read[(at + IndexOffset)..]), BinaryPrimitives.ReadUInt32BigEndian(read[(at + IndexOffset + sizeof(ulong))..]));
     }
 
+    /// <summary>The version of the token in a Raft snapshot if it is a later one than is read here, else null.</summary>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public static byte? LaterVersion(DiskFile file)
+    {
+        using var opened = new RandomAccessFile(file);
+        if (opened.Length > MaximumLength || !opened.TryRead(0, opened.Length, out var bytes) || !IsWhole(bytes))
+            return null;
+        var at = bytes.AsSpan().IndexOf(Magic[..^1]) + Magic.Length - 1;
+        return at < bytes.Length && bytes[at] > Magic[^1] ? bytes[at] : null;
+    }
+
     /// <summary>Whether a file is a Raft snapshot from its first byte to its last: a protobuf message of a CRC-32C and what it is the checksum of, in which a token stands.</summary>
     public static bool IsWhole(ReadOnlySpan<byte> file)
     {
         var cursor = new ByteCursor(file);
         return cursor.TryField(out var checksum) && cursor.TryField(out var content) && cursor.IsEmpty
-            && checksum.Number == 1 && content.Number == 2 && checksum.Value == Crc32C.Update(0, content.Bytes) && content.Bytes.IndexOf(Magic) >= 0;
+            && checksum.Number == 1 && content.Number == 2 && checksum.Value == Crc32C.Update(0, content.Bytes) && content.Bytes.IndexOf(Magic[..^1]) >= 0;
     }
 }

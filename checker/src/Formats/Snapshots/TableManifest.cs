@@ -34,7 +34,11 @@ internal sealed record TableManifest(ulong LastCommitTimestamp, ImmutableArray<(
         try
         {
             using var document = JsonDocument.Parse(json);
-            return Parse(document.RootElement);
+            var version = document.RootElement.GetProperty("version").GetInt32();
+            if (version == KnownVersion)
+                return Parse(document.RootElement);
+            error = $"the manifest of its tables has version {version}, which is not read";
+            return null;
         }
         catch (Exception exception) when (exception is JsonException or FormatException or InvalidOperationException or KeyNotFoundException)
         {
@@ -44,8 +48,6 @@ internal sealed record TableManifest(ulong LastCommitTimestamp, ImmutableArray<(
 
     private static TableManifest Parse(JsonElement root)
     {
-        if (root.GetProperty("version").GetInt32() != KnownVersion)
-            throw new FormatException("unknown version");
         var files = root.GetProperty("files");
         var tables = files.ValueKind == JsonValueKind.Null ? [] : files.EnumerateArray().Select(ParseTable).ToImmutableArray();
         return new TableManifest(root.GetProperty("last_commit_ts").GetUInt64(), tables);

@@ -11,7 +11,7 @@ public readonly record struct RaftPayload(byte Framing, ulong Id, ReadOnlyMemory
     /// <summary>Framing of a proposal, the only kind that is ever sealed.</summary>
     public const byte Proposal = 1;
 
-    private const byte LastFraming = 3;
+    internal const byte LastFraming = 3;
     private const int HeaderSize = 9;
 
     /// <summary>Takes the data of an entry apart; false when it has no legal framing.</summary>

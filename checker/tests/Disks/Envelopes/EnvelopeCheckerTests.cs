@@ -83,7 +83,7 @@ public sealed class EnvelopeCheckerTests
         Expect("tombstone-body", "a body of");
     }
 
-    [TestCase(9, 2, "envelope-version")]
+    [TestCase(9, 2, "envelope-broken")]
     [TestCase(10, 2, "envelope-flag")]
     [TestCase(10, 1, "envelope-broken")]
     [TestCase(14, 9, "key-unknown")]
@@ -251,7 +251,6 @@ public sealed class EnvelopeCheckerTests
     }
 
     [TestCase(0)]
-    [TestCase(4)]
     public void An_entry_without_framing_is_found(byte framing)
     {
         _cluster["n2"].Entry(Clear).Data[0] = framing;

@@ -17,7 +17,6 @@ public sealed class EnvelopeFindingTests
         ("row-flags", "has the flags 03", cluster => Row(cluster).Value[0] = 3),
         ("row-flags", "has the flags 80", cluster => Row(cluster).Value[0] = 0x80),
         ("envelope-short", "has an envelope of 33 bytes", cluster => Row(cluster).Value = Row(cluster).Value[..42]),
-        ("envelope-version", "has an envelope of version 2", cluster => Row(cluster).Value[9] = 2),
         ("envelope-flag", "has an envelope with the flag byte 02", cluster => Row(cluster).Value[10] = 2),
         ("key-unknown", "is sealed under key 9, which no sidecar lists", cluster => Row(cluster).Value[14] = 9),
         ("key-purpose", "is sealed under key 2, which is a Raft key", cluster => Reseal(cluster, keyId: 2)),
@@ -44,7 +43,6 @@ public sealed class EnvelopeFindingTests
     private static readonly (string Kind, string Says, Action<ForgedCluster> Spoil)[] Entries =
     [
         ("clear-above-cutover", "is in clear, though it stands above the raft cutover (200)", cluster => Entry(cluster).Data = Sealer.Proposal(1, [0, 1, 2, 3])),
-        ("clear-above-cutover", "is in clear, though it stands above the raft cutover (200)", cluster => Entry(cluster).Data[9] = 2),
         ("clear-above-cutover", "is in clear, though it stands above the raft cutover (200)", cluster => Entry(cluster).Data[10] = 1),
         ("framing-illegal", "has no legal framing header", cluster => Entry(cluster).Data[0] = 0),
         ("framing-illegal", "has the framing 3, which no entry of a log has", cluster => Entry(cluster).Data[0] = 3),

@@ -34,7 +34,7 @@ public sealed class LogDiffTests
     }
 
     [TestCase(1UL, 0UL)]
-    [TestCase(2UL, 5UL)]
+    [TestCase(2UL, 1UL << 62)]
     public void Nothing_is_missed_of_a_store_that_is_behind_or_drops_old_versions(ulong index, ulong retained)
     {
         Judge([Sketch.Put(2, "a", [1], ("b", [1]))], index, Row("a", 2), Sketch.Meta("min_retained_ts", retained));

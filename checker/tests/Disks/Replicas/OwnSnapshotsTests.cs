@@ -29,9 +29,9 @@ public sealed class OwnSnapshotsTests
 
     [TestCase("n1", 9UL, 1UL, 1)]
     [TestCase("n1", 10UL, 1UL, 0)]
-    [TestCase("n1", 9UL, 2UL, 0)]
+    [TestCase("n1", 9UL, 2UL, 1)]
     [TestCase("n2", 9UL, 1UL, 0)]
-    public void A_store_that_retains_all_is_compared_with_the_own_snapshots_that_it_has_reached(string node, ulong index, ulong retained, int compared)
+    public void A_store_is_compared_with_the_own_snapshots_that_it_has_reached(string node, ulong index, ulong retained, int compared)
     {
         var notes = new AuditNotes();
         using var ring = new KeyRing();

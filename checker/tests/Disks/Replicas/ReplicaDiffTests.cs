@@ -40,7 +40,7 @@ public sealed class ReplicaDiffTests
         Compare(isSwapped ? behind : ahead, isSwapped ? ahead : behind);
 
         string[] missed = [$"replica-differs? the row of a, version {version}, is on n1, but not on n2 at indexes {(isSwapped ? "9 and 10" : "10 and 9")}"];
-        Assert.That(_notes.Said(), Is.EqualTo(version is >= 5 and <= 7 ? missed : []));
+        Assert.That(_notes.Said(), Is.EqualTo(version is > 5 and <= 7 ? missed : []));
     }
 
     [Test]

@@ -40,7 +40,7 @@ public sealed class SidecarCheckerTests
     [TestCase("\"raft\": 4", "\"raft\": 3", "sidecar-illegal")]
     [TestCase("\"raft\": 4", "\"raft\": 9", "sidecar-illegal")]
     [TestCase("\"raft\": 4", "\"raft\": 0", "sidecar-behind")]
-    [TestCase("\"version\": 2", "\"version\": 3", "sidecar-illegal")]
+    [TestCase("\"version\": 2", "\"version\": 0", "sidecar-illegal")]
     [TestCase("\"4\": {", "\"04\": {", "sidecar-illegal")]
     [TestCase("\"4\": {", "\"0\": {", "sidecar-illegal")]
     [TestCase("\"purpose\": \"storage\"", "\"purpose\": \"other\"", "sidecar-illegal")]

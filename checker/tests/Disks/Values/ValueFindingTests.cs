@@ -26,9 +26,10 @@ public sealed class ValueFindingTests
     }
 
     [TestCase(3, 1UL, 0)]
-    [TestCase(4, 2UL, 1)]
+    [TestCase(4, 5UL, 1)]
+    [TestCase(4, 4UL, 2)]
     [TestCase(4, 1UL, 2)]
-    public void A_later_write_makes_a_value_stale_and_is_missed_while_all_is_retained(long before, ulong retained, int findings)
+    public void A_later_write_makes_a_value_stale_and_is_missed_above_the_retention_mark(long before, ulong retained, int findings)
     {
         _history.Write(OperationValue.Of("b"), 2, 3);
 

@@ -59,7 +59,7 @@ public sealed class WriteRequestTests
 
     private static byte[] Mutation(ulong operation, string key, byte[] value) => Field(4, [.. Field(1, operation), .. Field(2, Utf8(key)), .. Field(3, value)]);
 
-    private static byte[] Meta(ulong commit) => Mutation(0, "!txn|meta|", [.. new byte[9], .. Big(commit)]);
+    private static byte[] Meta(ulong commit) => Mutation(0, "!txn|meta|", [1, .. new byte[8], .. Big(commit)]);
 
     private static string Told(byte[] payload)
     {

@@ -24,7 +24,7 @@ public sealed class StoreMetaTests
     [TestCase("last_commit_ts", 2u, ExpectedResult = ",2,,True")]
     [TestCase("min_retained_ts", 1u, ExpectedResult = ",,1,True")]
     [TestCase("min_retained_ts", 2u, ExpectedResult = ",,2,False")]
-    [TestCase("pending_min_retained_ts", 2u, ExpectedResult = ",,,True")]
+    [TestCase("pending_min_retained_ts", 2u, ExpectedResult = ",,,False")]
     public string Each_note_is_kept_in_its_place(string name, uint value)
     {
         var meta = new StoreMeta();

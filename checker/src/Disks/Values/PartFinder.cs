@@ -1,0 +1,123 @@
+using System.Buffers;
+using System.Buffers.Text;
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Needles;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+
+namespace Elastickv.Jepsen.Checker.Disks.Values;
+
+/// <summary>
+/// Finds the values that clients wrote into lists, hashes, streams, items, objects and messages in opened rows. It
+/// searches for their bytes, so it needs no knowledge of how a node lays out what is inside a row.
+/// </summary>
+internal sealed class PartFinder
+{
+    private const int ShortestBase64 = 16;
+
+    /// <summary>More than the longest needle: so much of a chunk is searched again with the next one.</summary>
+    private const int Overlap = 128;
+
+    private static readonly SearchValues<byte> Base64Letters =
+        SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/="u8);
+
+    private readonly KeyRing _ring;
+    private readonly List<WrittenValue> _all;
+    private readonly List<WrittenValue> _values;
+    private readonly Lazy<NeedleIndex> _index;
+    private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
+    private readonly HashSet<PartRows> _kinds = [];
+    private byte[] _endOfChunk = [];
+
+    public PartFinder(KeyRing ring, WrittenValues written)
+    {
+        _ring = ring;
+        _all = [.. written.All.Where(value => !value.IsWhole)];
+
+        // Bytes that were written to several keys do not tell which write a row comes from.
+        _values = [.. _all.Where(value => value.Bytes.Length >= NeedleIndex.MinimumNeedle)
+            .GroupBy(value => RowDigest.Of(value.Bytes.Span))
+            .Where(same => same.Count() == 1)
+            .Select(same => same.First())
+            .Take(NeedleIndex.MaximumNeedles)];
+        _index = new Lazy<NeedleIndex>(() => new NeedleIndex(NeedleChooser.Choose([.. _values.Select(value => value.Bytes)])));
+    }
+
+    /// <summary>The values that are searched for.</summary>
+    public IReadOnlyList<WrittenValue> Values => _values;
+
+    /// <summary>The values of one workload: its keys differ only in their numbers.</summary>
+    public static string FamilyOf(WrittenValue value) => string.Concat(value.Key.TakeWhile(letter => !char.IsAsciiDigit(letter)));
+
+    public static PartRows KindOf(ReadOnlySpan<byte> key) => key switch
+    {
+        _ when key.StartsWith("!lst|itm|"u8) || key.StartsWith("!stream|ent"u8) => PartRows.Item,
+        _ when key.StartsWith("!hs|fld|"u8) => PartRows.Field,
+        _ when key.StartsWith("!ddb|item|"u8) => PartRows.Document,
+        _ when key.StartsWith("!s3|"u8) => PartRows.Blob,
+        _ when key.StartsWith("!sqs|"u8) => PartRows.Message,
+        _ when key.StartsWith("!st|mem|"u8) || key.StartsWith("!zs|mem|"u8) => PartRows.Member,
+        _ => PartRows.None,
+    };
+
+    /// <summary>Each occurrence of a value in a live version; null if the row cannot be opened. Rows come in key order.</summary>
+    public List<WrittenValue>? In(StoredRow row, PartRows kind)
+    {
+        _kinds.Add(kind);
+        if (_values.Count == 0 || kind == PartRows.Member)
+            return [];
+        var plain = row.Body.Span;
+        if (row.Header.Flags != RowHeader.ClearLive && !OpenedRow.TryOpen(row, _ring, out plain))
+            return null;
+        var found = Search(plain);
+        if (kind == PartRows.Blob)
+            SearchAcrossChunks(plain, found);
+        else if (found.Count == 0 && kind is PartRows.Message or PartRows.Document)
+            SearchBase64(plain, found);
+        _seen.UnionWith(found.Select(FamilyOf));
+        return found;
+    }
+
+    /// <summary>Says what has no ledger.</summary>
+    public void Report(AuditNotes notes)
+    {
+        var unseen = _all.Where(value => value.Acknowledged is not null && !_seen.Contains(FamilyOf(value))).DistinctBy(FamilyOf).ToList();
+        if (unseen.Count > 0)
+        {
+            var keys = string.Join(", ", unseen.Select(value => value.Key).Take(5));
+            notes.NotApplicable("part-versions", $"no row shows a value written to keys such as {keys}, so their versions were not demanded");
+        }
+
+        if (_kinds.Contains(PartRows.Member))
+            notes.NotApplicable("member-versions", "members of sets and sorted sets carry no unique value, so their versions are not counted");
+        if (_kinds.Contains(PartRows.Blob) || _kinds.Contains(PartRows.Message))
+            notes.NotApplicable("doubled-objects", "S3 objects and SQS messages may be stored several times, so only their loss is checked on disk");
+    }
+
+    private List<WrittenValue> Search(ReadOnlySpan<byte> plain)
+    {
+        var matches = new List<Match>();
+        _index.Value.Search(plain, matches);
+        return [.. matches.Where(match => !match.Reversed).Distinct().Select(match => _values[match.Needle])];
+    }
+
+    private void SearchAcrossChunks(ReadOnlySpan<byte> plain, List<WrittenValue> found)
+    {
+        found.AddRange(Search([.. _endOfChunk, .. plain[..Math.Min(Overlap, plain.Length)]]));
+        _endOfChunk = plain[Math.Max(0, plain.Length - Overlap)..].ToArray();
+    }
+
+    /// <summary>JSON holds bytes as strings of base64.</summary>
+    private void SearchBase64(ReadOnlySpan<byte> plain, List<WrittenValue> found)
+    {
+        foreach (var range in plain.Split((byte)'"'))
+        {
+            var text = plain[range];
+            if (text.Length < ShortestBase64 || text.ContainsAnyExcept(Base64Letters))
+                continue;
+            var decoded = new byte[Base64.GetMaxDecodedFromUtf8Length(text.Length)];
+            if (Base64.DecodeFromUtf8(text, decoded, out _, out var length) == OperationStatus.Done)
+                found.AddRange(Search(decoded.AsSpan(0, length)));
+        }
+    }
+}

@@ -1,0 +1,64 @@
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+
+namespace Elastickv.Jepsen.Checker.Disks.Values;
+
+/// <summary>
+/// Books the parts of collections in one state of a store against the writes of clients. An acknowledged part stands in
+/// some version, also after it was removed; one whose write failed stands in none; and none stands in two places at once.
+/// </summary>
+internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditNotes notes)
+{
+    private readonly Dictionary<WrittenValue, List<(StoredRow Row, ulong Until)>> _held = new(ReferenceEqualityComparer.Instance);
+    private StoredRow? _before;
+    private bool _isUnclear;
+
+    /// <summary>Enters the next version in key order, and gives the values that it holds.</summary>
+    public IReadOnlyList<WrittenValue> Add(StoredRow row)
+    {
+        // The newer versions of a key come first, so the row before says until when this one was current.
+        var until = _before is { } before && before.UserKey.Span.SequenceEqual(row.UserKey.Span) ? before.CommitTimestamp : ulong.MaxValue;
+        _before = row;
+        var kind = PartFinder.KindOf(row.Key.Span);
+        if (kind == PartRows.None || row.Header.IsTombstone)
+            return [];
+        var found = finder.In(row, kind);
+        _isUnclear |= found is null;
+        foreach (var same in (found ?? []).GroupBy(value => value, (IEqualityComparer<WrittenValue>)ReferenceEqualityComparer.Instance))
+            Book(row, until, kind, same.Key, same.Count());
+        return found ?? [];
+    }
+
+    /// <summary>Demands every part that was acknowledged before a place in the history, of workloads whose values the rows show.</summary>
+    public void Close(long horizon, RetainedWrites retained)
+    {
+        // The envelope check reports a row that does not open. It may hold any value.
+        if (_isUnclear)
+            return;
+        var shown = _held.Keys.Select(PartFinder.FamilyOf).ToHashSet(StringComparer.Ordinal);
+        foreach (var value in finder.Values.Where(value => value.Acknowledged < horizon && !_held.ContainsKey(value)))
+        {
+            if (retained.Includes(value) && shown.Contains(PartFinder.FamilyOf(value)))
+                ledger.Found("lost-version", value, row: null, "though the write was acknowledged and the node applied what came later");
+        }
+    }
+
+    private void Book(StoredRow row, ulong until, PartRows kind, WrittenValue value, int times)
+    {
+        notes.Count("parts-booked");
+        if (!_held.TryGetValue(value, out var places))
+            _held[value] = places = [];
+        if (value.Failed && kind != PartRows.Blob)
+            ledger.Found("failed-value", value, row, "though its client was told that the write had failed");
+        if (value.Writes > 1)
+            return;
+        if (kind == PartRows.Document && times > 1)
+            ledger.Found("value-twice", value, row, $"{times} times over, though it was written once");
+        if (kind is not (PartRows.Item or PartRows.Field))
+            return;
+        var other = places.Find(place => kind == PartRows.Field || (place.Row.CommitTimestamp < until && row.CommitTimestamp < place.Until)).Row;
+        if (other is not null)
+            ledger.Found("value-twice", value, row, $"and also as version {other.CommitTimestamp}, though it was written once");
+        places.Add((row, until));
+    }
+}
