@@ -56,7 +56,7 @@ internal sealed class MissingParts(DiskKeys keys, RestingCaptures resting, Captu
         var last = runs.Count == 0 ? 0 : runs[^1].Last;
         var known = Math.Max(snapshot, log.Committed);
         var reached = Math.Max(Math.Max(applied, known), keys.SidecarOf(image)?.RaftAppliedIndex ?? 0);
-        if (log.Files.Count > 0 && Math.Max(last, Received(image, log)) < reached)
+        if (log.Files.Count > 0 && Math.Max(last, Received(image, log, applied)) < reached)
             Missing(image, $"the entries {last + 1} to {reached} of its Raft log, which it has applied");
         if (resting.Contains(image) && applied > 0 && applied + InFlight + (writes?.IdleBetween(applied, known) ?? 0) < known)
             Missing(image, $"what its store wrote behind index {applied}: its log is committed, or its snapshots reach, up to {known}");
@@ -67,11 +67,12 @@ internal sealed class MissingParts(DiskKeys keys, RestingCaptures resting, Captu
     }
 
     /// <summary>
-    /// The index of a leader's snapshot that the node stored, and perhaps restored, before it was stopped: its log does
+    /// The index of a leader's snapshot that the node stored and restored just before it was stopped: its log does
     /// not tell of it yet, and never had the entries. 0 if there is none.
     /// </summary>
-    private static ulong Received(DiskImage image, WalLog log) => image.Files.Select(SnapshotFile.IndexOf).OfType<ulong>()
-        .Where(index => index > log.NewestSnapshot && !image.Files.Any(file => SnapshotToken.Of(file)?.Index == index))
+    private static ulong Received(DiskImage image, WalLog log, ulong applied) => image.Files.Select(SnapshotFile.IndexOf).OfType<ulong>()
+        .Where(index => applied > log.Committed && log.NewestSnapshot > 0 && index > log.NewestSnapshot)
+        .Where(index => !image.Files.Any(file => SnapshotToken.Of(file)?.Index == index))
         .DefaultIfEmpty().Max();
 
     private void JudgeSmall(DiskImage image, DiskFile file)
