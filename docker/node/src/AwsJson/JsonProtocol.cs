@@ -23,23 +23,29 @@ internal sealed class JsonProtocol<TBody>
     /// <param name="open">Makes the body of a request.</param>
     /// <param name="reads">Operations that change nothing, by name: from a request to what it reads from the store.</param>
     /// <param name="writes">The others: from a request to what it does to the store.</param>
+    /// <param name="conflicts">Names what a write may change, and says how often one that conflicts is tried.</param>
     public JsonProtocol(
         string name,
         Func<JsonObject, TBody> open,
         IReadOnlyDictionary<string, Func<TBody, Func<ReadView, JsonObject>>> reads,
-        IReadOnlyDictionary<string, Func<TBody, Func<WriteView, JsonObject>>> writes)
+        IReadOnlyDictionary<string, Func<TBody, Func<WriteView, JsonObject>>> writes,
+        (Func<JsonObject, IEnumerable<string>> Keys, int Attempts)? conflicts = null)
     {
         (_open, _reads, _writes) = (open, reads.ToFrozenDictionary(StringComparer.Ordinal), writes.ToFrozenDictionary(StringComparer.Ordinal));
         Refusal = name.ToUpperInvariant() + " ";
         Read = new CommandSpec($"!{name}|read", 3, (ReadView view, Arguments arguments, RespWriter reply) => Answer(reply, () => Prepare(_reads, Name(arguments), arguments[2])(view)));
-        Write = new CommandSpec($"!{name}|write", 3, (WriteView view, Arguments arguments, RespWriter reply) => Answer(reply, () => Prepare(_writes, Name(arguments), arguments[2])(view)));
+        Write = new CommandSpec($"!{name}|write", 3, (WriteView view, Arguments arguments, RespWriter reply) => Answer(reply, () => Prepare(_writes, Name(arguments), arguments[2])(view)))
+        {
+            WrittenKeys = arguments => conflicts?.Keys(Json.Parse(arguments[2])) ?? [],
+            ConflictAttempts = conflicts?.Attempts,
+        };
     }
 
     /// <summary>What stands before an operation's name in <c>X-Amz-Target</c>.</summary>
     public required string Target { get; init; }
 
-    /// <summary>The namespace of its errors.</summary>
-    public required string Model { get; init; }
+    /// <summary>How it words its responses.</summary>
+    public required JsonDialect Dialect { get; init; }
 
     /// <summary>The code that its errors begin with, and a space.</summary>
     public string Refusal { get; }

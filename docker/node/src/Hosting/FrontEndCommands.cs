@@ -9,5 +9,12 @@ namespace Elastickv.Node.Hosting;
 internal static class FrontEndCommands
 {
     public static InnerCommands All { get; } = new(
-        DynamoProtocol.Requests.Read, DynamoProtocol.Requests.Write, S3Commands.Read, S3Commands.Write, SqsProtocol.Requests.Read, SqsProtocol.Requests.Write);
+        DynamoProtocol.Requests.Read,
+        DynamoProtocol.Requests.Write,
+        S3Commands.Read,
+        S3Commands.Write,
+        SqsProtocol.Requests.Read,
+        SqsProtocol.Requests.Write,
+        SqsProtocol.Upstream.Read,
+        SqsProtocol.Upstream.Write);
 }

@@ -21,7 +21,7 @@ internal static class HttpReader
 
     /// <summary>The operation's name, and its parameters.</summary>
     /// <exception cref="S3Exception">This node does not know what is asked for.</exception>
-    public static (string Operation, byte[] Parameters) Read(HttpContext context)
+    public static (string Operation, byte[] Parameters) Read(HttpContext context, S3Dialect dialect)
     {
         HttpRequest request = context.Request;
         if (request.Headers.ContentEncoding.ToString().Contains("aws-chunked", StringComparison.OrdinalIgnoreCase))
@@ -31,18 +31,29 @@ internal static class HttpReader
         if (unknown is not null)
             throw S3Exception.NotImplemented($"the header {unknown}");
 
-        // As it came: the path of the request has lost what looks like a folder above.
-        string path = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget.Split('?')[0];
-        string[] names = [.. path.TrimStart('/').Split('/', 2).Select(Uri.UnescapeDataString)];
-        int level = names is [_, { Length: > 0 }] ? 2 : names[0].Length > 0 ? 1 : 0;
-        string operation = Route.Find(request.Method, level, request.Query) ?? throw S3Exception.NotImplemented($"{request.Method} with the query \"{request.QueryString}\"");
+        string[] names = ReadPath(context);
+        bool isObject = names is [_, var key] && (key.Length > 0 || dialect.AllowsEmptyKey);
+        int level = isObject ? 2 : names[0].Length > 0 ? 1 : 0;
+
+        // Where "/bucket/" is an object, a listing that is sent there reads that object.
+        IQueryCollection query = isObject && names[1].Length == 0 && request.Query.ContainsKey("list-type") ? QueryCollection.Empty : request.Query;
+        string operation = Route.Find(request.Method, level, query) ?? throw S3Exception.NotImplemented($"{request.Method} with the query \"{request.QueryString}\"");
         return (operation, S3Request.Encode(
         [
-            .. request.Query,
+            .. query,
             .. names.Where(name => name.Length > 0).Zip(["bucket", "key"], (value, name) => KeyValuePair.Create(name, new StringValues(value))),
             new("range", request.Headers.Range),
             new("content-type", request.ContentType),
+            new(S3Dialect.Parameter, dialect.Name),
         ]));
+    }
+
+    /// <summary>The bucket and, if there is a slash after it, the key.</summary>
+    public static string[] ReadPath(HttpContext context)
+    {
+        // As it came: the path of the request has lost what looks like a folder above.
+        string path = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget.Split('?')[0];
+        return [.. path.TrimStart('/').Split('/', 2).Select(Uri.UnescapeDataString)];
     }
 
     /// <exception cref="S3Exception">The body is not the one that the client sent.</exception>

@@ -5,6 +5,8 @@ using Elastickv.Node.Redis.Data;
 using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.S3.Operations;
 using Elastickv.Node.S3.Values;
+using Microsoft.AspNetCore.WebUtilities;
+using Microsoft.Extensions.Primitives;
 
 namespace Elastickv.Node.S3;
 
@@ -18,13 +20,27 @@ internal static class S3Commands
 
     public static CommandSpec Read { get; } = new("!s3|read", 4, (ReadView view, Arguments arguments, RespWriter reply) => Answer(OperationTable.Reads, arguments, view, reply));
 
-    public static CommandSpec Write { get; } = new("!s3|write", 4, (WriteView view, Arguments arguments, RespWriter reply) => Answer(OperationTable.Writes, arguments, view, reply));
+    public static CommandSpec Write { get; } = new("!s3|write", 4, (WriteView view, Arguments arguments, RespWriter reply) => Answer(OperationTable.Writes, arguments, view, reply))
+    {
+        WrittenKeys = WrittenObject,
+        ConflictAttempts = 8,
+    };
 
     /// <summary>The words of a request.</summary>
     public static (CommandSpec Command, Arguments Words) Of(string operation, byte[] parameters, byte[] body)
     {
         CommandSpec command = OperationTable.Reads.ContainsKey(operation) ? Read : Write;
         return (command, new Arguments([Encoding.ASCII.GetBytes(command.Name), Encoding.ASCII.GetBytes(operation), parameters, body], count: 4));
+    }
+
+    /// <summary>The object that a request replaces or deletes, if any.</summary>
+    private static IEnumerable<string> WrittenObject(Arguments arguments)
+    {
+        if (Encoding.ASCII.GetString(arguments[1]) is not ("PutObject" or "DeleteObject" or "CompleteMultipartUpload"))
+            return [];
+
+        Dictionary<string, StringValues> parameters = QueryHelpers.ParseQuery(Encoding.ASCII.GetString(arguments[2]));
+        return [$"!s3|{parameters.GetValueOrDefault("bucket")}/{parameters.GetValueOrDefault("key")}"];
     }
 
     private static void Answer<TView>(FrozenDictionary<string, Func<S3Request, TView, S3Answer>> operations, Arguments arguments, TView view, RespWriter reply)

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.Redis.Requests;
@@ -8,13 +9,15 @@ using Microsoft.AspNetCore.Http;
 
 namespace Elastickv.Node.S3;
 
-/// <summary>S3 on <c>--s3Address</c>: path style, any credentials, no chunked signatures. Status 4xx, 501 and 503 say that nothing was done, 500 that nobody knows.</summary>
-internal sealed class S3Server(CommandRouter router)
+/// <summary>S3 on <c>--s3Address</c>: path style, any credentials, no chunked signatures.</summary>
+internal sealed class S3Server(CommandRouter router, S3Dialect dialect, ImmutableDictionary<string, string>? leaderMap)
 {
     private const int MaxBodyBytes = 15 * 1024 * 1024;
 
     /// <exception cref="FormatException">The address is malformed.</exception>
-    public static HttpEndpoint At(string address, CommandRouter router) => new(address, new S3Server(router).ServeAsync, MaxBodyBytes);
+    public static HttpEndpoint At(
+        string address, CommandRouter router, S3Dialect? dialect = null, ImmutableDictionary<string, string>? leaderMap = null) =>
+        new(address, new S3Server(router, dialect ?? S3Dialect.Reference, leaderMap).ServeAsync, MaxBodyBytes);
 
     private async Task ServeAsync(HttpContext context)
     {
@@ -31,28 +34,31 @@ internal sealed class S3Server(CommandRouter router)
 
     private async Task<S3Answer> AnswerAsync(HttpContext context)
     {
+        if (router.IsLeaderMissingFrom(leaderMap) && dialect.LeaderUnmapped is { } unmapped)
+            return unmapped;
+
+        string[] path = HttpReader.ReadPath(context);
         try
         {
-            (string operation, byte[] parameters) = HttpReader.Read(context);
+            (string operation, byte[] parameters) = HttpReader.Read(context, dialect);
             byte[] body = await HttpEndpoint.ReadBodyAsync(context);
             HttpReader.Verify(context.Request, body);
             (CommandSpec command, Arguments words) = S3Commands.Of(operation, parameters, body);
             InnerAnswer answer = await router.CallAsync(command, words, S3Commands.Refusal);
             return answer.End switch
             {
-                InnerEnd.Done => S3Answer.Decode(answer.Reply),
+                InnerEnd.Done => dialect.Done(S3Answer.Decode(answer.Reply)),
                 InnerEnd.Refused => throw S3Exception.Parse(answer.Error),
-                InnerEnd.NotDone => throw S3Exception.NotDone(answer.Error),
-                _ => S3Answer.Of(S3Exception.Unknown(answer.Error)),
+                _ => dialect.Failed(answer, path),
             };
         }
         catch (S3Exception e)
         {
-            return S3Answer.Of(e);
+            return dialect.Refused(e, path);
         }
         catch (BadHttpRequestException e) when (e.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
-            return S3Answer.Of(S3Exception.TooLarge());
+            return dialect.Refused(S3Exception.TooLarge(), path);
         }
     }
 }

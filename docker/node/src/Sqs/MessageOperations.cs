@@ -13,12 +13,11 @@ namespace Elastickv.Node.Sqs;
 /// </summary>
 internal static class MessageOperations
 {
-    private const string Group = "MessageGroupId", Body = "MessageBody";
+    public const string Group = "MessageGroupId", Body = "MessageBody";
     private const int MostMessages = 10, LongestTimeout = 43_200;
-    private const int NumberDigits = 16;
 
     /// <summary>For so long a message with a known deduplication id is taken for the one that was sent, in HLC units (milliseconds &lt;&lt; 16).</summary>
-    private const ulong Remembered = 5UL * 60 * 1000 << 16;
+    public const ulong Remembered = 5UL * 60 * 1000 << 16;
 
     public static Func<WriteView, JsonObject> Send(RequestMembers body)
     {
@@ -38,15 +37,22 @@ internal static class MessageOperations
         };
     }
 
-    public static Func<WriteView, JsonObject> Receive(RequestMembers body)
+    /// <summary>Reads a ReceiveMessage request: the queue, the most messages, and the visibility timeout if it has one.</summary>
+    public static (string Queue, int Most, int? Timeout) ReadReceive(RequestMembers body)
     {
         string queue = QueueOperations.Queue(body);
         int most = body.Count("MaxNumberOfMessages") ?? 1;
         if (most > MostMessages)
             throw AwsException.Invalid($"MaxNumberOfMessages must be between 1 and {MostMessages}");
-        int? timeout = TimeoutIn(body);
+
         // An answer may come sooner than the client would wait.
         _ = body.Node("WaitTimeSeconds");
+        return (queue, most, TimeoutIn(body));
+    }
+
+    public static Func<WriteView, JsonObject> Receive(RequestMembers body)
+    {
+        (string queue, int most, int? timeout) = ReadReceive(body);
         return view =>
         {
             int seconds = timeout ?? QueueOperations.TimeoutOf(QueueOperations.Attributes(view.Read, queue));
@@ -56,7 +62,7 @@ internal static class MessageOperations
             {
                 view.Put(QueueRows.Flight(queue, number), flight.Encode());
                 string text = message[Body]!.GetValue<string>();
-                messages.Add((JsonNode)new JsonObject { ["MessageId"] = Hex(number), ["ReceiptHandle"] = Hex(number) + Hex(flight.Receipt), ["Body"] = text, ["MD5OfBody"] = Digest(text) });
+                messages.Add((JsonNode)new JsonObject { ["MessageId"] = Hex(number), ["ReceiptHandle"] = new Receipt(number, flight.Receipt).ToString(), ["Body"] = text, ["MD5OfBody"] = Digest(text) });
             }
 
             return messages.Count == 0 ? [] : new JsonObject { ["Messages"] = messages };
@@ -83,7 +89,7 @@ internal static class MessageOperations
     }
 
     /// <summary>Messages that may be received: those of groups of which nobody has any.</summary>
-    private static IEnumerable<(ulong Number, JsonObject Message)> Free(ReadView view, string queue)
+    public static IEnumerable<(ulong Number, JsonObject Message)> Free(ReadView view, string queue)
     {
         var taken = new HashSet<string>(StringComparer.Ordinal);
         foreach ((ulong number, JsonObject message, Flight? flight) in QueueRows.All(view, queue))
@@ -99,10 +105,8 @@ internal static class MessageOperations
     /// <summary>Does something to a message that the client has received last, and whose time is not over. One that is deleted is left alone.</summary>
     private static Func<WriteView, JsonObject> OnReceipt(RequestMembers body, Action<WriteView, string, ulong, Flight> change)
     {
-        string queue = QueueOperations.Queue(body), handle = body.Text("ReceiptHandle");
-        if (handle.Length != 2 * NumberDigits || !handle.All(char.IsAsciiHexDigitLower))
-            throw SqsErrors.BadReceipt();
-        ulong number = Parse(handle[..NumberDigits]), receipt = Parse(handle[NumberDigits..]);
+        string queue = QueueOperations.Queue(body);
+        (ulong number, ulong receipt) = Receipt.Parse(body.Text("ReceiptHandle"));
         return view =>
         {
             QueueOperations.Attributes(view.Read, queue);
@@ -115,7 +119,7 @@ internal static class MessageOperations
         };
     }
 
-    private static int? TimeoutIn(RequestMembers body)
+    public static int? TimeoutIn(RequestMembers body)
     {
         if (body.Node("VisibilityTimeout") is not { } node)
             return null;
@@ -124,10 +128,8 @@ internal static class MessageOperations
         return seconds;
     }
 
-    private static string Hex(ulong number) => number.ToString("x16", CultureInfo.InvariantCulture);
-
-    private static ulong Parse(string hex) => ulong.Parse(hex, NumberStyles.HexNumber, CultureInfo.InvariantCulture);
+    public static string Hex(ulong number) => number.ToString("x16", CultureInfo.InvariantCulture);
 
     [SuppressMessage("Security", "CA5351", Justification = "SQS has clients check bodies by their MD5; nothing is protected by it.")]
-    private static string Digest(string text) => Convert.ToHexStringLower(MD5.HashData(Encoding.UTF8.GetBytes(text)));
+    public static string Digest(string text) => Convert.ToHexStringLower(MD5.HashData(Encoding.UTF8.GetBytes(text)));
 }

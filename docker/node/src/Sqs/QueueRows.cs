@@ -21,6 +21,9 @@ internal static class QueueRows
 
     public static byte[] Flight(string queue, ulong number) => [.. Flights(queue), .. Number(number)];
 
+    /// <summary>The number of the last message, where messages are numbered from 1.</summary>
+    public static byte[] LastNumber(string queue) => [.. "!sqs|last|"u8, .. Encoding.UTF8.GetBytes(queue)];
+
     public static byte[] Sent(string queue, string id) => [.. "!sqs|sent|"u8, .. Sized(queue), .. Encoding.UTF8.GetBytes(id)];
 
     /// <summary>All messages in the order in which they came, and the flight of each; null if nobody has it.</summary>

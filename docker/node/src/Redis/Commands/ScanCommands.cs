@@ -38,7 +38,7 @@ internal static class ScanCommands
         Reply([.. rest.Take(taken).Select(one => one.Key).Where(key => GlobPattern.Matches(pattern, key))], reply);
     }
 
-    private static (byte[] Pattern, long Count) Options(Arguments arguments)
+    public static (byte[] Pattern, long Count) Options(Arguments arguments)
     {
         (byte[] pattern, long count) = ("*"u8.ToArray(), UsualCount);
         for (int i = 2; i < arguments.Count; i += 2)

@@ -24,6 +24,21 @@ internal static class ErrorReplies
     /// <summary>Whether an error reply says that the command had no effect.</summary>
     public static bool IsDefinite(string error) => !error.StartsWith("NOTLEADER", StringComparison.Ordinal) && !error.Contains("context deadline exceeded", StringComparison.Ordinal);
 
+    /// <summary>An error reply without its first word.</summary>
+    public static string WithoutCode(string error) => error[(error.IndexOf(' ', StringComparison.Ordinal) + 1)..];
+
+    /// <summary>Go's text for the failure of the connection to the leader that a reply reports; null if it reports none.</summary>
+    public static string? FindNetworkError(string error)
+    {
+        if (error.StartsWith("ERR dial tcp ", StringComparison.Ordinal))
+            return WithoutCode(error);
+
+        if (error.StartsWith($"{DeadlineExceeded}: leader ", StringComparison.Ordinal))
+            return "i/o timeout";
+
+        return error.StartsWith("NOTLEADER connection to leader ", StringComparison.Ordinal) ? "EOF" : null;
+    }
+
     public static string NotLeader(string reason) => "NOTLEADER " + reason;
 
     public static string Refused(string reason) => "ERR " + reason;

@@ -29,6 +29,10 @@ internal sealed class CommandRouter(
     /// <summary>The group as this node knows it.</summary>
     public GroupStatus Status => consensus.Status;
 
+    /// <summary>Whether another node leads, and a map by Raft address has no entry for it.</summary>
+    public bool IsLeaderMissingFrom(IReadOnlyDictionary<string, string>? leaderMap) =>
+        Status is { IsLeader: false, LeaderAddress: { Length: > 0 } leader } && leaderMap?.ContainsKey(leader) != true;
+
     /// <summary>Carries out a request of a Redis client.</summary>
     public async Task<RouteOutcome> RouteAsync(RoutedRequest request)
     {

@@ -45,7 +45,7 @@ internal sealed class LocalLeader(
         catch (Exception e)
         {
             reply.Truncate(start);
-            reply.Error(e is CommandException ? e.Message : ErrorReplies.Refused(e.Message));
+            reply.Error(e is CommandException ? e.Message : options.Seams.ErrorText(ErrorReplies.Refused(e.Message)));
         }
     }
 

@@ -26,7 +26,8 @@ internal static class ListOperation
                 .Take(Math.Min(most, MostKeys) + 1),
         ];
         KeyValuePair<byte[], byte[]>[] page = rows[..Math.Min(rows.Length, Math.Min(most, MostKeys))];
-        bool isTruncated = page.Length > 0 && rows.Length > page.Length;
+        bool isTruncated = page.Length > 0
+            && (rows.Length > page.Length || (request.Dialect.TruncatesFullPage && page.Length == Math.Min(most, MostKeys)));
         return S3Answer.Of(S3Xml.Element(
             "ListBucketResult",
             S3Xml.Element("Name", request.Bucket),
@@ -34,6 +35,7 @@ internal static class ListOperation
             S3Xml.Element("KeyCount", page.Length),
             S3Xml.Element("MaxKeys", most),
             S3Xml.Element("IsTruncated", isTruncated),
+            token.Length > 0 ? S3Xml.Element("ContinuationToken", token) : null,
             isTruncated ? S3Xml.Element("NextContinuationToken", Base64Url.EncodeToString(page[^1].Key.AsSpan(nameLength))) : null,
             page.Select(row => Entry(row.Key.AsSpan(nameLength), ObjectRow.Decode(row.Value)))));
     }

@@ -17,7 +17,7 @@ internal static class ObjectOperations
         [
             Tag(found.Tag),
             new("Last-Modified", DateTimeOffset.FromUnixTimeMilliseconds(found.ModifiedMs).ToString("R", CultureInfo.InvariantCulture)),
-            new("Content-Type", found.ContentType.Length == 0 ? "binary/octet-stream" : found.ContentType),
+            new("Content-Type", found.ContentType.Length == 0 ? request.Dialect.DefaultContentType : found.ContentType),
             new("Accept-Ranges", "bytes"),
         ];
         if (RangeOf(request.Text("range"), found.Body.Length) is not var (from, length))

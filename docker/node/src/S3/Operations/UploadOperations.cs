@@ -9,7 +9,7 @@ using Elastickv.Node.S3.Values;
 namespace Elastickv.Node.S3.Operations;
 
 /// <summary>
-/// CreateMultipartUpload, UploadPart, CompleteMultipartUpload and AbortMultipartUpload. Parts may be of any length, where S3 asks for 5 MiB of all but the last: a test need not write so much.
+/// CreateMultipartUpload, UploadPart, CompleteMultipartUpload and AbortMultipartUpload.
 /// </summary>
 internal static class UploadOperations
 {
@@ -40,7 +40,12 @@ internal static class UploadOperations
     public static S3Answer Complete(S3Request request, WriteView view)
     {
         byte[] contentType = Find(request, view);
-        ObjectRow[] parts = [.. Listed(request.Body).Select(part => Find(request, view, part.Number, part.Tag))];
+        List<(int Number, string Tag)> listed = Listed(request.Body);
+        ObjectRow[] parts = [.. listed.Select(part => Find(request, view, part.Number, part.Tag))];
+        int small = Array.FindIndex(parts[..^1], part => part.Body.Length < request.Dialect.MinPartBytes);
+        if (small >= 0)
+            throw S3Exception.PartTooSmall(listed[small].Number, parts[small].Body.Length);
+
         if (parts.Sum(part => (long)part.Body.Length) > LongestObject)
             throw S3Exception.TooLarge();
         var body = new ArrayBufferWriter<byte>();

@@ -18,10 +18,16 @@ internal sealed class S3Request(ReadOnlySpan<byte> parameters, ReadOnlyMemory<by
 
     public ReadOnlyMemory<byte> Body => body;
 
+    public S3Dialect Dialect =>
+        Text(S3Dialect.Parameter) == UpstreamS3Dialect.Instance.Name ? UpstreamS3Dialect.Instance : S3Dialect.Reference;
+
     public string Bucket => Required("bucket");
 
     /// <exception cref="S3Exception">It is too long.</exception>
-    public string Key => Required("key") is var key && Encoding.UTF8.GetByteCount(key) <= LongestKey ? key : throw new S3Exception(400, "KeyTooLongError", "Your key is too long");
+    public string Key =>
+        (Dialect.AllowsEmptyKey ? Text("key") : Required("key")) is var key && Encoding.UTF8.GetByteCount(key) <= LongestKey
+            ? key
+            : throw new S3Exception(400, "KeyTooLongError", "Your key is too long");
 
     public string UploadId => Required("uploadId");
 

@@ -1,0 +1,30 @@
+using Elastickv.Node.AwsJson;
+using Elastickv.Node.Configuration;
+using Elastickv.Node.Dynamo;
+using Elastickv.Node.Redis.Routing;
+using Elastickv.Node.S3;
+using Elastickv.Node.S3.Values;
+using Elastickv.Node.Sqs;
+using Elastickv.Node.Transport;
+
+namespace Elastickv.Node.Hosting;
+
+/// <summary>Creates the DynamoDB, S3 and SQS listeners that a node has an address for, in its profile's dialects.</summary>
+internal static class FrontEnds
+{
+    /// <exception cref="FormatException">An address is malformed.</exception>
+    public static IEnumerable<HttpEndpoint> Create(NodeOptions options, CommandRouter router)
+    {
+        var (dynamo, s3, sqs) = options.Profile == NodeProfile.Upstream
+            ? (DynamoProtocol.Upstream, UpstreamS3Dialect.Instance, SqsProtocol.Upstream)
+            : (DynamoProtocol.Requests, S3Dialect.Reference, SqsProtocol.Requests);
+        if (options.DynamoAddress.Length > 0)
+            yield return JsonServer.At(options.DynamoAddress, dynamo, router, options.DynamoByRaftAddress);
+
+        if (options.S3Address.Length > 0)
+            yield return S3Server.At(options.S3Address, router, s3, options.S3ByRaftAddress);
+
+        if (options.SqsAddress.Length > 0)
+            yield return JsonServer.At(options.SqsAddress, sqs, router, options.SqsByRaftAddress);
+    }
+}

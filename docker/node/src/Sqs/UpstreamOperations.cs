@@ -1,0 +1,161 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Json.Nodes;
+using Elastickv.Node.AwsJson;
+using Elastickv.Node.Redis.Data;
+
+namespace Elastickv.Node.Sqs;
+
+/// <summary>
+/// The SQS operations in which the real elastickv differs from AWS. Messages are numbered from 1 and always come with
+/// their attributes. A receive gives at most one message of a group. A receipt deletes its message until another receive
+/// replaces it, even after the visibility timeout; a replaced receipt is acknowledged and deletes nothing.
+/// </summary>
+internal static class UpstreamOperations
+{
+    private const string Attributes = "Attributes", Count = "ApproximateReceiveCount";
+    private const string FirstReceive = "ApproximateFirstReceiveTimestamp";
+    private const string Group = MessageOperations.Group, Body = MessageOperations.Body, DeduplicationId = "MessageDeduplicationId";
+
+    public static Func<WriteView, JsonObject> Send(RequestMembers body)
+    {
+        string queue = QueueOperations.Queue(body), text = body.Text(Body), group = body.Text(Group), id = body.Text(DeduplicationId);
+        return view =>
+        {
+            QueueOperations.Attributes(view.Read, queue);
+            if (ReadNumber(view.Read, QueueRows.Sent(queue, id)) is not { } number)
+            {
+                number = (ReadNumber(view.Read, QueueRows.LastNumber(queue)) ?? 0) + 1;
+                var attributes = new JsonObject { [DeduplicationId] = id, ["SentTimestamp"] = Text(view.NowMs) };
+                var message = new JsonObject { [Group] = group, [Body] = text, [Attributes] = attributes };
+                byte[] stored = Encoding.ASCII.GetBytes(MessageOperations.Hex(number));
+                view.Put(QueueRows.Message(queue, number), Json.Bytes(message).Span);
+                view.Put(QueueRows.LastNumber(queue), stored);
+                view.Store.Put(QueueRows.Sent(queue, id), stored, view.Now + MessageOperations.Remembered);
+            }
+
+            return new JsonObject
+            {
+                ["MD5OfMessageAttributes"] = "",
+                ["MD5OfMessageBody"] = MessageOperations.Digest(text),
+                ["MessageId"] = MessageOperations.Hex(number),
+                ["SequenceNumber"] = Text((long)number),
+            };
+        };
+    }
+
+    public static Func<WriteView, JsonObject> Receive(RequestMembers body)
+    {
+        (string queue, int most, int? timeout) = MessageOperations.ReadReceive(body);
+        foreach (string ignored in (string[])["AttributeNames", "MessageSystemAttributeNames", "MessageAttributeNames", "ReceiveRequestAttemptId"])
+            body.Node(ignored);
+
+        return view =>
+        {
+            JsonObject attributes = QueueOperations.Attributes(view.Read, queue);
+            var flight = new Flight(view.NowMs + ((timeout ?? QueueOperations.TimeoutOf(attributes)) * 1000L), view.Store.CommitTimestamp);
+            var heads = MessageOperations.Free(view.Read, queue)
+                .DistinctBy(one => one.Message[Group]!.GetValue<string>(), StringComparer.Ordinal).Take(most).ToList();
+            return new JsonObject
+            {
+                ["Messages"] = new JsonArray([.. heads.Select(head => Deliver(view, queue, head.Number, head.Message, flight))]),
+            };
+        };
+    }
+
+    public static Func<WriteView, JsonObject> Delete(RequestMembers body)
+    {
+        string queue = QueueOperations.Queue(body);
+        Receipt receipt = Receipt.Parse(body.Text("ReceiptHandle"));
+        return view =>
+        {
+            if (FindFlight(view.Read, queue, receipt)?.Receipt == receipt.Token)
+            {
+                view.Delete(QueueRows.Message(queue, receipt.Message));
+                view.Delete(QueueRows.Flight(queue, receipt.Message));
+            }
+
+            return [];
+        };
+    }
+
+    public static Func<WriteView, JsonObject> ChangeVisibility(RequestMembers body)
+    {
+        string queue = QueueOperations.Queue(body);
+        Receipt receipt = Receipt.Parse(body.Text("ReceiptHandle"));
+        int timeout = MessageOperations.TimeoutIn(body) ?? throw new AwsException("MissingParameter", "VisibilityTimeout is required");
+        return view =>
+        {
+            Flight flight = FindFlight(view.Read, queue, receipt) ?? throw new AwsException("ReceiptHandleIsInvalid", "message not found");
+            if (flight.Receipt != receipt.Token)
+                throw new AwsException("InvalidReceiptHandle", "receipt handle token does not match");
+
+            if (flight.IsOver(view.NowMs))
+                throw new AwsException("MessageNotInflight", "message is not currently in flight");
+
+            view.Put(QueueRows.Flight(queue, receipt.Message), (flight with { VisibleMs = view.NowMs + (timeout * 1000L) }).Encode());
+            return [];
+        };
+    }
+
+    /// <summary>The attributes that are asked for, with the defaults of those that this node cannot change.</summary>
+    public static Func<ReadView, JsonObject> Describe(RequestMembers body)
+    {
+        Func<ReadView, JsonObject> describe = QueueOperations.Describe(body);
+        string queue = QueueOperations.Queue(body);
+        string[] names = [.. body.Node("AttributeNames")?.AsArray().Select(name => name!.GetValue<string>()) ?? []];
+        return view =>
+        {
+            JsonObject answer = describe(view);
+            JsonObject attributes = answer[Attributes]!.AsObject();
+            attributes["ApproximateNumberOfMessagesDelayed"] = "0";
+            attributes["ContentBasedDeduplication"] = "false";
+            attributes["DelaySeconds"] = "0";
+            attributes["MaximumMessageSize"] = "262144";
+            attributes["MessageRetentionPeriod"] = "345600";
+            attributes["QueueArn"] = $"arn:aws:sqs:us-east-1:000000000000:{queue}";
+            attributes["ReceiveMessageWaitTimeSeconds"] = "0";
+            foreach (string name in attributes.Select(attribute => attribute.Key).ToList())
+            {
+                if (!names.Contains("All") && !names.Contains(name))
+                    attributes.Remove(name);
+            }
+
+            return answer;
+        };
+    }
+
+    /// <summary>Hides a message and counts the delivery. Like the real node, this writes the message anew.</summary>
+    private static JsonObject Deliver(WriteView view, string queue, ulong number, JsonObject message, Flight flight)
+    {
+        JsonNode attributes = message[Attributes] ??= new JsonObject();
+        attributes[FirstReceive] ??= Text(view.NowMs);
+        attributes[Count] = Text(long.Parse(attributes[Count]?.GetValue<string>() ?? "0", CultureInfo.InvariantCulture) + 1);
+        view.Put(QueueRows.Message(queue, number), Json.Bytes(message).Span);
+        view.Put(QueueRows.Flight(queue, number), flight.Encode());
+
+        attributes[Group] = message[Group]!.GetValue<string>();
+        attributes["SequenceNumber"] = Text((long)number);
+        string text = message[Body]!.GetValue<string>();
+        return new JsonObject
+        {
+            [Attributes] = attributes.DeepClone(),
+            ["Body"] = text,
+            ["MD5OfBody"] = MessageOperations.Digest(text),
+            ["MessageId"] = MessageOperations.Hex(number),
+            ["ReceiptHandle"] = new Receipt(number, flight.Receipt).ToString(),
+        };
+    }
+
+    /// <exception cref="AwsException">There is no such queue.</exception>
+    private static Flight? FindFlight(ReadView view, string queue, Receipt receipt)
+    {
+        QueueOperations.Attributes(view, queue);
+        return view.Get(QueueRows.Flight(queue, receipt.Message)) is { } row ? Flight.Decode(row) : null;
+    }
+
+    private static ulong? ReadNumber(ReadView view, byte[] key) =>
+        view.Get(key) is { } row ? ulong.Parse(row, NumberStyles.HexNumber, CultureInfo.InvariantCulture) : null;
+
+    private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
+}
