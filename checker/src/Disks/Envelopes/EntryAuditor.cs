@@ -106,7 +106,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             return;
         }
 
-        effect.Take(image, log, entry, key, Nonce.Parse(envelope.NonceBytes));
+        effect.Take(image, log, entry, key, Nonce.Parse(envelope.NonceBytes), plain.ToArray());
         if (rotations.Of(key) is { } rotation && entry.Index <= rotation.Index && committed.IsCommitted(entry))
             Found(image, entry, "key-too-early", $"is sealed under key {key.Id}, which came with index {rotation.Index} only");
         JudgePlain(image, entry, envelope, key, plain);

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -40,7 +41,8 @@ public sealed class EnvelopeChecker : IChecker
         var rows = new RowAuditor(keys, resting, written, origins, retired, writes, notes);
         var effect = new RotationEffect(keys, rotations, notes);
         var entries = new EntryAuditor(keys, committed, rotations, resting, origins, retired, effect, notes);
-        var placed = new PlacedRows(run, keys, writes, rotations, new Lazy<KnownWriters>(() => KnownWriters.Of(run, keys)), IsRewritten(run), rows);
+        var isRewritten = IsRewritten(run);
+        var placed = new PlacedRows(run, keys, writes, rotations, new Lazy<KnownWriters>(() => KnownWriters.Of(run, keys)), isRewritten, rows);
         var snapshots = new SnapshotRules(keys, notes);
         var missing = new MissingParts(keys, resting, new CaptureMoments(run), notes, writes);
         foreach (var image in run.Disks)
@@ -67,7 +69,23 @@ public sealed class EnvelopeChecker : IChecker
         effect.Close();
         JudgeValues(run, keys, written, notes, cancellationToken);
         Control(run, notes);
+        NoteRuledOut(run, rotations, isRewritten, notes);
         return notes.Result();
+    }
+
+    private static void NoteRuledOut(RunRecord run, Rotations rotations, bool isRewritten, AuditNotes notes)
+    {
+        if (notes.Counted("sealed-rows") + notes.Counted("sealed-entries") == 0 && !run.PhasesReached.Contains(Phase.Phase1))
+            notes.NotApplicable("envelopes", "no envelope was enabled, so there is none to open and no nonce to compare");
+        if (isRewritten)
+            notes.NotApplicable("early-sealing", "old values were rewritten, so a row may be sealed though it is older than its key");
+        if (run.Canaries.IsEmpty)
+            notes.NotApplicable("versions", "there is no list of the values that clients wrote to compare rows with");
+        foreach (var (purpose, phase) in new[] { (KeyPurpose.Storage, Phase.RotatedStorage), (KeyPurpose.Raft, Phase.RotatedRaft) })
+        {
+            if (run.PhasesReached.Contains(phase) && rotations.First(purpose) == 0)
+                notes.NotApplicable($"{phase}-index", "no log holds the rotation any more, so use of the old key was not checked by Raft index");
+        }
     }
 
     private static StoreMeta Read(RowSource source, RowAuditor rows, PlacedRows placed, LateRowRules late)

@@ -10,16 +10,18 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
 /// Whether the last rotation of the raft key took effect. A leader applies a rotation soon after its own hard state says that it is committed; what it seals from then on, beyond the
-/// proposals that were at work, is sealed under the new key. That nobody uses the new key is a doubt from the first entry on.
+/// proposals that were at work, is sealed under the new key. <see cref="LateRounds"/> tells those apart. Too few entries for that, and none under the new key, are inconclusive.
 /// </summary>
 internal sealed class RotationEffect(DiskKeys keys, Rotations rotations, AuditNotes notes)
 {
     private readonly Dictionary<DiskImage, ulong> _late = new(ReferenceEqualityComparer.Instance);
+    private readonly Dictionary<DiskImage, LateRounds> _rounds = new(ReferenceEqualityComparer.Instance);
+    private readonly HashSet<DiskImage> _reported = new(ReferenceEqualityComparer.Instance);
     private long _old;
     private long _new;
 
     /// <summary>Takes a sealed entry that opened, in the order of a log.</summary>
-    public void Take(DiskImage image, WalLog log, WalEntry entry, KnownKey key, Nonce nonce)
+    public void Take(DiskImage image, WalLog log, WalEntry entry, KnownKey key, Nonce nonce, ReadOnlyMemory<byte> plain = default)
     {
         var last = rotations.Last(KeyPurpose.Raft);
         if (last is null)
@@ -34,25 +36,40 @@ internal sealed class RotationEffect(DiskKeys keys, Rotations rotations, AuditNo
         }
 
         _old++;
+        if (!_rounds.TryGetValue(image, out var rounds))
+            _rounds[image] = rounds = new LateRounds();
+        if (!_reported.Contains(image) && rounds.Take(log, entry, plain) is { } proof)
+        {
+            Report(image, entry, $"entry {entry.Index} in the Raft log of {image.Node} is sealed under key {key.Id}, "
+                + $"though key {rotation.Key} had replaced it at index {rotation.Index} and {proof}");
+        }
+
         if (log.Committed < rotation.Index || nonce.Node != keys.IdentityOf(image).Short)
             return;
         var late = _late[image] = _late.GetValueOrDefault(image) + 1;
-        if (late == RetiredKeys.InFlight + 1)
-        {
-            notes.Violation(new Finding("rotation-without-effect", $"{image.Node} sealed more than {RetiredKeys.InFlight} entries under key {key.Id} after it knew that key {rotation.Key} had replaced it at index {rotation.Index}")
-            {
-                Node = image.Node,
-                Capture = image.Label,
-                File = entry.File,
-                Offset = entry.Offset,
-            });
-        }
+        if (late > RetiredKeys.InFlight)
+            Report(image, entry, $"{image.Node} sealed more than {RetiredKeys.InFlight} entries under key {key.Id} after it knew that key {rotation.Key} had replaced it at index {rotation.Index}");
     }
 
     /// <summary>To be called once all logs were read.</summary>
     public void Close()
     {
+        if (_old > 0)
+            notes.Count("old-key-entries", _old);
         if (_old > 0 && _new == 0 && rotations.Last(KeyPurpose.Raft) is { } rotation)
             notes.Doubt(new Finding("rotation-without-effect", $"nothing in any Raft log is sealed under key {rotation.Key}, which was to replace the one before at index {rotation.Index}"));
+    }
+
+    private void Report(DiskImage image, WalEntry entry, string message)
+    {
+        if (!_reported.Add(image))
+            return;
+        notes.Violation(new Finding("rotation-without-effect", message)
+        {
+            Node = image.Node,
+            Capture = image.Label,
+            File = entry.File,
+            Offset = entry.Offset,
+        });
     }
 }

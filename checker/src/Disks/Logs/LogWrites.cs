@@ -25,6 +25,9 @@ internal sealed class LogWrites
     /// <summary>The rows that the log tells of, by the digest of their key with its version.</summary>
     public IReadOnlyDictionary<UInt128, LoggedRow> Rows => _rows;
 
+    /// <summary>Whether <see cref="Maximum"/> was reached.</summary>
+    public bool IsFull => _rows.Count >= Maximum || _indexes.Count >= Maximum;
+
     /// <param name="run">The disks.</param>
     /// <param name="keys">Opens what is sealed.</param>
     /// <param name="committed">Which entries count.</param>

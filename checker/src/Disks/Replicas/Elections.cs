@@ -20,12 +20,22 @@ internal static class Elections
     {
         var members = run.Disks.SelectMany(image => RaftPeers.Of(image)).ToHashSet(StringComparer.Ordinal);
         if (members.Count == 0)
+        {
+            notes.NotApplicable("elections", "no disk lists the members of the group, so votes were not checked");
             return;
+        }
+
         var logs = run.Disks.Select(image => new TermsOfLog(image)).ToList();
         foreach (var (log, first) in logs.SelectMany(log => log.FirstEntries.Values, (log, first) => (log, first)).DistinctBy(led => led.first.Term))
         {
-            if (first.Term <= FoundingTerm || !members.IsSubsetOf(logs.Where(other => other.Spans(first.Term)).Select(MemberOf)))
+            if (first.Term <= FoundingTerm)
                 continue;
+            if (!members.IsSubsetOf(logs.Where(other => other.Spans(first.Term)).Select(MemberOf)))
+            {
+                notes.NotApplicable("elections", $"the logs of some members do not cover term {first.Term}, so the votes in it were not checked");
+                continue;
+            }
+
             notes.Count("elections");
             if (!logs.Exists(other => other.Votes.ContainsKey(first.Term)))
                 Found("vote-not-stored", $"term {first.Term} had a leader, who wrote entry {first.Index}, but the log of no member holds a vote in that term", log, first.File, first.Offset);

@@ -43,7 +43,8 @@ public sealed class ReplicaChecker : IChecker
 
         var committed = CommittedLog.Of(run);
         var versions = LoggedVersions.Of(run, keys, committed);
-        var log = new LogDiff(LogWrites.Of(run, keys, committed, versions), keys.Ring, different, notes);
+        var writes = LogWrites.Of(run, keys, committed, versions);
+        var log = new LogDiff(writes, keys.Ring, different, notes);
         foreach (var state in states)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -55,6 +56,10 @@ public sealed class ReplicaChecker : IChecker
         LogComparison.Judge(run, notes);
         Elections.Judge(run, keys, notes);
         var nodes = run.Disks.Select(image => image.Node).Distinct(StringComparer.Ordinal).Count();
+        if (nodes == 1)
+            notes.NotApplicable("replica-comparison", "there is the disk of one node only");
+        if (writes.IsFull)
+            notes.Doubt(new Finding("too-many-rows", $"the logs write more than {LogWrites.Maximum} rows; the rest was not compared with the stores"));
         if (nodes > 1 && notes.Counted("state-pairs") == 0)
             notes.Doubt(new Finding("nothing-compared", "no two nodes show a state of the store that could be compared"));
         return notes.Result();

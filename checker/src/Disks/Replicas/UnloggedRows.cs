@@ -24,6 +24,8 @@ internal sealed class UnloggedRows(LoggedVersions log, HashSet<UInt128> told, Au
                 Compare(before: null, state);
             else if (!log.NeedsBeginning && states.Where(other => IsBefore(other, state) && log.HasAll(other.Index + 1, state.Index)).MaxBy(other => other.Index) is { } before)
                 Compare(before, state);
+            else
+                notes.NotApplicable("rows-from-log", $"the logs do not tell every write up to index {state.Index}, so rows that no entry wrote were not looked for in {state.File} of {state.Node}");
         }
     }
 

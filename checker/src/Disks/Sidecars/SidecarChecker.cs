@@ -93,8 +93,14 @@ public sealed class SidecarChecker : IChecker
     private static bool WasRebuilt(RunRecord run, DiskImage since)
     {
         var captured = run.Timeline.FirstOrDefault(happened => happened.Kind == RunEventKind.Capture && happened.Name == since.Label && happened.Nodes.Contains(since.Node))?.Time ?? 0;
-        return run.Timeline.Any(happened => happened.Kind == RunEventKind.Tampered && happened.Time > captured && happened.Nodes.Contains(since.Node));
+        return run.Timeline.Any(happened => TakesSidecar(happened) && happened.Time > captured && happened.Nodes.Contains(since.Node));
     }
+
+    /// <summary>A node that is wiped to join anew loses its sidecar, too.</summary>
+    private static bool TakesSidecar(RunEvent happened) => happened
+        is { Kind: RunEventKind.Tampered }
+        or { Kind: RunEventKind.NodeStart, Name: StartReason.Newcomer }
+        or { Kind: RunEventKind.Note, Name: RunNote.SidecarLost };
 
     private static List<FoundSidecar> ReadAll(RunRecord run, List<Finding> findings)
     {

@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.States;
 
@@ -31,6 +32,12 @@ internal static class PebbleState
             if (source is PebbleRows pebble && !flushed.Contains(source.File))
                 isPart |= !TryMerge(pebble, rows) || pebble.Damage.Any();
         });
+        if (rows.Count == MaximumRows && isPart)
+        {
+            var message = $"the store of {image.Node} has more than {MaximumRows} rows, so it was not checked as a whole";
+            notes.Doubt(new Finding("too-many-rows", message) { Node = image.Node, Capture = image.Label });
+        }
+
         return rows.Count == 0 || isPart || !isRead ? null : [.. rows.Values.Where(entry => entry.Row is not null).Select(entry => entry.Row!)];
     }
 

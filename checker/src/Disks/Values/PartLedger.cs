@@ -34,7 +34,11 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
     {
         // The envelope check reports a row that does not open. It may hold any value.
         if (_isUnclear)
+        {
+            notes.NotApplicable("part-versions", "a row of a collection does not open, so lost parts were not looked for in its store");
             return;
+        }
+
         var shown = _held.Keys.Select(PartFinder.FamilyOf).ToHashSet(StringComparer.Ordinal);
         foreach (var value in finder.Values.Where(value => value.Acknowledged < horizon && !_held.ContainsKey(value)))
         {

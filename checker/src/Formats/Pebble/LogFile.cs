@@ -31,6 +31,9 @@ internal sealed class LogFile(DiskFile file)
     /// <summary>Where chunks of the log stand, as far as it was read.</summary>
     public ByteRanges Chunks { get; } = new();
 
+    /// <summary>Told where each chunk begins and ends as it is read.</summary>
+    public Action<long, long>? OnChunk { get; init; }
+
     /// <summary>Where the last of them ends.</summary>
     public long End { get; private set; }
 
@@ -67,6 +70,7 @@ internal sealed class LogFile(DiskFile file)
             _at += chunk.Size;
             End = position + chunk.Size;
             Chunks.Add(position, End);
+            OnChunk?.Invoke(position, End);
             if (record.Length > MaximumRecord)
             {
                 Damage.Add((start, "a record is longer than any batch"));

@@ -5,20 +5,20 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
 /// <summary>
-/// Reads a Pebble table (<c>.sst</c>, row blocks, up to table format 4) from itself alone, without a manifest: footer, metaindex,
+/// Reads a Pebble table (<c>.sst</c>, of rows or columns, up to table format 7) from itself alone, without a manifest: footer, metaindex,
 /// index of one or two levels, data blocks. A table without a usable footer still yields its compressed blocks, see <see cref="BlockWalk"/>.
 /// </summary>
 internal sealed class TableFile : IDisposable
 {
-    /// <summary>Pebble's blocks are some 32 KiB; a single large row makes a larger one.</summary>
-    public const int MaximumBlock = 32 << 20;
-
     private const int ValuePrefixFormat = 3;
     private const int ObsoleteBitFormat = 4;
-    private const int LastRowFormat = 4;
+    private const int ColumnFormat = 5;
+    private const int ColumnMetaIndexFormat = 6;
+    private const int ColumnPropertiesFormat = 7;
     private const byte ObsoleteBit = 0x40;
     private const byte ValueKind = 0xC0;
     private const byte InValueBlock = 0x80;
+    private const byte InBlobFile = 0x40;
     private const int TwoLevelIndex = 2;
     private readonly RandomAccessFile _file;
     private readonly BlockWalk _walk;
@@ -35,16 +35,19 @@ internal sealed class TableFile : IDisposable
         _footer = TableFooter.Read(_file);
         if (_footer is null)
             Damage.Add((Math.Max(0, _file.Length), "it has no table footer"));
-        else if (_footer.Version > LastRowFormat)
-            Damage.Add((_file.Length - TableFooter.Size, $"it has table format {_footer.Version}, which stores columns, and whose rows are not read"));
+        else if (!_footer.IsKnown)
+            Damage.Add((_file.Length, $"it has table format {_footer.Version}, which is not read"));
         else
             ReadIndexes(_footer);
         if (_footer is not null && _footer.ChecksumType != TableFooter.Crc32CChecksum)
-            Damage.Add((_file.Length - TableFooter.Size, $"its checksums are of kind {_footer.ChecksumType}, which is not verified"));
+            Damage.Add((_file.Length - _footer.Size, $"its checksums are of kind {_footer.ChecksumType}, which is not verified"));
     }
 
     /// <summary>What could not be read, and where.</summary>
     public List<(long Offset, string Reason)> Damage { get; } = [];
+
+    /// <summary>Where the blocks stand that its indexes name.</summary>
+    public IEnumerable<BlockHandle> BlockHandles => _known.Select(block => block.Handle);
 
     /// <summary>Where blocks stand that an index names and whose checksum is right, and the footer.</summary>
     public ByteRanges Known()
@@ -53,7 +56,7 @@ internal sealed class TableFile : IDisposable
         foreach (var (handle, _) in _known.Where(block => TryReadBlock(block.Handle, block.What) is { Intact: true }))
             known.Add(handle.Offset, handle.End);
         if (_footer is not null)
-            known.Add(_file.Length - TableFooter.Size, _file.Length);
+            known.Add(_file.Length - _footer.Size, _file.Length);
         return known;
     }
 
@@ -91,6 +94,13 @@ internal sealed class TableFile : IDisposable
         {
             if (TryReadBlock(handle, "data block") is not { Intact: true } block)
                 continue;
+            if (_footer!.Version >= ColumnFormat)
+            {
+                foreach (var operation in ColumnOperations(block))
+                    yield return operation;
+                continue;
+            }
+
             entries.Clear();
             if (!BlockEntries.TryRead(block.Content, entries))
                 Damage.Add((handle.Offset, "a data block is malformed"));
@@ -108,7 +118,7 @@ internal sealed class TableFile : IDisposable
     {
         _known.Add((footer.MetaIndex, "metaindex"));
         var levels = 1;
-        foreach (var (name, value) in Entries(footer.MetaIndex, "metaindex"))
+        foreach (var (name, value) in Entries(footer.MetaIndex, "metaindex", footer.Version >= ColumnMetaIndexFormat))
         {
             if (HandleOf(value, footer.MetaIndex, "metaindex") is not { } handle)
                 continue;
@@ -120,10 +130,10 @@ internal sealed class TableFile : IDisposable
         }
 
         _known.Add((footer.Index, "index"));
-        var partitions = levels == TwoLevelIndex ? Handles(footer.Index, "index").Select(entry => entry.Handle).ToList() : [];
+        var partitions = levels == TwoLevelIndex ? Handles(footer.Index, "index") : [];
         _known.AddRange(partitions.Select(handle => (handle, "index partition")));
         foreach (var index in levels == TwoLevelIndex ? partitions : [footer.Index])
-            _data.AddRange(Handles(index, "index").Select(entry => entry.Handle));
+            _data.AddRange(Handles(index, "index"));
         _known.AddRange(_data.Select(handle => (handle, "data block")));
         CheckCover();
     }
@@ -148,13 +158,13 @@ internal sealed class TableFile : IDisposable
             position = Math.Max(position, handle.End);
         }
 
-        if (position != _file.Length - TableFooter.Size)
+        if (position != _file.Length - _footer!.Size)
             Damage.Add((position, "a part of the table is named by no index"));
     }
 
     private int IndexLevels(BlockHandle properties)
     {
-        foreach (var (name, value) in Entries(properties, "block of properties"))
+        foreach (var (name, value) in Entries(properties, "block of properties", _footer!.Version >= ColumnPropertiesFormat))
         {
             if (name.AsSpan().SequenceEqual("rocksdb.block.based.table.index.type"u8) && value.Length >= sizeof(uint))
                 return BinaryPrimitives.ReadInt32LittleEndian(value.Span) == TwoLevelIndex ? TwoLevelIndex : 1;
@@ -163,12 +173,37 @@ internal sealed class TableFile : IDisposable
         return 1;
     }
 
-    private IEnumerable<(byte[] Key, BlockHandle Handle)> Handles(BlockHandle index, string what)
+    private List<BlockHandle> Handles(BlockHandle index, string what)
     {
-        foreach (var (key, value) in Entries(index, what))
+        if (_footer!.Version < ColumnFormat)
+            return [.. Entries(index, what, inColumns: false).Select(entry => HandleOf(entry.Value, index, what)).OfType<BlockHandle>()];
+        var named = TryReadBlock(index, what) is { } block ? Columns(block, what, ColumnEntries.OfIndex) : [];
+        var handles = named.Where(place => place.Offset <= (ulong)_file.Length && place.Length <= (ulong)_file.Length)
+            .Select(place => new BlockHandle((long)place.Offset, (long)place.Length)).Where(handle => handle.End <= _file.Length).ToList();
+        if (handles.Count < named.Count)
+            Damage.Add((index.Offset, $"the {what} names a block outside of the file"));
+        return handles;
+    }
+
+    private List<T> Columns<T>(TableBlock block, string what, Func<ReadOnlyMemory<byte>, List<T>> read)
+    {
+        try
         {
-            if (HandleOf(value, index, what) is { } handle)
-                yield return (key, handle);
+            return read(block.Content);
+        }
+        catch (InvalidDataException exception)
+        {
+            Damage.Add((block.Offset, $"the {what} {exception.Message}"));
+            return [];
+        }
+    }
+
+    private IEnumerable<PebbleOperation> ColumnOperations(TableBlock block)
+    {
+        foreach (var (key, trailer, stored, isHandle) in Columns(block, "data block", ColumnEntries.OfData))
+        {
+            if ((isHandle ? ValueOf(stored, block.Offset) : stored) is { } value)
+                yield return new PebbleOperation((PebbleOperationKind)(trailer & 0xFF), key, value, trailer >> 8, block.Offset);
         }
     }
 
@@ -181,8 +216,10 @@ internal sealed class TableFile : IDisposable
         return null;
     }
 
-    private List<(byte[] Key, ReadOnlyMemory<byte> Value)> Entries(BlockHandle handle, string what)
+    private List<(byte[] Key, ReadOnlyMemory<byte> Value)> Entries(BlockHandle handle, string what, bool inColumns)
     {
+        if (inColumns)
+            return TryReadBlock(handle, what) is { } columns ? Columns(columns, what, ColumnEntries.OfNames) : [];
         var entries = new List<(byte[] Key, ReadOnlyMemory<byte> Value)>();
         if (TryReadBlock(handle, what) is { } block && !BlockEntries.TryRead(block.Content, entries))
             Damage.Add((handle.Offset, $"the {what} is malformed"));
@@ -201,35 +238,12 @@ internal sealed class TableFile : IDisposable
         if (!intact)
             Damage.Add((handle.Offset, $"the checksum of a {what} is wrong"));
         var length = (int)handle.Length;
-        switch (raw[length])
-        {
-            case 0:
-                return new TableBlock(handle.Offset, raw.AsMemory(0, length), Compressed: false, intact);
-            case 1 when Decompress(raw.AsSpan(0, length)) is { } plain:
-                return new TableBlock(handle.Offset, plain, Compressed: true, intact);
-            default:
-                Damage.Add((handle.Offset, $"a {what} is compressed {Compression(raw[length])}"));
-                return null;
-        }
-    }
-
-    private static string Compression(byte type) => type switch
-    {
-        1 => "with Snappy, but does not decompress",
-        2 => "with zlib, which is not read",
-        7 => "with zstd, which is not read",
-        8 => "with MinLZ, which is not read",
-        _ => $"in an unknown way (type {type})",
-    };
-
-    private static byte[]? Decompress(ReadOnlySpan<byte> block)
-    {
-        // A copy of three bytes stands for 64 at most, so a short block cannot claim a long text.
-        var length = SnappyBlock.PlainLength(block);
-        if (length is < 0 or > MaximumBlock || length > (block.Length * 22L) + 64)
-            return null;
-        var plain = new byte[length];
-        return SnappyBlock.TryDecode(block, plain, out _, out _) ? plain : null;
+        if (raw[length] == BlockCompression.None)
+            return new TableBlock(handle.Offset, raw.AsMemory(0, length), Compressed: false, intact);
+        if (BlockCompression.Decompress(raw[length], raw.AsSpan(0, length)) is { } plain)
+            return new TableBlock(handle.Offset, plain, Compressed: true, intact);
+        Damage.Add((handle.Offset, $"a {what} is compressed {BlockCompression.Describe(raw[length])}"));
+        return null;
     }
 
     private static bool ChecksumIsRight(ReadOnlySpan<byte> raw) =>
@@ -251,12 +265,8 @@ internal sealed class TableFile : IDisposable
             kind = (PebbleOperationKind)((byte)kind & ~ObsoleteBit);
         if (_footer.Version >= ValuePrefixFormat && kind == PebbleOperationKind.Set)
         {
-            if (ValueOf(value) is not { } found)
-            {
-                Damage.Add((offset, "a value stands in a value block that cannot be read"));
+            if (ValueOf(value, offset) is not { } found)
                 return null;
-            }
-
             value = found;
         }
 
@@ -264,15 +274,15 @@ internal sealed class TableFile : IDisposable
     }
 
     /// <summary>From table format 3 on a byte before the value says whether it stands here or in a value block.</summary>
-    private ReadOnlyMemory<byte>? ValueOf(ReadOnlyMemory<byte> prefixed)
+    private ReadOnlyMemory<byte>? ValueOf(ReadOnlyMemory<byte> prefixed, long offset)
     {
-        if (prefixed.IsEmpty)
-            return null;
-        return (prefixed.Span[0] & ValueKind) switch
-        {
-            0 => prefixed[1..],
-            InValueBlock => _values?.Find(prefixed.Span[1..]),
-            _ => null,
-        };
+        var kind = prefixed.IsEmpty ? ValueKind : prefixed.Span[0] & ValueKind;
+        if (kind == 0)
+            return prefixed[1..];
+        if (kind == InValueBlock && _values?.Find(prefixed.Span[1..]) is { } value)
+            return value;
+        var isInBlobFile = kind == InBlobFile && _footer!.Version > ColumnFormat;
+        Damage.Add((offset, isInBlobFile ? "a value stands in a blob file, which is not read" : "a value stands in a value block that cannot be read"));
+        return null;
     }
 }

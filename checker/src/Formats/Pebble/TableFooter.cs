@@ -1,21 +1,31 @@
+using System.Buffers.Binary;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
-/// <summary>The last bytes of a table: checksum type, handles of the metaindex and the index, format version, magic.</summary>
+/// <summary>The last bytes of a table: checksum type, handles of the metaindex and the index, from table format 7 on
+/// attributes, from 6 on a checksum of the footer, then format version and magic.</summary>
 internal sealed record TableFooter(byte ChecksumType, BlockHandle MetaIndex, BlockHandle Index, uint Version)
 {
     /// <summary>Checksum type of a masked CRC-32C over block and compression type.</summary>
     public const byte Crc32CChecksum = 1;
 
-    /// <summary>Length in bytes.</summary>
-    public const int Size = 53;
+    private const int SmallestSize = 53;
+    private const uint ChecksumFormat = 6;
+    private const uint AttributesFormat = 7;
+    private const uint NewestFormat = 7;
     private const int MagicSize = 8;
 
     private static ReadOnlySpan<byte> PebbleMagic => [0xF0, 0x9F, 0xAA, 0xB3, 0xF0, 0x9F, 0xAA, 0xB3];
 
     private static ReadOnlySpan<byte> RocksMagic => [0xF7, 0xCF, 0xF4, 0x85, 0xB7, 0x41, 0xE2, 0x88];
+
+    /// <summary>Length in bytes.</summary>
+    public int Size => SizeOf(Version);
+
+    /// <summary>Whether its table format is read here. If not, nothing but <see cref="Version"/> is known.</summary>
+    public bool IsKnown => Version <= NewestFormat;
 
     /// <summary>Whether a file ends as a table does.</summary>
     public static bool IsTable(RandomAccessFile file) =>
@@ -23,14 +33,26 @@ internal sealed record TableFooter(byte ChecksumType, BlockHandle MetaIndex, Blo
 
     public static TableFooter? Read(RandomAccessFile file)
     {
-        if (!file.TryRead(file.Length - Size, Size, out var bytes) || !IsMagic(bytes.AsSpan(Size - MagicSize)))
+        const int Tail = MagicSize + sizeof(uint);
+        if (!file.TryRead(file.Length - Tail, Tail, out var tail) || !IsMagic(tail.AsSpan(sizeof(uint))))
+            return null;
+        var version = BinaryPrimitives.ReadUInt32LittleEndian(tail);
+        if (version > NewestFormat)
+            return new TableFooter(Crc32CChecksum, default, default, version);
+        if (!file.TryRead(file.Length - SizeOf(version), SizeOf(version), out var bytes))
+            return null;
+        var checksum = bytes.Length - Tail - sizeof(uint);
+        var expected = Crc32C.Mask(Crc32C.Update(Crc32C.Update(0, bytes.AsSpan(0, checksum)), tail));
+        if (version >= ChecksumFormat && BinaryPrimitives.ReadUInt32LittleEndian(bytes.AsSpan(checksum)) != expected)
             return null;
         var cursor = new ByteCursor(bytes.AsSpan(1));
         if (!BlockHandle.TryParse(ref cursor, out var metaIndex) || !BlockHandle.TryParse(ref cursor, out var index))
             return null;
-        var version = System.Buffers.Binary.BinaryPrimitives.ReadUInt32LittleEndian(bytes.AsSpan(Size - MagicSize - sizeof(uint)));
         return new TableFooter(bytes[0], metaIndex, index, version);
     }
+
+    private static int SizeOf(uint version) =>
+        SmallestSize + (version >= ChecksumFormat ? sizeof(uint) : 0) + (version >= AttributesFormat ? sizeof(uint) : 0);
 
     private static bool IsMagic(ReadOnlySpan<byte> magic) => magic.SequenceEqual(PebbleMagic) || magic.SequenceEqual(RocksMagic);
 }

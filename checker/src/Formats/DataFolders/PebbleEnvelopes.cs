@@ -1,0 +1,89 @@
+using System.Buffers.Binary;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Pebble;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+
+namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
+
+/// <summary>
+/// Lets a fault damage the envelopes in Pebble's logs and tables without breaking Pebble's own checksums, so that the
+/// damage reaches the node's check of the GCM tag.
+/// </summary>
+public static class PebbleEnvelopes
+{
+    /// <summary>How far behind the beginning of its record or block a row is searched for, beyond its own length.</summary>
+    private const int Reach = 1 << 20;
+
+    /// <summary>Whether a file is a log or a table of Pebble.</summary>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public static bool IsPebbleFile(DiskFile file) => RowSources.IsPebbleLog(file) || TableFile.IsTable(file);
+
+    /// <summary>
+    /// Where the <see cref="Envelope.TagSize"/> bytes of the tag of each sealed row stand in a log or table. A tag does not
+    /// compress, so it stands as it is even in a compressed block; one that is split or encoded is left out.
+    /// </summary>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public static IReadOnlyList<int> TagOffsets(DiskFile file)
+    {
+        var bytes = ReadAll(file);
+        var offsets = new SortedSet<int>();
+        foreach (var row in new PebbleRows(new DiskImage("", "", [file]), file).Read())
+        {
+            if (row.Kind != RowKind.Version || !row.Header.IsSealed || !Envelope.Fits(row.Body))
+                continue;
+            var start = (int)row.Offset;
+            var near = bytes.AsSpan(start, (int)Math.Min(bytes.Length - start, (long)Reach + row.Value.Length));
+            if (near.IndexOf(new Envelope(row.Body).Tag) is >= 0 and var found)
+                offsets.Add(start + found);
+        }
+
+        return [.. offsets];
+    }
+
+    /// <summary>Recomputes the checksums in a copy of a log or table whose bytes were changed in place.</summary>
+    /// <param name="original">The file as it was; it tells where chunks and blocks stand.</param>
+    /// <param name="changed">The copy, of the same length.</param>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public static void RepairChecksums(DiskFile original, Span<byte> changed)
+    {
+        ArgumentOutOfRangeException.ThrowIfNotEqual(changed.Length, original.Length, nameof(changed));
+        if (TableFile.IsTable(original))
+            RepairTable(original, changed);
+        else
+            RepairLog(original, changed);
+    }
+
+    private static void RepairTable(DiskFile original, Span<byte> changed)
+    {
+        using var table = new TableFile(original);
+        foreach (var handle in table.BlockHandles.Where(handle => handle.End <= original.Length))
+        {
+            var block = changed[(int)handle.Offset..(int)handle.End];
+            WriteChecksum(block[^sizeof(uint)..], block[..^sizeof(uint)]);
+        }
+    }
+
+    private static void RepairLog(DiskFile original, Span<byte> changed)
+    {
+        const int Type = 6;
+        var chunks = new List<(int Start, int End)>();
+        var log = new LogFile(original) { OnChunk = (start, end) => chunks.Add(((int)start, (int)end)) };
+        foreach (var _ in log.Records())
+            continue;
+        foreach (var (start, end) in chunks)
+            WriteChecksum(changed[start..], changed[(start + Type)..end]);
+    }
+
+    private static void WriteChecksum(Span<byte> place, ReadOnlySpan<byte> covered) =>
+        BinaryPrimitives.WriteUInt32LittleEndian(place, Crc32C.Mask(Crc32C.Update(0, covered)));
+
+    private static byte[] ReadAll(DiskFile file)
+    {
+        var bytes = new byte[file.Length];
+        using var stream = file.Open();
+        stream.ReadExactly(bytes);
+        return bytes;
+    }
+}

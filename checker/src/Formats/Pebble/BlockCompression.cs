@@ -1,0 +1,64 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using SharpCompress.Compressors.ZStandard;
+
+namespace Elastickv.Jepsen.Checker.Formats.Pebble;
+
+/// <summary>Decompresses the blocks of a table by the type byte that follows each.</summary>
+internal static class BlockCompression
+{
+    /// <summary>Pebble's blocks are some 32 KiB; a single large row makes a larger one.</summary>
+    public const int MaximumBlock = 32 << 20;
+
+    public const byte None = 0;
+    private const byte Snappy = 1;
+    private const byte Zlib = 2;
+    private const byte Zstd = 7;
+    private const byte MinLz = 8;
+
+    /// <summary>The plain bytes of a compressed block; null if they cannot be had.</summary>
+    public static byte[]? Decompress(byte type, ReadOnlySpan<byte> block) => type switch
+    {
+        Snappy => FromSnappy(block),
+        Zstd => FromZstd(block),
+        _ => null,
+    };
+
+    /// <summary>Completes "it is compressed …" for a block that <see cref="Decompress"/> refused.</summary>
+    public static string Describe(byte type) => type switch
+    {
+        Snappy => "with Snappy, but does not decompress",
+        Zlib => "with zlib, which is not read",
+        Zstd => "with zstd, but does not decompress",
+        MinLz => "with MinLZ, which is not read",
+        _ => $"in an unknown way (type {type})",
+    };
+
+    private static byte[]? FromSnappy(ReadOnlySpan<byte> block)
+    {
+        // A copy of three bytes stands for 64 at most, so a short block cannot claim a long text.
+        var length = SnappyBlock.PlainLength(block);
+        if (length is < 0 or > MaximumBlock || length > (block.Length * 22L) + 64)
+            return null;
+        var plain = new byte[length];
+        return SnappyBlock.TryDecode(block, plain, out _, out _) ? plain : null;
+    }
+
+    /// <summary>The plain length as a varint, then a zstd frame.</summary>
+    private static byte[]? FromZstd(ReadOnlySpan<byte> block)
+    {
+        var cursor = new ByteCursor(block);
+        if (!cursor.TryVarint(out var length) || length > MaximumBlock)
+            return null;
+        var plain = new byte[length];
+        try
+        {
+            using var frame = new DecompressionStream(new MemoryStream(block[^cursor.Left..].ToArray()), leaveOpen: false);
+            frame.ReadExactly(plain);
+            return frame.ReadByte() < 0 ? plain : null;
+        }
+        catch (Exception exception) when (exception is ZstdException or EndOfStreamException)
+        {
+            return null;
+        }
+    }
+}

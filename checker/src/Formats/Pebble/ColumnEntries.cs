@@ -1,0 +1,37 @@
+namespace Elastickv.Jepsen.Checker.Formats.Pebble;
+
+/// <summary>What the columns of each kind of block mean.</summary>
+/// <remarks>Every member throws <see cref="InvalidDataException"/> if the block is malformed.</remarks>
+internal static class ColumnEntries
+{
+    /// <summary>A data block begins with the length of its longest key.</summary>
+    private const int DataHeader = sizeof(uint);
+
+    /// <summary>Prefix and suffix of the key, trailer, "prefix changed", value, "value is elsewhere", "obsolete".</summary>
+    private const int DataColumns = 7;
+
+    /// <summary>The operations of a data block with Pebble's default key schema. A value that stands elsewhere is its handle.</summary>
+    public static List<(byte[] Key, ulong Trailer, ReadOnlyMemory<byte> Value, bool IsHandle)> OfData(ReadOnlyMemory<byte> content)
+    {
+        var block = new ColumnBlock(content, DataHeader);
+        if (block.Columns != DataColumns)
+            throw new InvalidDataException($"has {block.Columns} columns, a key schema that is not read");
+        var (prefixes, suffixes, trailers) = (block.PrefixedBytes(0), block.Bytes(1), block.Numbers(2));
+        var (values, areHandles) = (block.Bytes(4), block.Bits(5));
+        return [.. prefixes.Select((prefix, row) => ((byte[])[.. prefix, .. suffixes[row].Span], trailers[row], values[row], areHandles[row]))];
+    }
+
+    /// <summary>The blocks that an index names. Its columns are separator, offset, length and properties.</summary>
+    public static List<(ulong Offset, ulong Length)> OfIndex(ReadOnlyMemory<byte> content)
+    {
+        var block = new ColumnBlock(content, 0);
+        return [.. block.Numbers(1).Zip(block.Numbers(2))];
+    }
+
+    /// <summary>The names and values of a metaindex or of a block of properties.</summary>
+    public static List<(byte[] Key, ReadOnlyMemory<byte> Value)> OfNames(ReadOnlyMemory<byte> content)
+    {
+        var block = new ColumnBlock(content, 0);
+        return [.. block.Bytes(0).Select(name => name.ToArray()).Zip(block.Bytes(1))];
+    }
+}
