@@ -176,8 +176,8 @@ public class RandomPlanTests
     }
 
     [Test]
-    public void Where_nodes_lose_their_logs_no_disk_is_captured_before_the_end() =>
-        Assert.That(Generate(3, Settings with { Faults = ["kill", "replace-member"], Captures = 6 }).Steps.OfType<CaptureStep>(), Is.Empty);
+    public void A_plan_that_wipes_nodes_keeps_its_captures() =>
+        Assert.That(Generate(3, Settings with { Faults = ["kill", "replace-member"], Captures = 6 }).Steps.OfType<CaptureStep>().Count(), Is.EqualTo(6));
 
     [Test]
     public void The_same_seed_gives_the_same_plan_and_another_seed_another()

@@ -24,7 +24,7 @@ public sealed class StoredPlanTests : IDisposable
 
         var plan = PlanGenerator.Generate(stored.Seed, stored.Settings, FaultCatalogue.All);
 
-        Assert.That(PlanText.Of(plan), Is.EqualTo(File.ReadAllText(_file)));
+        Assert.That(PlanText.Of(plan with { Version = stored.Version }), Is.EqualTo(File.ReadAllText(_file)));
     }
 
     [TestCase("stored-version-1", 1, "pause", "partition-leader", "wipe-sidecar")]

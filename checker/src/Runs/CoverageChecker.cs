@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
@@ -31,7 +32,10 @@ public sealed class CoverageChecker : IChecker
         foreach (var name in Counted.Where(name => notes[name].Any()))
             looked[name] = notes[name].Count();
 
-        return new CheckResult(Name, unseen.IsEmpty ? Verdict.Valid : Verdict.Unknown, unseen, looked.ToImmutable());
+        return new CheckResult(Name, unseen.IsEmpty ? Verdict.Valid : Verdict.Unknown, unseen, looked.ToImmutable())
+        {
+            NotTested = [.. PlanBegan.Find(run)?.Avoided.Select(avoided => new Untested(UntestedReason.Avoided, avoided.Name, avoided.Reason)) ?? []],
+        };
     }
 
     private static bool IsUnseen(RunEvent happened) =>

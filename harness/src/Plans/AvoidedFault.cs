@@ -1,12 +1,71 @@
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>A fault that is not injected. Without <see cref="From"/> and <see cref="Until"/>, it never is.</summary>
-/// <param name="Fault">The name of a fault or of a group of faults.</param>
+/// <param name="Fault">
+/// The name of a fault or of a group of faults, or <see cref="All"/>, <see cref="Restarts"/> or <see cref="Transfers"/>.
+/// </param>
 public sealed record AvoidedFault(string Fault)
 {
+    /// <summary>Selects every fault.</summary>
+    public const string All = "all";
+
+    /// <summary>Selects every fault that starts a node again.</summary>
+    public const string Restarts = "restarts";
+
+    /// <summary>Selects every fault that asks for a leadership transfer.</summary>
+    public const string Transfers = "transfers";
+
     /// <summary>The rollout step from whose start the fault is avoided; null for the start of the run.</summary>
     public string? From { get; init; }
 
     /// <summary>The rollout step until whose end the fault is avoided; null for the end of the run.</summary>
     public string? Until { get; init; }
+
+    /// <summary>After <see cref="Until"/>, whether to wait for every node to be in the writer registry.</summary>
+    public bool Registered { get; init; }
+
+    /// <summary>After that, how many more log entries every running node must have applied.</summary>
+    public int Entries { get; init; }
+
+    /// <summary>After that, how many more seconds must have passed.</summary>
+    public double Seconds { get; init; }
+
+    /// <summary>Whether the same wait also separates two such faults, from <see cref="From"/> on.</summary>
+    public bool Spaced { get; init; }
+
+    /// <summary>The position of <see cref="From"/> among the rollout's steps; -1 for the start of the run.</summary>
+    internal int First => From is null ? -1 : RolloutAction.Position(From);
+
+    /// <summary>The position of <see cref="Until"/> among the rollout's steps.</summary>
+    internal int Last => Until is null ? int.MaxValue : RolloutAction.Position(Until);
+
+    internal bool Selects(Fault fault) => Fault switch
+    {
+        All => true,
+        Restarts => fault.RestartsNodes,
+        Transfers => fault.TransfersLeadership,
+        _ => Fault == fault.Name || Fault == fault.Group,
+    };
+
+    /// <summary>Whether it applies between two steps, once so many of them are done.</summary>
+    internal bool AppliesAfter(int stepsDone) => First < stepsDone && stepsDone <= Last;
+
+    /// <summary>Whether it applies while the step at this position runs.</summary>
+    internal bool AppliesDuring(int position) => First <= position && position <= Last;
+
+    /// <summary>When it applies, for a person.</summary>
+    internal string DescribeWindow()
+    {
+        if (From is null && Until is null)
+            return "never injected";
+        var from = From is null ? "" : $" from the start of {From}";
+        if (Until is null)
+            return $"not injected{from} on";
+        var waits = Registered || Entries > 0 || Seconds > 0;
+        return $"not injected{from} until {(waits ? "shortly after " : "")}the end of {Until}"
+            + (Spaced ? ", nor in quick succession" : "");
+    }
 }

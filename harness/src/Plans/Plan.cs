@@ -8,8 +8,11 @@ namespace Elastickv.Jepsen.Harness.Plans;
 /// <summary>Everything that will be done to a cluster, as data: written to a run's <c>plan.json</c>, and replayable as it stands.</summary>
 public sealed record Plan
 {
-    /// <summary>The version of the format that this suite writes. Since version 2 a plan has captures, since version 3 scenarios and triggers that wait for the log.</summary>
-    public const int CurrentVersion = 3;
+    /// <summary>
+    /// The version of the format that this suite writes. Version 2 added captures; version 3 scenarios and triggers that
+    /// wait for the log; version 4 node arguments and variables, runs without encryption, and avoidance.
+    /// </summary>
+    public const int CurrentVersion = 4;
 
     /// <summary>The first version that this suite still reads.</summary>
     public const int OldestVersion = 1;

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>What the settings of a run may be. The upper ends are what one machine can carry.</summary>
@@ -23,6 +25,23 @@ public static class PlanLimits
         Check("number of captures", settings.Captures, 0, MaxCaptures);
         Check("value size", settings.ValueSize, 0, MaxValueSize);
         Check("snapshot count", settings.SnapshotCount, 1, MaxSnapshotCount);
+        CheckNodeSettings(settings.NodeArgs, settings.NodeEnv);
+        foreach (var avoidance in settings.Avoid)
+            AvoidanceValidator.CheckFields(avoidance ?? throw new PlanException("an entry of avoid is null; remove it."));
+    }
+
+    /// <summary>Rejects what no command line or environment can hold.</summary>
+    internal static void CheckNodeSettings(ImmutableArray<string> arguments, IReadOnlyDictionary<string, string> variables)
+    {
+        if (arguments.Any(argument => argument is null || argument.Contains('\0', StringComparison.Ordinal)))
+            throw new PlanException("a node argument is null or contains a NUL character; give plain text.");
+        foreach (var (name, value) in variables)
+        {
+            if (name.Length == 0 || name.AsSpan().ContainsAny('=', '\0'))
+                throw new PlanException("a node variable has an empty name, or one with '=' or NUL; give NAME=VALUE.");
+            if (value is null || value.Contains('\0', StringComparison.Ordinal))
+                throw new PlanException($"the node variable {name} is null or contains a NUL character; give plain text.");
+        }
     }
 
     private static void Check(string name, long value, long least, long most)

@@ -34,6 +34,12 @@ public sealed record PlanSettings
     /// <summary>Whether a plan that is made from a seed has what belongs there behind every step of the rollout, and not only somewhere; see <see cref="Fault.PlanBehindStep"/>.</summary>
     public bool EveryPhase { get; init; }
 
+    /// <summary>
+    /// Where the suite chose the faults (<see cref="EveryPhase"/>), those that the user named beside a group. They are
+    /// always planned, and the run is unknown if one is never witnessed.
+    /// </summary>
+    public ImmutableArray<string> NamedFaults { get; init; } = [];
+
     /// <summary>How many times, at most, the disks of a stopped node are captured while the run goes on; the final captures do not count.</summary>
     public int Captures { get; init; }
 
@@ -60,6 +66,9 @@ public sealed record PlanSettings
 
     /// <summary>What is left out because of known issues.</summary>
     public ImmutableArray<Avoidance> Avoid { get; init; } = [];
+
+    /// <summary>Whether the user asked for a fault by its name.</summary>
+    internal bool Names(string fault) => (EveryPhase ? NamedFaults : Faults).Contains(fault);
 
     /// <summary>The same for those who start nodes.</summary>
     [JsonIgnore]

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -24,12 +23,16 @@ public static partial class PlanValidator
             if (plan.Steps.Length > MaxSteps)
                 throw new PlanException($"it has {plan.Steps.Length} steps; at most {MaxSteps} are allowed.");
             CheckSteps(plan);
+            if (plan.Settings.Unencrypted && plan.Steps.FirstOrDefault(NeedsEncryption) is { } step)
+                throw new PlanException($"step {step.Id} needs encryption, but the plan is unencrypted; remove one of the two.");
         }
         catch (PlanException exception)
         {
             throw new PlanException($"{source}: {exception.Message}", exception);
         }
     }
+
+    private static bool NeedsEncryption(Step step) => step is RolloutStep or FaultBeginStep { Fault.NeedsEncryption: true };
 
     private static void CheckSteps(Plan plan)
     {
@@ -92,7 +95,7 @@ public static partial class PlanValidator
 
     private static int CheckRollout(RolloutStep step, int taken)
     {
-        ImmutableArray<string> known = [.. RolloutAction.InOrder, .. RolloutAction.Afterwards];
+        var known = RolloutAction.All;
         var position = known.IndexOf(step.Action);
         if (position < 0)
             throw new PlanException($"step {step.Id} has the unknown action {step.Action}; known are {string.Join(", ", known)}.");

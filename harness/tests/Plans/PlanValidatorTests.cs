@@ -38,7 +38,7 @@ public class PlanValidatorTests
     public void An_unknown_action_is_refused() => Refuses(Of(Rollout("decrypt")), "unknown action decrypt");
 
     [Test]
-    public void A_later_version_is_refused() => Refuses(Of() with { Version = 4 }, "version 4, and this suite reads versions 1 to 3");
+    public void A_later_version_is_refused() => Refuses(Of() with { Version = 5 }, "version 5, and this suite reads versions 1 to 4");
 
     [Test]
     public void A_capture_needs_a_fault_that_has_begun_and_not_ended()

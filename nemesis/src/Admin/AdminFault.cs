@@ -15,6 +15,10 @@ public abstract record AdminFault : Fault
 
     public override string Group => "admin";
 
+    public override bool NeedsEncryption => true;
+
+    public override bool MayTakeStep => true;
+
     /// <summary>The step whose call it is, one of <see cref="RolloutAction"/>; null for the one that comes next.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Action

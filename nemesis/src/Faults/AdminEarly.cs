@@ -29,6 +29,8 @@ public sealed record AdminEarly : Fault
 
     public override string Summary => "The leader is asked to end a key that is needed, or to wrap keys under a KEK that not every node has.";
 
+    public override string? OptionalCall => Way == Rewrap ? AdminCall.Rewrap : AdminCall.Retire;
+
     public override string? After => RolloutAction.RotateStorage;
 
     /// <summary>What is asked.</summary>

@@ -36,6 +36,8 @@ public sealed record Corrupt : SpoiltDiskFault
 
     public override string Summary => "Bytes in files of a stopped node are flipped, zeroed or cut off: it must refuse or answer with errors, and is replaced.";
 
+    public override bool TransfersLeadership => true;
+
     public override string? After => RolloutAction.EnableStorageEnvelope;
 
     /// <summary>Where.</summary>

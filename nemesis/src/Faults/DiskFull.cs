@@ -16,6 +16,8 @@ public sealed record DiskFull : DiskFault
 
     public override string Summary => "A node's disk is full for a while; then there is space again, and it is restarted.";
 
+    public override bool RestartsNodes => true;
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(2, 4), RestartTime);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)

@@ -26,6 +26,8 @@ public sealed record DiskRollback : SpoiltDiskFault
 
     public override string Summary => "A node gets back its whole disk as it was some seconds before: it must refuse, or serve nothing wrong, and is replaced.";
 
+    public override bool TransfersLeadership => true;
+
     /// <summary>Whether the node leads for a while before its disk goes back, and again behind that if it runs: then it seals what all nodes keep, both times from the same epoch on.</summary>
     public bool Leads { get; init; }
 

@@ -19,6 +19,8 @@ public sealed record IncapableMember : FlaglessFault
 
     public override string Summary => "A node runs without a KEK while the cluster is bootstrapped: the leader must refuse that.";
 
+    public override bool MayTakeStep => true;
+
     protected override ImmutableArray<string> Without => EncryptionFlags.OfCapability;
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, TimeSpan.Zero, RestartTime) with { Behind = RolloutAction.ConfirmCapability };

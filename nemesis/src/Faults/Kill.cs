@@ -10,6 +10,8 @@ public sealed record Kill : NodeFault
 
     public override string Summary => "A node is killed (SIGKILL) and started again.";
 
+    public override bool IsEssential => true;
+
     public override bool StopsNodes => true;
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(1.5, 3), RestartTime);

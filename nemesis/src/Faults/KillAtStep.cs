@@ -23,6 +23,12 @@ public sealed record KillAtStep : NodeFault
 
     public override string Summary => "A node is restarted and ends itself between two writes, flushes or renames of its files.";
 
+    public override Obstacle? ObstacleIn(NodeAbilities node) => node.KillsItself
+        ? null
+        : new Obstacle("the node's --help lists no flag that makes it end itself at a step", "use a build that has one");
+
+    public override bool RestartsNodes => true;
+
     /// <summary>At which step, counted from its start.</summary>
     [JsonRequired]
     public int Step

@@ -26,6 +26,12 @@ public sealed record NewKek : NodeFault
 
     public override string Summary => "A node is restarted with the next KEK beside the present one, or in its place.";
 
+    public override Obstacle? ObstacleIn(NodeAbilities node) => node.ReplacesKek
+        ? null
+        : new Obstacle("the node's --help lists no flag for a next KEK", "use a build that can replace its KEK");
+
+    public override bool RestartsNodes => true;
+
     /// <summary>Its steps make sense in one order only, around the rewrap.</summary>
     public override bool OnlyByName => true;
 

@@ -10,5 +10,7 @@ public sealed record PartitionLeader : PartitionFault
 
     public override string Summary => "The leader is cut off from the others until they have a new one.";
 
+    public override bool IsEssential => true;
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, chance.Seconds(4.8, 5.6));
 }

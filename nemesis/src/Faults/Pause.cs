@@ -11,6 +11,8 @@ public sealed record Pause : NodeFault
 
     public override string Summary => "The leader sleeps (SIGSTOP) through an election and wakes up.";
 
+    public override bool RestartsNodes => false;
+
     public override bool StopsNodes => true;
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(OfLeader(), chance.Seconds(4.6, 5.4));

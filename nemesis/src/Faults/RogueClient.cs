@@ -12,17 +12,17 @@ public sealed record RogueClient : NodeFault
     private const int Pipelined = 10_000;
 
     /// <summary>What is sent, each on a connection of its own, which is closed without a word.</summary>
-    private static readonly (string Name, byte[] Bytes)[] Abuses =
+    private static readonly (string Name, string? Command, byte[] Bytes)[] Abuses =
     [
-        ("SUBSCRIBE, then gone", "*2\r\n$9\r\nSUBSCRIBE\r\n$4\r\nnews\r\n"u8.ToArray()),
-        ("half a command", "*3\r\n$3\r\nSET\r\n$5\r\nrog"u8.ToArray()),
-        ("a value of 512 MB that never comes", "*3\r\n$3\r\nSET\r\n$5\r\nrogue\r\n$536870912\r\nx"u8.ToArray()),
-        ("an array of two thousand million", "*2147483647\r\n$4\r\nPING\r\n"u8.ToArray()),
-        ("a negative length", "*2\r\n$-5\r\nGET\r\n$1\r\nx\r\n"u8.ToArray()),
-        ("RESP3", "*2\r\n$5\r\nHELLO\r\n$1\r\n3\r\n"u8.ToArray()),
-        ("HTTP", "GET / HTTP/1.1\r\nHost: rogue\r\n\r\n"u8.ToArray()),
-        ("a pipeline that nobody reads", Encoding.ASCII.GetBytes(string.Concat(Enumerable.Repeat("*1\r\n$4\r\nPING\r\n", Pipelined)))),
-        ("MULTI without an end", "*1\r\n$5\r\nMULTI\r\n"u8.ToArray()),
+        ("SUBSCRIBE, then gone", "SUBSCRIBE", "*2\r\n$9\r\nSUBSCRIBE\r\n$4\r\nnews\r\n"u8.ToArray()),
+        ("half a command", "SET", "*3\r\n$3\r\nSET\r\n$5\r\nrog"u8.ToArray()),
+        ("a value of 512 MB that never comes", "SET", "*3\r\n$3\r\nSET\r\n$5\r\nrogue\r\n$536870912\r\nx"u8.ToArray()),
+        ("an array of two thousand million", "PING", "*2147483647\r\n$4\r\nPING\r\n"u8.ToArray()),
+        ("a negative length", "GET", "*2\r\n$-5\r\nGET\r\n$1\r\nx\r\n"u8.ToArray()),
+        ("RESP3", "HELLO", "*2\r\n$5\r\nHELLO\r\n$1\r\n3\r\n"u8.ToArray()),
+        ("HTTP", null, "GET / HTTP/1.1\r\nHost: rogue\r\n\r\n"u8.ToArray()),
+        ("a pipeline that nobody reads", "PING", Encoding.ASCII.GetBytes(string.Concat(Enumerable.Repeat("*1\r\n$4\r\nPING\r\n", Pipelined)))),
+        ("MULTI without an end", "MULTI", "*1\r\n$5\r\nMULTI\r\n"u8.ToArray()),
     ];
 
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
@@ -38,8 +38,9 @@ public sealed record RogueClient : NodeFault
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
-        var sent = await Task.WhenAll(Abuses.Select(abuse => AbuseAsync(scene.Node(node).Redis, abuse.Bytes, scene.Time, cancellationToken)));
-        var unsent = Abuses.Where((_, number) => !sent[number]).Select(abuse => abuse.Name).ToList();
+        var abuses = Array.FindAll(Abuses, abuse => abuse.Command is null || !scene.AvoidedCommands.Contains(abuse.Command));
+        var sent = await Task.WhenAll(abuses.Select(abuse => AbuseAsync(scene.Node(node).Redis, abuse.Bytes, scene.Time, cancellationToken)));
+        var unsent = abuses.Where((_, number) => !sent[number]).Select(abuse => abuse.Name).ToList();
         return unsent.Count == 0 ? null : $"{node} did not take {string.Join(", ", unsent)}";
     }
 

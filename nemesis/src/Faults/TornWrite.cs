@@ -13,6 +13,8 @@ public sealed record TornWrite : NodeFault
 
     public override string Summary => "A node is killed, and its log ends in a record that was written only in part.";
 
+    public override bool RestartsNodes => true;
+
     /// <summary>It copies a whole disk twice.</summary>
     public override bool OnlyByName => true;
 

@@ -11,6 +11,8 @@ public sealed record TransferBack : NodeFault
 
     public override string Summary => "The leader hands over to the next node, and gets it back: it leads twice.";
 
+    public override bool TransfersLeadership => true;
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, chance.Seconds(0.2, 0.6), TimeSpan.FromSeconds(0.3));
 
     public override Episode? PlanBehindStep(Chance chance) => chance.Nodes == 1 ? null : PlanEpisode(chance);

@@ -13,6 +13,8 @@ public sealed record TransferLeader : NodeFault
 
     public override string Summary => "The leader is asked to hand over.";
 
+    public override bool TransfersLeadership => true;
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, TimeSpan.Zero);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)

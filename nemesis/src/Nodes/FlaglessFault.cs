@@ -13,6 +13,10 @@ public abstract record FlaglessFault : NodeFault
 {
     private readonly ConcurrentDictionary<string, byte> _changed = new(StringComparer.Ordinal);
 
+    public override bool NeedsEncryption => true;
+
+    public override bool RestartsNodes => true;
+
     /// <summary>What is left out, without dashes.</summary>
     protected abstract ImmutableArray<string> Without { get; }
 

@@ -16,6 +16,8 @@ public sealed class ClockJumpLeader : Scenario
 
     public override string Summary => "The leader's clock jumps by ±5 s and ±1 h, and each time another leader is elected.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-13", "D-57", "D-182"];
 
     public override ImmutableArray<Expectation> Expects => [new("Whatever a leader's clock says, a newer value stays newer.", ["linearizable", "durable", "replicas"])];

@@ -13,6 +13,8 @@ public sealed class CompactionThenRestart : Scenario
 
     public override string Summary => "The rollout, then writes until the log is compacted past it, then each node is restarted.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-61", "D-85", "D-93"];
 
     public override ImmutableArray<Expectation> Expects =>

@@ -14,6 +14,8 @@ public sealed class DiskRestored : Scenario
 
     public override string Summary => "A node's whole disk goes back to before the raft cutover, as with a restored snapshot of a virtual machine; and once more after it has led.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-04", "D-122"];
 
     public override ImmutableArray<Expectation> Expects =>

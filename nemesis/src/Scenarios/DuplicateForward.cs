@@ -14,6 +14,8 @@ public sealed class DuplicateForward : Scenario
 
     public override string Summary => "Connections between nodes are reset while every write is forwarded.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["H-10", "D-180", "D-181", "D-182"];
 
     public override ImmutableArray<Expectation> Expects =>

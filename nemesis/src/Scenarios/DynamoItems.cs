@@ -13,6 +13,8 @@ public sealed class DynamoItems : Scenario
 
     public override string Summary => "The whole rollout, and clients update items over DynamoDB, one and several at once.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-17", "D-35", "D-45", "D-46", "D-181"];
 
     public override ImmutableArray<Expectation> Expects =>

@@ -14,6 +14,8 @@ public sealed class LeaderLeftAlone : Scenario
 
     public override string Summary => "Both followers are killed under load; one comes back and elects the old leader again, twice.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-181", "D-182"];
 
     public override ImmutableArray<Expectation> Expects =>

@@ -15,6 +15,8 @@ public sealed class LearnerJoinsLate : Scenario
 
     public override string Summary => "A learner joins after the storage cutover and a compaction, takes part in the steps that are left, and is promoted.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-41", "D-61", "D-121", "D-127"];
 
     public override ImmutableArray<Expectation> Expects => [new("A learner follows every step of the rollout, is registered as a writer, and can be promoted.", ["live", "replicas", "sidecars", "writer-registry", "refusals"])];

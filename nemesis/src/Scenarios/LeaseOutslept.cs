@@ -12,6 +12,8 @@ public sealed class LeaseOutslept : Scenario
 
     public override string Summary => "A leader that holds a lease sleeps through an election and wakes up cut off, twice.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-184"];
 
     public override ImmutableArray<Expectation> Expects =>

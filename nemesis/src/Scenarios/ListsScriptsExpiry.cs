@@ -16,6 +16,8 @@ public sealed class ListsScriptsExpiry : Scenario
 
     public override string Summary => "The whole rollout, and clients append to lists, run scripts and transactions, and write values that expire.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-17", "D-23", "D-35", "D-36", "D-46", "D-181"];
 
     public override ImmutableArray<Expectation> Expects =>

@@ -13,6 +13,8 @@ public sealed class MemberReplaced : Scenario
 
     public override string Summary => "After every cutover and a compaction each node loses its disk and joins the group anew, one of them under another id for a while.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-61", "D-121", "D-128", "D-130"];
 
     public override ImmutableArray<Expectation> Expects => [new("A node with an empty disk becomes a full member, holds the same values and uses no nonce of its former life.", ["live", "replicas", "nonces", "refusals", "sidecars", "writer-registry"])];

@@ -13,6 +13,8 @@ public sealed class PowerLossEachStep : Scenario
 
     public override string Summary => "All nodes lose power as soon as a rollout step is acknowledged, after each step.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-05", "D-80", "D-81", "D-82", "D-84"];
 
     public override ImmutableArray<Expectation> Expects =>

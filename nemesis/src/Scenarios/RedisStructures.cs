@@ -13,6 +13,8 @@ public sealed class RedisStructures : Scenario
 
     public override string Summary => "The whole rollout, and clients use every structure of Redis that the other scenarios leave out.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-17", "D-35", "D-46", "D-182"];
 
     public override ImmutableArray<Expectation> Expects =>

@@ -13,6 +13,8 @@ public sealed class RollingRestartEachPhase : Scenario
 
     public override string Summary => "After each rollout step the nodes are restarted one by one, under load.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-55", "D-85", "D-122", "D-123", "D-151"];
 
     public override ImmutableArray<Expectation> Expects =>

@@ -13,6 +13,8 @@ public sealed class S3Objects : Scenario
 
     public override string Summary => "The whole rollout, and clients write objects over S3, as a whole and in parts.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-17", "D-35", "D-45", "D-46", "D-182"];
 
     public override ImmutableArray<Expectation> Expects =>

@@ -14,6 +14,8 @@ public sealed class SlowSuccession : Scenario
 
     public override string Summary => "The leader is cut off and killed while all links are slow, three times.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-184"];
 
     public override ImmutableArray<Expectation> Expects =>

@@ -14,6 +14,8 @@ public sealed class StaleLeader : Scenario
 
     public override string Summary => "The leader sleeps through an election and wakes up cut off, twice.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-182", "D-184"];
 
     public override ImmutableArray<Expectation> Expects =>

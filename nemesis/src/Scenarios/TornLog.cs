@@ -13,6 +13,8 @@ public sealed class TornLog : Scenario
 
     public override string Summary => "After the rollout a follower, and then the leader, crashes in the midst of a write to its log.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-58", "D-81"];
 
     public override ImmutableArray<Expectation> Expects =>

@@ -14,6 +14,8 @@ public sealed class TtlThroughRollout : Scenario
 
     public override string Summary => "Values that end after one to six seconds are written before, in and after each phase, and all nodes are restarted in between.";
 
+    public override bool NeedsEncryption => false;
+
     public override ImmutableArray<string> Ids => ["D-29", "D-47", "D-151"];
 
     public override ImmutableArray<Expectation> Expects => [new("A value is served until its end and not after it, in whatever phase it was written.", ["expiry"])];

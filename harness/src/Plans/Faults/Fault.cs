@@ -32,13 +32,29 @@ public abstract record Fault
     /// <summary>Whether each node must have a file system of its own, whose power can be cut.</summary>
     public virtual bool NeedsVolumes => false;
 
-    /// <summary>
-    /// Whether nodes lose their logs. Then a plan has no captures but the final ones: between an early disk and the late ones there may be changes of keys that no disk tells of.
-    /// </summary>
+    /// <summary>Whether nodes lose their disks and join the group anew.</summary>
     public virtual bool WipesNodes => false;
 
     /// <summary>The step of the rollout, one of <see cref="RolloutAction"/>, before which it makes no sense; null for none.</summary>
     public virtual string? After => null;
+
+    /// <summary>Whether it ends a node's process and starts it again.</summary>
+    public virtual bool RestartsNodes => StopsNodes || WipesNodes;
+
+    /// <summary>Whether it asks a leader to transfer its leadership.</summary>
+    public virtual bool TransfersLeadership => false;
+
+    /// <summary>Whether it may take a rollout step before the plan does.</summary>
+    public virtual bool MayTakeStep => false;
+
+    /// <summary>Whether it makes no sense on a cluster without encryption.</summary>
+    public virtual bool NeedsEncryption => After is not null;
+
+    /// <summary>The admin call that it sends and a node may lack, one of <see cref="AdminCall"/>; null for none.</summary>
+    public virtual string? OptionalCall => null;
+
+    /// <summary>Whether a random plan that avoids known issues must still do it to the leader at least once.</summary>
+    public virtual bool IsEssential => false;
 
     /// <summary>Whom it hurts, in symbols; see <see cref="FaultTarget"/>.</summary>
     [JsonPropertyOrder(-1)]
@@ -50,6 +66,9 @@ public abstract record Fault
 
     /// <summary>Why it cannot be done on such a machine; null if it can. What cannot be done is put on record and not begun.</summary>
     public virtual Obstacle? ObstacleOn(MachineAbilities machine) => null;
+
+    /// <summary>What such a node lacks for it, by its own <c>--help</c>; null if it lacks nothing.</summary>
+    public virtual Obstacle? ObstacleIn(NodeAbilities node) => null;
 
     /// <summary>How a random plan has it.</summary>
     public abstract Episode PlanEpisode(Chance chance);

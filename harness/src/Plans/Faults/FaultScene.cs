@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 
@@ -24,6 +25,9 @@ public sealed record FaultScene(
 {
     /// <summary>What the build under test supports and how fast it is.</summary>
     public NodeProfile Profile { get; init; } = NodeProfile.Assumed;
+
+    /// <summary>The commands that no fault may send, because of known issues.</summary>
+    public ImmutableHashSet<string> AvoidedCommands { get; init; } = [];
 
     /// <exception cref="ArgumentException">There is no such node.</exception>
     public INode Node(string id) =>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Plans.Files;
@@ -20,13 +21,41 @@ public static class PlanFile
     {
         var plan = Parse(ReadBytes(path), path, Options(faults));
         PlanValidator.Validate(plan, path);
+        try
+        {
+            foreach (var avoidance in plan.Settings.Avoid)
+                AvoidanceValidator.Validate(avoidance, faults);
+        }
+        catch (PlanException exception)
+        {
+            throw new PlanException($"{path}: {exception.Message}", exception);
+        }
+
         return plan;
     }
 
     public static void Write(Plan plan, string path) => File.WriteAllBytes(path, Bytes(plan));
 
     /// <summary>What the file of a plan holds.</summary>
-    public static byte[] Bytes(Plan plan) => JsonSerializer.SerializeToUtf8Bytes(plan, Writing);
+    public static byte[] Bytes(Plan plan) => JsonSerializer.SerializeToUtf8Bytes(WithFittingVersion(plan), Writing);
+
+    /// <summary>An old plan that is replayed with settings of version 4 is stored as such.</summary>
+    private static Plan WithFittingVersion(Plan plan) =>
+        plan.Settings is { Unencrypted: false, Avoid.IsEmpty: true, NodeArgs.IsEmpty: true, NodeEnv.IsEmpty: true }
+            ? plan
+            : plan with { Version = Math.Max(plan.Version, Plan.CurrentVersion) };
+
+    /// <summary>Leaves out optional lists of the settings that are empty, so that an old plan is written as it was.</summary>
+    private static void OmitEmptySettings(JsonTypeInfo type)
+    {
+        if (type.Type != typeof(PlanSettings) && type.Type != typeof(Avoidance))
+            return;
+        foreach (var property in type.Properties.Where(property => !property.IsRequired && property.Get is not null))
+        {
+            if (property.PropertyType.IsAssignableTo(typeof(System.Collections.ICollection)))
+                property.ShouldSerialize = (_, value) => value is System.Collections.ICollection { Count: > 0 };
+        }
+    }
 
     private static JsonSerializerOptions Options(ImmutableArray<Fault> faults) => new()
     {
@@ -39,6 +68,7 @@ public static class PlanFile
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
         IgnoreReadOnlyProperties = true,
         WriteIndented = true,
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { OmitEmptySettings } },
         Converters = { new FaultConverter(faults), new SecondsConverter(), new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower, allowIntegerValues: false) },
     };
 

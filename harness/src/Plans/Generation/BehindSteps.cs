@@ -15,12 +15,17 @@ internal static class BehindSteps
         [RolloutAction.RotateRaft, RolloutAction.RotateStorage, RolloutAction.Bootstrap, RolloutAction.EnableRaftEnvelope, RolloutAction.EnableStorageEnvelope];
 
     /// <summary>The episodes for as many steps as there is time for.</summary>
-    public static List<Episode> Plan(ImmutableArray<Fault> faults, Chance chance, TimeSpan time)
+    public static List<Episode> Plan(ImmutableArray<Fault> faults, Chance chance, TimeSpan time, AllowedMoments moments)
     {
         var planned = new List<Episode>();
-        foreach (var step in Steps)
+        foreach (var step in Steps.Where(moments.Steps.Contains))
         {
-            List<Episode> more = [.. faults.Where(fault => MakesSenseBehind(fault, step)).Select(fault => fault.PlanBehindStep(chance)).OfType<Episode>().Select(episode => episode with { Behind = step })];
+            List<Episode> more =
+            [
+                .. faults.Where(fault => MakesSenseBehind(fault, step))
+                    .Select(fault => fault.PlanBehindStep(chance)).OfType<Episode>()
+                    .Select(episode => moments.Place(episode with { Behind = step })).OfType<Episode>(),
+            ];
             if (EpisodeSelection.Cost(planned.Concat(more)) > time)
                 break;
             planned.AddRange(more);

@@ -9,8 +9,10 @@ namespace Elastickv.Jepsen.Harness.Plans.Generation;
 /// </summary>
 internal static class EpisodeOrder
 {
-    public static List<Slot> Arrange(List<Episode> episodes)
+    public static List<Slot> Arrange(List<Episode> episodes, AllowedMoments moments)
     {
+        if (moments.Steps.IsEmpty)
+            return episodes.ConvertAll(episode => new Slot(episode, null));
         var waiting = episodes.ToList();
         var slots = new List<Slot>();
         var actions = new Queue<string>(RolloutAction.InOrder);
@@ -18,12 +20,13 @@ internal static class EpisodeOrder
         {
             var taken = RolloutAction.InOrder.Length - actions.Count;
             var bound = waiting.FindIndex(episode => episode.Behind is { } step && RolloutAction.InOrder.IndexOf(step) == taken - 1);
-            var free = waiting.FindIndex(episode => episode.Behind is null && taken >= StepsBefore(episode));
+            var free = waiting.FindIndex(episode => IsFree(episode, taken) && moments.AllowsAfter(episode, taken));
+            var meeting = waiting.FindIndex(episode => IsFree(episode, taken) && moments.AllowsDuring(episode, taken));
             var placed = episodes.Count - waiting.Count;
             var isDue = actions.Count > 0 && taken * episodes.Count <= placed * RolloutAction.InOrder.Length;
             var next = Choose(bound, MayStandAlone() ? free : -1, isDue);
             if (next < 0)
-                slots.Add(new Slot(Take(free), actions.Dequeue()));
+                slots.Add(new Slot(Take(meeting), actions.Dequeue()));
             else
                 slots.Add(new Slot(Take(next), null));
         }
@@ -50,6 +53,8 @@ internal static class EpisodeOrder
             return bound;
         return bound < 0 ? free : Math.Min(bound, free);
     }
+
+    private static bool IsFree(Episode episode, int taken) => episode.Behind is null && taken >= StepsBefore(episode);
 
     /// <summary>How many steps of the rollout must have been taken before the episode makes sense.</summary>
     private static int StepsBefore(Episode episode) => episode.Parts.Max(part => part.Fault.After is { } action ? RolloutAction.InOrder.IndexOf(action) + 1 : 0);

@@ -35,7 +35,7 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
 
         var selected = (settings.EveryPhase ? SelectForEveryPhase(budget) : null) ?? [.. faults.Select(PlanOnce)];
         if (Cost(selected) > budget)
-            return Shorten(selected, budget) ?? ShortenOrRefuse([.. faults.Select(fault => fault.PlanEpisode(_chance))], budget);
+            return Shorten(selected, budget) ?? ShortenOrRefuse([.. faults.Select(PlanAlone)], budget);
         random.Shuffle(selected);
         foreach (var together in faults.Select(fault => fault.PlanTogether(_chance, faults)).OfType<Episode>())
             AddIfItFits(selected, together, budget);
@@ -53,11 +53,20 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
     private List<Episode>? SelectForEveryPhase(TimeSpan budget)
     {
         var anywhere = faults.Where(fault => fault.PlanBehindStep(_chance) is null).Select(PlanOnce).ToList();
-        var behind = BehindSteps.Plan(faults, _chance, budget - Cost(anywhere));
+        var behind = BehindSteps.Plan(faults, _chance, budget - Cost(anywhere), new AllowedMoments(settings));
         return behind.Count == 0 ? null : [.. anywhere, .. behind];
     }
 
-    private Episode PlanOnce(Fault fault) => fault.PlanTogether(_chance, faults) ?? fault.PlanEpisode(_chance);
+    private Episode PlanOnce(Fault fault) => fault.PlanTogether(_chance, faults) ?? PlanAlone(fault);
+
+    /// <summary>However much a plan avoids, its essential faults hit the leader.</summary>
+    private Episode PlanAlone(Fault fault)
+    {
+        var episode = fault.PlanEpisode(_chance);
+        return fault.IsEssential && !settings.Avoid.IsEmpty && episode.Parts is [var only]
+            ? episode with { Parts = [only with { Fault = only.Fault with { Targets = [FaultTarget.Leader] } }] }
+            : episode;
+    }
 
     private static bool AddIfItFits(List<Episode> selected, Episode episode, TimeSpan budget)
     {

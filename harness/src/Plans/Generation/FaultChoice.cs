@@ -27,6 +27,13 @@ public static class FaultChoice
     public static PlanSettings Choose(ulong seed, PlanSettings settings, ImmutableArray<Fault> faults)
     {
         PlanLimits.Check(settings);
+        var moments = new AllowedMoments(settings);
+        settings = settings with
+        {
+            Faults = [.. settings.Faults.Where(name => settings.NamedFaults.Contains(name) || moments.Allows(faults.Named(name)))],
+        };
+        if (settings.Faults.IsEmpty)
+            return settings with { EveryPhase = true };
         var random = new SeededRandom(~seed);
         var chance = new Chance(settings.Nodes, random.Fork());
         var waiting = settings.Faults.ToArray();
@@ -34,7 +41,7 @@ public static class FaultChoice
         var wanted = waiting.Select(name => faults.Named(name)).ToImmutableArray();
         var together = Together(wanted, new Chance(settings.Nodes, random.Fork()));
         var budget = EpisodeSelection.Budget(settings);
-        var behind = BehindSteps.Plan(wanted, chance, budget * BehindShare);
+        var behind = BehindSteps.Plan(wanted, chance, budget * BehindShare, moments);
         var chosen = behind.SelectMany(episode => episode.Parts).Select(part => part.Fault.Name).ToHashSet(StringComparer.Ordinal);
         var left = (budget - EpisodeSelection.Cost(behind)) * Share;
         var turn = Enumerable.Range(0, Turn).Select(next => settings.Faults[(int)(((seed * Turn) + (ulong)next) % (ulong)settings.Faults.Length)]).ToHashSet(StringComparer.Ordinal);
@@ -42,7 +49,7 @@ public static class FaultChoice
         foreach (var fault in wanted.Where(fault => !chosen.Contains(fault.Name)).OrderBy(Place).ToList())
         {
             var cost = fault.PlanEpisode(chance).Length + EpisodeSelection.MeanGap;
-            if (left < cost && chosen.Count > 0)
+            if (left < cost && chosen.Count > 0 && !IsRequired(fault))
                 continue;
             left -= cost;
             chosen.Add(fault.Name);
@@ -50,13 +57,17 @@ public static class FaultChoice
 
         return settings with { Faults = [.. settings.Faults.Where(chosen.Contains)], EveryPhase = true };
 
+        bool IsRequired(Fault fault) =>
+            settings.NamedFaults.Contains(fault.Name) || (fault.IsEssential && !settings.Avoid.IsEmpty);
+
         int Place(Fault fault) =>
-            fault.InEveryPlan || together.Contains(fault.Name) ? 0
+            IsRequired(fault) ? -1
+            : fault.InEveryPlan || together.Contains(fault.Name) ? 0
             : turn.Contains(fault.Name) ? 1
             : isMarked || !MarksWholeRun(fault) ? 2 : 3;
     }
 
-    /// <summary>Whether one such fault slows down the whole run, or leaves it with fewer captures: it comes last, unless such a one has its turn.</summary>
+    /// <summary>Whether one such fault slows down the whole run: it comes last, unless such a one has its turn.</summary>
     private static bool MarksWholeRun(Fault fault) => fault.NeedsVolumes || fault.WipesNodes;
 
     /// <summary>The names of those that make an episode with another which must outlast an election, and finds most.</summary>

@@ -18,16 +18,22 @@ public static class PlanGenerator
     public static Plan Generate(ulong seed, PlanSettings settings, ImmutableArray<Fault> faults)
     {
         PlanLimits.Check(settings);
+        foreach (var avoidance in settings.Avoid)
+            AvoidanceValidator.Validate(avoidance, faults);
+        var wanted = settings.Faults.Distinct(StringComparer.Ordinal).Select(name => faults.Named(name)).ToList();
+        if (settings.Unencrypted && wanted.Find(fault => fault.NeedsEncryption) is { } keyFault)
+            throw new PlanException($"the fault {keyFault.Name} needs encryption: leave it out, or run with encryption.");
+
         var random = new SeededRandom(seed);
-        var episodes = new EpisodeSelection(settings, [.. settings.Faults.Distinct(StringComparer.Ordinal).Select(name => faults.Named(name))], random.Fork()).Select();
-        var order = EpisodeOrder.Arrange(episodes);
-        var captures = episodes.Exists(episode => episode.Parts.Any(part => part.Fault.WipesNodes)) ? 0 : settings.Captures;
+        var moments = new AllowedMoments(settings);
+        var episodes = new EpisodeSelection(settings, [.. wanted.Where(moments.Allows)], random.Fork()).Select();
+        var order = EpisodeOrder.Arrange([.. episodes.Select(moments.Place).OfType<Episode>()], moments);
         var plan = new Plan
         {
             Version = Plan.CurrentVersion,
             Seed = seed,
             Settings = settings,
-            Steps = CapturePlacement.Add(new StepWriter(settings, random.Fork()).Write(order), captures),
+            Steps = CapturePlacement.Add(new StepWriter(settings, random.Fork()).Write(order), settings.Captures),
         };
         PlanValidator.Validate(plan, "generated plan");
         return plan;

@@ -27,12 +27,19 @@ internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
     {
         var work = slots.Aggregate(TimeSpan.Zero, (sum, slot) => sum + slot.Length);
         var spare = settings.TimeLimit * EpisodeSelection.PlannedShare - WarmUp - work;
-        var pause = spare > TimeSpan.Zero ? spare / slots.Count : TimeSpan.Zero;
+        var pause = spare > TimeSpan.Zero && slots.Count > 0 ? spare / slots.Count : TimeSpan.Zero;
         var at = WarmUp;
         foreach (var slot in slots)
         {
             Write(slot, at);
             at += slot.Length + pause;
+        }
+
+        // Without a rollout to spread over the time limit, the clients would stop with the last fault.
+        if (settings.Unencrypted)
+        {
+            var end = Round(settings.TimeLimit * EpisodeSelection.PlannedShare);
+            _steps.Add(new WaitStep { Id = "end", When = new Trigger { At = end, After = _before } });
         }
 
         return _steps.ToImmutable();

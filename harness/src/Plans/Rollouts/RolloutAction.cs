@@ -34,6 +34,21 @@ public static class RolloutAction
     public static ImmutableArray<string> InOrder { get; } =
         [ConfirmCapability, Bootstrap, EnableStorageEnvelope, RotateStorage, EnableRaftEnvelope, RotateRaft];
 
-    /// <summary>The life of keys after the rollout (spec §9), in the order in which it makes sense. A node that has no such call is not blamed for it.</summary>
+    /// <summary>The life of keys after the rollout (spec §9), in the order in which it makes sense. A node may lack these calls.</summary>
     public static ImmutableArray<string> Afterwards { get; } = [RewrapKeys, RewriteValues, RetireStorage, RetireRaft];
+
+    /// <summary>Every step that there is, in order.</summary>
+    internal static ImmutableArray<string> All { get; } = [.. InOrder, .. Afterwards];
+
+    /// <summary>The position of a step in <see cref="All"/>; -1 for an unknown one.</summary>
+    internal static int Position(string action) => All.IndexOf(action);
+
+    /// <summary>The admin call of a step that a node may lack; null for a step that every node has.</summary>
+    internal static string? OptionalCall(string action) => action switch
+    {
+        RewrapKeys => AdminCall.Rewrap,
+        RewriteValues => AdminCall.Rewrite,
+        RetireStorage or RetireRaft => AdminCall.Retire,
+        _ => null,
+    };
 }

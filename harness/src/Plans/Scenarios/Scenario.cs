@@ -21,6 +21,9 @@ public abstract class Scenario
     /// <summary>What a sound node does here in particular; <see cref="Expectation.Always"/> holds besides.</summary>
     public virtual ImmutableArray<Expectation> Expects => [];
 
+    /// <summary>Whether it tests nothing without the rollout. If not, an unencrypted plan leaves the rollout out.</summary>
+    public virtual bool NeedsEncryption => true;
+
     /// <summary>How large the cluster and its load are, where the usual does not do.</summary>
     public virtual PlanSettings Settle(PlanSettings usual) => usual;
 
@@ -30,12 +33,14 @@ public abstract class Scenario
     /// <summary>The plan that carries it out.</summary>
     /// <param name="seed">What chance comes from: the clients' choices, and the script's.</param>
     /// <param name="usual">The cluster and its load, if the scenario has no wishes.</param>
-    /// <exception cref="PlanException">The settings are out of their range.</exception>
+    /// <exception cref="PlanException">The settings are out of their range, or lack the encryption that it needs.</exception>
     public Plan PlanOf(ulong seed, PlanSettings usual)
     {
         var settings = Settle(usual);
         PlanLimits.Check(settings);
-        var script = new Script(settings.Nodes, seed);
+        if (settings.Unencrypted && NeedsEncryption)
+            throw new PlanException($"the scenario {Name} tests encryption: choose another one, or run with encryption.");
+        var script = new Script(settings.Nodes, seed) { SkipsRollout = settings.Unencrypted };
         Write(script);
         var plan = new Plan
         {

@@ -18,6 +18,10 @@ public sealed class Script(int nodes, ulong seed)
     private readonly ImmutableArray<Step>.Builder _steps = ImmutableArray.CreateBuilder<Step>();
     private Trigger _next = new() { Entries = WarmUp };
     private int _faults;
+    private int _rolloutSteps;
+
+    /// <summary>Whether steps of the rollout only wait for their triggers.</summary>
+    internal bool SkipsRollout { get; init; }
 
     public SeededRandom Random { get; } = new(seed);
 
@@ -51,11 +55,24 @@ public sealed class Script(int nodes, ulong seed)
         return this;
     }
 
+    /// <summary>What follows waits until a leader that has lost its quorum has stepped down.</summary>
+    public Script WaitForStepDown()
+    {
+        _next = _next with { NoLeader = true };
+        return this;
+    }
+
+    /// <summary>What follows waits until every running node has a snapshot that covers all that came before.</summary>
+    public Script WaitForSnapshot()
+    {
+        _next = _next with { Snapshot = true };
+        return this;
+    }
+
     /// <summary>Takes steps of the rollout, one after the other, up to this one.</summary>
     public Script RollOut(string upTo = RolloutAction.RotateRaft)
     {
-        var taken = _steps.OfType<RolloutStep>().Count();
-        foreach (var action in RolloutAction.InOrder[taken..(RolloutAction.InOrder.IndexOf(upTo) + 1)])
+        foreach (var action in RolloutAction.InOrder[_rolloutSteps..(RolloutAction.InOrder.IndexOf(upTo) + 1)])
             Take(action);
         return this;
     }
@@ -63,7 +80,10 @@ public sealed class Script(int nodes, ulong seed)
     /// <summary>Takes a single step, such as one of <see cref="RolloutAction.Afterwards"/> behind the whole rollout.</summary>
     public Script Take(string action)
     {
-        _steps.Add(new RolloutStep { Id = action, When = _next, Action = action });
+        _rolloutSteps++;
+        _steps.Add(SkipsRollout
+            ? new WaitStep { Id = action, When = _next }
+            : new RolloutStep { Id = action, When = _next, Action = action });
         Follow(action);
         return this;
     }
@@ -93,7 +113,7 @@ public sealed class Script(int nodes, ulong seed)
     /// <summary>Takes the next step of the rollout with a fault that begins so many seconds after its first call; what follows waits for both.</summary>
     public Script RollOutAmid(Fault fault, double after, double seconds, params ImmutableArray<string> targets)
     {
-        var action = RolloutAction.InOrder[_steps.OfType<RolloutStep>().Count()];
+        var action = RolloutAction.InOrder[_rolloutSteps];
         RollOut(action);
         var id = AddBegin(fault, targets, new Trigger { During = action, Delay = TimeSpan.FromSeconds(after) });
         _next = new Trigger { After = [id] };

@@ -8,6 +8,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Steps;
 [JsonDerivedType(typeof(FaultEndStep), "fault-end")]
 [JsonDerivedType(typeof(RolloutStep), "rollout")]
 [JsonDerivedType(typeof(CaptureStep), "capture")]
+[JsonDerivedType(typeof(WaitStep), "wait")]
 public abstract record Step
 {
     /// <summary>Unique in the plan.</summary>

@@ -26,13 +26,23 @@ public sealed record Trigger
     /// <summary>Not before one of the nodes that run leads, and has committed something since.</summary>
     public bool Leader { get; init; }
 
+    /// <summary>Not before no running node claims to lead: a leader without a quorum has stepped down.</summary>
+    public bool NoLeader { get; init; }
+
+    /// <summary>Not before every running node has a snapshot of all that was committed when the wait began.</summary>
+    public bool Snapshot { get; init; }
+
     /// <summary>Not before any node has logged a line that holds this text since all that came before.</summary>
     public string? Log { get; init; }
 
     public TimeSpan Delay { get; init; }
 
     /// <summary>Whether it holds as soon as <paramref name="step"/> is done, and waits for nothing else.</summary>
-    internal bool IsAtOnceAfter(string step) => Awaited.All(id => id == step) && At is null && Entries == 0 && !Leader && Log is null && Delay == TimeSpan.Zero;
+    internal bool IsAtOnceAfter(string step) =>
+        Awaited.All(id => id == step) && At is null && !WaitsForCluster && Delay == TimeSpan.Zero;
+
+    /// <summary>Whether it waits for something that only the nodes can bring about.</summary>
+    internal bool WaitsForCluster => Entries > 0 || Leader || NoLeader || Snapshot || Log is not null;
 
     /// <summary>Every step that this one waits for.</summary>
     internal IEnumerable<string> Awaited => During is null ? After : After.Append(During);

@@ -1,6 +1,9 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Runs.Logs;
@@ -12,11 +15,20 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 {
     private readonly ConcurrentDictionary<string, Fault> _begun = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Fault> _active = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, string> _avoided = new(StringComparer.Ordinal);
+    private int _busy;
 
     /// <summary>The faults that have begun and not ended, for people.</summary>
     public IEnumerable<string> Active => _active.Values.Select(fault => $"{fault.Name} {string.Join(',', fault.Nodes)}").Order(StringComparer.Ordinal);
 
-    private TargetResolver Targets => new(scene.Cluster, scene.Control, HurtBy);
+    internal FaultScene Scene { get; private set; } = scene;
+
+    internal Timeline Timeline => timeline;
+
+    /// <summary>Whether a fault is being injected or healed.</summary>
+    internal bool IsBusy => Volatile.Read(ref _busy) > 0;
+
+    private TargetResolver Targets => new(Scene.Cluster, Scene.Control, HurtBy) { Profile = Scene.Profile };
 
     /// <summary>Begins a fault. Calls <paramref name="begun"/> once it is clear whom it hurts, right before the harm.</summary>
     public async Task BeginAsync(FaultBeginStep step, Action begun, CancellationToken cancellationToken)
@@ -25,39 +37,97 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         begun();
         if (nodes.IsEmpty)
         {
-            timeline.Record(RunEventKind.Note, RunNote.FaultWithoutEffect, $"{step.Id} {step.Fault.Name}: no leader, so there is nobody to hurt");
+            SkipForWantOfTarget(step);
             return;
         }
 
         var fault = step.Fault with { Nodes = nodes };
         _begun[step.Id] = fault;
-        if (fault.ObstacleOn(scene.Cluster.Machine) is { } obstacle)
+        if (PlanCoverage.FindObstacle(fault, Scene.Cluster.Machine, Scene.Cluster.Abilities, Scene.Profile) is { } obstacle)
         {
-            timeline.Record(RunEventKind.Note, RunNote.FaultUnavailable, nodes, $"{step.Id} {fault.Name}: {obstacle}");
+            if (obstacle.Reason == UntestedReason.Unavailable)
+                Skip(step, nodes, RunNote.FaultUnavailable, FaultOutcome.Unavailable, obstacle.Why);
+            else
+                Skip(step, nodes, RunNote.FaultWithoutEffect, FaultOutcome.Unsupported, obstacle.Why);
             return;
         }
 
         _active[step.Id] = fault;
-        timeline.Record(RunEventKind.FaultBegin, fault.Name, nodes, step.Id);
-        var detail = await fault.BeginAsync(scene, cancellationToken);
-        if (detail is not null)
+        timeline.RecordData(RunEventKind.FaultBegin, fault.Name, nodes, new FaultBegan(step.Id));
+        if (await WhileBusyAsync(() => fault.BeginAsync(Scene, cancellationToken)) is { } detail)
             timeline.Record(RunEventKind.Note, fault.Name, nodes, detail);
     }
 
     /// <summary>Puts on record that a fault will not be done, though it was planned.</summary>
-    public void Drop(FaultBeginStep step, string reason) => timeline.Record(RunEventKind.Note, RunNote.FaultDropped, $"{step.Id} {step.Fault.Name}: {reason}");
+    public void Drop(FaultBeginStep step, string reason) => Skip(step, [], RunNote.FaultDropped, FaultOutcome.NotReached, reason);
 
     /// <summary>Ends a fault, if it has begun.</summary>
-    public async Task EndAsync(string id, CancellationToken cancellationToken)
-    {
-        if (!_active.TryRemove(id, out var fault))
-            return;
-        var detail = await fault.EndAsync(scene, cancellationToken);
-        timeline.Record(RunEventKind.FaultEnd, fault.Name, fault.Nodes, detail is null ? id : $"{id}: {detail}");
-    }
+    public Task EndAsync(string id, CancellationToken cancellationToken) => EndAsync(id, cancellationToken, cancellationToken);
 
     /// <summary>The nodes that a fault hurts at this moment; empty if it has not begun, met nobody, or has ended.</summary>
     public ImmutableArray<string> HurtNow(string id) => _active.TryGetValue(id, out var fault) ? fault.Nodes : [];
+
+    /// <summary>Records what a plan sets out to test, and keeps faults from sending what it avoids.</summary>
+    internal void Announce(Plan plan)
+    {
+        var commands = plan.Settings.Avoid.SelectMany(avoidance => avoidance.Commands);
+        Scene = Scene with { AvoidedCommands = commands.ToImmutableHashSet(StringComparer.OrdinalIgnoreCase) };
+        var planned = plan.Steps.OfType<FaultBeginStep>().Select(step => new PlannedFault(step.Id, step.Fault.Name)
+        {
+            IsNamed = plan.Settings.Names(step.Fault.Name),
+        });
+        var began = new PlanBegan(plan.Scenario is not null, [.. planned], [.. PlanCoverage.ListAvoided(plan.Settings)]);
+        timeline.RecordData(PlanBegan.Kind, "began", [], began);
+    }
+
+    /// <summary>Records that a fault is left out because of a known issue.</summary>
+    internal void Avoid(FaultBeginStep step, string reason)
+    {
+        _avoided[step.Id] = reason;
+        Record(step.Fault.Name, [], new FaultWitnessed(step.Id, FaultOutcome.Avoided, reason));
+    }
+
+    /// <param name="id">The step that injected the fault.</param>
+    /// <param name="hurry">Ends the waits of its witnesses; the fault is healed all the same.</param>
+    /// <param name="abandon">Gives up.</param>
+    internal async Task EndAsync(string id, CancellationToken hurry, CancellationToken abandon)
+    {
+        if (!_active.TryRemove(id, out var fault))
+            return;
+        var detail = await WhileBusyAsync(() => fault.EndAsync(Scene, abandon));
+        timeline.RecordData(RunEventKind.FaultEnd, fault.Name, fault.Nodes, new FaultEnded(id, detail));
+    }
+
+    private void SkipForWantOfTarget(FaultBeginStep step)
+    {
+        var earlier = step.Fault.Targets.Select(FaultTarget.SameAsFault).OfType<string>().FirstOrDefault();
+        if (earlier is not null && _avoided.TryGetValue(earlier, out var reason))
+            Avoid(step, $"it shares its target with {earlier}, which was {reason}");
+        else
+            Skip(step, [], RunNote.FaultWithoutEffect, FaultOutcome.NotReached, "there was no leader to find its target by");
+    }
+
+    private void Skip(FaultBeginStep step, ImmutableArray<string> nodes, string note, FaultOutcome outcome, string reason)
+    {
+        timeline.RecordData(RunEventKind.Note, note, nodes, new FaultSkipped(step.Id, step.Fault.Name, reason));
+        Record(step.Fault.Name, nodes, new FaultWitnessed(step.Id, outcome, reason));
+    }
+
+    private void Record(string fault, ImmutableArray<string> nodes, FaultWitnessed outcome) =>
+        timeline.RecordData(FaultWitnessed.Kind, fault, nodes, outcome);
+
+    private async Task<T> WhileBusyAsync<T>(Func<Task<T>> work)
+    {
+        Interlocked.Increment(ref _busy);
+        try
+        {
+            return await work();
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _busy);
+        }
+    }
 
     private ImmutableArray<string> HurtBy(string id) => _begun.TryGetValue(id, out var fault) ? fault.Nodes : [];
 }

@@ -1,25 +1,63 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>
-/// Does what a plan says. Every step waits for its trigger on its own. When the time is up no fault begins any more, those that go on end at once, and the
-/// rollout steps that are left are taken one after the other.
+/// Does what a plan says. Every step waits for its trigger on its own. When the time is up no fault begins any more, those
+/// that go on end at once, and the rollout steps that are left are taken one after the other. When the cluster is stuck,
+/// those are left out, too.
 /// </summary>
 public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver captures, RolloutDriver rollout, EventWatch events, TimeProvider time)
 {
     /// <summary>How long a step of the rollout is tried.</summary>
     private static readonly TimeSpan RolloutLimit = TimeSpan.FromSeconds(30);
 
+    /// <summary>The same after a step that failed, on which this one probably depends.</summary>
+    private static readonly TimeSpan RolloutLimitAfterFailure = TimeSpan.FromSeconds(5);
+
     private readonly Dictionary<string, StepProgress> _progress = plan.Steps.ToDictionary(step => step.Id, _ => new StepProgress(), StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, string> _awaited = new(StringComparer.Ordinal);
+    private readonly ClusterWaits _waits = new(faults.Scene, events, plan.Settings.Rate);
     private readonly long _start = time.GetTimestamp();
+    private volatile bool _hasStepFailed;
+
+    /// <summary>What the plan is waiting for from the cluster now, for people.</summary>
+    public ImmutableArray<string> Awaited => [.. _awaited.Values.Order(StringComparer.Ordinal)];
 
     /// <summary>Runs until every step is over.</summary>
     /// <param name="interruption">A person wants the run to end: nothing is begun any more, not even a rollout step.</param>
     /// <param name="timeUp">The time limit has passed.</param>
-    public Task RunAsync(Interruption interruption, CancellationToken timeUp)
+    public async Task RunAsync(Interruption interruption, CancellationToken timeUp)
+    {
+        faults.Announce(plan);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(interruption.Stop);
+        using var late = CancellationTokenSource.CreateLinkedTokenSource(timeUp, stop.Token);
+        var (stopToken, lateToken) = (stop.Token, late.Token);
+        var run = new Context(
+            new AvoidanceGate(plan, rule => _waits.ForSettlingAsync(rule, lateToken)),
+            new StallWatch(_waits, () => !faults.IsBusy && (!faults.Active.Any() || !_awaited.IsEmpty), time),
+            interruption with { Stop = stopToken },
+            lateToken);
+        var watch = GiveUpWhenStuckAsync(run.Stall, stop);
+        try
+        {
+            await Task.WhenAll(StartSteps(run));
+        }
+        finally
+        {
+            await stop.CancelAsync();
+            await Task.WhenAll(watch, run.Gate.Settling).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private List<Task> StartSteps(Context run)
     {
         var tasks = new List<Task>();
         var rolloutBefore = Task.CompletedTask;
@@ -28,61 +66,127 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
             var before = rolloutBefore;
             if (step is RolloutStep)
                 rolloutBefore = _progress[step.Id].Done;
-            tasks.Add(RunStepAsync(step, before, interruption, timeUp));
+            tasks.Add(RunStepAsync(step, before, run));
         }
 
-        return Task.WhenAll(tasks);
+        return tasks;
     }
 
-    private async Task RunStepAsync(Step step, Task rolloutBefore, Interruption interruption, CancellationToken timeUp)
+    private async Task GiveUpWhenStuckAsync(StallWatch stall, CancellationTokenSource stop)
     {
-        var stop = interruption.Stop;
+        await stall.UntilStuckAsync(stop.Token);
+        faults.Timeline.RecordData(PlanBegan.Kind, PlanStuck.Name, [], new PlanStuck(stall.Timeout.TotalSeconds, Awaited));
+        await stop.CancelAsync();
+    }
+
+    private async Task RunStepAsync(Step step, Task rolloutBefore, Context run)
+    {
+        var stop = run.Interruption.Stop;
         var progress = _progress[step.Id];
         try
         {
-            var isDue = await WaitAsync(step.When, timeUp);
+            var isDue = await WaitAsync(step, run);
             switch (step)
             {
-                case FaultBeginStep begin when isDue:
-                    await faults.BeginAsync(begin, progress.Begin, stop);
-                    break;
-                case FaultBeginStep late when !stop.IsCancellationRequested:
-                    faults.Drop(late, "the time was up");
+                case FaultBeginStep begin:
+                    await InjectAsync(begin, isDue, run);
                     break;
                 case FaultEndStep end:
-                    await _progress[end.Fault].Done;
-                    await CapturesBegunAsync(end.Fault);
-                    progress.Begin();
-                    await captures.CloseAsync(end.Fault, interruption.Abandon);
-                    await faults.EndAsync(end.Fault, interruption.Abandon);
+                    await HealAsync(end, run);
                     break;
                 case CaptureStep capture when isDue:
                     await captures.TakeAsync(capture, progress.Begin);
                     break;
                 case RolloutStep action:
                     await rolloutBefore;
-                    if (!stop.IsCancellationRequested)
-                        await rollout.TakeAsync(action.Action, RolloutLimit, progress.Begin, stop);
+                    await TakeAsync(action, run);
                     break;
             }
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // The user wants the run to end; what has begun is ended by the steps that end it.
+            // The run is to end; what has begun is ended by the steps that end it.
         }
         finally
         {
+            _awaited.TryRemove(step.Id, out _);
             progress.Finish();
         }
+    }
+
+    private async Task InjectAsync(FaultBeginStep step, bool isDue, Context run)
+    {
+        var admission = isDue ? await AdmitAsync(step, run) : null;
+        if (admission is null)
+        {
+            if (!run.Interruption.Stop.IsCancellationRequested)
+                faults.Drop(step, "the time was up");
+        }
+        else if (admission.AvoidedBecause is { } reason)
+        {
+            faults.Avoid(step, reason);
+        }
+        else
+        {
+            await faults.BeginAsync(step, _progress[step.Id].Begin, run.Interruption.Stop);
+        }
+    }
+
+    /// <summary>Null if the time was up before the fault could be admitted.</summary>
+    private async Task<AvoidanceGate.Admission?> AdmitAsync(FaultBeginStep step, Context run)
+    {
+        try
+        {
+            var awaited = $"a moment for {step.Fault.Name} that no known issue rules out";
+            return await run.Gate.EnterAsync(step, () => _awaited[step.Id] = awaited, run.TimeUp);
+        }
+        catch (OperationCanceledException) when (run.TimeUp.IsCancellationRequested)
+        {
+            return null;
+        }
+        finally
+        {
+            _awaited.TryRemove(step.Id, out _);
+        }
+    }
+
+    private async Task HealAsync(FaultEndStep step, Context run)
+    {
+        try
+        {
+            await _progress[step.Fault].Done;
+            await CapturesBegunAsync(step.Fault);
+            _progress[step.Id].Begin();
+            await captures.CloseAsync(step.Fault, run.Interruption.Abandon);
+            await faults.EndAsync(step.Fault, run.TimeUp, run.Interruption.Abandon);
+        }
+        finally
+        {
+            run.Gate.Leave(step.Fault);
+        }
+    }
+
+    private async Task TakeAsync(RolloutStep step, Context run)
+    {
+        var (progress, stop) = (_progress[step.Id], run.Interruption.Stop);
+        stop.ThrowIfCancellationRequested();
+        await run.Gate.EnterStepAsync(step.Action, progress.Done).WaitAsync(stop);
+        _awaited[step.Id] = $"the step {step.Action}";
+        var limit = faults.Scene.Profile.ElectionTimeout(_hasStepFailed ? RolloutLimitAfterFailure : RolloutLimit);
+        var isDone = await rollout.TakeAsync(step.Action, limit, progress.Begin, stop);
+        _hasStepFailed = !isDone && RolloutAction.OptionalCall(step.Action) is null;
+        if (isDone)
+            run.Stall.NoteProgress();
     }
 
     /// <summary>A fault may be as short as its plan wants: a capture that was to begin with it comes first all the same.</summary>
     private Task CapturesBegunAsync(string fault) => Task.WhenAll(
         plan.Steps.OfType<CaptureStep>().Where(capture => capture.Fault == fault && capture.When.IsAtOnceAfter(fault)).Select(capture => _progress[capture.Id].Begun));
 
-    /// <summary>Whether the trigger fired before the time was up.</summary>
-    private async Task<bool> WaitAsync(Trigger trigger, CancellationToken timeUp)
+    /// <summary>Whether the step became due before the time was up.</summary>
+    private async Task<bool> WaitAsync(Step step, Context run)
     {
+        var (trigger, timeUp) = (step.When, run.TimeUp);
         try
         {
             foreach (var id in trigger.After)
@@ -92,17 +196,52 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
             var wait = (trigger.At ?? TimeSpan.Zero) - time.GetElapsedTime(_start);
             if (wait > TimeSpan.Zero)
                 await Task.Delay(wait, time, timeUp);
-            if (trigger.Leader)
-                await events.ForLeaderAsync(timeUp);
-            await events.ForEntriesAsync(trigger.Entries, timeUp);
-            if (trigger.Log is { } line)
-                await events.ForLineAsync(line, timeUp);
-            await Task.Delay(trigger.Delay, time, timeUp);
+            if (step is FaultEndStep end && trigger.After.Contains(end.Fault) && faults.HurtNow(end.Fault).IsEmpty)
+                return true; // A fault that was not injected is not kept up.
+            if (trigger.WaitsForCluster)
+                await WaitForClusterAsync(step, run);
+            var isScaled = step is FaultEndStep && plan.Scenario is null;
+            await Task.Delay(isScaled ? faults.Scene.Profile.FaultLength(trigger.Delay) : trigger.Delay, time, timeUp);
             return true;
         }
         catch (OperationCanceledException) when (timeUp.IsCancellationRequested)
         {
             return false;
         }
+        finally
+        {
+            _awaited.TryRemove(step.Id, out _);
+        }
     }
+
+    /// <summary>A wait that expires is recorded, and its step goes ahead: it may heal what kept the cluster waiting.</summary>
+    private async Task WaitForClusterAsync(Step step, Context run)
+    {
+        var (trigger, timeUp) = (step.When, run.TimeUp);
+        var entries = $"{trigger.Entries} more log entries";
+        var happened =
+            await WaitIfAsync(trigger.NoLeader, "the leader to step down", () => _waits.ForStepDownAsync(timeUp))
+            && await WaitIfAsync(trigger.Leader, "a leader that commits", () => _waits.ForLeaderAsync(timeUp))
+            && await WaitIfAsync(trigger.Entries > 0, entries, () => _waits.ForEntriesAsync(trigger.Entries, Count, timeUp))
+            && await WaitIfAsync(trigger.Snapshot, "a snapshot on every node", () => _waits.ForSnapshotAsync(timeUp))
+            && await WaitIfAsync(trigger.Log is not null, $"the log line \"{trigger.Log}\"", () => _waits.ForLineAsync(trigger.Log!, timeUp));
+        if (happened)
+            run.Stall.NoteProgress();
+        else
+            faults.Timeline.RecordData(PlanBegan.Kind, WaitExpired.Name, [], new WaitExpired(step.Id, _awaited[step.Id]));
+        _awaited.TryRemove(step.Id, out _);
+
+        void Count(ulong soFar) => _awaited[step.Id] = $"{entries} ({soFar} so far)";
+
+        Task<bool> WaitIfAsync(bool isWanted, string what, Func<Task<bool>> wait)
+        {
+            if (!isWanted)
+                return Task.FromResult(true);
+            _awaited[step.Id] = what;
+            return wait();
+        }
+    }
+
+    /// <summary>What the steps of one run share.</summary>
+    private sealed record Context(AvoidanceGate Gate, StallWatch Stall, Interruption Interruption, CancellationToken TimeUp);
 }

@@ -11,11 +11,13 @@ public sealed class TargetResolver(ICluster cluster, IClusterControl control, Fu
     /// <summary>An election takes up to 4 s, and a second one may be needed.</summary>
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(8);
 
+    internal NodeProfile Profile { get; init; } = NodeProfile.Assumed;
+
     /// <summary>The ids; empty if there is no leader and one is needed.</summary>
     public async Task<ImmutableArray<string>> ResolveAsync(Fault fault, CancellationToken cancellationToken)
     {
         var needsLeader = fault.Targets.Any(target => target == FaultTarget.Leader || FaultTarget.FollowerOrdinal(target) is not null);
-        var leader = needsLeader ? await control.FindLeaderAsync(LeaderLimit, cancellationToken) : null;
+        var leader = needsLeader ? await control.FindLeaderAsync(Profile.ElectionTimeout(LeaderLimit), cancellationToken) : null;
         if (needsLeader && leader is null)
             return [];
         return [.. fault.Targets.SelectMany(target => Resolve(target, leader)).Distinct(StringComparer.Ordinal)];

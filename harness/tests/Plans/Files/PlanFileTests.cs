@@ -71,6 +71,50 @@ public class PlanFileTests
     }
 
     [Test]
+    public void An_old_plan_with_new_settings_is_stored_as_version_4_and_read_back()
+    {
+        var rule = new AvoidedFault(AvoidedFault.Restarts) { Until = RolloutAction.Bootstrap, Entries = 5, Seconds = 0.5 };
+        var settings = PlanSample.Settings with
+        {
+            NodeArgs = ["--fast"],
+            NodeEnv = PlanSample.Settings.NodeEnv.Add("Mixed_Case", "1"),
+            Avoid = [new Avoidance { Issue = "X-1", Commands = ["SCAN"], Faults = [rule] }],
+        };
+        PlanFile.Write(PlanSample.Of() with { Version = 3, Settings = settings }, _file);
+
+        var plan = PlanFile.Read(_file, PlanSample.Faults);
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(plan.Version, Is.EqualTo(4));
+            Assert.That(plan.Settings.NodeArgs, Is.EqualTo(settings.NodeArgs));
+            Assert.That(plan.Settings.NodeEnv, Is.EqualTo(settings.NodeEnv));
+            Assert.That(plan.Settings.Avoid.Single().Faults.Single(), Is.EqualTo(rule));
+        });
+    }
+
+    [TestCase("""  "node-env": { "A=B": "1" }  """, "NAME=VALUE")]
+    [TestCase("""  "node-env": { "A": null }  """, "variable A")]
+    [TestCase("""  "node-args": [ null ]  """, "node argument")]
+    [TestCase("""  "unencrypted": true  """, "needs encryption")]
+    [TestCase("""  "avoid": [ null ]  """, "avoid is null")]
+    [TestCase("""  "avoid": [ { "commands": [ "" ] } ]  """, "command is empty")]
+    [TestCase("""  "avoid": [ { "faults": [ { "fault": "kil" } ] } ]  """, "kil is unknown")]
+    [TestCase("""  "avoid": [ { "faults": [ { "fault": "kill", "from": "boot" } ] } ]  """, "unknown step boot")]
+    [TestCase("""  "avoid": [ { "faults": [ { "fault": "kill", "from": "rotate-raft", "until": "bootstrap" } ] } ]  """, "before rotate-raft")]
+    [TestCase("""  "avoid": [ { "faults": [ { "fault": "kill", "entries": 5 } ] } ]  """, "give until")]
+    [TestCase("""  "avoid": [ { "faults": [ { "fault": "kill", "until": "bootstrap", "seconds": -1 } ] } ]  """, "seconds from 0")]
+    public void A_wrong_setting_of_version_4_is_refused(string setting, string reason)
+    {
+        PlanFile.Write(PlanSample.Of(PlanSample.Rollout(RolloutAction.Bootstrap)), _file);
+        File.WriteAllText(_file, File.ReadAllText(_file).Replace("\"nodes\"", $"{setting}, \"nodes\"", StringComparison.Ordinal));
+
+        Assert.That(
+            () => PlanFile.Read(_file, PlanSample.Faults),
+            Throws.TypeOf<PlanException>().With.Message.StartsWith(_file).And.Message.Contains(reason));
+    }
+
+    [Test]
     public void Times_stand_in_the_file_as_seconds()
     {
         PlanFile.Write(PlanSample.Of(PlanSample.Kill("f1", "leader", new Trigger { At = TimeSpan.FromMilliseconds(2_500) }), PlanSample.End("f1")), _file);

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -151,7 +152,7 @@ public sealed class PlanExecutorTests : IDisposable
 
         await RunAsync(PlanSample.Of(Begin("f1", "kill", "n2"), PlanSample.Capture("f1", "f1-kill"), PlanSample.End("f1", 1)));
 
-        var events = _events.All.Select(happened => $"{happened.Kind} {happened.Name} {string.Join(',', happened.Nodes)} {happened.Detail}");
+        var events = FaultsAndCaptures.Select(happened => $"{happened.Kind} {happened.Name} {string.Join(',', happened.Nodes)} {happened.Detail}");
         Assert.That(events, Is.EqualTo(new[] { "fault-begin kill n2 f1", "capture f1-kill n2 1 files, 0.0 MB", "fault-end kill n2 f1" }));
     }
 
@@ -244,7 +245,7 @@ public sealed class PlanExecutorTests : IDisposable
         ending.SetResult();
         await running;
 
-        Assert.That(_events.All.Select(happened => happened.Kind), Is.EqualTo(new[] { RunEventKind.FaultBegin, RunEventKind.Capture, RunEventKind.FaultEnd }));
+        Assert.That(FaultsAndCaptures.Select(happened => happened.Kind), Is.EqualTo(new[] { RunEventKind.FaultBegin, RunEventKind.Capture, RunEventKind.FaultEnd }));
     }
 
     [Test]
@@ -257,6 +258,9 @@ public sealed class PlanExecutorTests : IDisposable
 
         Assert.That(_events.Details(RunEventKind.Note), Is.EqualTo(new[] { "f1-kill: no space left on device" }));
     }
+
+    private IEnumerable<RunEvent> FaultsAndCaptures =>
+        _events.All.Where(happened => happened.Kind is not (PlanBegan.Kind or FaultWitnessed.Kind));
 
     private static Trigger At(double seconds) => new() { At = TimeSpan.FromSeconds(seconds) };
 

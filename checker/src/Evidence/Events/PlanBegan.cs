@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>
+/// What a run set out to test, recorded before its first step. Runs of released versions lack this event and have no
+/// witnesses, so no witness is demanded of them.
+/// </summary>
+/// <param name="IsScenario">Whether the plan is a scenario and not a random plan.</param>
+/// <param name="Faults">The faults of the plan, in order.</param>
+/// <param name="Avoided">What is left out because of known issues.</param>
+[EventType("plan-began")]
+public sealed record PlanBegan(
+    bool IsScenario, ImmutableArray<PlannedFault> Faults, ImmutableArray<AvoidedSubject> Avoided) : EventData
+{
+    /// <summary>The kind of the events that concern the plan as a whole.</summary>
+    public const string Kind = "plan";
+
+    /// <summary>The event of a run; null for a run of a version that recorded none.</summary>
+    public static PlanBegan? Find(RunRecord run) =>
+        run.Timeline.Where(happened => happened.Kind == Kind).Select(happened => happened.Data).OfType<PlanBegan>()
+            .FirstOrDefault();
+
+    public override string Describe() => $"{Faults.Length} faults are planned";
+}

@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+
+namespace Elastickv.Jepsen.Harness.Plans;
+
+/// <summary>Checks an <see cref="Avoidance"/>. A misspelt one would silently avoid nothing.</summary>
+public static class AvoidanceValidator
+{
+    private const int MaxEntries = 10_000;
+    private const double MaxSeconds = 60;
+
+    /// <param name="avoidance">What is to be checked.</param>
+    /// <param name="faults">Every fault that there is.</param>
+    /// <exception cref="PlanException">A name is unknown, or a value is out of its range.</exception>
+    public static void Validate(Avoidance avoidance, ImmutableArray<Fault> faults)
+    {
+        CheckFields(avoidance);
+        string[] known =
+        [
+            AvoidedFault.All, AvoidedFault.Restarts, AvoidedFault.Transfers,
+            .. faults.Select(fault => fault.Group).Distinct(StringComparer.Ordinal),
+            .. faults.Select(fault => fault.Name),
+        ];
+        if (avoidance.Faults.FirstOrDefault(rule => !known.Contains(rule.Fault, StringComparer.Ordinal)) is { } unknown)
+            throw new PlanException($"the avoided fault {unknown.Fault} is unknown; known are {string.Join(", ", known)}.");
+    }
+
+    /// <summary>Checks everything but the names of faults.</summary>
+    internal static void CheckFields(Avoidance avoidance)
+    {
+        if (avoidance.Commands.Concat(avoidance.ForwardedCommands).Any(string.IsNullOrWhiteSpace))
+            throw new PlanException("an avoided command is empty; give its name, such as SCAN.");
+        PlanLimits.CheckNodeSettings(avoidance.NodeArgs, avoidance.NodeEnv);
+        foreach (var rule in avoidance.Faults)
+            Check(rule ?? throw new PlanException("an avoided fault is null; remove it."));
+    }
+
+    private static void Check(AvoidedFault rule)
+    {
+        var subject = $"the avoided fault {rule.Fault}";
+        var steps = string.Join(", ", RolloutAction.All);
+        foreach (var step in new[] { rule.From, rule.Until }.OfType<string>())
+        {
+            if (RolloutAction.Position(step) < 0)
+                throw new PlanException($"{subject} names the unknown step {step}; known are {steps}.");
+        }
+
+        if (rule.Last < rule.First)
+            throw new PlanException($"{subject} ends with {rule.Until}, before {rule.From}; the order is {steps}.");
+        if (rule.Entries is < 0 or > MaxEntries || rule.Seconds is not (>= 0 and <= MaxSeconds))
+            throw new PlanException($"{subject} must have entries from 0 to {MaxEntries} and seconds from 0 to {MaxSeconds}.");
+        if (rule.Until is null && (rule.Registered || rule.Entries > 0 || rule.Seconds > 0 || rule.Spaced))
+            throw new PlanException($"{subject} waits after a step but names none; give until.");
+    }
+}

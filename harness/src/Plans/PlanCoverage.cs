@@ -1,0 +1,78 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+
+namespace Elastickv.Jepsen.Harness.Plans;
+
+/// <summary>Says before a run what of a plan will not be tested.</summary>
+public static class PlanCoverage
+{
+    /// <summary>The name under which avoided forwarding is listed as not tested.</summary>
+    public const string Forwarding = "forwarding";
+
+    /// <summary>
+    /// The faults and rollout steps of a plan that the node does not support or the machine does not allow, under the
+    /// names that the run would report. Faults that the plan avoids altogether are left out.
+    /// </summary>
+    public static ImmutableArray<Untested> FindSkipped(
+        Plan plan, MachineAbilities machine, NodeAbilities node, NodeProfile profile) =>
+    [
+        .. plan.Steps.Select(step => step switch
+        {
+            FaultBeginStep { Fault: var fault } when FindAvoidance(plan.Settings, fault) is null =>
+                FindObstacle(fault, machine, node, profile),
+            RolloutStep { Action: var action } when RolloutAction.OptionalCall(action) is { } call =>
+                FindMissingCall(action, call, profile),
+            _ => null,
+        }).OfType<Untested>().DistinctBy(untested => (untested.Reason, untested.Name)),
+    ];
+
+    /// <summary>Why a fault cannot be injected; null if it can.</summary>
+    internal static Untested? FindObstacle(Fault fault, MachineAbilities machine, NodeAbilities node, NodeProfile profile)
+    {
+        if (fault.ObstacleOn(machine) is { } unavailable)
+            return new Untested(UntestedReason.Unavailable, fault.Name, $"{unavailable}");
+        if (fault.ObstacleIn(node) is { } unsupported)
+            return new Untested(UntestedReason.Unsupported, fault.Name, $"{unsupported}");
+        return fault.OptionalCall is { } call ? FindMissingCall(fault.Name, call, profile) : null;
+    }
+
+    /// <summary>The avoidance that rules a fault out for the whole run; null if there is none.</summary>
+    internal static Avoidance? FindAvoidance(PlanSettings settings, Fault fault) => settings.Avoid.FirstOrDefault(avoidance =>
+        avoidance.Faults.Any(rule => rule is { From: null, Until: null } && rule.Selects(fault))
+        || (fault.OptionalCall is { } call && avoidance.Commands.Contains(call, StringComparer.OrdinalIgnoreCase)));
+
+    /// <summary>Everything that the settings avoid.</summary>
+    internal static IEnumerable<AvoidedSubject> ListAvoided(PlanSettings settings) =>
+        from avoidance in settings.Avoid
+        from subject in List(avoidance)
+        select subject with { Reason = $"{subject.Reason}{Because(avoidance)}" };
+
+    internal static string Because(Avoidance avoidance) =>
+        avoidance.Issue.Length == 0 ? "" : $" (known issue {avoidance.Issue})";
+
+    private static IEnumerable<AvoidedSubject> List(Avoidance avoidance)
+    {
+        foreach (var command in avoidance.Commands)
+            yield return new AvoidedSubject(command, "never sent");
+        foreach (var rule in avoidance.Faults)
+            yield return new AvoidedSubject(rule.Fault, rule.DescribeWindow());
+        if (avoidance.Forwarding)
+            yield return new AvoidedSubject(Forwarding, "writes go straight to the leader");
+        foreach (var command in avoidance.ForwardedCommands)
+            yield return new AvoidedSubject(command, "never sent through a follower");
+        if (!avoidance.NodeArgs.IsEmpty)
+            yield return new AvoidedSubject("node-args", $"nodes never run without {string.Join(' ', avoidance.NodeArgs)}");
+        foreach (var (name, value) in avoidance.NodeEnv)
+            yield return new AvoidedSubject(name, $"nodes never run with another value than {value}");
+    }
+
+    private static Untested? FindMissingCall(string name, string call, NodeProfile profile) =>
+        profile.UnimplementedCalls.Contains(call)
+            ? new Untested(UntestedReason.Unsupported, name, $"the node answers {call} with gRPC Unimplemented")
+            : null;
+}

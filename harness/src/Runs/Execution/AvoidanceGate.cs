@@ -1,0 +1,143 @@
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+
+namespace Elastickv.Jepsen.Harness.Runs.Execution;
+
+/// <summary>
+/// Keeps faults out of the moments that known issues ask to avoid, in random plans, scenarios and replays alike. A fault
+/// that is due in a window is postponed if that window closes by itself, and left out if not. A rollout step that opens
+/// a window waits until the faults that it selects have been healed.
+/// </summary>
+/// <param name="plan">The plan that is carried out.</param>
+/// <param name="settle">Does the wait that a rule asks for after its last step. Returns false if it expired.</param>
+internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> settle)
+{
+    private readonly Lock _lock = new();
+    private readonly Dictionary<string, (Fault Fault, TaskCompletionSource Healed)> _running = new(StringComparer.Ordinal);
+
+    private readonly List<AvoidanceWindow> _windows =
+        [.. plan.Settings.Avoid.SelectMany(avoidance => avoidance.Faults, (avoidance, rule) => new AvoidanceWindow(avoidance, rule))];
+
+    /// <summary>The waits that go on in the background.</summary>
+    public Task Settling
+    {
+        get
+        {
+            lock (_lock)
+                return Task.WhenAll(_windows.Select(window => window.Settling));
+        }
+    }
+
+    /// <summary>Waits until a fault may be injected. An admitted fault must be followed by <see cref="Leave"/>.</summary>
+    /// <param name="step">The fault that is due.</param>
+    /// <param name="postponed">Called if it has to wait.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public async Task<Admission> EnterAsync(FaultBeginStep step, Action postponed, CancellationToken cancellationToken)
+    {
+        if (PlanCoverage.FindAvoidance(plan.Settings, step.Fault) is { } avoidance)
+            return new Admission($"never injected{PlanCoverage.Because(avoidance)}");
+
+        var windows = _windows.FindAll(window => window.Rule.Selects(step.Fault));
+        var awaited = new HashSet<AvoidanceWindow>();
+        while (true)
+        {
+            Task pending;
+            lock (_lock)
+            {
+                if (windows.Find(window => RulesOut(window, step) || (awaited.Contains(window) && HasExpired(window))) is { } closed)
+                    return new Admission(closed.Reason);
+                foreach (var expired in windows.Where(HasExpired))
+                    expired.Settling = settle(expired.Rule);
+                var open = windows.FindAll(window => window.Settling is not { IsCompletedSuccessfully: true, Result: true });
+                if (open.Count == 0)
+                {
+                    _running[step.Id] = (step.Fault, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
+                    return Admission.Granted;
+                }
+
+                awaited.UnionWith(open);
+                pending = Task.WhenAll(open.Select(window => window.Settling));
+            }
+
+            postponed();
+            await pending.WaitAsync(cancellationToken);
+        }
+    }
+
+    /// <summary>Notes that a fault is over. Does nothing for one that was not admitted.</summary>
+    public void Leave(string id)
+    {
+        lock (_lock)
+        {
+            if (!_running.Remove(id, out var running))
+                return;
+            running.Healed.SetResult();
+            foreach (var window in _windows.Where(window => window.Rule.Until is not null))
+            {
+                var isSpaced = window is { HasOpened: true, Rule.Spaced: true } && window.Rule.Selects(running.Fault);
+                if (isSpaced || running.Fault.MayTakeStep)
+                    window.Settling = SettleAfterAsync(window.Settling, window.Rule);
+            }
+        }
+    }
+
+    /// <summary>Notes that a rollout step is due. The result completes when no fault runs that must not overlap it.</summary>
+    /// <param name="action">The step.</param>
+    /// <param name="done">Completes when the step is over.</param>
+    public Task EnterStepAsync(string action, Task done)
+    {
+        var position = RolloutAction.Position(action);
+        lock (_lock)
+        {
+            var opening = _windows.FindAll(window => !window.HasOpened && window.Rule.First <= position);
+            opening.ForEach(window => window.HasOpened = true);
+            foreach (var window in _windows.Where(window => !window.IsClosing && window.Rule.Last <= position))
+            {
+                window.IsClosing = true;
+                window.Settling = SettleAfterAsync(Task.WhenAll(done, window.Settling), window.Rule);
+            }
+
+            return Task.WhenAll(_running.Values
+                .Where(running => opening.Exists(window => window.Rule.Selects(running.Fault)))
+                .Select(running => running.Healed.Task));
+        }
+    }
+
+    private static bool HasExpired(AvoidanceWindow window) => window.Settling is { IsCompletedSuccessfully: true, Result: false };
+
+    private async Task<bool> SettleAfterAsync(Task before, AvoidedFault rule)
+    {
+        await before.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        return await settle(rule);
+    }
+
+    /// <summary>Whether no postponement helps: only a later step closes the window, or the fault would last into it.</summary>
+    private bool RulesOut(AvoidanceWindow window, FaultBeginStep step) =>
+        window.HasOpened ? !window.IsClosing : LastStepBeforeHealing(step) >= window.Rule.First;
+
+    /// <summary>The position of the last rollout step that the healing of a fault waits for; -1 for none.</summary>
+    private int LastStepBeforeHealing(FaultBeginStep fault)
+    {
+        var needed = new HashSet<string>(StringComparer.Ordinal);
+        for (var index = plan.Steps.Length - 1; index >= 0; index--)
+        {
+            var step = plan.Steps[index];
+            if (!needed.Contains(step.Id) && (step as FaultEndStep)?.Fault != fault.Id)
+                continue;
+            if (step is RolloutStep rollout)
+                return RolloutAction.Position(rollout.Action);
+            needed.UnionWith(step.When.Awaited);
+        }
+
+        return -1;
+    }
+
+    /// <summary>The gate's decision.</summary>
+    /// <param name="AvoidedBecause">Why the fault is left out; null if it is admitted.</param>
+    internal sealed record Admission(string? AvoidedBecause)
+    {
+        public static Admission Granted { get; } = new(AvoidedBecause: null);
+    }
+}

@@ -1,0 +1,142 @@
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+
+namespace Elastickv.Jepsen.Harness.Runs.Execution;
+
+/// <summary>The waits of a plan for its nodes. Each is bounded, and returns whether what it waited for happened.</summary>
+/// <param name="scene">The cluster.</param>
+/// <param name="events">Watches the nodes' logs.</param>
+/// <param name="rate">The operations per second that clients aim at.</param>
+internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate)
+{
+    /// <summary>
+    /// A log that grows by fewer entries within <see cref="Timeout"/> stands still. A node that refuses every write may
+    /// still log about one entry a second on its own account.
+    /// </summary>
+    private const int LeastProgress = 20;
+
+    private static readonly TimeSpan LeastTimeout = TimeSpan.FromSeconds(12);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);
+    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long a wait goes on without progress.</summary>
+    public TimeSpan Timeout => scene.Profile.ElectionTimeout(LeastTimeout);
+
+    /// <summary>How many entries within <see cref="Timeout"/> count as progress.</summary>
+    public ulong Progress => (ulong)Math.Min(LeastProgress, rate);
+
+    /// <summary>Waits until so many more entries are committed, for as long as the log keeps growing.</summary>
+    /// <param name="count">How many.</param>
+    /// <param name="report">Called with the number of entries so far.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public async Task<bool> ForEntriesAsync(int count, Action<ulong> report, CancellationToken cancellationToken)
+    {
+        if (await FirstCommittedAsync(cancellationToken) is not { } first)
+            return false;
+        var (mark, latest) = (first, first);
+        while (await UntilAsync(AdvancesAsync, cancellationToken))
+        {
+            if (latest - first >= (ulong)count)
+                return true;
+            mark = latest;
+        }
+
+        return false;
+
+        async Task<bool> AdvancesAsync(CancellationToken stop)
+        {
+            latest = Math.Max(latest, await CommittedAsync(stop) ?? 0);
+            report(latest - first);
+            return latest - first >= (ulong)count || latest - mark >= Progress;
+        }
+    }
+
+    /// <summary>Waits until a running node leads and has committed something since.</summary>
+    public async Task<bool> ForLeaderAsync(CancellationToken cancellationToken) =>
+        await UntilAsync(HasLeaderAsync, cancellationToken) && await ForEntriesAsync(1, _ => { }, cancellationToken);
+
+    public Task<bool> ForStepDownAsync(CancellationToken cancellationToken) =>
+        UntilAsync(async stop => !await HasLeaderAsync(stop), cancellationToken);
+
+    /// <summary>Waits until every running node has a snapshot that covers what is committed now.</summary>
+    public async Task<bool> ForSnapshotAsync(CancellationToken cancellationToken) =>
+        await FirstCommittedAsync(cancellationToken) is { } committed
+        && await UntilEveryNodeAsync(position => position.Snapshot >= committed, cancellationToken);
+
+    public async Task<bool> ForLineAsync(string text, CancellationToken cancellationToken)
+    {
+        using var timer = new CancellationTokenSource(Timeout, scene.Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, cancellationToken);
+        try
+        {
+            await events.ForLineAsync(text, either.Token);
+            return true;
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Does the wait that an avoided fault asks for after its last step. Returns false when cancelled.</summary>
+    public async Task<bool> ForSettlingAsync(AvoidedFault rule, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (rule.Registered && !await UntilAsync(AreRegisteredAsync, cancellationToken))
+                return false;
+            if (rule.Entries > 0 && !await ForAppliedAsync(rule.Entries, cancellationToken))
+                return false;
+            await Task.Delay(TimeSpan.FromSeconds(rule.Seconds), scene.Time, cancellationToken);
+            return true;
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>The last entry that any running node knows to be committed; null if none answers.</summary>
+    public async Task<ulong?> CommittedAsync(CancellationToken cancellationToken) =>
+        (await PositionsAsync(cancellationToken)).Max(position => position?.Committed);
+
+    private async Task<bool> ForAppliedAsync(int count, CancellationToken cancellationToken) =>
+        await ForEntriesAsync(count, _ => { }, cancellationToken)
+        && await FirstCommittedAsync(cancellationToken) is { } committed
+        && await UntilEveryNodeAsync(position => position.Applied >= committed, cancellationToken);
+
+    private async Task<bool> AreRegisteredAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (await scene.Control.FindLeaderAsync(AskTimeout, cancellationToken) is not { } leader)
+                return false;
+            var nodes = scene.Cluster.Nodes.Where(node => node.State != NodeState.Stopped);
+            var answers = await Task.WhenAll(
+                nodes.Select(node => scene.Control.IsRegisteredAsync(leader, node, AskTimeout, cancellationToken)));
+            return answers.All(isRegistered => isRegistered);
+        }
+        catch (GrpcException)
+        {
+            return false;
+        }
+    }
+
+    private async Task<bool> HasLeaderAsync(CancellationToken cancellationToken) =>
+        await scene.Control.FindLeaderAsync(TimeSpan.Zero, cancellationToken) is not null;
+
+    private Task<ulong?> FirstCommittedAsync(CancellationToken cancellationToken) =>
+        Repeat.UntilAsync(CommittedAsync, index => index is not null, PollInterval, Timeout, scene.Time, cancellationToken);
+
+    private Task<bool> UntilEveryNodeAsync(Func<LogPosition, bool> holds, CancellationToken cancellationToken) => UntilAsync(
+        async stop => (await PositionsAsync(stop)).All(position => position is { } known && holds(known)), cancellationToken);
+
+    private Task<LogPosition?[]> PositionsAsync(CancellationToken cancellationToken) => Task.WhenAll(scene.Cluster.Nodes
+        .Where(node => node.State == NodeState.Running)
+        .Select(node => scene.Control.FindPositionAsync(node, AskTimeout, cancellationToken)));
+
+    private Task<bool> UntilAsync(Func<CancellationToken, Task<bool>> holds, CancellationToken cancellationToken) =>
+        Repeat.UntilAsync(holds, PollInterval, Timeout, scene.Time, cancellationToken);
+}
