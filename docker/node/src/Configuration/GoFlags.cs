@@ -1,10 +1,12 @@
+using System.Text.RegularExpressions;
+
 namespace Elastickv.Node.Configuration;
 
 /// <summary>
 /// Reads flags as Go's package flag does (spec §12.1): one or two dashes, <c>-f=v</c> or <c>-f v</c>, a boolean without a value is
 /// true and takes one only with <c>=</c>, the last of several wins.
 /// </summary>
-public sealed class GoFlags
+public sealed partial class GoFlags
 {
     private readonly Dictionary<string, Flag> _flags = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _given = new(StringComparer.Ordinal);
@@ -13,6 +15,17 @@ public sealed class GoFlags
     public void AddString(string name, string defaultValue, string usage) => _flags.Add(name, new Flag(name, defaultValue, usage, false));
 
     public void AddBool(string name, string usage) => _flags.Add(name, new Flag(name, "false", usage, true));
+
+    /// <summary>Whether parsing ends silently at the first argument that is no flag, as Go's does.</summary>
+    internal bool IgnoresArguments { get; init; }
+
+    /// <param name="type">Go's name of the type: bool, string, int, uint or duration.</param>
+    internal void Add(string name, string type, string defaultValue, string usage) =>
+        _flags.Add(name, new Flag(name, defaultValue, usage, type == "bool") { Type = type });
+
+    internal bool Has(string name) => _flags.ContainsKey(name);
+
+    internal string? UsageOf(string name) => _flags.GetValueOrDefault(name)?.Usage;
 
     public string String(string name) => _given.GetValueOrDefault(name, _flags[name].Default);
 
@@ -28,6 +41,8 @@ public sealed class GoFlags
     {
         for (var i = 0; i < arguments.Count; i++)
         {
+            if (IgnoresArguments && (arguments[i] is "-" or "--" || !arguments[i].StartsWith('-')))
+                return;
             var (name, value) = SplitFlag(arguments[i]);
             if (!_flags.TryGetValue(name, out var flag))
                 throw name is "h" or "help" ? new HelpException() : new UsageException($"flag provided but not defined: -{name}");
@@ -36,6 +51,8 @@ public sealed class GoFlags
             value ??= "true";
             if (flag.IsBool)
                 _ = ParseBool(name, value);
+            else if (!Fits(flag.Type, value))
+                throw new UsageException($"invalid value \"{value}\" for flag -{name}: parse error");
             _given[name] = value;
             _all.Add(KeyValuePair.Create(name, value));
         }
@@ -47,8 +64,13 @@ public sealed class GoFlags
         writer.WriteLine($"Usage of {program}:");
         foreach (var flag in _flags.Values.OrderBy(f => f.Name, StringComparer.Ordinal))
         {
-            var fallback = flag.IsBool || flag.Default.Length == 0 ? "" : $" (default \"{flag.Default}\")";
-            writer.WriteLine($"  -{flag.Name}{(flag.IsBool ? "" : " string")}\n    \t{flag.Usage}{fallback}");
+            var fallback = flag switch
+            {
+                { Default: "" } or { Type: not "string", Default: "0" or "0s" } or { IsBool: true, Default: "false" } => "",
+                { Type: "string" } => $" (default \"{flag.Default}\")",
+                _ => $" (default {flag.Default})",
+            };
+            writer.WriteLine($"  -{flag.Name}{(flag.IsBool ? "" : " " + flag.Type)}\n    \t{flag.Usage}{fallback}");
         }
     }
 
@@ -63,6 +85,20 @@ public sealed class GoFlags
         return equals < 0 ? (body, null) : (body[..equals], body[(equals + 1)..]);
     }
 
+    private static bool Fits(string type, string value) => type switch
+    {
+        "int" => Unsigned().IsMatch(value.StartsWith('-') || value.StartsWith('+') ? value[1..] : value),
+        "uint" => Unsigned().IsMatch(value),
+        "duration" => Duration().IsMatch(value),
+        _ => true,
+    };
+
+    [GeneratedRegex("^([0-9]+|0[xX][0-9a-fA-F]+|0[oO][0-7]+|0[bB][01]+)$", RegexOptions.ExplicitCapture, 1000)]
+    private static partial Regex Unsigned();
+
+    [GeneratedRegex(@"^[-+]?(0|(([0-9]+(\.[0-9]*)?|\.[0-9]+)(ns|us|µs|ms|s|m|h))+)$", RegexOptions.ExplicitCapture, 1000)]
+    private static partial Regex Duration();
+
     private static bool ParseBool(string name, string value) => value switch
     {
         "1" or "t" or "T" or "true" or "TRUE" or "True" => true,
@@ -70,5 +106,8 @@ public sealed class GoFlags
         _ => throw new UsageException($"invalid boolean value \"{value}\" for -{name}: parse error"),
     };
 
-    private sealed record Flag(string Name, string Default, string Usage, bool IsBool);
+    private sealed record Flag(string Name, string Default, string Usage, bool IsBool)
+    {
+        public string Type { get; init; } = "string";
+    }
 }

@@ -8,7 +8,7 @@ internal static class NodeFlags
     [
         "adminFullAccessKeys", "adminListen", "adminReadOnlyAccessKeys", "adminSessionSigningKey", "adminSessionSigningKeyFile",
         "adminSessionSigningKeyPrevious", "adminSessionSigningKeyPreviousFile", "adminTLSCertFile", "adminTLSKeyFile", "adminTokenFile",
-        "pprofAddress", "pprofToken", "raftDynamoMap", "raftS3Map", "raftSqsMap", "redisLuaMaxIdleStates",
+        "pprofAddress", "pprofToken", "redisLuaMaxIdleStates",
         "s3BlobPeerTokenFile", "s3CredentialsFile", "s3Region", "sqsCredentialsFile", "sqsFifoPartitionMap", "sqsRegion",
         "tsoBatchSize",
     ];
@@ -40,6 +40,9 @@ internal static class NodeFlags
         flags.AddString("raftJoinMembers", "", "members of the group that this node will be added to: id=host:port,...");
         flags.AddBool("raftJoinAsLearner", "it is to be added as a learner first; needs --raftJoinMembers");
         flags.AddString("raftRedisMap", "", "Redis address by Raft address: host:port=host:port,...");
+        flags.AddString("raftDynamoMap", "", "DynamoDB address by Raft address, in the same form");
+        flags.AddString("raftS3Map", "", "S3 address by Raft address, in the same form");
+        flags.AddString("raftSqsMap", "", "SQS address by Raft address, in the same form");
         flags.AddBool("encryption-enabled", "take part in data-at-rest encryption");
         flags.AddString("kekFile", "", "file of the 32-byte key encryption key");
         flags.AddString("kekUri", "", "key service of the key encryption key; none is supported");
@@ -50,7 +53,7 @@ internal static class NodeFlags
         if (extras)
         {
             flags.AddString("killAtStep", "", "end as by SIGKILL at this step that lasts, a write, a flush or a rename, counted from the start: to try what a kill leaves");
-            flags.AddString("defect", "", "plant defects, to try a test suite on: NAME[,NAME]; the command defects explains them");
+            flags.AddString("defect", "", "plant defects, to try a test suite on: names or U-numbers, comma-separated; the command defects lists them");
         }
 
         foreach (var name in IgnoredStrings)

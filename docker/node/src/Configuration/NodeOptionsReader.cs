@@ -15,8 +15,12 @@ public static class NodeOptionsReader
     public static NodeOptions Read(IReadOnlyList<string> arguments, Func<string, string?> environment)
     {
         var extras = Extras.AreOn(environment);
-        var flags = NodeFlags.Create(extras);
+        var profile = NodeProfiles.Read(environment);
+        var isUpstream = profile == NodeProfile.Upstream;
+        var flags = isUpstream ? UpstreamFlags.Create() : NodeFlags.Create(extras);
         flags.Parse(arguments);
+        if (isUpstream)
+            UpstreamFlagChecks.Run(flags);
         NodeFlags.RefuseUnsupported(flags);
         var id = flags.String("raftId");
         if (id.Length == 0)
@@ -35,22 +39,22 @@ public static class NodeOptionsReader
             MetricsToken = flags.String("metricsToken"),
             RaftDataDir = flags.String("raftDataDir"),
             BootstrapMembers = founders,
-            JoinMembers = ReadJoinMembers(flags, founders),
+            JoinMembers = isUpstream && flags.String("raftJoinMembers").Length == 0 ? [] : ReadJoinMembers(flags, founders),
             RedisByRaftAddress = ReadMap(flags, "raftRedisMap"),
             DynamoByRaftAddress = ReadMap(flags, "raftDynamoMap"),
             S3ByRaftAddress = ReadMap(flags, "raftS3Map"),
             SqsByRaftAddress = ReadMap(flags, "raftSqsMap"),
             EncryptionEnabled = flags.Bool("encryption-enabled"),
             KekFile = flags.String("kekFile"),
-            KekUri = flags.String("kekUri"),
-            KekNextFile = flags.String("kekNextFile"),
+            KekUri = flags.Has("kekUri") ? flags.String("kekUri") : "",
+            KekNextFile = flags.Has("kekNextFile") ? flags.String("kekNextFile") : "",
             RotatesOnStartup = flags.Bool("encryption-rotate-on-startup"),
-            Compresses = flags.Bool("encryption-compress"),
+            Compresses = flags.Has("encryption-compress") && flags.Bool("encryption-compress"),
             SidecarPath = flags.String("encryptionSidecarPath"),
             Defects = [.. extras ? ReadDefects(flags) : [], .. SplitNames(environment(DefectVariable) ?? "")],
             KillAtStep = extras ? ReadStep(flags.String("killAtStep")) : null,
-            Profile = NodeProfiles.Read(environment),
-            Tuning = Tuning.FromEnvironment(environment),
+            Profile = profile,
+            Tuning = isUpstream ? Tuning.OfUpstream(environment) : Tuning.FromEnvironment(environment),
         };
     }
 

@@ -15,6 +15,14 @@ public sealed record Tuning
     /// <summary>Entries kept in the log behind a snapshot, so that a follower that was away for a moment needs no snapshot.</summary>
     public ulong CatchUpEntries { get; init; } = 5_000;
 
+    /// <summary>Whether a snapshot is taken at every change of the membership, so that a newcomer begins with one.</summary>
+    internal bool SnapshotsMembershipChanges { get; init; }
+
+    /// <summary>Whether the first founder campaigns without waiting for an election timeout.</summary>
+    internal bool HastensFirstElection { get; init; } = true;
+
+    internal bool PreVote { get; init; } = true;
+
     /// <summary>By how much a leader's lease is shorter than the election timeout: what clocks may drift apart meanwhile, with room to spare.</summary>
     private const int LeaseMarginMs = 300;
 
@@ -33,6 +41,22 @@ public sealed record Tuning
 
     /// <summary>Time between the attempts of a new group's first member to lead it; the others may still be starting.</summary>
     public int FoundingTicks => Math.Max(1, ElectionTicks / 10);
+
+    /// <summary>Upstream's constants, and the two variables that it reads. It ignores a value that it cannot parse.</summary>
+    internal static Tuning OfUpstream(Func<string, string?> environment)
+    {
+        var tuning = new Tuning
+        {
+            CatchUpEntries = 0,
+            SnapshotsMembershipChanges = true,
+            HastensFirstElection = false,
+            PreVote = environment("ELASTICKV_RAFT_PRE_VOTE")?.Trim() is not ("0" or "f" or "F" or "false" or "FALSE" or "False"),
+        };
+        var text = environment("ELASTICKV_RAFT_SNAPSHOT_COUNT");
+        return uint.TryParse(text, System.Globalization.CultureInfo.InvariantCulture, out var count)
+            ? tuning with { SnapshotCount = Math.Max(1, count) }
+            : tuning;
+    }
 
     /// <summary>Reads the overrides.</summary>
     /// <param name="environment">Value of a variable, or null.</param>

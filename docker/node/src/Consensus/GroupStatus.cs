@@ -35,6 +35,9 @@ public sealed record GroupStatus
     /// <summary>The entry that last changed the membership.</summary>
     public ulong ConfigurationIndex { get; init; }
 
+    /// <summary>Whether a membership change that this node proposed is not applied yet.</summary>
+    public bool HasPendingChange { get; init; }
+
     public ImmutableArray<GroupMember> Members { get; init; } = [];
 
     public bool IsLeader => Role == "leader";

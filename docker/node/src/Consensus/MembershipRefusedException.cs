@@ -1,4 +1,11 @@
 namespace Elastickv.Node.Consensus;
 
 /// <summary>A change of membership that does not fit the group as it is. Nothing was proposed.</summary>
-public sealed class MembershipRefusedException(string why) : Exception(why);
+public sealed class MembershipRefusedException(string why) : Exception(why)
+{
+    /// <summary>How far the member holds the log, if that was too little.</summary>
+    internal ulong? Replicated { get; init; }
+
+    /// <summary>Whether another change has to be applied first.</summary>
+    internal bool IsBusy { get; init; }
+}

@@ -14,6 +14,7 @@ using Elastickv.Node.Defects.Replicas;
 using Elastickv.Node.Defects.Rotation;
 using Elastickv.Node.Defects.Snapshots;
 using Elastickv.Node.Defects.Start;
+using Elastickv.Node.Defects.Upstream;
 using Elastickv.Node.Defects.Upstream.Clients;
 using Elastickv.Node.Seams;
 
@@ -127,7 +128,7 @@ internal static class DefectCatalogue
         new NonceFactoryShared(),
         new SnapshotCutoverZero(),
         new StorageKeyLingers(),
-        .. UpstreamClientDefects.All,
+        .. UpstreamClientDefects.All.Concat(UpstreamNodeDefects.All).OrderBy(defect => defect.Id, StringComparer.Ordinal),
     ];
 
     /// <summary>The seams of a node with these defects; those of a sound node if there are none.</summary>

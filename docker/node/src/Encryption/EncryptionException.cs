@@ -12,6 +12,11 @@ public sealed class EncryptionException(EncryptionError error, string? detail = 
     /// <summary>The specification's name, for example <c>ErrUnknownKeyID</c>.</summary>
     public string Name => EncryptionErrorText.Name(Error);
 
+    internal ErrorFacts? Facts { get; init; }
+
+    /// <summary>The innermost named error: the reason for all around it.</summary>
+    internal EncryptionException Root => InnerException is EncryptionException inner ? inner.Root : this;
+
     /// <summary>Whether this error or one of its causes is <paramref name="wanted"/>.</summary>
     public bool Is(EncryptionError wanted)
     {

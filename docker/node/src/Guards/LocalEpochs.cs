@@ -37,7 +37,7 @@ public static class LocalEpochs
         {
             var row = find(keyId, node.Id16);
             if (isRowless && keyId == sidecar.ActiveStorage && sidecar.StorageEnvelopeActive)
-                throw Rollback(keyId, $"sidecar has {epoch}, the row is missing");
+                throw Rollback(keyId, $"sidecar has {epoch}, the row is missing", new ErrorFacts.MissingRow(node.FullId, keyId));
             if (row is not null)
                 Require(keyId, epoch, row, node, allowEqual: true);
         }
@@ -84,9 +84,12 @@ public static class LocalEpochs
         if (row.FullNodeId != node.FullId)
             throw Rollback(keyId, $"the row belongs to node 0x{row.FullNodeId:x16}");
         if (allowEqual ? epoch < row.LastSeenEpoch : epoch <= row.LastSeenEpoch)
-            throw Rollback(keyId, $"sidecar has {epoch}, the row {row.LastSeenEpoch}");
+        {
+            var facts = new ErrorFacts.StaleEpoch(node.FullId, keyId, epoch, row.LastSeenEpoch, IsRaised: !allowEqual);
+            throw Rollback(keyId, $"sidecar has {epoch}, the row {row.LastSeenEpoch}", facts);
+        }
     }
 
-    private static EncryptionException Rollback(uint keyId, string detail) =>
-        new(EncryptionError.LocalEpochRollback, $"key_id {keyId}: {detail}");
+    private static EncryptionException Rollback(uint keyId, string detail, ErrorFacts? facts = null) =>
+        new(EncryptionError.LocalEpochRollback, $"key_id {keyId}: {detail}") { Facts = facts };
 }

@@ -26,16 +26,16 @@ public static class SidecarLag
         var known = sidecar ?? Sidecar.Empty;
         var remembered = MetaRows.Read(rows, MetaRows.EncryptionAppliedIndex);
         if (remembered > known.RaftAppliedIndex)
-            throw Behind(known, $"the store has applied entry {remembered}");
+            throw Behind(known, rows, $"the store has applied entry {remembered}");
         if (remembered != 0)
             return;
         if (WriterRegistry.All(rows).FirstOrDefault(row => !known.Keys.ContainsKey(row.DekId)) is { } stray)
-            throw Behind(known, $"the writer registry has key_id {stray.DekId}");
+            throw Behind(known, rows, $"the writer registry has key_id {stray.DekId}");
         var applied = MetaRows.Read(rows, MetaRows.AppliedIndex);
         foreach (var entry in entries)
         {
             if (entry.Index > known.RaftAppliedIndex && entry.Index <= applied && IsRelevant(entry, known.RaftEnvelopeCutoverIndex, keys))
-                throw Behind(known, $"entry {entry.Index} changes it");
+                throw Behind(known, rows, $"entry {entry.Index} changes it");
         }
     }
 
@@ -60,6 +60,9 @@ public static class SidecarLag
         }
     }
 
-    private static EncryptionException Behind(Sidecar sidecar, string detail) =>
-        new(EncryptionError.SidecarBehindRaftLog, $"sidecar has {sidecar.RaftAppliedIndex}, {detail}");
+    private static EncryptionException Behind(Sidecar sidecar, IRowReader rows, string detail) =>
+        new(EncryptionError.SidecarBehindRaftLog, $"sidecar has {sidecar.RaftAppliedIndex}, {detail}")
+        {
+            Facts = new ErrorFacts.Gap(sidecar.RaftAppliedIndex, MetaRows.Read(rows, MetaRows.AppliedIndex)),
+        };
 }

@@ -66,7 +66,7 @@ public static class StartupGuards
         foreach (var purpose in (ReadOnlySpan<Purpose>)[Purpose.Storage, Purpose.Raft])
         {
             if (sidecar.Active(purpose) is not 0 and var active && sidecar.Keys[active].LocalEpoch == ushort.MaxValue)
-                throw new EncryptionException(EncryptionError.LocalEpochExhausted, $"{purpose.Name()} key_id {active}");
+                throw new EncryptionException(EncryptionError.LocalEpochExhausted, $"{purpose.Name()} key_id {active}") { Facts = new ErrorFacts.Key(active, purpose.Name()) };
         }
     }
 
@@ -99,7 +99,7 @@ public static class StartupGuards
     {
         var known = sidecar?.RaftEnvelopeCutoverIndex ?? 0;
         if (headerCutover != 0 && headerCutover != known)
-            throw new EncryptionException(EncryptionError.EnvelopeCutoverDivergence, $"snapshot {headerCutover}, sidecar {known}");
+            throw new EncryptionException(EncryptionError.EnvelopeCutoverDivergence, $"snapshot {headerCutover}, sidecar {known}") { Facts = new ErrorFacts.Cutovers(headerCutover, known) };
     }
 
     private static byte[] Unwrap(uint keyId, SidecarKey key, KekWrapper kek)
@@ -110,7 +110,10 @@ public static class StartupGuards
         }
         catch (EncryptionException error)
         {
-            throw new EncryptionException(EncryptionError.KekMismatch, $"key_id {keyId}", error);
+            throw new EncryptionException(EncryptionError.KekMismatch, $"key_id {keyId}", error)
+            {
+                Facts = new ErrorFacts.Key(keyId, key.Purpose.Name()),
+            };
         }
     }
 }

@@ -1,12 +1,12 @@
 using System.Net;
 using Elastickv.Node.Admin.Client;
 using Elastickv.Node.Admin.Services;
-using Elastickv.Node.AwsJson;
+using Elastickv.Node.Admin.Upstream;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Consensus;
-using Elastickv.Node.Dynamo;
 using Elastickv.Node.Hosting.Jobs;
 using Elastickv.Node.Hosting.Startup;
+using Elastickv.Node.Hosting.Upstream;
 using Elastickv.Node.Logging;
 using Elastickv.Node.Metrics;
 using Elastickv.Node.Redis;
@@ -14,9 +14,7 @@ using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Configuration;
 using Elastickv.Node.Redis.Metrics;
 using Elastickv.Node.Redis.Protocol;
-using Elastickv.Node.S3;
 using Elastickv.Node.Seams;
-using Elastickv.Node.Sqs;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.Storage.Rows;
 using Elastickv.Node.Transport;
@@ -34,7 +32,7 @@ public sealed class NodeHost : IAsyncDisposable
     private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(5);
 
     private readonly GroupEngine _engine;
-    private readonly RpcClient _rpc = new();
+    private readonly RpcClient _rpc = new() { IsPeer = true };
     private readonly KestrelEndpoint _endpoint;
     private readonly PeerTransport _transport;
     private readonly RedisServer _redis;
@@ -45,6 +43,8 @@ public sealed class NodeHost : IAsyncDisposable
     private readonly HttpEndpoint? _metrics;
     private readonly RewriteJob? _rewrite;
     private readonly StartupRotation? _startupRotation;
+    private readonly CancellationTokenSource _stop = new();
+    private Task _joining = Task.CompletedTask;
 
     private NodeHost(NodeOptions options, NodeLog log, TimeProvider time, Random random, NodeSeams seams)
     {
@@ -67,9 +67,11 @@ public sealed class NodeHost : IAsyncDisposable
                 Counters = counters,
                 Time = time,
                 Random = random,
-                Settled = () => _registrar?.Poke(),
+                Settled = seams.RegistersAtOnce ? () => _registrar?.Poke() : () => { },
             },
             encryption);
+        Consensus = seams.Group(_engine.Group);
+        Ended = _engine.Ended;
         MemberList.Save(options, members);
         _registrar = _engine.Cipher is { } cipher ? new WriterRegistrar(cipher, Consensus, _rpc, log) : null;
         _endpoint = new KestrelEndpoint(options.Address);
@@ -80,24 +82,25 @@ public sealed class NodeHost : IAsyncDisposable
         _rewrite = _engine.Rewrite is { } steps ? new RewriteJob(_engine.Group, steps, log, time) : null;
         var view = new EncryptionView(options, _engine.Cipher, _engine.Store.Rows, _rewrite);
         _encryptionAdmin = new EncryptionAdminService(Consensus, view, new CapabilityProbe(_rpc, ProbeLimit), time, seams.Admin);
-        _endpoint.MapService(new EncryptionAdminCalls(_encryptionAdmin));
+        MapAdminServices(options, view, time);
         if (options.RotatesOnStartup && _engine.Cipher is { } rotating)
         {
             _startupRotation = new StartupRotation(rotating, Consensus, _encryptionAdmin.Rotation, log, time);
             _encryptionAdmin.IsStartupRotationPending = () => _startupRotation.IsPending;
         }
 
-        _endpoint.MapService(new RaftAdminCalls(new RaftAdminService(Consensus), new MembershipMethods(Consensus, _encryptionAdmin.Membership)));
-        var redis = new RedisServerOptions { Address = options.RedisAddress, RedisByRaftAddress = options.RedisByRaftAddress, Inner = FrontEndCommands.All };
+        var redis = new RedisServerOptions
+        {
+            Address = options.RedisAddress,
+            RedisByRaftAddress = options.RedisByRaftAddress,
+            Inner = FrontEndCommands.All,
+            Profile = options.Profile,
+            Seams = seams.Protocols,
+        };
         var metrics = new RedisMetrics(time);
         var clients = seams.Clients(Consensus);
         _redis = new RedisServer(redis, clients, seams.Readers(clients), seams.Forwarded(clients), seams.AfterLostForward, seams.Reads(_engine.Store), _engine.Clock, metrics, time, log.Write);
-        if (options.DynamoAddress.Length > 0)
-            _frontEnds.Add(JsonServer.At(options.DynamoAddress, DynamoProtocol.Requests, _redis.Router));
-        if (options.S3Address.Length > 0)
-            _frontEnds.Add(S3Server.At(options.S3Address, _redis.Router));
-        if (options.SqsAddress.Length > 0)
-            _frontEnds.Add(JsonServer.At(options.SqsAddress, SqsProtocol.Requests, _redis.Router));
+        _frontEnds.AddRange(FrontEnds.Create(options, _redis.Router));
         if (options.MetricsAddress.Length > 0)
             _metrics = MetricsServer.At(options.MetricsAddress, options.MetricsToken, new NodeMetrics(Consensus, counters, view, metrics));
     }
@@ -108,7 +111,7 @@ public sealed class NodeHost : IAsyncDisposable
     /// <summary>The keys in memory; null on a node that takes no part in encryption.</summary>
     internal NodeCipher? Cipher => _engine.Cipher;
 
-    public IConsensus Consensus => _engine.Group;
+    public IConsensus Consensus { get; }
 
     /// <summary>Where Raft and gRPC listen.</summary>
     public IPEndPoint LocalEndPoint => _endpoint.LocalEndPoint;
@@ -120,7 +123,7 @@ public sealed class NodeHost : IAsyncDisposable
     public IPEndPoint? MetricsEndPoint => _metrics?.LocalEndPoint;
 
     /// <summary>Ends with an <see cref="EngineStoppedException"/> when the node must halt.</summary>
-    public Task Ended => _engine.Ended;
+    public Task Ended { get; private set; }
 
     /// <summary>Starts a node.</summary>
     /// <param name="options">Its command line.</param>
@@ -142,13 +145,16 @@ public sealed class NodeHost : IAsyncDisposable
             if (host._metrics is not null)
                 await host._metrics.StartAsync(CancellationToken.None);
             host._registrar?.Start();
-            if (host._startupRotation is not null)
-                await host._startupRotation.WaitBeforeServingAsync();
-            host._redis.Start();
-            foreach (var frontEnd in host._frontEnds)
-                await frontEnd.StartAsync(CancellationToken.None);
-            host._rewrite?.Resume();
-            log.Write($"node {options.RaftId} serves Raft and gRPC on {host.LocalEndPoint}, Redis on {host.RedisEndPoint}");
+            if (options is { Profile: NodeProfile.Upstream, JoinMembers.IsEmpty: false })
+            {
+                host._joining = JoinWatch.RunAsync(host.Consensus, () => host.ServeClientsAsync(options, log), log, time, host._stop.Token);
+                host.Ended = host.EndOfJoinerAsync();
+            }
+            else
+            {
+                await host.ServeClientsAsync(options, log);
+            }
+
             return host;
         }
         catch
@@ -160,6 +166,8 @@ public sealed class NodeHost : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        await _stop.CancelAsync();
+        await _joining.ContinueWith(_ => { }, TaskScheduler.Default);
         foreach (var frontEnd in _frontEnds)
             await frontEnd.DisposeAsync();
         await _redis.DisposeAsync();
@@ -177,5 +185,39 @@ public sealed class NodeHost : IAsyncDisposable
         _encryptionAdmin.Dispose();
         _executor.Dispose();
         _rpc.Dispose();
+        _stop.Dispose();
+    }
+
+    private void MapAdminServices(NodeOptions options, EncryptionView view, TimeProvider time)
+    {
+        var gate = _encryptionAdmin.Membership;
+        gate.NewcomersChooseEpochs = options.Tuning.SnapshotsMembershipChanges;
+        if (options.Profile == NodeProfile.Upstream)
+        {
+            _endpoint.MapService(new UpstreamEncryptionCalls(_encryptionAdmin, Consensus, view));
+            _endpoint.MapService(new UpstreamRaftCalls(Consensus, gate, time));
+            return;
+        }
+
+        _endpoint.MapService(new EncryptionAdminCalls(_encryptionAdmin));
+        _endpoint.MapService(new RaftAdminCalls(new RaftAdminService(Consensus), new MembershipMethods(Consensus, gate)));
+    }
+
+    private async Task ServeClientsAsync(NodeOptions options, NodeLog log)
+    {
+        if (_startupRotation is not null)
+            await _startupRotation.WaitBeforeServingAsync();
+        _redis.Start();
+        foreach (var frontEnd in _frontEnds)
+            await frontEnd.StartAsync(CancellationToken.None);
+        _rewrite?.Resume();
+        log.Write($"node {options.RaftId} serves Raft and gRPC on {LocalEndPoint}, Redis on {RedisEndPoint}");
+    }
+
+    /// <summary>A joiner also ends when it cannot open its client ports.</summary>
+    private async Task EndOfJoinerAsync()
+    {
+        await Task.WhenAny(_engine.Ended, _joining);
+        await (_joining.IsFaulted ? _joining : _engine.Ended);
     }
 }

@@ -2,7 +2,10 @@ using System.Runtime.InteropServices;
 using Elastickv.Node.Admin.CommandLine;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Defects;
+using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Files;
+using Elastickv.Node.Hosting.Startup;
+using Elastickv.Node.Hosting.Upstream;
 using Elastickv.Node.Logging;
 
 namespace Elastickv.Node.Hosting;
@@ -15,7 +18,11 @@ public static class NodeProgram
 
     public static async Task<int> RunAsync(IReadOnlyList<string> arguments)
     {
-        DurableSteps.ObeyKillSwitch(Environment.GetEnvironmentVariable);
+        var isUpstream = NodeProfiles.IsUpstream(Environment.GetEnvironmentVariable);
+        if (isUpstream)
+            Environment.SetEnvironmentVariable(KekEnvironment.VariableName, null);
+        else
+            DurableSteps.ObeyKillSwitch(Environment.GetEnvironmentVariable);
         var extras = Extras.AreOn(Environment.GetEnvironmentVariable);
         if (extras && OfflineCommand.Find(arguments, resync => DefectCatalogue.Plant(resync.Defects).RebuiltSidecar(resync.SidecarPath)) is { } command)
             return await command.RunAsync(Console.Out, Console.Error, TimeProvider.System);
@@ -28,9 +35,10 @@ public static class NodeProgram
 
         using var terminate = EndOnTerminate();
         var log = new NodeLog(Console.Error, TimeProvider.System);
+        NodeOptions? options = null;
         try
         {
-            var options = NodeOptionsReader.Read(arguments, Environment.GetEnvironmentVariable);
+            options = NodeOptionsReader.Read(arguments, Environment.GetEnvironmentVariable);
             if (options.KillAtStep is { } step)
                 DurableSteps.KillAt(step);
 
@@ -45,26 +53,44 @@ public static class NodeProgram
         }
         catch (HelpException)
         {
-            WriteUsage(Console.Out, extras);
+            WriteUsage(isUpstream ? Console.Error : Console.Out, extras, isUpstream);
             return Success;
         }
         catch (UsageException e)
         {
             await Console.Error.WriteLineAsync(e.Message);
             if (e.ShowsUsage)
-                WriteUsage(Console.Error, extras);
+                WriteUsage(Console.Error, extras, isUpstream);
             return BadUsage;
         }
         catch (Exception e)
         {
-            log.Write(e.Message);
+            Report(e, isUpstream ? options : null, log);
             return Failure;
         }
     }
 
-    private static void WriteUsage(TextWriter writer, bool extras)
+    /// <param name="upstream">The options of a node that is to end as upstream does; else null.</param>
+    private static void Report(Exception error, NodeOptions? upstream, NodeLog log)
     {
-        NodeOptionsReader.WriteUsage(writer, extras);
+        if (upstream is not null && UpstreamExit.Panic(error) is { } panic)
+            GoPanic.Crash(panic);
+        var lines = error switch
+        {
+            _ when upstream is not null => UpstreamExit.Lines(error, upstream),
+            EngineStoppedException stopped => [stopped.Diagnosis, stopped.Message],
+            _ => [error.Message],
+        };
+        foreach (var line in lines)
+            log.Write(line);
+    }
+
+    private static void WriteUsage(TextWriter writer, bool extras, bool isUpstream)
+    {
+        if (isUpstream)
+            UpstreamFlags.Create().WriteUsage(writer, "/app");
+        else
+            NodeOptionsReader.WriteUsage(writer, extras);
         if (extras)
             writer.WriteLine($"Defects: {string.Join(", ", DefectCatalogue.All.Select(defect => defect.Name))}");
     }

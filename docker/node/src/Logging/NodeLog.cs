@@ -7,9 +7,14 @@ public sealed class NodeLog(TextWriter writer, TimeProvider time)
 {
     private readonly Lock _lock = new();
 
-    public void Write(string text)
+    public void Write(string text) => WriteLine("", text);
+
+    /// <summary>A line as etcd's Raft library logs it.</summary>
+    internal void WriteRaft(string text) => WriteLine("raft", text);
+
+    private void WriteLine(string prefix, string text)
     {
-        var line = string.Create(CultureInfo.InvariantCulture, $"{time.GetLocalNow():yyyy\\/MM\\/dd HH\\:mm\\:ss} {text.ReplaceLineEndings(" ")}");
+        var line = string.Create(CultureInfo.InvariantCulture, $"{prefix}{time.GetLocalNow():yyyy\\/MM\\/dd HH\\:mm\\:ss} {text.ReplaceLineEndings(" ")}");
         lock (_lock)
         {
             writer.WriteLine(line);

@@ -132,7 +132,14 @@ internal sealed class RaftLog
         if (index <= Committed)
             return;
 
-        Invariant.Holds(index <= LastIndex, $"commit {index} beyond the log's end {LastIndex}: stored entries were lost");
+        if (index > LastIndex)
+        {
+            throw new RaftInvariantException($"commit {index} beyond the log's end {LastIndex}: stored entries were lost")
+            {
+                LostEntries = (index, LastIndex),
+            };
+        }
+
         Committed = index;
     }
 

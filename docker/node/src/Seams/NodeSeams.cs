@@ -7,6 +7,7 @@ using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.Guards;
 using Elastickv.Node.Raft;
+using Elastickv.Node.Redis.Configuration;
 using Elastickv.Node.Redis.Requests;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Rollout;
@@ -24,6 +25,24 @@ internal sealed record NodeSeams
 {
     /// <summary>A sound node.</summary>
     public static NodeSeams Sound { get; } = new();
+
+    /// <summary>The group as everything outside its loop meets it.</summary>
+    public Func<IConsensus, IConsensus> Group { get; init; } = group => group;
+
+    /// <summary>Applies the payload of each entry.</summary>
+    public Func<PayloadApplier, NodeCipher?, PayloadApplier> Payloads { get; init; } = (apply, _) => apply;
+
+    /// <summary>Makes what sees each message of a peer after the core has taken it.</summary>
+    public Func<RaftCore, LeaderLease, TimeProvider, Action<Message>> Messages { get; init; } = (_, _, _) => _ => { };
+
+    /// <summary>Whether a node registers under a new key at once, and not at its next poll.</summary>
+    public bool RegistersAtOnce { get; init; } = true;
+
+    /// <summary>The parts of the client protocols.</summary>
+    public ClientSeams Protocols { get; init; } = new();
+
+    /// <summary>The guards and steps of a start, once store and log are open.</summary>
+    public StartSteps Start { get; init; } = new();
 
     /// <summary>The group as Redis clients meet it.</summary>
     public Func<IConsensus, IConsensus> Clients { get; init; } = group => group;

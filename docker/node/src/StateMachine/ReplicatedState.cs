@@ -23,6 +23,10 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
     private const int CeilingSize = 1 + sizeof(long);
 
     private readonly EncryptionApplier _encryption = new(cipher);
+    private PayloadApplier? _apply;
+
+    /// <summary>Puts something around the applying of each payload.</summary>
+    internal Func<PayloadApplier, PayloadApplier> Wrap { get; init; } = apply => apply;
 
     public ulong AppliedIndex { get; private set; } = store.Rows.AppliedIndex;
 
@@ -39,13 +43,14 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
     public object?[] Apply(ReadOnlySpan<Entry> entries)
     {
         var replies = new object?[entries.Length];
+        _apply ??= Wrap(ApplyPayload);
         using var batch = store.Rows.BeginBatch();
         for (var i = 0; i < entries.Length; i++)
         {
             if (entries[i].Index != AppliedIndex + (ulong)i + 1)
                 throw new InvalidDataException($"entry {entries[i].Index} does not follow {AppliedIndex + (ulong)i}");
             if (entries[i].Type == EntryType.Normal && !entries[i].Data.IsEmpty)
-                replies[i] = ApplyPayload(entries[i].Index, Open(entries[i]), batch);
+                replies[i] = _apply(entries[i].Index, Open(entries[i]), batch);
         }
 
         batch.SetAppliedIndex(entries[^1].Index);

@@ -11,6 +11,7 @@ using Elastickv.Node.StateMachine.Writers;
 using Elastickv.Node.Storage.Mvcc;
 using Elastickv.Node.Storage.Rewrite;
 using Elastickv.Node.Storage.Rows;
+using Elastickv.Node.Wal;
 
 namespace Elastickv.Node.Tests.StateMachine;
 
@@ -98,7 +99,7 @@ internal sealed class Replica : IDisposable
         var start = EncryptionStart.Check(_options, NodeSeams.Sound);
         start.RequireDistinctMembers(_members);
         _rows = RowStore.Open(Rows);
-        Cipher = start.Open(_rows, log, TimeProvider.System)!;
+        Cipher = start.Open(_rows, new WalReplay(default, default, [], log, null), TimeProvider.System)!;
         _state = new ReplicatedState(new MvccStore(_rows, Cipher.Values), _executor, Cipher, new HybridLogicalClock(TimeProvider.System));
     }
 

@@ -1,4 +1,7 @@
+using Elastickv.Node.Admin.Client;
+using Elastickv.Node.Configuration;
 using Elastickv.Node.Encryption.Sidecars;
+using Elastickv.Proto;
 
 namespace Elastickv.Node.Admin.Services;
 
@@ -16,6 +19,14 @@ internal sealed record AdminSteps
 
     /// <summary>What a newcomer to the group is judged by.</summary>
     public Func<IEncryptionState, IEncryptionState> Admitting { get; init; } = state => state;
+
+    /// <summary>Asks a newcomer what it is capable of.</summary>
+    public Func<ICapabilityProbe, GroupMember, CancellationToken, Task<CapabilityReport>> AskNewcomer { get; init; } =
+        (probe, newcomer, cancellationToken) => probe.ProbeAsync(newcomer.Address, cancellationToken);
+
+    /// <summary>Makes sure before a bootstrap that every member can apply it.</summary>
+    public Func<CapabilityCheck, CancellationToken, Task> CheckFounders { get; init; } =
+        (check, cancellationToken) => check.RequireAllAsync(cancellationToken);
 
     /// <summary>What a node says that it keeps, when a key is to be ended.</summary>
     public Func<IEncryptionState, IEncryptionState> Keeping { get; init; } = state => state;

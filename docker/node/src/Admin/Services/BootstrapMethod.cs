@@ -9,7 +9,8 @@ using Elastickv.Proto;
 namespace Elastickv.Node.Admin.Services;
 
 /// <summary>BootstrapEncryption: installs the first two keys, with a registry row for each writer under each (spec §6.1, §7.2).</summary>
-internal sealed class BootstrapMethod(IEncryptionState state, MutationGate gate, EntryProposer proposer, CapabilityCheck capability, WriterChecks writers)
+internal sealed class BootstrapMethod(
+    IEncryptionState state, MutationGate gate, EntryProposer proposer, Func<CancellationToken, Task> checkMembers, WriterChecks writers)
 {
     public Task<BootstrapEncryptionResponse> InvokeAsync(BootstrapEncryptionRequest request, CancellationToken cancellationToken)
     {
@@ -35,7 +36,7 @@ internal sealed class BootstrapMethod(IEncryptionState state, MutationGate gate,
         CheckKeys(request, turn.Kek);
         foreach (WriterRegistryEntry writer in request.WriterBatch)
             CheckWriter(writer);
-        await capability.RequireAllAsync(cancellationToken);
+        await checkMembers(cancellationToken);
 
         var entry = new BootstrapEntry(
             request.StorageDekId, [.. request.WrappedStorageDek.Span], request.RaftDekId, [.. request.WrappedRaftDek.Span], [.. request.WriterBatch.SelectMany(writer => Rows(writer, request))]);

@@ -1,3 +1,4 @@
+using Elastickv.Node.Admin.Client;
 using Elastickv.Proto;
 using Grpc.Core;
 
@@ -6,9 +7,11 @@ namespace Elastickv.Node.Admin.Services;
 /// <summary>The EncryptionAdmin service as gRPC calls it.</summary>
 internal sealed class EncryptionAdminCalls(EncryptionAdminService service) : EncryptionAdmin.EncryptionAdminBase
 {
-    public override Task<CapabilityReport> GetCapability(Empty request, ServerCallContext context) => service.GetCapabilityAsync(request, context.CancellationToken);
+    public override async Task<CapabilityReport> GetCapability(Empty request, ServerCallContext context) =>
+        LegacyFields.Append(await service.GetCapabilityAsync(request, context.CancellationToken));
 
-    public override Task<SidecarStateReport> GetSidecarState(Empty request, ServerCallContext context) => service.GetSidecarStateAsync(request, context.CancellationToken);
+    public override async Task<SidecarStateReport> GetSidecarState(Empty request, ServerCallContext context) =>
+        LegacyFields.Append(await service.GetSidecarStateAsync(request, context.CancellationToken));
 
     public override Task<BootstrapEncryptionResponse> BootstrapEncryption(BootstrapEncryptionRequest request, ServerCallContext context) =>
         service.BootstrapEncryptionAsync(request, context.CancellationToken);

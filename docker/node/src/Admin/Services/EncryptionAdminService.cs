@@ -32,7 +32,8 @@ public sealed class EncryptionAdminService : IDisposable
         _gate = new MutationGate(consensus, state);
         _queries = new SidecarQueries(consensus, steps.Telling(state));
         var capability = new CapabilityCheck(consensus, probe, _queries.Capability, time);
-        _bootstrap = new BootstrapMethod(steps.Founding(state), _gate, proposer, capability, writers);
+        _bootstrap = new BootstrapMethod(
+            steps.Founding(state), _gate, proposer, token => steps.CheckFounders(capability, token), writers);
         _rotate = new RotateMethod(state, _gate, proposer, writers, steps.KeyInUse);
         _register = new RegisterMethod(state, _gate, proposer, writers, probe);
         _cutovers = new CutoverMethods(state, _gate, proposer, capability, writers, steps.Patience);
@@ -40,7 +41,8 @@ public sealed class EncryptionAdminService : IDisposable
         IEncryptionState kept = steps.Keeping(state);
         _retire = new RetireMethod(consensus, kept, _gate, proposer, probe);
         _store = new StoreMethods(kept);
-        Membership = new MembershipGate(consensus, steps.Admitting(state), _gate, proposer, probe);
+        Membership = new MembershipGate(
+            consensus, steps.Admitting(state), _gate, proposer, (newcomer, token) => steps.AskNewcomer(probe, newcomer, token));
     }
 
     /// <summary>Rotations that the node makes itself.</summary>

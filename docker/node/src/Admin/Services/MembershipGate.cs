@@ -1,4 +1,3 @@
-using Elastickv.Node.Admin.Client;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Encryption;
@@ -14,8 +13,13 @@ namespace Elastickv.Node.Admin.Services;
 /// Lets a member in (H-08, spec §8.2, §5.4 e): once there are keys, only a node that says itself that it is capable, and only after it stands in the writer
 /// registry under every key. A change of membership and a mutation of the keys never overlap, so what was judged still holds when it is applied.
 /// </summary>
-internal sealed class MembershipGate(IConsensus consensus, IEncryptionState state, MutationGate gate, EntryProposer proposer, ICapabilityProbe probe)
+internal sealed class MembershipGate(
+    IConsensus consensus, IEncryptionState state, MutationGate gate, EntryProposer proposer,
+    Func<GroupMember, CancellationToken, Task<CapabilityReport>> ask)
 {
+    /// <summary>Whether a newcomer without a sidecar begins with a snapshot, and takes an unused epoch from it.</summary>
+    public bool NewcomersChooseEpochs { get; set; }
+
     /// <summary>Removes a member: nobody needs to be asked.</summary>
     public Task<ulong> ChangeAsync(MembershipChange change, CancellationToken cancellationToken) =>
         gate.RunBesideAsync(_ => consensus.ChangeMembershipAsync(change, CancellationToken.None), cancellationToken);
@@ -39,7 +43,8 @@ internal sealed class MembershipGate(IConsensus consensus, IEncryptionState stat
     {
         CapabilityReport report = await AskAsync(candidate, cancellationToken);
         Registration[] wanted = [.. sidecar.Keys.Keys.Select(id => new Registration(id, report.FullNodeId, (ushort)report.LocalEpochsById.GetValueOrDefault(id)))];
-        Registration[] missing = [.. wanted.Where(writer => !IsRegistered(writer))];
+        bool choosesLater = NewcomersChooseEpochs && !report.SidecarPresent;
+        Registration[] missing = [.. wanted.Where(writer => !IsRegistered(writer, choosesLater))];
         foreach (Registration writer in missing)
             await proposer.ProposeAsync(RegistrationEntry.Encode(writer), ProposalKind.Admin, term);
     }
@@ -49,7 +54,7 @@ internal sealed class MembershipGate(IConsensus consensus, IEncryptionState stat
         CapabilityReport report;
         try
         {
-            report = await probe.ProbeAsync(candidate.Address, cancellationToken);
+            report = await ask(candidate, cancellationToken);
         }
         catch (RpcException e)
         {
@@ -62,12 +67,14 @@ internal sealed class MembershipGate(IConsensus consensus, IEncryptionState stat
     }
 
     /// <summary>Whether the registry has this writer. One that has written under higher epochs than it remembers would use their nonces again.</summary>
-    private bool IsRegistered(Registration writer)
+    private bool IsRegistered(Registration writer, bool choosesEpochLater)
     {
         if (state.FindWriter(writer.DekId, writer.NodeId16) is not { } row)
             return false;
         if (row.FullNodeId != writer.FullNodeId)
             throw Refuse(EncryptionError.WriterUint16Collision, $"{writer.FullNodeId} and {row.FullNodeId}");
+        if (choosesEpochLater)
+            return true;
         return writer.LocalEpoch >= row.LastSeenEpoch
             ? writer.LocalEpoch == row.LastSeenEpoch
             : throw Refuse(

@@ -42,7 +42,8 @@ internal sealed class MembershipMethods(IConsensus consensus, MembershipGate gat
         }
     }
 
-    private static GroupMember Newcomer(string id, string address)
+    /// <exception cref="RpcException">InvalidArgument: the id or the address is malformed.</exception>
+    public static GroupMember Newcomer(string id, string address)
     {
         if (id.Length == 0 || id.Contains('='))
             throw Refuse(RpcCode.InvalidArgument, $"\"{id}\" is no raft id");

@@ -24,6 +24,8 @@ public sealed class RaftAdminService(IConsensus consensus)
             FsmPending = status.CommitIndex - Math.Min(status.AppliedIndex, status.CommitIndex),
             NumPeers = (ulong)status.Members.Count(member => member.Id != status.LocalId),
             LastContactNanos = status.IsLeader ? 0 : (long)status.LastContact.TotalNanoseconds,
+            ConfigurationIndex = status.ConfigurationIndex,
+            PendingConfChange = status.HasPendingChange,
         });
     }
 

@@ -58,11 +58,11 @@ internal sealed class GroupLoop(LoopParts parts, Inbox<LoopInput> inbox, Ticker 
             Process(ready);
             _core.Advance(ready);
             if (parts.Transport is not null)
-                parts.Snapshots.TakeIfDue();
+                parts.Snapshots.TakeIfDue(parts.Membership.Index);
         }
 
         parts.Snapshots.DropArrived();
-        parts.Status.Publish(_core, parts.State.CeilingMs);
+        parts.Status.Publish(_core, parts.State.CeilingMs, parts.Membership.IsUnderWay);
         _handovers.Settle();
         parts.Settled();
     }
@@ -73,6 +73,7 @@ internal sealed class GroupLoop(LoopParts parts, Inbox<LoopInput> inbox, Ticker 
         {
             case LoopInput.PeerMessage peer:
                 _core.Step(peer.Message);
+                parts.Stepped(peer.Message);
                 if (peer.Message.From == _core.Leader)
                     parts.Status.Contact();
                 break;

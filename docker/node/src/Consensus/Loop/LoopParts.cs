@@ -43,6 +43,9 @@ internal sealed record LoopParts
     /// <summary>Called whenever the loop has done all there was to do.</summary>
     public required Action Settled { get; init; }
 
+    /// <summary>Called after the core has taken a message of a peer.</summary>
+    public Action<Message> Stepped { get; init; } = _ => { };
+
     /// <summary>Set before the loop runs; while entries are replayed there is nobody to talk to.</summary>
     public IPeerTransport? Transport { get; set; }
 }

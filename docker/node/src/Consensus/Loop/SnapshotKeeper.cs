@@ -1,5 +1,6 @@
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Encryption;
+using Elastickv.Node.Guards;
 using Elastickv.Node.Logging;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Snapshots;
@@ -7,6 +8,7 @@ using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.Storage.Rows;
 using Elastickv.Node.Wal;
+using Elastickv.Proto;
 
 namespace Elastickv.Node.Consensus.Loop;
 
@@ -27,22 +29,40 @@ internal sealed class SnapshotKeeper(
     /// <summary>The last snapshot that arrived, until the core says what to do with it.</summary>
     private LoopInput.SnapshotArrived? _arrived;
 
-    /// <summary>Begins a snapshot if enough was applied since the last.</summary>
-    public void TakeIfDue()
+    /// <summary>Begins a snapshot if enough was applied since the last, or takes one if the membership has changed.</summary>
+    /// <param name="membershipIndex">The entry that last changed the membership.</param>
+    public void TakeIfDue(ulong membershipIndex)
     {
-        if (_isWriting || core.Applied < _lastTaken + tuning.SnapshotCount || core.DescribeSnapshot() is not { } metadata)
+        var isUrgent = tuning.SnapshotsMembershipChanges
+            && membershipIndex > core.Snapshot.Index
+            && membershipIndex <= core.Applied
+            && core.TermAt(membershipIndex) > InitialState.FoundingTerm;
+        var isDue = !_isWriting && core.Applied >= _lastTaken + tuning.SnapshotCount;
+        if (!(isUrgent || isDue) || core.DescribeSnapshot() is not { } metadata)
             return;
-        _isWriting = true;
         _lastTaken = metadata.Index;
         var header = new SnapshotHeader((ulong)state.CeilingMs, cipher?.Sidecar.RaftEnvelopeCutoverIndex ?? 0);
         var view = rows.OpenSnapshot();
-        _ = Task.Run(() => Write(metadata, header, view));
+        if (isUrgent)
+        {
+            // Before the next batch, which would send a newcomer the log from its beginning.
+            Record(Write(metadata, header, view));
+            return;
+        }
+
+        _isWriting = true;
+        _ = Task.Run(() => inbox.Post(Write(metadata, header, view)));
     }
 
     /// <summary>A snapshot is durable: note it, and shorten the log.</summary>
     public void Written(LoopInput.SnapshotWritten written)
     {
         _isWriting = false;
+        Record(written);
+    }
+
+    private void Record(LoopInput.SnapshotWritten written)
+    {
         if (written.File is null)
         {
             log.Write($"snapshot {written.Metadata.Index} could not be written: {written.Error?.Message}");
@@ -77,10 +97,8 @@ internal sealed class SnapshotKeeper(
         if (_arrived is not { } arrived || arrived.Message.Snapshot != metadata)
             throw new InvalidOperationException($"snapshot {metadata.Index} is to be installed, but its bytes are not here");
         var received = FsmSnapshotReader.Open(arrived.File);
-        if (arrived.Sidecar is { } leader && cipher is not null && steps.Judge(received, cipher) is not null)
-            SidecarCatchUp.Apply(cipher, leader);
-        if (steps.Judge(received, cipher) is { } complaint)
-            throw complaint;
+        if (state.AppliedIndex != 0 || steps.JudgesFirst)
+            FollowKeys(received, arrived.Sidecar);
         var file = directory.Adopt(arrived.File, metadata.Index);
         _arrived = null;
         directory.Record(metadata, file);
@@ -97,6 +115,7 @@ internal sealed class SnapshotKeeper(
         if (state.AppliedIndex != metadata.Index)
             throw new InvalidDataException($"snapshot {metadata.Index} holds the state of {state.AppliedIndex}");
         log.Write($"installed snapshot {metadata.Index} of term {metadata.Term}");
+        log.WriteRaft($"INFO: {core.Id:x} [commit: {metadata.Index}] restored snapshot [index: {metadata.Index}, term: {metadata.Term}]");
     }
 
     /// <summary>Removes an arrived snapshot that was not wanted.</summary>
@@ -107,17 +126,31 @@ internal sealed class SnapshotKeeper(
         _arrived = null;
     }
 
-    private void Write(SnapshotMetadata metadata, SnapshotHeader header, RowSnapshot view)
+    private void FollowKeys(FsmSnapshot received, SidecarStateReport? leader)
+    {
+        if (leader is not null && cipher is not null && steps.Judge(received, cipher) is not null)
+        {
+            // A wiped member may have sealed values before. Only its rows in the snapshot tell under which epochs.
+            if (tuning.SnapshotsMembershipChanges && !cipher.Sidecar.IsBootstrapped && state.AppliedIndex == 0)
+                cipher.BeginEpoch(RegisteredEpochs.FirstUnused(received, cipher.Identity));
+            SidecarCatchUp.Apply(cipher, leader);
+        }
+
+        if (steps.Judge(received, cipher) is { } complaint)
+            throw complaint;
+    }
+
+    private LoopInput.SnapshotWritten Write(SnapshotMetadata metadata, SnapshotHeader header, RowSnapshot view)
     {
         using (view)
         {
             try
             {
-                inbox.Post(new LoopInput.SnapshotWritten(metadata, steps.Write(directory.PathOf(metadata.Index), header, view), null));
+                return new(metadata, steps.Write(directory.PathOf(metadata.Index), header, view), null);
             }
             catch (Exception e)
             {
-                inbox.Post(new LoopInput.SnapshotWritten(metadata, null, e));
+                return new(metadata, null, e);
             }
         }
     }

@@ -11,6 +11,7 @@ internal sealed class StatusBoard(string localId, Members members, RaftCounters 
     private volatile GroupStatus _current = new() { LocalId = localId, Role = "follower" };
     private ConfState _membership = ConfState.Empty;
     private ImmutableArray<GroupMember> _described = [];
+    private ulong _describedIndex;
     private long _lastContact = time.GetTimestamp();
     private ulong _lastLeader;
 
@@ -21,12 +22,13 @@ internal sealed class StatusBoard(string localId, Members members, RaftCounters 
 
     /// <param name="core">What is to be shown.</param>
     /// <param name="ceilingMs">Greatest clock ceiling applied.</param>
-    public void Publish(RaftCore core, long ceilingMs)
+    /// <param name="hasPendingChange">Whether a membership change is under way.</param>
+    public void Publish(RaftCore core, long ceilingMs, bool hasPendingChange = false)
     {
         CountLeaderChange(core.Leader);
-        if (!ReferenceEquals(_membership, core.ConfState) && !_membership.Equals(core.ConfState))
+        if (_describedIndex != members.Index || !_membership.Equals(core.ConfState))
         {
-            _membership = core.ConfState;
+            (_membership, _describedIndex) = (core.ConfState, members.Index);
             _described = members.Describe(_membership);
         }
 
@@ -46,6 +48,7 @@ internal sealed class StatusBoard(string localId, Members members, RaftCounters 
             LastContact = time.GetElapsedTime(_lastContact),
             CeilingMs = ceilingMs,
             ConfigurationIndex = members.Index,
+            HasPendingChange = hasPendingChange,
             Members = _described,
         };
     }

@@ -23,6 +23,9 @@ internal sealed class Members(IEnumerable<GroupMember> known, ulong index = 0, I
     /// <summary>The entry that last changed the membership.</summary>
     public ulong Index { get; private set; } = index;
 
+    /// <summary>Whether the address in a membership entry replaces that of the command line, as upstream has it.</summary>
+    public bool AdoptsAddresses { get; init; }
+
     public GroupMember? Find(ulong number) => _byNumber.GetValueOrDefault(number);
 
     /// <summary>The number of a raftId, or null if no member has it.</summary>
@@ -34,7 +37,15 @@ internal sealed class Members(IEnumerable<GroupMember> known, ulong index = 0, I
     public void Learn(GroupMember member)
     {
         if (!_given.Contains(member.Id))
-            ImmutableInterlocked.Update(ref _byNumber, all => all.SetItem(NodeIdentity.Of(member.Id).FullId, member));
+            Set(member);
+    }
+
+    public void LearnFromEntry(GroupMember member)
+    {
+        if (AdoptsAddresses)
+            Set(member);
+        else
+            Learn(member);
     }
 
     /// <summary>The membership changed at an entry.</summary>
@@ -43,6 +54,9 @@ internal sealed class Members(IEnumerable<GroupMember> known, ulong index = 0, I
     /// <summary>The membership in words. A member this node was not told of appears by its number.</summary>
     public ImmutableArray<GroupMember> Describe(ConfState membership) =>
         [.. membership.Voters.Select(n => Describe(n, isLearner: false)), .. membership.Learners.Select(n => Describe(n, isLearner: true))];
+
+    private void Set(GroupMember member) =>
+        ImmutableInterlocked.Update(ref _byNumber, all => all.SetItem(NodeIdentity.Of(member.Id).FullId, member));
 
     private GroupMember Describe(ulong number, bool isLearner) =>
         (Find(number) ?? new GroupMember($"{number:x16}", "", isLearner)) with { IsLearner = isLearner };

@@ -9,6 +9,11 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
 {
     private (ulong Index, ulong Term, TaskCompletionSource<ulong> Waiter)? _underWay;
 
+    /// <summary>The entry that last changed the membership.</summary>
+    public ulong Index => members.Index;
+
+    public bool IsUnderWay => _underWay is not null;
+
     public void Submit(MembershipChange change, TaskCompletionSource<ulong> waiter)
     {
         if (Complaint(change) is { } complaint)
@@ -18,7 +23,9 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
         }
 
         var number = NodeIdentity.Of(change.Member.Id).FullId;
-        var isKnown = core.Members.Any(member => member.Id == number);
+        var isKnown = members.AdoptsAddresses
+            ? change.Member.Address.Length == 0
+            : core.Members.Any(member => member.Id == number);
         var result = core.ProposeConfChange(new ConfChange(change.Type, number, MemberContext.Encode(change.Member, isKnown)));
         if (result.IsAppended)
             _underWay = (result.Index, result.Term, waiter);
@@ -31,7 +38,7 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
     {
         var change = ConfChange.Decode(entry.Data);
         if (MemberContext.Decode(change) is { } member)
-            members.Learn(member);
+            members.LearnFromEntry(member);
         core.ApplyConfChange(entry);
         changed(entry.Index);
         if (_underWay is not { } waiting || waiting.Index > entry.Index)
@@ -61,13 +68,13 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
             return new MembershipRefusedException($"previous_index {change.PreviousIndex} is not the configuration's, {members.Index}");
         var match = core.Members.FirstOrDefault(member => member.Id == NodeIdentity.Of(change.Member.Id).FullId)?.Match ?? 0;
         return match < change.LeastReplicated
-            ? new MembershipRefusedException($"{change.Member.Id} holds the log up to {match}, not {change.LeastReplicated}")
+            ? new MembershipRefusedException($"{change.Member.Id} holds the log up to {match}, not {change.LeastReplicated}") { Replicated = match }
             : null;
     }
 
     private static Exception Refusal(ProposalOutcome outcome, MembershipChange change) => outcome switch
     {
-        ProposalOutcome.ConfChangePending => new MembershipRefusedException("another change of membership is under way"),
+        ProposalOutcome.ConfChangePending => new MembershipRefusedException("another change of membership is under way") { IsBusy = true },
         ProposalOutcome.InvalidConfChange => new MembershipRefusedException($"{change.Type} of {change.Member.Id} changes nothing, or leaves no voter"),
         ProposalOutcome.LogFull => new ProposalsFullException(),
         ProposalOutcome.Transferring => Proposer.NotLeader("leadership transfer in progress", mayHaveHappened: false),

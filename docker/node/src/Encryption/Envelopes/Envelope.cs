@@ -5,7 +5,7 @@ namespace Elastickv.Node.Encryption.Envelopes;
 
 /// <summary>
 /// The layout that storage and raft envelopes share (spec §2.3, §3.1):
-/// <c>version 0x01 ‖ flag ‖ key_id BE4 ‖ nonce 12 ‖ ciphertext ‖ tag 16</c>.
+/// <c>version ‖ flag ‖ key_id BE4 ‖ nonce 12 ‖ ciphertext ‖ tag 16</c>.
 /// </summary>
 internal readonly ref struct Envelope
 {
@@ -13,6 +13,9 @@ internal readonly ref struct Envelope
     public const int Overhead = HeaderSize + DataKey.TagSize;
     public const byte Version = 0x01;
     public const byte CompressedFlag = 0x01;
+
+    /// <summary>The version of a storage envelope around a compressed value (spec §15.1).</summary>
+    public const byte CompressedVersion = 0x02;
 
     private Envelope(byte flag, uint keyId, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> ciphertext, ReadOnlySpan<byte> tag)
     {
@@ -34,14 +37,17 @@ internal readonly ref struct Envelope
     public ReadOnlySpan<byte> Tag { get; }
 
     /// <exception cref="EncryptionException"><see cref="EncryptionError.EnvelopeShort"/> or <see cref="EncryptionError.EnvelopeVersion"/>.</exception>
-    public static Envelope Parse(ReadOnlySpan<byte> bytes)
+    public static Envelope Parse(ReadOnlySpan<byte> bytes, byte newestVersion = Version)
     {
         if (bytes.Length < Overhead)
-            throw new EncryptionException(EncryptionError.EnvelopeShort, $"{bytes.Length} bytes, want at least {Overhead}");
-        if (bytes[0] != Version)
+            throw new EncryptionException(EncryptionError.EnvelopeShort, $"{bytes.Length} bytes, want at least {Overhead}") { Facts = new ErrorFacts.Length(bytes.Length) };
+        if (bytes[0] < Version || bytes[0] > newestVersion)
             throw new EncryptionException(EncryptionError.EnvelopeVersion, $"0x{bytes[0]:x2}");
         return Split(bytes);
     }
+
+    /// <summary>The version under which an envelope with this flag is written.</summary>
+    public static byte VersionFor(byte flag) => flag == CompressedFlag ? CompressedVersion : Version;
 
     /// <summary>Takes bytes apart without judging the version; they must have at least <see cref="Overhead"/> bytes.</summary>
     public static Envelope Split(ReadOnlySpan<byte> bytes) => new(
@@ -55,7 +61,7 @@ internal readonly ref struct Envelope
     public static void Seal(
         DataKey key, uint keyId, byte flag, NonceFactory nonces, ReadOnlySpan<byte> plaintext, ReadOnlySpan<byte> associatedData, Span<byte> destination)
     {
-        destination[0] = Version;
+        destination[0] = VersionFor(flag);
         destination[1] = flag;
         BinaryPrimitives.WriteUInt32BigEndian(destination[2..], keyId);
         var nonce = destination.Slice(6, DataKey.NonceSize);

@@ -10,9 +10,10 @@ internal static class StorageAssociatedData
 {
     public const int FixedSize = 6 + ValueHeader.Size;
 
-    public static void Write(Span<byte> destination, byte flag, uint keyId, ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey)
+    public static void Write(
+        Span<byte> destination, byte version, byte flag, uint keyId, ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey)
     {
-        destination[0] = Envelope.Version;
+        destination[0] = version;
         destination[1] = flag;
         BinaryPrimitives.WriteUInt32BigEndian(destination[2..], keyId);
         header.CopyTo(destination[6..]);

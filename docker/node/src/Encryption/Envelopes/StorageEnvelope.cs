@@ -22,7 +22,7 @@ public static class StorageEnvelope
         byte[]? rented = null;
         var buffer = size <= StackLimit ? stackalloc byte[StackLimit] : (rented = ArrayPool<byte>.Shared.Rent(size));
         var bound = buffer[..size];
-        StorageAssociatedData.Write(bound, flag, keyId, header, rowKey);
+        StorageAssociatedData.Write(bound, Envelope.VersionFor(flag), flag, keyId, header, rowKey);
         Envelope.Seal(key, keyId, flag, nonces, plaintext, bound, destination);
         if (rented is not null)
             ArrayPool<byte>.Shared.Return(rented);
@@ -36,13 +36,14 @@ public static class StorageEnvelope
     /// </exception>
     public static byte[] Open(Keystore keys, ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> body, out bool compressed)
     {
-        var envelope = Envelope.Parse(body);
+        // Version 1 with the compression flag is what this node wrote before upstream defined version 2.
+        var envelope = Envelope.Parse(body, Envelope.CompressedVersion);
         var key = keys.Get(envelope.KeyId);
         var size = StorageAssociatedData.FixedSize + rowKey.Length;
         byte[]? rented = null;
         var buffer = size <= StackLimit ? stackalloc byte[StackLimit] : (rented = ArrayPool<byte>.Shared.Rent(size));
         var bound = buffer[..size];
-        StorageAssociatedData.Write(bound, envelope.Flag, envelope.KeyId, header, rowKey);
+        StorageAssociatedData.Write(bound, body[0], envelope.Flag, envelope.KeyId, header, rowKey);
         var plaintext = new byte[envelope.Ciphertext.Length];
         try
         {
@@ -80,21 +81,24 @@ public static class StorageEnvelope
 
     private static bool Fits(DataKey key, uint keyId, ulong expireAt, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> body)
     {
-        if (Fits(key, keyId, 0, expireAt, rowKey, body))
+        if (Fits(key, keyId, Envelope.Version, 0, expireAt, rowKey, body))
             return true;
 
         // The compressed form only where the flag byte says so: the second trial would double the price of every clear read.
-        return body[1] == Envelope.CompressedFlag && Fits(key, keyId, Envelope.CompressedFlag, expireAt, rowKey, body);
+        return body[1] == Envelope.CompressedFlag
+            && (Fits(key, keyId, Envelope.CompressedVersion, Envelope.CompressedFlag, expireAt, rowKey, body)
+                || Fits(key, keyId, Envelope.Version, Envelope.CompressedFlag, expireAt, rowKey, body));
     }
 
-    private static bool Fits(DataKey key, uint keyId, byte flag, ulong expireAt, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> body)
+    private static bool Fits(
+        DataKey key, uint keyId, byte version, byte flag, ulong expireAt, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> body)
     {
         Span<byte> header = stackalloc byte[ValueHeader.Size];
         new ValueHeader(IsTombstone: false, IsEncrypted: true, expireAt).Write(header);
         var size = StorageAssociatedData.FixedSize + rowKey.Length;
         byte[]? rented = null;
         var buffer = size <= StackLimit ? stackalloc byte[StackLimit] : (rented = ArrayPool<byte>.Shared.Rent(size));
-        StorageAssociatedData.Write(buffer, flag, keyId, header, rowKey);
+        StorageAssociatedData.Write(buffer, version, flag, keyId, header, rowKey);
         var envelope = Envelope.Split(body);
         var fits = key.Authenticates(envelope.Nonce, envelope.Ciphertext, envelope.Tag, buffer[..size]);
         if (rented is not null)

@@ -11,6 +11,8 @@ namespace Elastickv.Node.Encryption.Envelopes;
 /// <param name="compress">Compress values with Snappy before sealing them, if that makes them shorter.</param>
 public sealed class ValueSealer(Keystore keys, bool compress = false) : IValueSealer
 {
+    private const int ShortestCompressed = 32;
+
     private volatile SealingState? _state;
 
     /// <summary>Null until the node knows its epoch: nothing is sealed.</summary>
@@ -30,7 +32,7 @@ public sealed class ValueSealer(Keystore keys, bool compress = false) : IValueSe
     public int Seal(ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> value, Span<byte> destination)
     {
         var state = _state ?? throw new InvalidOperationException("sealing without a sealing state");
-        var shorter = compress ? Compress(value) : null;
+        var shorter = compress && value.Length >= ShortestCompressed ? Compress(value) : null;
         var plaintext = shorter ?? value;
         var size = plaintext.Length + StorageEnvelope.Overhead;
         StorageEnvelope.Seal(

@@ -41,7 +41,9 @@ public sealed class Keystore
 
     /// <exception cref="EncryptionException"><see cref="EncryptionError.UnknownKeyId"/>.</exception>
     public DataKey Get(uint keyId) =>
-        _keys.TryGetValue(keyId, out var key) ? key : throw new EncryptionException(EncryptionError.UnknownKeyId, $"{keyId}");
+        _keys.TryGetValue(keyId, out var key)
+            ? key
+            : throw new EncryptionException(EncryptionError.UnknownKeyId, $"{keyId}") { Facts = new ErrorFacts.Key(keyId) };
 
     /// <summary>Forgets a key; unknown ids are ignored.</summary>
     public void Delete(uint keyId)

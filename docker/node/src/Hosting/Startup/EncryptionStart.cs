@@ -3,12 +3,12 @@ using Elastickv.Node.Encryption;
 using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.Guards;
-using Elastickv.Node.Raft;
 using Elastickv.Node.Seams;
 using Elastickv.Node.Snapshots;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.StateMachine.Writers;
 using Elastickv.Node.Storage.Rows;
+using Elastickv.Node.Wal;
 
 namespace Elastickv.Node.Hosting.Startup;
 
@@ -58,17 +58,22 @@ internal sealed class EncryptionStart
     /// which is asked before the epochs are raised because a refusal must change nothing).
     /// </summary>
     /// <returns>The keys, or null on a node that takes no part.</returns>
-    public NodeCipher? Open(RowStore rows, IEnumerable<Entry> log, TimeProvider time)
+    public NodeCipher? Open(RowStore rows, WalReplay log, TimeProvider time)
     {
         if (!IsCapable)
             return null;
         var sidecar = _sidecar ?? Sidecar.Empty;
+        var steps = _seams.Start;
+        var state = new StartState(_identity, _options.SidecarPath, sidecar, Hydrate(sidecar), rows, log);
+        steps.CheckRegistry(state);
         LocalEpochs.RequireNoRollbackBeforeRaise(sidecar, _identity, Find, isStoreBehind: rows.AppliedIndex < sidecar.RaftAppliedIndex);
         StartupGuards.RequireRaftKey(sidecar);
-        _seams.RequireNoLag(_sidecar, Hydrate(sidecar), rows, log);
-        var raised = LocalEpochs.Raise(sidecar);
-        if (raised != sidecar)
-            _file!.Write(raised);
+        var raised = steps.RaisesEpochsEarly ? Raise(sidecar) : null;
+        steps.CheckReplay(state);
+        steps.CheckGap(state);
+        if (_sidecar is not null || steps.ChecksMissingSidecar)
+            _seams.RequireNoLag(_sidecar, state.Keys, rows, log.Entries);
+        raised ??= Raise(sidecar);
         return _seams.Cipher(new CipherParts
         {
             Identity = _identity,
@@ -93,6 +98,14 @@ internal sealed class EncryptionStart
         var newest = Directory.Exists(directory) ? Directory.EnumerateFiles(directory, "*.fsm").Max(StringComparer.Ordinal) : null;
         if (newest is not null)
             StartupGuards.RequireMatchingCutover(FsmSnapshotReader.ReadHeader(newest).RaftEnvelopeCutover, sidecar);
+    }
+
+    private Sidecar Raise(Sidecar sidecar)
+    {
+        var raised = LocalEpochs.Raise(sidecar);
+        if (raised != sidecar)
+            _file!.Write(raised);
+        return raised;
     }
 
     private Keystore Hydrate(Sidecar sidecar)

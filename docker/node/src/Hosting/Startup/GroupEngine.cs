@@ -3,9 +3,7 @@ using Elastickv.Node.Consensus;
 using Elastickv.Node.Consensus.Loop;
 using Elastickv.Node.Consensus.Membership;
 using Elastickv.Node.Consensus.Proposals;
-using Elastickv.Node.Encryption;
 using Elastickv.Node.Encryption.Envelopes;
-using Elastickv.Node.Logging;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Snapshots;
 using Elastickv.Node.StateMachine;
@@ -29,12 +27,11 @@ internal sealed class GroupEngine : IAsyncDisposable
     private readonly LoopParts _parts;
     private readonly GroupLoop _loop;
     private readonly RowStore _rows;
-    private readonly NodeLog _log;
     private bool _isRunning;
 
     private GroupEngine(Inbox<LoopInput> inbox, LoopParts parts, GroupLoop loop, RowStore rows, MvccStore store, RaftGroup group, NodeCipher? cipher)
     {
-        (_inbox, _parts, _loop, _rows, _log) = (inbox, parts, loop, rows, parts.Log);
+        (_inbox, _parts, _loop, _rows) = (inbox, parts, loop, rows);
         (Store, Group, Cipher) = (store, group, cipher);
     }
 
@@ -65,13 +62,14 @@ internal sealed class GroupEngine : IAsyncDisposable
         encryption.RequireDistinctMembers(settings.Members.All.Select(m => m.Id));
         var files = new SnapshotDirectory(options.DataDirectory);
         var wal = WriteAheadLog.Open(Path.Combine(options.DataDirectory, "wal"), ReadOnlyMemory<byte>.Empty, out var replay, settings.Seams.Log);
+        replay = settings.Seams.Start.Log(replay, options);
         RowStore? rows = null;
         try
         {
             RowRecovery.RequireSource(Path.Combine(options.DataDirectory, "fsm.db"), files, LogRecovery.Newest(replay));
             rows = settings.Seams.OpenRows(Path.Combine(options.DataDirectory, "fsm.db"));
             var ceiling = RowRecovery.Recover(rows, files, LogRecovery.Newest(replay), settings.Counters);
-            var cipher = encryption.Open(rows, replay.Entries, settings.Time);
+            var cipher = encryption.Open(rows, replay, settings.Time);
             var engine = Compose(settings, new EngineFiles(files, rows, wal, replay), cipher, ceiling);
             engine._loop.Settle();
             if (cipher is not null)
@@ -116,7 +114,10 @@ internal sealed class GroupEngine : IAsyncDisposable
             core.SnapshotTaken(newest);
         var clock = new HybridLogicalClock(settings.Time);
         var store = new MvccStore(files.Rows, cipher is null ? null : seams.Values(cipher.Values));
-        var state = new ReplicatedState(store, seams.Commands(settings.Executor), cipher, clock);
+        var state = new ReplicatedState(store, seams.Commands(settings.Executor), cipher, clock)
+        {
+            Wrap = apply => seams.Payloads(apply, cipher),
+        };
         state.Restored(ceiling);
         var inbox = new Inbox<LoopInput>(InboxLimit);
         var members = settings.Members;
@@ -142,6 +143,7 @@ internal sealed class GroupEngine : IAsyncDisposable
             Status = status,
             Log = settings.Log,
             Settled = settings.Settled,
+            Stepped = seams.Messages(core, lease, settings.Time),
         };
         var ticker = new Ticker(settings.Time, TimeSpan.FromMilliseconds(tuning.TickMs), mostAtOnce: Math.Max(1, tuning.HeartbeatTicks / 2));
         return new GroupEngine(
@@ -153,7 +155,8 @@ internal sealed class GroupEngine : IAsyncDisposable
         Id = NodeIdentity.Of(options.RaftId).FullId,
         ElectionTicks = options.Tuning.ElectionTicks,
         HeartbeatTicks = options.Tuning.HeartbeatTicks,
-        FoundingTicks = IsFirstFounder(options) ? options.Tuning.FoundingTicks : null,
+        FoundingTicks = options.Tuning.HastensFirstElection && IsFirstFounder(options) ? options.Tuning.FoundingTicks : null,
+        PreVote = options.Tuning.PreVote,
     };
 
     private static bool IsFirstFounder(NodeOptions options) =>
@@ -184,17 +187,7 @@ internal sealed class GroupEngine : IAsyncDisposable
         }
         catch (Exception e)
         {
-            _log.Write(Describe(e));
             _ended.SetException(new EngineStoppedException(e));
         }
     }
-
-    /// <summary>The line by which operators know why a replica halted (spec §3.3).</summary>
-    private static string Describe(Exception error) => error switch
-    {
-        EncryptionException e when e.Is(EncryptionError.RaftUnwrapFailed) => $"raft envelope unwrap failed; halting apply: {e.Message}",
-        EncryptionException e when e.Is(EncryptionError.EncryptionApply) =>
-            $"encryption FSM apply requested halt; not advancing setApplied: raftengine/etcd: FSM-requested apply halt: {e.Message}",
-        _ => $"raft engine halts: {error.GetType().Name}: {error.Message}",
-    };
 }

@@ -13,11 +13,15 @@ internal static class MemberList
         var file = PeersFile.Read(options.DataDirectory);
         var remembered = file?.Peers.Select(peer => new GroupMember(peer.RaftId, peer.Address, peer.IsLearner)) ?? [];
         GroupMember[] given = [.. options.BootstrapMembers, .. options.JoinMembers, new GroupMember(options.RaftId, options.Address, false)];
-        var all = given.Concat(remembered).DistinctBy(member => member.Id).ToImmutableArray();
+        var adopts = options.Profile == NodeProfile.Upstream;
+
+        // Upstream prefers the stored address of every node but itself.
+        var preferred = remembered.Where(member => adopts && member.Id != options.RaftId);
+        var all = preferred.Concat(given).Concat(remembered).DistinctBy(member => member.Id).ToImmutableArray();
         var collision = all.GroupBy(member => NodeIdentity.Of(member.Id).FullId).FirstOrDefault(group => group.Count() > 1);
         if (collision is not null)
             throw new RefusalException($"raft ids {string.Join(" and ", collision.Select(member => member.Id))} have the same node id");
-        return new Members(all, file?.Index ?? 0, given.Select(member => member.Id));
+        return new Members(all, file?.Index ?? 0, given.Select(member => member.Id)) { AdoptsAddresses = adopts };
     }
 
     /// <summary>Remembers the members, if there are news.</summary>

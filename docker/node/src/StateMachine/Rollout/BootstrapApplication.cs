@@ -53,14 +53,18 @@ internal readonly struct BootstrapApplication(NodeCipher node, ulong index, RowB
     {
         var sidecar = node.Sidecar;
         if (sidecar.ActiveStorage != entry.StorageDekId || sidecar.ActiveRaft != entry.RaftDekId)
-            throw Different($"active keys are {sidecar.ActiveStorage} and {sidecar.ActiveRaft}; use rotate");
+            throw Different(entry, $"active keys are {sidecar.ActiveStorage} and {sidecar.ActiveRaft}; use rotate");
         if (!SameWrapped(entry.StorageDekId, entry.WrappedStorage) || !SameWrapped(entry.RaftDekId, entry.WrappedRaft))
-            throw Different("the wrapped keys differ");
+            throw Different(entry, "the wrapped keys differ");
     }
 
     private bool SameWrapped(uint id, ImmutableArray<byte> wrapped) =>
         node.Sidecar.Keys.TryGetValue(id, out var key) && key.Wrapped.AsSpan().SequenceEqual(wrapped.AsSpan());
 
-    private static EncryptionException Different(string detail) =>
-        new(EncryptionError.KeyConflict, $"second bootstrap: {detail}");
+    private EncryptionException Different(BootstrapEntry entry, string detail) =>
+        new(EncryptionError.KeyConflict, $"second bootstrap: {detail}")
+        {
+            Facts = new ErrorFacts.SecondBootstrap(
+                node.Sidecar.ActiveStorage, node.Sidecar.ActiveRaft, entry.StorageDekId, entry.RaftDekId),
+        };
 }

@@ -41,9 +41,21 @@ public sealed class EncryptionApplier(NodeCipher? cipher)
         }
         catch (EncryptionException e) when (!e.Is(EncryptionError.EncryptionApply))
         {
-            throw new EncryptionException(EncryptionError.EncryptionApply, $"entry {index}", e);
+            throw Halt(index, (Opcode)payload[0], e);
         }
     }
+
+    /// <summary>The halt at an encryption entry.</summary>
+    internal static EncryptionException Halt(ulong index, Opcode opcode, EncryptionException cause) =>
+        new(EncryptionError.EncryptionApply, $"entry {index}", cause)
+        {
+            Facts = new ErrorFacts.Entry(index, opcode switch
+            {
+                Opcode.Registration => "registration",
+                Opcode.Bootstrap => "bootstrap",
+                _ => "rotation",
+            }),
+        };
 
     private static void ApplyRotation(NodeCipher node, ulong index, RotationEntry entry, RowBatch batch)
     {

@@ -18,8 +18,9 @@ public class NodeCipher : IProposalSealer
     private readonly KekWrapper _kek;
     private readonly TimeProvider _time;
     private readonly Func<uint, ushort, WriterRow?> _findWriter;
-    private readonly NonceFactory _storageNonces;
-    private readonly NonceFactory _raftNonces;
+    private readonly Func<ushort, NonceFactory> _createNonces;
+    private volatile NonceFactory _storageNonces;
+    private volatile NonceFactory _raftNonces;
     private volatile Sidecar _sidecar;
     private readonly ConcurrentDictionary<uint, ulong> _lastProposed = new();
 
@@ -33,8 +34,9 @@ public class NodeCipher : IProposalSealer
         AtStart = _sidecar;
         foreach (var (id, key) in _sidecar.Keys)
             Keys.Set(id, _kek.Unwrap(key.Wrapped.AsSpan()));
-        _storageNonces = parts.Nonces(Identity.Id16, EpochOf(_sidecar, Purpose.Storage), parts.WriteCeiling);
-        _raftNonces = parts.Nonces(Identity.Id16, EpochOf(_sidecar, Purpose.Raft), parts.WriteCeiling);
+        _createNonces = epoch => parts.Nonces(Identity.Id16, epoch, parts.WriteCeiling);
+        _storageNonces = _createNonces(EpochOf(_sidecar, Purpose.Storage));
+        _raftNonces = _createNonces(EpochOf(_sidecar, Purpose.Raft));
         Values = new ValueSealer(Keys, parts.Compresses);
         Publish(_sidecar);
     }
@@ -67,6 +69,9 @@ public class NodeCipher : IProposalSealer
 
     /// <summary>The epoch under which this process life writes with keys of a purpose; also that of keys that come while it runs (spec §4.5).</summary>
     public ushort PinnedEpoch(Purpose purpose) => Nonces(purpose).LocalEpoch;
+
+    /// <summary>Sets the epoch of this process life, on a node that has no keys yet and so has sealed nothing.</summary>
+    internal void BeginEpoch(ushort epoch) => (_storageNonces, _raftNonces) = (_createNonces(epoch), _createNonces(epoch));
 
     /// <summary>The 32 bytes of a wrapped key.</summary>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.KekUnwrapFailed"/>.</exception>

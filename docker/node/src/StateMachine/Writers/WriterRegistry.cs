@@ -42,7 +42,7 @@ public static class WriterRegistry
                 Write(batch, row! with { LastSeenEpoch = registration.LocalEpoch });
                 break;
             case RegistrationCase.Rollback:
-                throw Halt(EncryptionError.LocalEpochRollback, $"{registration}, last seen {row!.LastSeenEpoch}");
+                throw Rollback(registration, row!.LastSeenEpoch);
             case RegistrationCase.Collision:
                 throw Halt(EncryptionError.WriterUint16Collision, $"{registration}, row of 0x{row!.FullNodeId:x16}");
             case RegistrationCase.Unchanged:
@@ -58,6 +58,12 @@ public static class WriterRegistry
         foreach (var row in OfDek(batch, dekId))
             batch.Delete(WriterRow.Key(row.DekId, (ushort)row.FullNodeId));
     }
+
+    /// <summary>The halt at a registration below the epoch that the registry has.</summary>
+    internal static EncryptionException Rollback(Registration registration, ushort lastSeen) => Halt(
+        EncryptionError.LocalEpochRollback,
+        $"{registration}, last seen {lastSeen}",
+        new ErrorFacts.StaleEpoch(registration.FullNodeId, registration.DekId, registration.LocalEpoch, lastSeen));
 
     private static RegistrationCase Judge(WriterRow? row, Registration registration)
     {
@@ -76,8 +82,8 @@ public static class WriterRegistry
     private static void Write(RowBatch batch, WriterRow row) =>
         batch.Put(WriterRow.Key(row.DekId, (ushort)row.FullNodeId), row.EncodeValue());
 
-    private static EncryptionException Halt(EncryptionError error, string detail) =>
-        new(EncryptionError.EncryptionApply, cause: new EncryptionException(error, detail));
+    private static EncryptionException Halt(EncryptionError error, string detail, ErrorFacts? facts = null) =>
+        new(EncryptionError.EncryptionApply, cause: new EncryptionException(error, detail) { Facts = facts });
 
     private static List<WriterRow> ReadPrefix(IRowReader rows, ReadOnlySpan<byte> prefix)
     {

@@ -133,7 +133,7 @@ public sealed class RowStore : IRowReader, IDisposable
         }
         catch (IOException error)
         {
-            throw new RowStoreException($"store: {directory} is in use by another process: {error.Message}");
+            throw new RowStoreException($"store: {directory} is in use by another process: {error.Message}") { IsLocked = true };
         }
     }
 }

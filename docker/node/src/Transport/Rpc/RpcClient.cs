@@ -6,6 +6,9 @@ namespace Elastickv.Node.Transport.Rpc;
 /// <summary>Calls unary gRPC methods in clear HTTP/2, without retries. Connections are kept and shared; safe to use from any thread.</summary>
 public sealed class RpcClient : IDisposable
 {
+    /// <summary>The header that marks a call of one node to another.</summary>
+    internal const string PeerHeader = "x-elastickv-peer";
+
     private static readonly TimeSpan PingAfter = TimeSpan.FromSeconds(2);
 
     // Given a client and not a handler, the library connects anew with each call; otherwise it would wait for ever longer before it asks a member that was down again.
@@ -20,6 +23,9 @@ public sealed class RpcClient : IDisposable
     })
     { Timeout = Timeout.InfiniteTimeSpan };
 
+    /// <summary>Whether it calls for a node. The upstream profile shows our extension fields to peers only.</summary>
+    internal bool IsPeer { get; init; }
+
     /// <summary>Calls a method of the server at <c>host:port</c>: <paramref name="method"/> starts it on a generated client.</summary>
     /// <exception cref="RpcException">The answer has a status other than OK, the server cannot be reached (Unavailable) or the time is over (DeadlineExceeded).</exception>
     /// <exception cref="OperationCanceledException">The caller gave up.</exception>
@@ -29,7 +35,8 @@ public sealed class RpcClient : IDisposable
         using var channel = GrpcChannel.ForAddress($"http://{address}", new GrpcChannelOptions { HttpClient = _http });
         try
         {
-            using var call = method(channel.CreateCallInvoker(), new CallOptions(deadline: DateTime.UtcNow + timeout, cancellationToken: cancellationToken));
+            var headers = IsPeer ? new Metadata { { PeerHeader, "1" } } : null;
+            using var call = method(channel.CreateCallInvoker(), new CallOptions(headers, DateTime.UtcNow + timeout, cancellationToken));
             return await call.ResponseAsync;
         }
         catch (Grpc.Core.RpcException e)

@@ -73,7 +73,8 @@ public sealed class StorageEnvelopeTests
         Assert.Multiple(() =>
         {
             Assert.That(ErrorOf(envelope[..33]), Is.EqualTo(EncryptionError.EnvelopeShort));
-            Assert.That(ErrorOf([2, .. envelope[1..]]), Is.EqualTo(EncryptionError.EnvelopeVersion));
+            Assert.That(ErrorOf([3, .. envelope[1..]]), Is.EqualTo(EncryptionError.EnvelopeVersion));
+            Assert.That(ErrorOf([2, .. envelope[1..]]), Is.EqualTo(EncryptionError.Integrity), "the version is bound");
             Assert.That(ErrorOf([1, 0, 9, 9, 9, 9, .. envelope[6..]]), Is.EqualTo(EncryptionError.UnknownKeyId));
             Assert.That(ErrorOf([1, 1, .. envelope[2..]]), Is.EqualTo(EncryptionError.Integrity), "the compression flag is bound");
         });

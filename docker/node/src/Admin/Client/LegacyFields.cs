@@ -1,0 +1,53 @@
+using Elastickv.Proto;
+using Google.Protobuf;
+
+namespace Elastickv.Node.Admin.Client;
+
+/// <summary>
+/// Keeps our protobuf extensions working under the numbers that they were first released with. Protobuf carries those
+/// as unknown fields of a report.
+/// </summary>
+internal static class LegacyFields
+{
+    /// <summary>Repeats the extensions for older clients.</summary>
+    public static CapabilityReport Append(CapabilityReport report)
+    {
+        var legacy = new LegacyCapabilityFields { NextKekId = report.NextKekId };
+        legacy.LocalEpochsById.Add(report.LocalEpochsById);
+        report.MergeFrom(legacy.ToByteString());
+        return report;
+    }
+
+    /// <summary>Repeats the extensions for older clients.</summary>
+    public static SidecarStateReport Append(SidecarStateReport report)
+    {
+        var legacy = new LegacySidecarStateFields { StorageEnvelopeCutoverIndex = report.StorageEnvelopeCutoverIndex };
+        legacy.PurposesById.Add(report.PurposesById);
+        report.MergeFrom(legacy.ToByteString());
+        return report;
+    }
+
+    /// <summary>Fills in the extensions of an older node. A node that sets field 6 as upstream does is not one.</summary>
+    public static CapabilityReport Upgrade(CapabilityReport report)
+    {
+        if (report.StorageEnvelopeV2Capable)
+            return report;
+        var legacy = LegacyCapabilityFields.Parser.ParseFrom(report.ToByteString());
+        report.LocalEpochsById.MergeFrom(legacy.LocalEpochsById);
+        report.NextKekId = report.NextKekId.IsEmpty ? legacy.NextKekId : report.NextKekId;
+        return report;
+    }
+
+    /// <summary>Fills in the extensions of an older node, which names the purpose of every key.</summary>
+    public static SidecarStateReport Upgrade(SidecarStateReport report)
+    {
+        if (report.PurposesById.Count > 0)
+            return report;
+        var legacy = LegacySidecarStateFields.Parser.ParseFrom(report.ToByteString());
+        if (!legacy.PurposesById.ContainsKey(report.ActiveStorageId))
+            return report;
+        report.PurposesById.Add(legacy.PurposesById);
+        report.StorageEnvelopeCutoverIndex = legacy.StorageEnvelopeCutoverIndex;
+        return report;
+    }
+}

@@ -1,0 +1,19 @@
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Upstream.Keys;
+
+/// <summary>
+/// No guard runs without a sidecar, but for the raft cutover in the newest snapshot's header.
+/// </summary>
+internal sealed class LostSidecarAccepted() : Defect("lost-sidecar-accepted", "U-12")
+{
+    public override string Summary =>
+        "A node that lost its sidecar starts: it stores values in clear, skips sealed entries, or halts at the "
+        + "next rotation.";
+
+    public override Detector FoundBy => new("wiped-sidecar", "refusals");
+
+    public override IEnumerable<Defect> Includes => [new KeylessApply()];
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Start = seams.Start with { ChecksMissingSidecar = false } };
+}

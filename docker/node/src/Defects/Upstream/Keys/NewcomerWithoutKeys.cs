@@ -1,0 +1,31 @@
+using Elastickv.Node.Admin.Client;
+using Elastickv.Node.Configuration;
+using Elastickv.Node.Seams;
+using Elastickv.Node.StateMachine.Writers;
+using Elastickv.Proto;
+
+namespace Elastickv.Node.Defects.Upstream.Keys;
+
+/// <summary>
+/// A newcomer begins with a snapshot, which holds no keys. The leader registers it at epoch 0 without asking it
+/// anything.
+/// </summary>
+internal sealed class NewcomerWithoutKeys() : Defect("newcomer-without-keys", "U-18")
+{
+    public override string Summary =>
+        "A node that joins after the bootstrap never gets keys: it stores values in clear or drops them, and "
+        + "halts the founders once it leads.";
+
+    public override Detector FoundBy => new("learner-joins-late", "canary-scan");
+
+    public override IEnumerable<Defect> Includes => [new KeylessApply()];
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with
+    {
+        Snapshots = seams.Snapshots with { JudgesFirst = false },
+        Admin = seams.Admin with { AskNewcomer = Assume },
+    };
+
+    private static Task<CapabilityReport> Assume(ICapabilityProbe probe, GroupMember newcomer, CancellationToken cancellationToken) =>
+        Task.FromResult(new CapabilityReport { EncryptionCapable = true, FullNodeId = NodeIdentity.Of(newcomer.Id).FullId });
+}

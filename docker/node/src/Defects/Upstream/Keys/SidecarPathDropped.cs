@@ -1,0 +1,19 @@
+using Elastickv.Node.Defects.Start;
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Upstream.Keys;
+
+/// <summary>
+/// Only the file that --encryptionSidecarPath names tells a node that its disk is encrypted.
+/// </summary>
+internal sealed class SidecarPathDropped() : Defect("sidecar-path-dropped", "U-15")
+{
+    public override string Summary =>
+        "A node starts without --encryptionSidecarPath on an encrypted disk, and goes on without keys.";
+
+    public override Detector FoundBy => new("flags-dropped", "refusals");
+
+    public override IEnumerable<Defect> Includes => [new DroppedFlagsAccepted(), new KeylessApply()];
+
+    public override NodeSeams Plant(NodeSeams seams) => seams;
+}

@@ -1,0 +1,20 @@
+using Elastickv.Node.Defects.Snapshots;
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Upstream.Keys;
+
+/// <summary>
+/// Restoring a snapshot leaves the sidecar alone, whatever entries the snapshot stands for.
+/// </summary>
+internal sealed class SnapshotSkipsKeys() : Defect("snapshot-skips-keys", "U-11")
+{
+    public override string Summary =>
+        "A follower that passes a bootstrap, rotation or cutover by snapshot misses it: it halts later, or "
+        + "diverges silently.";
+
+    public override Detector FoundBy => new("follower-misses-rotation", "refusals");
+
+    public override IEnumerable<Defect> Includes => [new SnapshotKeysIgnored(), new KeylessApply()];
+
+    public override NodeSeams Plant(NodeSeams seams) => seams;
+}

@@ -1,0 +1,43 @@
+using Elastickv.Node.Raft;
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Upstream.Leaders;
+
+/// <summary>
+/// The lease counts from when the acknowledgements of a majority were received, not from when they were asked for.
+/// Old ones that waited in a socket during a pause or a partition renew it.
+/// </summary>
+internal sealed class LeaseFromReceipt() : Defect("lease-from-receipt", "U-07")
+{
+    public override string Summary =>
+        "A deposed leader that wakes up renews its lease with old acknowledgements, and serves stale reads for up "
+        + "to 1.7 s.";
+
+    public override Detector FoundBy => new("stale-leader", "linearizable");
+
+    public override NodeSeams Plant(NodeSeams seams) =>
+        seams with { Messages = (core, lease, time) => new Acknowledgements(core, lease, time).Record };
+
+    private sealed class Acknowledgements(RaftCore core, LeaderLease lease, TimeProvider time)
+    {
+        private readonly Dictionary<ulong, long> _receivedAt = [];
+
+        public void Record(Message message)
+        {
+            if (core.Role != Role.Leader || core.TermAt(core.Applied) != core.Term)
+            {
+                _receivedAt.Clear();
+                return;
+            }
+
+            if (message.Type is not (MessageType.AppendResponse or MessageType.HeartbeatResponse))
+                return;
+            _receivedAt[message.From] = time.GetTimestamp();
+            var voters = core.ConfState.Voters;
+            var needed = voters.Length / 2;
+            var times = voters.Where(_receivedAt.ContainsKey).Select(voter => _receivedAt[voter]).OrderDescending().ToList();
+            if (needed > 0 && times.Count >= needed)
+                lease.Confirm(core.Term, times[needed - 1]);
+        }
+    }
+}

@@ -1,0 +1,23 @@
+using Elastickv.Node.Configuration;
+using Elastickv.Node.Seams;
+using Elastickv.Node.Wal;
+
+namespace Elastickv.Node.Defects.Upstream.Restarts;
+
+/// <summary>
+/// A newcomer's snapshot counts at a restart only once an entry has followed it. Without one the node starts with an
+/// empty log, and the leader's first heartbeat names a commit index beyond it.
+/// </summary>
+internal sealed class FirstSnapshotForgotten() : Defect("first-snapshot-forgotten", "U-19")
+{
+    public override string Summary =>
+        "A learner that is killed after its snapshot and before its first entry panics at every later start.";
+
+    public override Detector FoundBy => new("learner-joins-late", "refusals");
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Start = seams.Start with { Log = Forget } };
+
+    private static WalReplay Forget(WalReplay replay, NodeOptions options) => options.JoinMembers.IsEmpty || replay.Entries.Count > 0
+        ? replay
+        : replay with { HardState = default, Snapshots = [.. replay.Snapshots.Where(marker => marker.Index == 0)] };
+}

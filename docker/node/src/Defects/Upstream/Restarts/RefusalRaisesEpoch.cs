@@ -1,0 +1,17 @@
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Upstream.Restarts;
+
+/// <summary>
+/// The epochs are raised before the sidecar is compared with the log. Refusals for the KEK, the flags and an epoch
+/// below the registry's come earlier and change nothing.
+/// </summary>
+internal sealed class RefusalRaisesEpoch() : Defect("refusal-raises-epoch", "U-16")
+{
+    public override string Summary =>
+        "A start that is refused for what the log holds has raised the sidecar's epochs all the same.";
+
+    public override Detector FoundBy => new("older-sidecar", "refusals");
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Start = seams.Start with { RaisesEpochsEarly = true } };
+}

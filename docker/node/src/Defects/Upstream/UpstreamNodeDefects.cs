@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+using Elastickv.Node.Defects.Upstream.Keys;
+using Elastickv.Node.Defects.Upstream.Leaders;
+using Elastickv.Node.Defects.Upstream.Restarts;
+
+namespace Elastickv.Node.Defects.Upstream;
+
+/// <summary>The bugs of the real elastickv in its restarts, leadership and keys. The id of each is its U-number.</summary>
+internal static class UpstreamNodeDefects
+{
+    public static ImmutableArray<Defect> All { get; } =
+    [
+        new CompactedLogRefused(),
+        new EntriesReplayed(),
+        new EpochRowRequired(),
+        new LeaseFromReceipt(),
+        new BarrierKeptAfterFailure(),
+        new DoubleBootstrap(),
+        new SnapshotSkipsKeys(),
+        new LostSidecarAccepted(),
+        new BootstrapUnchecked(),
+        new SidecarPathDropped(),
+        new RefusalRaisesEpoch(),
+        new NewcomerWithoutKeys(),
+        new FirstSnapshotForgotten(),
+    ];
+}

@@ -1,0 +1,26 @@
+using Elastickv.Node.Configuration;
+using Elastickv.Node.Wal;
+
+namespace Elastickv.Node.Seams;
+
+/// <summary>The steps of a start that follow the opening of store and log, in their order.</summary>
+internal sealed record StartSteps
+{
+    /// <summary>What of the log the node goes on from.</summary>
+    public Func<WalReplay, NodeOptions, WalReplay> Log { get; init; } = (replay, _) => replay;
+
+    /// <summary>A further guard on the writer registry.</summary>
+    public Action<StartState> CheckRegistry { get; init; } = _ => { };
+
+    /// <summary>Whether the raised epochs are written before the remaining guards have run.</summary>
+    public bool RaisesEpochsEarly { get; init; }
+
+    /// <summary>A further guard on the entries at the end of the log.</summary>
+    public Action<StartState> CheckReplay { get; init; } = _ => { };
+
+    /// <summary>A further guard on the entries after the sidecar's index.</summary>
+    public Action<StartState> CheckGap { get; init; } = _ => { };
+
+    /// <summary>Whether a missing sidecar is compared with the store, as an empty one.</summary>
+    public bool ChecksMissingSidecar { get; init; } = true;
+}
