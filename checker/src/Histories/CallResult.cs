@@ -23,8 +23,9 @@ internal static class CallResult
     }
 
     /// <summary>Whether a function is told a value, and says nothing but that it was done.</summary>
-    private static bool IsCommand(string function) => function is FunctionName.Write or FunctionName.Cas or FunctionName.Put or FunctionName.Append
-        or FunctionName.Add or FunctionName.Remove or FunctionName.Enqueue or FunctionName.Delete or FunctionName.Transfer;
+    public static bool IsCommand(string function) => function is FunctionName.Write or FunctionName.Cas or FunctionName.Put or FunctionName.Append
+        or FunctionName.Add or FunctionName.Remove or FunctionName.Enqueue or FunctionName.Delete or FunctionName.Transfer
+        or FunctionName.Broadcast;
 
     /// <summary>Whether two lists of steps such as <c>[r k v]</c> or <c>[k v]</c> differ in nothing but the last value of a step.</summary>
     private static bool HasSameSteps(OperationValue asked, OperationValue answered)

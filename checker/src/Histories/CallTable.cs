@@ -26,6 +26,8 @@ public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEv
 
     CallNames ICallEvents.Names => Names;
 
+    bool ICallEvents.HasValues => this.Any(call => !call.Value.IsNil) || this.All(call => IsValueless(call));
+
     internal NameTable Functions => Names.Functions;
 
     internal NameTable Keys => Names.Keys;
@@ -182,6 +184,8 @@ public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEv
 
         if (found.Key != NameTable.None && row.Key != NameTable.None && found.Key != row.Key)
             throw new MalformedHistoryException(found.Index, $"process {found.Process} invoked an operation on key {Keys[row.Key]} and completes one on key {Keys[found.Key]}");
+        if (row.Key == NameTable.None)
+            row.Key = found.Key;
         row.Outcome = found.Type;
         if (found.Type == OperationType.Ok)
             TakeResult(ref row, found);
@@ -190,4 +194,8 @@ public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEv
         context.CompleteIndex = found.Index;
         context.CompleteTime = found.Time;
     }
+
+    /// <summary>Whether a call means something without a value; a model of the user's may have any number of those.</summary>
+    private static bool IsValueless(in Call call) =>
+        !CallResult.IsCommand(call.Function) && call.Function is not (FunctionName.Generate or FunctionName.Send);
 }

@@ -11,6 +11,8 @@ internal sealed class EventLog : ICallEvents, IEnumerable<Operation>
 
     public int EventCount => _events.Count;
 
+    public bool HasValues => this.Any(one => !one.Value.IsNil) || !this.Any(one => CallResult.IsCommand(one.Function));
+
     public void Add(Operation operation) => Add(CallEvent.Of(operation, Names));
 
     public void Add(in CallEvent found) => _events.Add(found);

@@ -39,6 +39,9 @@ public static class FunctionName
 
     public const string Remove = "remove";
 
+    /// <summary>Maelstrom's name for adding a message to the set that every node must eventually hold.</summary>
+    public const string Broadcast = "broadcast";
+
     /// <summary>Adds 1 to a counter and returns the sum.</summary>
     public const string Incr = "incr";
 

@@ -8,6 +8,9 @@ internal interface ICallEvents
 
     int EventCount { get; }
 
+    /// <summary>False if no event has a value, although some need one.</summary>
+    bool HasValues { get; }
+
     void Add(Operation operation);
 
     /// <summary>The same for an event whose names are already known by number.</summary>

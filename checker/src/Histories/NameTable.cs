@@ -23,6 +23,11 @@ internal sealed class NameTable
 
     public string? this[int id] => id == None ? null : _names[id];
 
+    public bool Contains(string name) => _ids.ContainsKey(name);
+
+    /// <summary>Makes one name stand for another.</summary>
+    public void Alias(string alias, string name) => _ids[alias] = IdOf(name);
+
     public int IdOf(string? name)
     {
         if (ReferenceEquals(name, _last))

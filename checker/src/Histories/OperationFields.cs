@@ -15,8 +15,17 @@ internal struct OperationFields
     public string? Error;
     public string? Node;
 
+    /// <summary>The fields that a general reader met.</summary>
+    public OperationField Seen;
+
+    /// <summary>The names of the fields that it ignored.</summary>
+    public List<string>? Ignored;
+
     /// <summary>The process is a name: a nemesis, not a client.</summary>
     public bool IsNotClient;
+
+    /// <summary>Whether a checker looks at the value: not for a nemesis, nor for a completion that is not ok.</summary>
+    public readonly bool IsValueJudged => !IsNotClient && Type is not (OperationType.Fail or OperationType.Info);
 
     /// <summary>Takes the process: a number, also one written as a text; any other text or word is a nemesis.</summary>
     /// <exception cref="FormatException">It is neither.</exception>

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
+using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
@@ -70,6 +71,8 @@ internal static class OperationJson
         JsonTokenType.Number => ReadNumber(ref reader),
         JsonTokenType.True => True,
         JsonTokenType.False => False,
+        JsonTokenType.StartArray or JsonTokenType.StartObject when reader.CurrentDepth > JsonText.MaxDepth =>
+            throw new FormatException(JsonText.TooDeep),
         JsonTokenType.StartArray => ReadItems(ref reader),
         JsonTokenType.StartObject => ReadPairs(ref reader),
         _ => OperationValue.Nil,

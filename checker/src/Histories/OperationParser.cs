@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Json;
 
@@ -12,8 +13,10 @@ internal sealed class OperationParser : ILineParser<Operation>
     private const string Missing = "\"*\" is missing";
     private readonly Utf8Names _names = new();
     private readonly OperationScanner _scanner;
+    private readonly HistoryFields? _fields;
 
-    public OperationParser() => _scanner = new OperationScanner(_names);
+    /// <param name="fields">Understands other field names; without it they are skipped.</param>
+    public OperationParser(HistoryFields? fields = null) => (_scanner, _fields) = (new OperationScanner(_names), fields);
 
     public Operation? Parse(ReadOnlySpan<byte> line)
     {
@@ -21,35 +24,65 @@ internal sealed class OperationParser : ILineParser<Operation>
         if (_scanner.TryScan(line, ref fields))
             return fields.ToOperation(Missing);
         fields = default;
-        var reader = new Utf8JsonReader(line);
+        var reader = new Utf8JsonReader(line, JsonText.AnyDepth);
         while (JsonText.NextProperty(ref reader))
             ReadField(ref reader, ref fields);
+        _fields?.Account(fields);
         return fields.ToOperation(Missing);
     }
 
     private void ReadField(ref Utf8JsonReader reader, ref OperationFields fields)
     {
-        if (reader.ValueTextEquals("index"u8))
-            fields.Index = JsonText.ReadInteger(ref Value(ref reader), "index");
-        else if (reader.ValueTextEquals("time"u8))
-            fields.Time = JsonText.ReadInteger(ref Value(ref reader), "time");
-        else if (reader.ValueTextEquals("process"u8))
-            fields.SetProcess(OperationJson.ReadValue(ref Value(ref reader)));
-        else if (reader.ValueTextEquals("type"u8))
-            fields.Type = OperationTypeName.Parse(Value(ref reader).TokenType == JsonTokenType.String ? reader.ValueSpan : []);
-        else if (reader.ValueTextEquals("f"u8))
-            fields.Function = ReadName(ref Value(ref reader), "f");
-        else if (reader.ValueTextEquals("key"u8))
-            fields.Key = KeyText.Of(OperationJson.ReadValue(ref Value(ref reader)));
-        else if (reader.ValueTextEquals("value"u8))
-            fields.Value = OperationJson.ReadValue(ref Value(ref reader));
-        else if (reader.ValueTextEquals("error"u8))
-            fields.Error = ReadError(ref Value(ref reader));
-        else if (reader.ValueTextEquals("node"u8))
-            fields.Node = ReadName(ref Value(ref reader), "node");
-        else
-            Value(ref reader).Skip();
+        var field = HistoryFields.Exact(reader.ValueIsEscaped ? Encoding.UTF8.GetBytes(reader.GetString()!) : reader.ValueSpan);
+        var isExact = field != OperationField.None;
+        if (!isExact && _fields is not null)
+            field = _fields.Resolve(ReadName(ref reader), ref fields);
+        reader.Read();
+        if (!isExact && !Fits(field, ref reader))
+            field = OperationField.None;
+        fields.Seen |= field;
+        switch (field)
+        {
+            case OperationField.Index:
+                fields.Index = JsonText.ReadInteger(ref reader, "index");
+                break;
+            case OperationField.Time:
+                fields.Time = JsonText.ReadInteger(ref reader, "time");
+                break;
+            case OperationField.Process:
+                fields.SetProcess(OperationJson.ReadValue(ref reader));
+                break;
+            case OperationField.Type:
+                fields.Type = OperationTypeName.Parse(reader.TokenType == JsonTokenType.String ? reader.ValueSpan : []);
+                break;
+            case OperationField.Function:
+                fields.Function = ReadName(ref reader, "f");
+                break;
+            case OperationField.Key:
+                fields.Key = KeyText.Of(OperationJson.ReadValue(ref reader));
+                break;
+            case OperationField.Value:
+                fields.Value = OperationJson.ReadValue(ref reader);
+                break;
+            case OperationField.Error:
+                fields.Error = ReadError(ref reader);
+                break;
+            case OperationField.Node:
+                fields.Node = ReadName(ref reader, "node");
+                break;
+            default:
+                reader.Skip();
+                break;
+        }
     }
+
+    /// <summary>Another spelling of an optional field may mean something else, such as a date in Go's "Time".</summary>
+    private static bool Fits(OperationField field, ref Utf8JsonReader reader) => field switch
+    {
+        OperationField.Index or OperationField.Time => reader.TokenType == JsonTokenType.Number && reader.TryGetInt64(out _),
+        OperationField.Node => reader.TokenType == JsonTokenType.String,
+        _ => true,
+    };
 
     /// <summary>Jepsen's errors are often lists: whatever it is, it is only shown.</summary>
     private static string? ReadError(ref Utf8JsonReader reader)
@@ -66,12 +99,9 @@ internal sealed class OperationParser : ILineParser<Operation>
             return null;
         if (reader.TokenType != JsonTokenType.String)
             throw new FormatException($"\"{property}\" is not a text");
-        return reader.ValueIsEscaped ? reader.GetString() : _names.Get(reader.ValueSpan);
+        return ReadName(ref reader);
     }
 
-    private static ref Utf8JsonReader Value(ref Utf8JsonReader reader)
-    {
-        reader.Read();
-        return ref reader;
-    }
+    private string ReadName(ref Utf8JsonReader reader) =>
+        reader.ValueIsEscaped ? reader.GetString()! : _names.Get(reader.ValueSpan);
 }

@@ -142,6 +142,8 @@ public readonly record struct OperationValue
     /// <summary>Whether it is neither a text nor a number nor a list, but something.</summary>
     internal bool IsWord => _content is Word;
 
+    internal bool IsListOrNil => IsNil || Count >= 0;
+
     internal bool IsNumber => ReferenceEquals(_content, Number);
 
     // Values are often consecutive numbers: spread them over all bits.

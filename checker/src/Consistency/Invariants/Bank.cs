@@ -14,6 +14,8 @@ internal sealed class Bank : IInvariant
         for (var i = 0; i < table.Count; i++)
         {
             var call = table[i];
+            if (!call.IsRead && call.Function is not FunctionName.Transfer)
+                observations.NotInModel(call, $"a bank has no operation like {CallText.Of(call)}.");
             if (!call.IsOk || !call.IsRead)
                 continue;
             if (BankStatement.TryRead(i, call.Value) is { } statement)
@@ -22,7 +24,7 @@ internal sealed class Bank : IInvariant
                 observations.Violation("no-balance", $"{CallText.Of(call)} does not show a whole number for every account.", call);
         }
 
-        observations.Reads = statements.Count;
+        observations.Reads += statements.Count;
         if (statements.Count == 0)
             return;
         var total = MostFrequent(statements.Select(statement => statement.Total));

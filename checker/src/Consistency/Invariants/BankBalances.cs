@@ -4,12 +4,15 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
 /// <summary>
-/// Asks of a bank that says which transfers it was told, besides what <see cref="Bank"/> asks, whether every balance lies between what was certainly and what was possibly
-/// moved before. So a transfer that is lost, done twice, or seen too late shows although no money is missing. All accounts begin alike.
+/// Checks, besides what <see cref="Bank"/> checks, that every balance lies between what was certainly and what was
+/// possibly moved before. So a transfer that is lost, done twice or seen too late shows although no money is missing.
 /// </summary>
-internal sealed class BankBalances : IInvariant
+/// <param name="opening">
+/// The opening balance of every account. If it is null, each account needs some opening balance that fits all reads.
+/// </param>
+internal sealed class BankBalances(long? opening = null) : IInvariant
 {
-    private readonly Dictionary<string, CounterBounds> _accounts = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Account> _accounts = new(StringComparer.Ordinal);
 
     public void Judge(CallTable table, Observations observations, CancellationToken cancellationToken)
     {
@@ -17,50 +20,85 @@ internal sealed class BankBalances : IInvariant
         foreach (var call in table)
         {
             if (call.Function is FunctionName.Transfer && call.Outcome != OperationType.Fail && !TryMove(call))
-                observations.Doubt("not-in-model", $"a bank has no transfer like {CallText.Of(call)}.");
+                observations.NotInModel(call, $"a bank has no transfer like {CallText.Of(call)}.");
         }
 
-        if (OpeningBalance(table) is not { } opening)
-            return;
-        foreach (var call in table)
-        {
-            if (call is { IsOk: true, IsRead: true })
-                Judge(call, opening, observations);
-        }
+        foreach (var read in Reads(table))
+            Judge(read, table, observations);
     }
 
-    /// <summary>Transfers change no total, so any sound read tells what each account began with.</summary>
-    private static long? OpeningBalance(CallTable table) => table
-        .Select((call, i) => call is { IsOk: true, IsRead: true } ? BankStatement.TryRead(i, call.Value) : null)
-        .OfType<BankStatement>()
-        .GroupBy(statement => statement.Total / table[statement.Call].Value.Count)
-        .MaxBy(group => group.Count())?.Key;
-
-    private bool TryMove(in Call transfer)
+    /// <summary>A read with a wrong total is reported already, and says nothing about opening balances.</summary>
+    private IEnumerable<int> Reads(CallTable table)
     {
-        if (transfer.Value.Count < 3 || transfer.Value[2].Integer is not { } amount)
+        var reads = Enumerable.Range(0, table.Count)
+            .Where(i => table.Rows[i] is { IsOk: true, Function: FunctionCode.Read });
+        return opening is not null
+            ? reads
+            : reads.GroupBy(i => TotalOf(table.Rows[i].Value)).MaxBy(group => group.Count())?.AsEnumerable() ?? [];
+    }
+
+    private static long TotalOf(OperationValue balances)
+    {
+        var total = 0L;
+        for (var i = 0; i < balances.Count; i++)
+            total = unchecked(total + (balances[i].Count == 2 ? balances[i][1].Integer ?? 0 : 0));
+        return total;
+    }
+
+    private bool TryMove(in Call call)
+    {
+        if (BankTransfer.TryRead(call.Value) is not { } transfer)
             return false;
-        Account(transfer.Value[0]).Add(transfer with { Function = FunctionName.Add, Value = OperationValue.Of(-amount) });
-        Account(transfer.Value[1]).Add(transfer with { Function = FunctionName.Add, Value = OperationValue.Of(amount) });
+        AccountOf(transfer.From).Moved.Add(call with { Function = FunctionName.Add, Value = -transfer.Amount });
+        AccountOf(transfer.To).Moved.Add(call with { Function = FunctionName.Add, Value = transfer.Amount });
         return true;
     }
 
-    private void Judge(in Call read, long opening, Observations observations)
+    private void Judge(int number, CallTable table, Observations observations)
     {
+        var read = table[number];
         for (var i = 0; i < read.Value.Count; i++)
         {
             if (read.Value[i].Count != 2 || read.Value[i][1].Integer is not { } balance)
                 continue;
-            var (least, most) = Account(read.Value[i][0]).Of(read);
-            if (balance < opening + least || balance > opening + most)
-                observations.Violation("wrong-balance", $"{CallText.Of(read)} shows {balance} on {read.Value[i][0]}, where there can only have been from {opening + least} to {opening + most}.", read);
+            var account = AccountOf(read.Value[i][0]);
+            var (least, most) = account.Moved.Of(read);
+            if (account.TryNarrow(balance - most, balance - least, number))
+                continue;
+            var message = $"{CallText.Of(read)} shows {balance} on {CallText.OfValue(read.Value[i][0])}, where there "
+                + $"can only have been from {account.Least.Opening + least} to {account.Most.Opening + most}";
+            var witness = balance - least < account.Least.Opening ? account.Least.Read : account.Most.Read;
+            if (witness < 0)
+                observations.Violation("wrong-balance", $"{message}.", read);
+            else
+                observations.Violation("wrong-balance", $"{message}, given #{table[witness].Index}.", table[witness], read);
         }
     }
 
-    private CounterBounds Account(OperationValue name)
+    private Account AccountOf(OperationValue name)
     {
         if (!_accounts.TryGetValue(name.ToString(), out var account))
-            _accounts.Add(name.ToString(), account = new CounterBounds());
+            _accounts.Add(name.ToString(), account = new Account(opening));
         return account;
+    }
+
+    /// <summary>An account's transfers, and the bounds on its opening balance with the reads that set them.</summary>
+    private sealed class Account(long? opening)
+    {
+        public CounterBounds Moved { get; } = new();
+
+        public (long Opening, int Read) Least { get; private set; } = (opening ?? long.MinValue, -1);
+
+        public (long Opening, int Read) Most { get; private set; } = (opening ?? long.MaxValue, -1);
+
+        /// <summary>False if no opening balance fits both this read and the earlier ones.</summary>
+        public bool TryNarrow(long least, long most, int read)
+        {
+            if (most < Least.Opening || least > Most.Opening)
+                return false;
+            Least = least > Least.Opening ? (least, read) : Least;
+            Most = most < Most.Opening ? (most, read) : Most;
+            return true;
+        }
     }
 }

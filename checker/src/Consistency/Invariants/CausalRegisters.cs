@@ -47,8 +47,8 @@ internal sealed class CausalRegisters : IInvariant
                 return null;
             }
 
-            if (call.Function is not FunctionName.Write && !IsRead(call) && call.IsOk)
-                observations.Doubt("not-in-model", $"{CallText.Of(call)} is neither a read nor a write.");
+            if (call.Function is not (FunctionName.Write or FunctionName.Read or FunctionName.ReadInit))
+                observations.NotInModel(call, $"{CallText.Of(call)} is neither a read nor a write.");
             _numberOfProcess.TryAdd(call.Process, _numberOfProcess.Count);
             calls.Add(call);
         }

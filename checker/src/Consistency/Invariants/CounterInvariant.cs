@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
 /// <summary>Asks whether every value of a counter that was seen lies between what was certainly and what was possibly added before.</summary>
-internal sealed class CounterInvariant : IInvariant
+internal sealed class CounterInvariant(long initial = 0) : IInvariant
 {
     private static readonly CounterModel Model = new();
 
@@ -15,7 +15,7 @@ internal sealed class CounterInvariant : IInvariant
         foreach (var call in table)
         {
             if (!Model.Accepts(call))
-                observations.Doubt("not-in-model", $"a counter has no operation like {CallText.Of(call)}.");
+                observations.NotInModel(call, $"a counter has no operation like {CallText.Of(call)}.");
             else if (call.Outcome != OperationType.Fail)
                 BoundsOf(bounds, call).Add(call);
         }
@@ -65,10 +65,10 @@ internal sealed class CounterInvariant : IInvariant
         _ => 0,
     };
 
-    private static CounterBounds BoundsOf(Dictionary<string, CounterBounds> bounds, in Call call)
+    private CounterBounds BoundsOf(Dictionary<string, CounterBounds> bounds, in Call call)
     {
         if (!bounds.TryGetValue(call.Key ?? "", out var found))
-            bounds.Add(call.Key ?? "", found = new CounterBounds());
+            bounds.Add(call.Key ?? "", found = new CounterBounds(initial));
         return found;
     }
 }

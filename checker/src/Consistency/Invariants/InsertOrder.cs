@@ -16,8 +16,8 @@ internal sealed class InsertOrder : IInvariant
         {
             if (call.Function is FunctionName.Write or FunctionName.Insert or FunctionName.Add)
                 all.Add(call);
-            else if (!call.IsRead)
-                observations.Doubt("not-in-model", $"{CallText.Of(call)} is neither a write nor a read of all that was written.");
+            else if (!call.IsRead || (call.IsOk && !call.Value.IsListOrNil))
+                observations.NotInModel(call, $"{CallText.Of(call)} is neither a write nor a read of all that was written.");
             else if (call.IsOk)
                 reads.Add(call);
         }
@@ -48,7 +48,7 @@ internal sealed class InsertOrder : IInvariant
         {
             seen.Add(read.Value[i]);
             if (!writes.TryGetValue(read.Value[i], out var write) || write.Start > read.End)
-                observations.Violation("garbage-read", $"{CallText.Of(read)} saw {read.Value[i]}, which nobody had begun to write.", read);
+                observations.Violation("garbage-read", $"{CallText.Of(read)} saw {CallText.InFull(read.Value[i])}, which nobody had begun to write.", read);
             else if (latest is null || write.Start > latest.Value.Start)
                 latest = write;
         }
@@ -58,7 +58,7 @@ internal sealed class InsertOrder : IInvariant
         foreach (var write in acknowledged.TakeWhile(write => write.End < last.Start).Where(write => !seen.Contains(write.Value)))
         {
             observations.Violation(
-                "reversed", $"{CallText.Of(read)} saw {last.Value} without {write.Value}, although {CallText.Of(write)} had ended when {CallText.Of(last)} began.", write, last, read);
+                "reversed", $"{CallText.Of(read)} saw {CallText.InFull(last.Value)} without {CallText.InFull(write.Value)}, although {CallText.Of(write)} had ended when {CallText.Of(last)} began.", write, last, read);
             return;
         }
     }

@@ -20,6 +20,12 @@ internal sealed class Observations
 
     public bool HasViolations => _violations.Count > 0;
 
+    /// <summary>Where violations are not proven, because an unknown operation may explain them.</summary>
+    public UnknownCalls Unknown { get; } = new();
+
+    /// <summary>The consistency model that the history itself implied; null if it is the one asked for.</summary>
+    public string? Consistency { get; set; }
+
     public void Count(string name, long by = 1) => _counts[name] = _counts.GetValueOrDefault(name) + by;
 
     /// <summary>Something that must not be.</summary>
@@ -40,6 +46,22 @@ internal sealed class Observations
 
     /// <summary>Something that makes it impossible to call the history valid.</summary>
     public void Doubt(string kind, string message) => _doubt ??= new Finding(kind, message) { IsDoubt = true };
+
+    /// <summary>An operation that the model does not know. One that failed changed nothing.</summary>
+    public void NotInModel(in Call call, string message)
+    {
+        if (call.Outcome == OperationType.Fail)
+            Doubt("not-in-model", message);
+        else
+            Unprovable(call.Key, "not-in-model", message);
+    }
+
+    /// <summary>Something because of which a key can be called neither valid nor invalid.</summary>
+    public void Unprovable(string? key, string kind, string message)
+    {
+        Doubt(kind, message);
+        Unknown.Add(key, new Finding(kind, message) { IsDoubt = true });
+    }
 
     public CheckResult ToResult(string name, long operations)
     {

@@ -7,8 +7,11 @@ namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 /// acknowledged or a read saw it. It is <em>lost</em> if the last reads do not see it any more, <em>stale</em> if a read that began later
 /// missed it although a still later one saw it, and <em>never read</em> if no read that could have seen it began.
 /// </summary>
-/// <param name="allowStale">Whether stale elements are counted, but no violation.</param>
-internal sealed class SetFull(bool allowStale) : IInvariant
+/// <param name="allowStale">
+/// Whether stale elements are counted, but no violation. Null allows them only in a history of broadcasts, which
+/// promise no more than eventual delivery.
+/// </param>
+internal sealed class SetFull(bool? allowStale) : IInvariant
 {
     public void Judge(CallTable table, Observations observations, CancellationToken cancellationToken)
     {
@@ -19,10 +22,12 @@ internal sealed class SetFull(bool allowStale) : IInvariant
             if (!sets.TryGetValue(call.Key ?? "", out var set))
                 sets.Add(call.Key ?? "", set = new SetHistory());
             if (!set.TryAdd(i, call))
-                observations.Doubt("not-in-model", $"set-full has no operation like {CallText.Of(call)}.");
+                observations.NotInModel(call, $"set-full has no operation like {CallText.Of(call)}.");
         }
 
+        var isBroadcast = allowStale is null && table.Functions.Contains(FunctionName.Broadcast);
+        observations.Consistency = isBroadcast ? "eventual" : null;
         foreach (var set in sets.Values)
-            set.Judge(table, allowStale, observations, cancellationToken);
+            set.Judge(table, allowStale ?? isBroadcast, observations, cancellationToken);
     }
 }

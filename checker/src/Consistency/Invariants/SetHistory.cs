@@ -11,9 +11,10 @@ internal sealed class SetHistory
     /// <summary>Adds a call. False if it is none on a set.</summary>
     public bool TryAdd(int number, in Call call)
     {
-        if (call.Function is not (FunctionName.Add or FunctionName.Read))
+        var isAdd = call.Function is FunctionName.Add or FunctionName.Broadcast;
+        if (!isAdd && (!call.IsRead || (call.IsOk && !call.Value.IsListOrNil)))
             return false;
-        if (call.Function is FunctionName.Add && call.Outcome != OperationType.Fail)
+        if (isAdd && call.Outcome != OperationType.Fail)
             AddElement(number, call);
         else if (call.IsRead && call.IsOk)
             _reads.Add(call);
@@ -51,19 +52,19 @@ internal sealed class SetHistory
             var element = call.Value[i];
             if (!_elements.TryGetValue(element, out var story))
             {
-                observations.Violation("garbage-read", $"{CallText.Of(call)} saw {element}, which nobody can have added.", call);
+                observations.Violation("garbage-read", $"{CallText.Of(call)} saw {CallText.InFull(element)}, which nobody can have added.", call);
                 continue;
             }
 
             if (call.End < story.PossibleFrom)
             {
-                observations.Violation("future-read", $"{CallText.Of(call)} saw {element}, which nobody had begun to add.", table[story.FirstAdd], call);
+                observations.Violation("future-read", $"{CallText.Of(call)} saw {CallText.InFull(element)}, which nobody had begun to add.", table[story.FirstAdd], call);
                 continue;
             }
 
             if (story.SeenBy.Count > 0 && story.SeenBy[^1] == read)
             {
-                observations.Violation("duplicate-element", $"{CallText.Of(call)} saw {element} twice.", call);
+                observations.Violation("duplicate-element", $"{CallText.Of(call)} saw {CallText.InFull(element)} twice.", call);
                 continue;
             }
 
@@ -109,7 +110,7 @@ internal sealed class SetHistory
         var last = story.SeenBy.Count == 0 ? "no read ever saw it" : $"{CallText.Of(_reads[story.SeenBy[^1]])} was the last to see it, from {At(_reads[story.SeenBy[^1]])}";
         observations.Violation(
             "lost",
-            $"{element} is lost: {CallText.Of(add)} added it and it was known at {InvariantText.Seconds(story.KnownTime)}; {last}; "
+            $"{CallText.InFull(element)} is lost: {CallText.Of(add)} added it and it was known at {InvariantText.Seconds(story.KnownTime)}; {last}; "
                 + $"{Name(_reads[missing])}, from {At(_reads[missing])}, did not.",
             Proof(story, table, missing));
     }
@@ -123,7 +124,7 @@ internal sealed class SetHistory
         if (allowStale)
             observations.Count("stale");
         else
-            observations.Violation("stale", $"{element} was stale for {late}: {CallText.Of(add)} added it, but {Name(read)}, from {At(read)}, did not see it yet.", [_reads[story.SeenBy[^1]], .. Proof(story, table, missing)]);
+            observations.Violation("stale", $"{CallText.InFull(element)} was stale for {late}: {CallText.Of(add)} added it, but {Name(read)}, from {At(read)}, did not see it yet.", [_reads[story.SeenBy[^1]], .. Proof(story, table, missing)]);
     }
 
     /// <summary>How it is known to be there, and the read that missed it.</summary>

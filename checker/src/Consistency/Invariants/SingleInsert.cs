@@ -15,7 +15,7 @@ internal sealed class SingleInsert : IInvariant
         {
             if (call.Function is not FunctionName.Insert || KeyOf(call) is not { } key)
             {
-                observations.Doubt("not-in-model", $"{CallText.Of(call)} is no insert of a key and [a b].");
+                observations.NotInModel(call, $"{CallText.Of(call)} is no insert of a key and [a b].");
                 continue;
             }
 

@@ -50,6 +50,9 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
                 if (call.IsOk)
                     element.Acknowledged.Add(number);
                 break;
+            case FunctionName.Drain when call.IsOk && !call.Value.IsListOrNil:
+                observations.NotInModel(call, $"{CallText.Of(call)} does not return a list.");
+                break;
             case FunctionName.Dequeue or FunctionName.Drain when call.IsOk:
                 observations.Reads++;
                 Take(number, call);
@@ -63,7 +66,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
             case FunctionName.Enqueue or FunctionName.Dequeue or FunctionName.Drain:
                 break;
             default:
-                observations.Doubt("not-in-model", $"a queue has no operation like {CallText.Of(call)}.");
+                observations.NotInModel(call, $"a queue has no operation like {CallText.Of(call)}.");
                 break;
         }
     }
@@ -88,11 +91,11 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
     private static void JudgeTakes(OperationValue value, QueuedElement element, CallTable table, Observations observations)
     {
         if (element.TakenBy.Count > 0 && element.Attempts == 0)
-            observations.Violation("unexpected", $"{CallText.Of(table[element.TakenBy[0]])} took {value}, which nobody can have put in.", table[element.TakenBy[0]]);
+            observations.Violation("unexpected", $"{CallText.Of(table[element.TakenBy[0]])} took {CallText.InFull(value)}, which nobody can have put in.", table[element.TakenBy[0]]);
         else if (element.TakenBy.Count > element.Attempts)
             Twice(value, element, table, observations);
         else if (TakenTooEarly(element, table) is { } early)
-            observations.Violation("future-read", $"{CallText.Of(early)} took {value} before anybody had begun to put it in.", [.. element.PutBy.Select(number => table[number]), early]);
+            observations.Violation("future-read", $"{CallText.Of(early)} took {CallText.InFull(value)} before anybody had begun to put it in.", [.. element.PutBy.Select(number => table[number]), early]);
         else if (element.TakenBy.Count > element.Acknowledged.Count)
             observations.Count("recovered");
     }
@@ -113,7 +116,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
     private static void Twice(OperationValue value, QueuedElement element, CallTable table, Observations observations)
     {
         var (one, other) = (table[element.TakenBy[^2]], table[element.TakenBy[^1]]);
-        var message = $"{value} was put in {element.Attempts} times at most, but came out {element.TakenBy.Count} times: {CallText.Of(one)}, {CallText.Of(other)}.";
+        var message = $"{CallText.InFull(value)} was put in {element.Attempts} times at most, but came out {element.TakenBy.Count} times: {CallText.Of(one)}, {CallText.Of(other)}.";
         observations.Violation("duplicated", message, [.. element.PutBy.Concat(element.TakenBy.TakeLast(element.Attempts + 1)).Select(number => table[number])]);
     }
 
@@ -135,7 +138,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         if (_unknownTakes > 0)
         {
             Call[] proof = [.. missing.Take((int)_unknownTakes + 1).Select(entry => PutBefore(entry.Value)[0]), table[_lastEmpty]];
-            var message = $"of {missing.Count} elements that were put in and never came out, such as {missing[0].Key}, only {_unknownTakes} can have been taken by dequeues of unknown outcome.";
+            var message = $"of {missing.Count} elements that were put in and never came out, such as {CallText.InFull(missing[0].Key)}, only {_unknownTakes} can have been taken by dequeues of unknown outcome.";
             observations.Violation("lost", message, proof);
             return;
         }
@@ -143,7 +146,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         foreach (var (value, element) in missing)
         {
             var (put, empty) = (PutBefore(element)[0], table[_lastEmpty]);
-            observations.Violation("lost", $"{value} is lost: {CallText.Of(put)} put it in, nobody took it out, and #{empty.Index} found the queue empty.", put, empty);
+            observations.Violation("lost", $"{CallText.InFull(value)} is lost: {CallText.Of(put)} put it in, nobody took it out, and #{empty.Index} found the queue empty.", put, empty);
         }
 
         List<Call> PutBefore(QueuedElement element) => [.. element.Acknowledged.Select(put => table[put]).Where(put => put.Precedes(table[_lastEmpty]))];

@@ -22,7 +22,7 @@ internal static class ViolationExplanation
         var width = calls.Max(call => Action(call).Length);
         foreach (var call in calls)
         {
-            var node = call.Node is null ? "" : $" at {call.Node}";
+            var node = CallText.AtNode(call.Node);
             var mark = call.InvokeIndex == guilty ? '>' : ' ';
             text.Append(CultureInfo.InvariantCulture, $"  {mark} {$"#{call.Index}",-6} {Action(call).PadRight(width)}  process {call.Process}{node}, {CallSpan.Of(call)}\n");
         }

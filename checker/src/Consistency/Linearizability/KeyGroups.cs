@@ -22,21 +22,23 @@ internal sealed class KeyGroups
 
     public static KeyGroups ByKey(CallTable table) => new(null, [null, .. Enumerable.Range(0, table.Keys.Count).Select(key => table.Keys[key])]);
 
-    /// <summary>By the keys that the steps of multi-register operations name.</summary>
-    public static KeyGroups ByKeysInValues(CallTable table)
+    /// <summary>By the keys that the steps of multi-register operations name; independent keys share none.</summary>
+    /// <param name="table">The history.</param>
+    /// <param name="accepts">Whether the model knows a call. The others count as naming no key.</param>
+    public static KeyGroups ByKeysInValues(CallTable table, Func<Call, bool>? accepts = null)
     {
-        var keys = new Dictionary<OperationValue, int>();
+        var keys = new Dictionary<(string? Scope, OperationValue Name), int>();
         var parents = new List<int>();
         var firstKey = new int[table.Count];
         for (var i = 0; i < table.Count; i++)
-            firstKey[i] = Join(table[i], keys, parents);
+            firstKey[i] = accepts?.Invoke(table[i]) == false ? -1 : Join(table[i], keys, parents);
         var numbers = new Dictionary<int, int>();
         var groupOf = Array.ConvertAll(firstKey, key => key < 0 ? 0 : Number(numbers, Root(parents, key)));
         var names = new string?[numbers.Count + 1];
         foreach (var group in keys.GroupBy(entry => Root(parents, entry.Value)))
         {
             if (numbers.TryGetValue(group.Key, out var number))
-                names[number] = string.Join(", ", group.Select(entry => entry.Key.ToString()).Order(StringComparer.Ordinal));
+                names[number] = string.Join(", ", group.Select(entry => Name(table.Keys.Count > 1 ? entry.Key.Scope : null, entry.Key.Name)).Order(StringComparer.Ordinal));
         }
 
         return new KeyGroups(groupOf, names);
@@ -48,14 +50,14 @@ internal sealed class KeyGroups
     public string? NameOf(int group) => _names[group];
 
     /// <summary>Joins the keys of a call. Returns one of them, or -1 if it names none.</summary>
-    private static int Join(in Call call, Dictionary<OperationValue, int> keys, List<int> parents)
+    private static int Join(in Call call, Dictionary<(string?, OperationValue), int> keys, List<int> parents)
     {
         var first = -1;
         for (var i = 0; i < call.Value.Count; i++)
         {
             if (!RegisterStep.IsStep(call, i))
                 continue;
-            var name = RegisterStep.Of(call, i).Key;
+            var name = (Scope: call.Key, RegisterStep.Of(call, i).Key);
             if (!keys.TryGetValue(name, out var key))
             {
                 keys.Add(name, key = parents.Count);
@@ -69,6 +71,9 @@ internal sealed class KeyGroups
 
         return first;
     }
+
+    private static string Name(string? scope, OperationValue name) =>
+        scope is null ? CallText.InFull(name) : $"{scope}/{CallText.InFull(name)}";
 
     private static int Root(List<int> parents, int key)
     {

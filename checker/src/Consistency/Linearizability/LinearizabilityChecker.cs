@@ -89,9 +89,15 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
 
     private Partition[] Split(CallTable table)
     {
-        var groups = _model.HasKeysInValues ? KeyGroups.ByKeysInValues(table) : KeyGroups.ByKey(table);
-        return Partitioner.Split(table, groups, _model.IsReadOnly);
+        var groups = _model.HasKeysInValues ? KeyGroups.ByKeysInValues(table, _model.Accepts) : KeyGroups.ByKey(table);
+        var partitions = Partitioner.Split(table, groups, _model.IsReadOnly);
+
+        // An unknown operation without a key may have changed any key, so nothing is proven of the others.
+        return partitions is [{ Key: null } keyless, _, ..] && HasUnknownCall(keyless) ? [keyless] : partitions;
     }
+
+    private bool HasUnknownCall(Partition partition) =>
+        Enumerable.Range(0, partition.Count).Any(call => !_model.Accepts(partition.Full(call)));
 
     private SearchBudget StartBudget(CancellationToken cancellationToken) => new(limits ?? SearchLimits.Default, clock ?? TimeProvider.System, cancellationToken);
 
@@ -131,7 +137,7 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
             foreach (ref readonly var row in table.Rows.Chunk(chunk))
             {
                 // Almost every history is one of reads and writes: they need no closer look.
-                if (row.IsOk && row.Function is not (FunctionCode.Write or FunctionCode.Cas) && (row.Function == FunctionCode.Read || _model.IsObservation(table[id])))
+                if (row.IsOk && row.Function != FunctionCode.Write && (row.Function == FunctionCode.Read || IsObservation(table[id])))
                     reads++;
                 id++;
             }
@@ -139,6 +145,8 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
 
         return reads;
     }
+
+    private bool IsObservation(in Call call) => _model.IsObservation(call) && _model.Accepts(call);
 
     private CheckResult Unknown(Finding finding) => new(Name, Verdict.Unknown, [finding], ImmutableSortedDictionary<string, long>.Empty);
 }

@@ -37,6 +37,9 @@ public sealed class LinearizableModel
     /// <summary>What a register begins as.</summary>
     internal OperationValue Initial { get; private set; }
 
+    /// <summary>Whether the model knows a call.</summary>
+    internal Func<Call, bool> Accepts { get; private init; } = _ => true;
+
     internal Func<Call, bool> IsReadOnly { get; }
 
     internal Func<Call, bool> IsObservation { get; }
@@ -69,7 +72,10 @@ public sealed class LinearizableModel
 
     public static LinearizableModel Set() => Of(new SetModel(), () => new ElementOrigins(), [new GrowingSetProcedure()]);
 
-    public static LinearizableModel Counter() => Of(new CounterModel(), () => new CounterBounds(), []);
+    public static LinearizableModel Counter() => Counter(0);
+
+    internal static LinearizableModel Counter(long initial) =>
+        Of(new CounterModel { Initial = initial }, () => new CounterBounds(initial), []);
 
     public static LinearizableModel Queue() => Of(new QueueModel(), () => new ElementOrigins(), [new QueueProcedure(), new DrainProcedure()]);
 
@@ -85,7 +91,7 @@ public sealed class LinearizableModel
         where TState : notnull, IEquatable<TState> => Of(model, () => new NoOrigins(), []);
 
     /// <summary>The same model without its fast procedures, to compare them with the search.</summary>
-    public LinearizableModel BySearch() => new(Name, IsReadOnly, IsObservation, [], BeginSearch, FindOrder) { HasKeysInValues = HasKeysInValues, Initial = Initial };
+    public LinearizableModel BySearch() => new(Name, IsReadOnly, IsObservation, [], BeginSearch, FindOrder) { HasKeysInValues = HasKeysInValues, Initial = Initial, Accepts = Accepts };
 
     /// <summary>The answer of the first fast procedure that applies, or null.</summary>
     internal PartitionOutcome? DecideFast(Partition partition, SearchBudget budget)
@@ -122,7 +128,9 @@ public sealed class LinearizableModel
             call => model.IsReadOnly(call),
             call => model.IsObservation(call),
             [.. fast, origins, .. afterOrigins],
-            search.Begin,
-            search.FindOrder);
+            search.Begin, search.FindOrder)
+        {
+            Accepts = call => model.Accepts(call),
+        };
     }
 }

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -14,7 +15,7 @@ internal sealed class Partition(CallTable table, string? key, ReadOnlyMemory<Par
 {
     public string? Key => key;
 
-    public string Name => key is null ? "the history" : $"key {key}";
+    public string Name => key is null ? "the history" : $"key {PrintableText.Of(key)}";
 
     public ReadOnlySpan<PartitionCall> Calls => calls.Span;
 

@@ -35,7 +35,7 @@ internal sealed class MessageGroups(CallTable calls, Observations observations)
             return;
         var (queue, group) = (call.Key ?? "", call.Value[0].ToString());
         if (!_groups.TryAdd((queue, call.Value[1]), group))
-            observations.Doubt("not-in-model", $"{CallText.OfValue(call.Value[1])} is sent to {queue} more than once.");
+            observations.NotInModel(call, $"{CallText.OfValue(call.Value[1])} is sent to {queue} more than once.");
         if (!_queues.TryGetValue(queue, out var groups))
             _queues.Add(queue, groups = new SortedSet<string>(StringComparer.Ordinal));
         groups.Add(group);
@@ -58,7 +58,7 @@ internal sealed class MessageGroups(CallTable calls, Observations observations)
                 observations.Reads += call.IsOk ? 1 : 0;
                 return call.Outcome == OperationType.Fail ? [] : Drained(call);
             default:
-                observations.Doubt("not-in-model", $"a FIFO queue has no operation like {CallText.Of(call)}.");
+                observations.NotInModel(call, $"a FIFO queue has no operation like {CallText.Of(call)}.");
                 return [];
         }
     }

@@ -21,8 +21,15 @@ public static class HistoryModelCatalogue
         new LinearizableHistoryModel(
             "multi-register", "txn [[r k v] [w k v]], or read and write of [[k v] …]", request => LinearizableModel.MultiRegister(request.Initial, request.NilIsUnknown)) { HasInitial = true },
         new LinearizableHistoryModel("kv", "get, put v and append v of each key; texts", _ => LinearizableModel.KeyValue()),
-        new LinearizableHistoryModel("set", "add v, remove v and read of all elements", _ => LinearizableModel.Set()),
-        new LinearizableHistoryModel("counter", "add n, incr and read", _ => LinearizableModel.Counter()),
+        new LinearizableHistoryModel("set", "add v, remove v and read of all elements", _ => LinearizableModel.Set())
+        {
+            Aliases = [(FunctionName.Broadcast, FunctionName.Add)],
+        },
+        new LinearizableHistoryModel("counter", "add n, incr and read", request => LinearizableModel.Counter(request.Initial.Integer ?? 0))
+        {
+            HasInitial = true,
+            IsNumeric = true,
+        },
         new LinearizableHistoryModel("queue", "enqueue v, dequeue and drain, first in first out", _ => LinearizableModel.Queue()),
         new LinearizableHistoryModel("unordered-queue", "the same in any order", _ => LinearizableModel.UnorderedQueue()),
         new SortedSetModel(),
@@ -31,20 +38,38 @@ public static class HistoryModelCatalogue
         new TransactionHistoryModel(TransactionModel.ListAppend, "txn [[append k v] [r k [v …]]], each v of a key unique"),
         new TransactionHistoryModel(TransactionModel.RwRegister, "txn [[w k v] [r k v]], each v of a key unique"),
         new TransactionHistoryModel(TransactionModel.RwRegister, "the same as rw-register, held to prefix: readers agree on which write came first") { Name = "long-fork", Usual = "prefix" },
-        new InvariantModel("set-full", "add v and read: elements lost, stale, never read", request => new SetFull(allowStale: request.Consistency is Eventual), Linearizable, Eventual),
-        new InvariantModel("counter-bounds", "add n, incr and read: between what was certainly and possibly added", _ => new CounterInvariant()),
-        new InvariantModel("bank", "read of {account balance}: one total, none negative", _ => new Bank()) { Needs = HistoryNeeds.None },
-        new InvariantModel("bank-balances", "the same, with transfer [from to amount]: no balance without the transfers that lead to it", _ => new BankBalances()),
+        new InvariantModel(
+            "set-full",
+            "add v (or broadcast v) and read: elements lost, stale, never read",
+            request => new SetFull(allowStale: request.Consistency is null ? null : request.Consistency is Eventual),
+            Linearizable,
+            Eventual),
+        new InvariantModel("counter-bounds", "add n, incr and read: between what was certainly and possibly added", request => new CounterInvariant(request.Initial.Integer ?? 0))
+        {
+            HasInitial = true,
+        },
+        new InvariantModel("bank", "read of {account balance}: one total, none negative", _ => new PerKey(() => new Bank())) { Needs = HistoryNeeds.None },
+        new InvariantModel(
+            "bank-balances",
+            "the same, with transfer [from to amount]: no balance without the transfers that lead to it",
+            request => new PerKey(() => new BankBalances(request.Initial.Integer)))
+        {
+            HasInitial = true,
+        },
         new InvariantModel("expiry", "write [v milliseconds] and read of each key, each v unique: there as long as it was written for", request => new ExpiringValues(request.ClocksUntil)),
         new InvariantModel("visibility", "receive of queues: for 2 s nobody else gets the same message", request => new HeldMessages(request.ClocksUntil)),
-        new InvariantModel("unique-ids", "generate: no value twice", _ => new UniqueIds()) { Needs = HistoryNeeds.None },
+        new InvariantModel("unique-ids", "generate: no value twice", _ => new PerKey(() => new UniqueIds())) { Needs = HistoryNeeds.None },
         new InvariantModel("monotonic-reads", "read of numbers: no process sees a key go back", _ => new MonotonicReads()) { Needs = HistoryNeeds.OnlyProcess },
         new InvariantModel("causal", "read, read-init and write v of each key, each v unique: causally consistent", _ => new CausalRegisters()) { Needs = HistoryNeeds.OnlyProcess },
         new InvariantModel("causal-reverse", "write v and read of all: who sees a write sees those before it", _ => new InsertOrder()),
         new InvariantModel("comments", "the same as causal-reverse", _ => new InsertOrder()),
         new InvariantModel("adya-g2", "insert [k [a b]]: of each key one at most succeeds", _ => new SingleInsert()) { Needs = HistoryNeeds.None },
-        new InvariantModel("kafka", "txn, send, poll [[send k v] [poll]], assign, subscribe: logs with offsets", _ => new KafkaLogs()) { Needs = HistoryNeeds.All, Lasting = KafkaLogs.Lasting },
-        new InvariantModel("stats", "any operations: how many ended how; each kind succeeded once", _ => new OperationStatistics()) { Needs = HistoryNeeds.None },
+        new InvariantModel("kafka", "txn, send, poll [[send k v] [poll]], assign, subscribe: logs with offsets", _ => new PerKey(() => new KafkaLogs())) { Needs = HistoryNeeds.All, Lasting = KafkaLogs.Lasting },
+        new InvariantModel("stats", "any operations: how many ended how; each kind succeeded once", _ => new OperationStatistics())
+        {
+            Needs = HistoryNeeds.None,
+            NeedsValues = false,
+        },
         new InvariantModel("total-queue", "enqueue v, dequeue, drain: lost, duplicated, out of order", request => new TotalQueue(inOrder: request.Consistency is not Unordered), "fifo", Unordered),
     ];
 

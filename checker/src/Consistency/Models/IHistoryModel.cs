@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Histories;
+
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
 /// <summary>A question that can be asked of a recorded history by name: what the store claims to be. Stateless; each check has its own <see cref="IHistoryCheck"/>.</summary>
@@ -14,6 +16,9 @@ public interface IHistoryModel
 
     /// <summary>Whether it has registers that may begin as something else than missing.</summary>
     bool HasInitial => false;
+
+    /// <summary>Whether a value can be the initial one, where the model <see cref="HasInitial"/>.</summary>
+    bool AcceptsInitial(OperationValue initial) => true;
 
     /// <summary>Whether it judges transactions.</summary>
     bool HasTransactions => false;

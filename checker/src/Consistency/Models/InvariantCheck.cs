@@ -20,22 +20,30 @@ internal sealed class InvariantCheck(string name, Func<IInvariant> create, Histo
 
     private readonly CallTable _table = new(needs);
 
+    public bool NeedsValues { get; init; } = true;
+
     public void Add(Operation operation) => _table.Add(operation);
 
-    public void ReadAll(HistoryInput input, Action<long> progressed) => CallReader.ReadInto(_table, input, progressed);
+    public void ReadAll(HistoryInput input, Action<long> progressed) =>
+        CallReader.ReadInto(_table, input, progressed, NeedsValues);
 
     public CheckReport Decide(SearchLimits limits, CancellationToken cancellationToken)
     {
-        var result = Judge(_table);
+        var seen = Observe(_table);
+        var result = seen.ToResult(name, _table.Count);
+        if (result.Verdict == Verdict.Invalid && !seen.Unknown.IsEmpty)
+            result = seen.Unknown.Complete(Judge(seen.Unknown.Unaffected(_table)), _table.Count);
         if (lasting.Count > 0 && result.Verdict == Verdict.Invalid && request.Explains)
             result = new SmallestViolations(_table, lasting, needs, Judge, new CheckBudget(limits with { Time = TimeToProve }, request.Clock, cancellationToken)).Of(result);
-        return new CheckReport(result, result.Explanation);
+        return new CheckReport(result, result.Explanation) { Consistency = seen.Consistency };
 
-        CheckResult Judge(CallTable table)
+        CheckResult Judge(CallTable table) => Observe(table).ToResult(name, table.Count);
+
+        Observations Observe(CallTable table)
         {
             var observations = new Observations();
             create().Judge(table, observations, cancellationToken);
-            return observations.ToResult(name, table.Count);
+            return observations;
         }
     }
 }

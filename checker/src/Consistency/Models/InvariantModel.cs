@@ -18,5 +18,13 @@ internal sealed class InvariantModel(string name, string summary, Func<CheckRequ
     /// <summary>The violations that some calls show whatever else happened, of which not all that are named may be needed.</summary>
     public IReadOnlyCollection<string> Lasting { get; init; } = [];
 
-    public IHistoryCheck Begin(CheckRequest request) => new InvariantCheck(name, () => create(request), Needs, request, Lasting);
+    public bool HasInitial { get; init; }
+
+    public bool AcceptsInitial(OperationValue initial) => initial.IsNumber;
+
+    /// <summary>Whether a history without any value cannot be judged.</summary>
+    public bool NeedsValues { get; init; } = true;
+
+    public IHistoryCheck Begin(CheckRequest request) =>
+        new InvariantCheck(name, () => create(request), Needs, request, Lasting) { NeedsValues = NeedsValues };
 }

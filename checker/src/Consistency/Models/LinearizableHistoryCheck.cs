@@ -7,9 +7,10 @@ using Elastickv.Jepsen.Checker.Histories.Parsing;
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
 /// <summary>A check of linearizability.</summary>
-internal sealed class LinearizableHistoryCheck(LinearizableModel model, CheckRequest request) : IFileHistoryCheck
+internal sealed class LinearizableHistoryCheck(
+    LinearizableModel model, CheckRequest request, IReadOnlyList<(string Alias, string Name)> aliases) : IFileHistoryCheck
 {
-    private readonly CallTable _table = new();
+    private readonly CallTable _table = CreateTable(aliases);
 
     public void Add(Operation operation) => _table.Add(operation);
 
@@ -24,5 +25,13 @@ internal sealed class LinearizableHistoryCheck(LinearizableModel model, CheckReq
             return new CheckReport(checker.Check(_table, cancellationToken));
         var result = checker.CheckAndExplain(_table, cancellationToken, decided => Found = new CheckReport(decided));
         return new CheckReport(result, result.Explanation);
+    }
+
+    private static CallTable CreateTable(IReadOnlyList<(string Alias, string Name)> aliases)
+    {
+        var table = new CallTable();
+        foreach (var (alias, name) in aliases)
+            table.Functions.Alias(alias, name);
+        return table;
     }
 }

@@ -20,19 +20,31 @@ internal sealed class MessageQueueCheck(CheckRequest request) : IFileHistoryChec
 
     public CheckReport Decide(SearchLimits limits, CancellationToken cancellationToken)
     {
-        var observations = new Observations();
-        var groups = new MessageGroups(_calls, observations).Split();
-        var whole = observations.ToResult(MessageQueueModel.ModelName, _calls.Count);
+        var seen = new Observations();
+        var result = Judge(_calls, seen, limits, cancellationToken);
+        if (result.Verdict == Verdict.Invalid && !seen.Unknown.IsEmpty)
+        {
+            var rest = Judge(seen.Unknown.Unaffected(_calls), new Observations(), limits, cancellationToken);
+            result = seen.Unknown.Complete(rest, _calls.Count);
+        }
+
+        return new CheckReport(result, result.Explanation);
+    }
+
+    private CheckResult Judge(
+        CallTable calls, Observations observations, SearchLimits limits, CancellationToken cancellationToken)
+    {
+        var groups = new MessageGroups(calls, observations).Split();
+        var whole = observations.ToResult(MessageQueueModel.ModelName, calls.Count);
         var order = new LinearizabilityChecker(LinearizableModel.MessageGroup(), limits, request.Clock) { StopsAtProof = !request.All }.CheckAndExplain(groups, cancellationToken);
         if (order.Looked["reads"] == 0 && order.Verdict != Verdict.Invalid)
-            return new CheckReport(whole, whole.Explanation);
-        var result = whole with
+            return whole;
+        return whole with
         {
             Verdict = whole.Verdict > order.Verdict ? whole.Verdict : order.Verdict,
             Findings = [.. whole.Findings, .. order.Findings],
             Looked = whole.Looked.SetItem("groups", order.Looked["keys"]),
             Explanation = order.Explanation ?? whole.Explanation,
         };
-        return new CheckReport(result, result.Explanation);
     }
 }

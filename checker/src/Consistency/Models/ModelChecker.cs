@@ -16,11 +16,20 @@ public sealed class ModelChecker(string name, string model, string? consistency 
 
     public string Name => name;
 
+    /// <summary>What each key or account begins as, where the model <see cref="IHistoryModel.HasInitial"/>.</summary>
+    public OperationValue Initial { get; init; }
+
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         try
         {
-            var check = _model.Begin(new CheckRequest { Consistency = consistency, All = true, ClocksUntil = TouchedClocks.Since(run.Timeline) });
+            var check = _model.Begin(new CheckRequest
+            {
+                Consistency = consistency,
+                Initial = Initial,
+                All = true,
+                ClocksUntil = TouchedClocks.Since(run.Timeline),
+            });
             foreach (var operation in run.History)
                 check.Add(operation);
             var report = check.Decide(SearchLimits.Default, cancellationToken);

@@ -24,29 +24,52 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
 
     public CheckReport Decide(SearchLimits limits, CancellationToken cancellationToken)
     {
-        var observations = new Observations();
+        var seen = new Observations();
+        var result = Judge(_events, seen, limits, cancellationToken);
+        if (result.Verdict == Verdict.Invalid && !seen.Unknown.IsEmpty)
+        {
+            var rest = Judge(Unaffected(seen.Unknown), new Observations(), limits, cancellationToken);
+            result = seen.Unknown.Complete(rest, result.Looked["operations"]);
+        }
+
+        return new CheckReport(result, result.Explanation);
+    }
+
+    /// <summary>The events of the other sets. A completion need not repeat the key of its invocation.</summary>
+    private IEnumerable<Operation> Unaffected(UnknownCalls unknown)
+    {
+        var open = new HashSet<int>();
+        return _events.Where(IsKept).ToList();
+
+        bool IsKept(Operation operation) => operation.Type == OperationType.Invoke
+            ? !unknown.Affects(operation.Key) && open.Add(operation.Process)
+            : open.Remove(operation.Process);
+    }
+
+    private CheckResult Judge(
+        IEnumerable<Operation> events, Observations observations, SearchLimits limits, CancellationToken cancellationToken)
+    {
         var names = new MemberNames();
-        foreach (var invocation in _events.Where(operation => operation.Type == OperationType.Invoke))
+        foreach (var invocation in events.Where(operation => operation.Type == OperationType.Invoke))
             names.Add(invocation);
         if (names.Mixed is var (set, member))
-            observations.Doubt("not-in-model", $"the score of {member} in {set} is both set and incremented.");
+            observations.Unprovable(set.Length == 0 ? null : set, "not-in-model", $"the score of {member} in {set} is both set and incremented.");
         var members = new MemberHistory(names, observations);
-        foreach (var operation in _events)
+        foreach (var operation in events)
             members.Add(operation);
-        var whole = observations.ToResult(SortedSetModel.ModelName, _events.Count(operation => operation.Type == OperationType.Invoke));
+        var whole = observations.ToResult(SortedSetModel.ModelName, events.Count(operation => operation.Type == OperationType.Invoke));
         ImmutableArray<CheckResult> scores =
         [
             .. Judge(members.Registers, LinearizableModel.Register(), limits, cancellationToken),
             .. Judge(members.Counters, LinearizableModel.Counter(), limits, cancellationToken),
         ];
-        var result = whole with
+        return whole with
         {
             Verdict = scores.Select(score => score.Verdict).Append(whole.Verdict).Max(),
             Findings = [.. whole.Findings, .. scores.SelectMany(score => score.Findings)],
             Looked = whole.Looked.SetItem("members", scores.Sum(score => score.Looked["keys"])),
             Explanation = scores.Select(score => score.Explanation).Append(whole.Explanation).FirstOrDefault(explanation => explanation is not null),
         };
-        return new CheckReport(result, result.Explanation);
     }
 
     private IEnumerable<CheckResult> Judge(CallTable calls, LinearizableModel model, SearchLimits limits, CancellationToken cancellationToken)

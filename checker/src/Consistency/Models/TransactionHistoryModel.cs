@@ -17,5 +17,7 @@ internal sealed class TransactionHistoryModel(TransactionModel model, string sum
 
     public bool HasTransactions => true;
 
+    public bool HasInitial => model == TransactionModel.RwRegister;
+
     public IHistoryCheck Begin(CheckRequest request) => new TransactionHistoryCheck(model, request with { Consistency = request.Consistency ?? Usual });
 }

@@ -6,6 +6,14 @@ namespace Elastickv.Jepsen.Checker.Formats.Json;
 /// <summary>What every JSON file of a run has in common.</summary>
 internal static class JsonText
 {
+    /// <summary>How deep values may be nested; also the default limit of the platform's reader.</summary>
+    public const int MaxDepth = 64;
+
+    public static readonly string TooDeep = $"values are nested more than {MaxDepth} deep";
+
+    /// <summary>For a reader that skips, or limits the depth itself.</summary>
+    public static readonly JsonReaderOptions AnyDepth = new() { MaxDepth = int.MaxValue };
+
     /// <summary>Readable for people: text is only escaped where JSON demands it.</summary>
     public static readonly JsonWriterOptions Compact = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -26,6 +34,26 @@ internal static class JsonText
             }
 
             return true;
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Whether a text is valid JSON up to a point where it exceeds <see cref="MaxDepth"/>.</summary>
+    public static bool IsTooDeep(ReadOnlySpan<byte> text)
+    {
+        var reader = new Utf8JsonReader(text, isFinalBlock: false, new JsonReaderState(AnyDepth));
+        try
+        {
+            while (reader.Read())
+            {
+                if (reader is { CurrentDepth: >= MaxDepth, TokenType: JsonTokenType.StartArray or JsonTokenType.StartObject })
+                    return true;
+            }
+
+            return false;
         }
         catch (JsonException)
         {

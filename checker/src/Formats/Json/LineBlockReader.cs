@@ -16,23 +16,47 @@ internal sealed class LineBlockReader(Stream stream, string source)
     /// <exception cref="MalformedInputException">The file cannot be unpacked, or it has a line of absurd length.</exception>
     public LineBlock Read()
     {
-        var size = BlockBytes;
-        while (true)
+        var block = ArrayPool<byte>.Shared.Rent(Math.Max(BlockBytes, _rest.Length + (BlockBytes / 2)));
+        _rest.CopyTo(block, 0);
+        var length = _rest.Length + Fill(block.AsSpan(_rest.Length));
+        if (length < block.Length)
+            return new LineBlock(block, length, IsLast: true);
+        return block.AsSpan().Contains((byte)'\n') ? Cut(block, length) : ReadLongLine(block);
+    }
+
+    /// <summary>Keeps what follows the last line feed for the next block.</summary>
+    private LineBlock Cut(byte[] block, int length)
+    {
+        var end = block.AsSpan(0, length).LastIndexOf((byte)'\n') + 1;
+        _rest = block[end..length];
+        return new LineBlock(block, end, IsLast: false);
+    }
+
+    /// <summary>Joins the pieces only once the line has ended, so that one without end takes no more than the limit.</summary>
+    private LineBlock ReadLongLine(byte[] first)
+    {
+        List<byte[]> pieces = [first];
+        var (length, isLast) = (first.Length, false);
+        do
         {
-            var block = ArrayPool<byte>.Shared.Rent(Math.Max(size, _rest.Length + (BlockBytes / 2)));
-            _rest.CopyTo(block, 0);
-            var length = _rest.Length + Fill(block.AsSpan(_rest.Length));
-            if (length < block.Length)
-                return new LineBlock(block, length, IsLast: true);
-            var end = block.AsSpan().LastIndexOf((byte)'\n') + 1;
-            _rest = block[end..];
-            if (end > 0)
-                return new LineBlock(block, end, IsLast: false);
-            ArrayPool<byte>.Shared.Return(block);
-            if (block.Length > MaxLineBytes)
+            if (length > MaxLineBytes)
                 throw new MalformedInputException(source, 0, $"has a line of more than {MaxLineBytes} bytes");
-            size = block.Length * 2;
+            pieces.Add(new byte[BlockBytes]);
+            var read = Fill(pieces[^1]);
+            (length, isLast) = (length + read, read < BlockBytes);
         }
+        while (!isLast && !pieces[^1].AsSpan().Contains((byte)'\n'));
+
+        var block = ArrayPool<byte>.Shared.Rent(pieces.Sum(piece => piece.Length));
+        var at = 0;
+        foreach (var piece in pieces)
+        {
+            piece.CopyTo(block, at);
+            at += piece.Length;
+        }
+
+        ArrayPool<byte>.Shared.Return(first);
+        return isLast ? new LineBlock(block, length, IsLast: true) : Cut(block, length);
     }
 
     private int Fill(Span<byte> buffer)

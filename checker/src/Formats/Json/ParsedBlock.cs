@@ -47,7 +47,7 @@ internal sealed class ParsedBlock<T>
         catch (Exception e) when (e is JsonException or FormatException or InvalidOperationException)
         {
             IsTorn = !isTerminated && JsonText.BreaksOff(line);
-            Error = IsTorn ? null : Reason(e);
+            Error = IsTorn ? null : e is JsonException && JsonText.IsTooDeep(line) ? JsonText.TooDeep : Reason(e);
             Cause = e;
         }
     }

@@ -4,7 +4,8 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Checker.Histories.Edn;
 
 /// <summary>Turns maps of EDN, one a line, into operations. Those of the nemesis are skipped.</summary>
-internal sealed class EdnLineParser : ILineParser<Operation>
+/// <param name="names">Understands other field names; without it they are skipped.</param>
+internal sealed class EdnLineParser(HistoryFields? names = null) : ILineParser<Operation>
 {
     private readonly EdnWords _words = new();
 
@@ -19,13 +20,17 @@ internal sealed class EdnLineParser : ILineParser<Operation>
             throw Unexpected(text.SkipBlank());
         text.Take();
         var fields = default(OperationFields);
+        FormatException? badValue = null;
         for (var next = text.SkipBlank(); next != '}'; next = text.SkipBlank())
         {
             if (next == 0)
                 throw new FormatException("the text ends before a }");
-            ReadField(ref text, ref fields);
+            ReadField(ref text, ref fields, ref badValue);
         }
 
+        if (badValue is not null && fields.IsValueJudged)
+            throw badValue;
+        names?.Account(fields);
         return fields.ToOperation("an operation has no :*");
     }
 
@@ -39,34 +44,73 @@ internal sealed class EdnLineParser : ILineParser<Operation>
             text.ReadWord();
     }
 
-    private static void ReadField(ref EdnText text, ref OperationFields fields)
+    private void ReadField(ref EdnText text, ref OperationFields fields, ref FormatException? badValue)
     {
         var name = NameOf(ref text);
         if (text.SkipBlank() == '}')
             throw new FormatException("a map has a key without a value");
-        if (name.SequenceEqual("type"u8))
+        var field = HistoryFields.Exact(name);
+        if (field == OperationField.None && !name.IsEmpty && names is not null)
+            field = names.Resolve(_words.Names.Get(name), ref fields);
+        fields.Seen |= field;
+        switch (field)
         {
-            fields.Type = (text.SkipBlank() == ':' ? TypeOf(text.ReadWord()) : TypeOf(Encoding.UTF8.GetBytes($":{text.Read().Text}"))) ?? throw new FormatException("an operation has no :type that is :invoke, :ok, :fail or :info");
-            return;
+            case OperationField.Type:
+                fields.Type = TypeOf(text.SkipBlank() == ':' ? text.ReadWord() : Encoding.UTF8.GetBytes($":{text.Read().Text}"))
+                    ?? throw new FormatException("an operation has no :type that is :invoke, :ok, :fail or :info");
+                break;
+            case OperationField.Process:
+                fields.SetProcess(text.Read());
+                break;
+            case OperationField.Function:
+                fields.Function = text.Read().Text;
+                break;
+            case OperationField.Key:
+                fields.Key = KeyText.Of(text.Read());
+                break;
+            case OperationField.Value:
+                fields.Value = text.ReadOrSkip(ref badValue);
+                break;
+            case OperationField.Time:
+                fields.Time = ReadUnjudged(ref text).Integer;
+                break;
+            case OperationField.Index:
+                fields.Index = ReadUnjudged(ref text).Integer;
+                break;
+            case OperationField.Node:
+                fields.Node = ReadUnjudged(ref text) is { IsNil: false } node ? node.Text ?? node.ToString() : null;
+                break;
+            case OperationField.Error:
+                fields.Error = ReadError(ref text);
+                break;
+            default:
+                SkipValue(ref text);
+                break;
         }
+    }
 
-        var value = text.Read();
-        if (name.SequenceEqual("process"u8))
-            fields.SetProcess(value);
-        else if (name.SequenceEqual("f"u8))
-            fields.Function = value.Text;
-        else if (name.SequenceEqual("value"u8))
-            fields.Value = value;
-        else if (name.SequenceEqual("time"u8))
-            fields.Time = value.Integer;
-        else if (name.SequenceEqual("index"u8))
-            fields.Index = value.Integer;
-        else if (name.SequenceEqual("key"u8))
-            fields.Key = KeyText.Of(value);
-        else if (name.SequenceEqual("error"u8))
-            fields.Error = value.IsNil ? null : value.ToString();
-        else if (name.SequenceEqual("node"u8))
-            fields.Node = value.IsNil ? null : value.Text ?? value.ToString();
+    private static OperationValue ReadUnjudged(ref EdnText text)
+    {
+        FormatException? ignored = null;
+        return text.ReadOrSkip(ref ignored);
+    }
+
+    /// <summary>An error is only shown, so anything but a string stays as it was printed.</summary>
+    private string? ReadError(ref EdnText text)
+    {
+        if (text.SkipBlank() == '"')
+            return ReadUnjudged(ref text).Text;
+        var form = SkipValue(ref text);
+        return form.SequenceEqual("nil"u8) ? null : _words.Names.Get(form);
+    }
+
+    /// <summary>Clojure prints a keyword that was made of a sentence with its spaces.</summary>
+    private static ReadOnlySpan<byte> SkipValue(ref EdnText text)
+    {
+        var form = text.Skip();
+        while (form[0] == ':' && char.IsAsciiLetterOrDigit((char)text.SkipBlank()))
+            text.Skip();
+        return form;
     }
 
     /// <summary>The name of a field without colon and namespace; empty for what is no keyword.</summary>

@@ -67,6 +67,34 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
         return value;
     }
 
+    /// <summary>Reads a value. One that is not EDN is skipped and counts as nil.</summary>
+    /// <param name="failure">Is set to the reason if the value was skipped.</param>
+    public OperationValue ReadOrSkip(ref FormatException? failure)
+    {
+        var (at, depth) = (_at, _depth);
+        try
+        {
+            return Read();
+        }
+        catch (FormatException e)
+        {
+            (_at, _depth, failure) = (at, depth, e);
+            if (!TrySkip())
+                throw;
+            return OperationValue.Nil;
+        }
+    }
+
+    /// <summary>Takes the next form without interpreting it, and returns its text.</summary>
+    /// <exception cref="FormatException">The text ends before the form does.</exception>
+    public ReadOnlySpan<byte> Skip()
+    {
+        SkipBlank();
+        var form = _text.Slice(_at, ClojureForms.LengthOf(_text[_at..]));
+        _at += form.Length;
+        return form;
+    }
+
     /// <summary>The letters up to the next blank or bracket.</summary>
     public ReadOnlySpan<byte> ReadWord()
     {
@@ -76,6 +104,19 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
             length = rest.Length;
         _at += length;
         return rest[..length];
+    }
+
+    private bool TrySkip()
+    {
+        try
+        {
+            Skip();
+            return true;
+        }
+        catch (FormatException)
+        {
+            return false;
+        }
     }
 
     private void SkipLine()
@@ -170,7 +211,10 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
             case (byte)'{':
                 return ReadItems((byte)'}');
             case (byte)'"':
-                return OperationValue.Of(ReadString());
+                return OperationValue.Of(words.Names.Get(Skip()[1..^1]));
+            case (byte)'\'' or (byte)'<':
+                _at--;
+                return OperationValue.Of(words.Get(Skip()));
             case (byte)'#':
                 _at++;
                 return OperationValue.Of(words.Get(ReadWord()));

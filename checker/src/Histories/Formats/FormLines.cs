@@ -119,11 +119,14 @@ internal sealed class FormLines(Stream source, string name, bool isEdn) : ReadOn
     {
         var end = text.IndexOfAny(InForm);
         var found = end < 0 ? default : text[end];
-        var isPlain = end >= 0 && found != '\n' && (found != ';' || !isEdn);
+
+        // Java prints an array as [Ljava.lang.String;@1b6d3586, which starts no comment.
+        var isComment = found == ';' && isEdn && !text[end..].StartsWith(";@"u8);
+        var isPlain = end >= 0 && found != '\n' && !isComment;
         Put(end < 0 ? text : text[..(isPlain ? end + 1 : end)]);
         if (end < 0)
             return default;
-        if (found == ';' && isEdn)
+        if (isComment)
         {
             _inComment = true;
             return text[end..];

@@ -26,11 +26,24 @@ public sealed class HistoryInput : IDisposable
     /// <summary>The format; never <see cref="HistoryFormat.Auto"/>.</summary>
     public HistoryFormat Format { get; }
 
+    /// <summary>The history's own names for operations and fields; set it before anything is read.</summary>
+    public Renames Renames
+    {
+        get;
+        set => (field, Fields) = (value, new HistoryFields(value.Fields));
+    } = new();
+
+    /// <summary>The first few fields of operations that were ignored; known once everything has been read.</summary>
+    public IReadOnlyList<string> IgnoredFields => Fields.Ignored;
+
+    internal HistoryFields Fields { get; private set; } = new();
+
     /// <summary>Whether a nil that was read may stand for any value.</summary>
     public bool NilIsUnknown => _nilReads == NilReads.Unknown;
 
     /// <summary>Whether the operations are as the lines have them, so that these may be read by somebody else.</summary>
-    internal bool IsPlain => Format == HistoryFormat.JsonLines && !NilIsUnknown && _independence == Independence.No;
+    internal bool IsPlain => Format == HistoryFormat.JsonLines && !NilIsUnknown && _independence == Independence.No
+        && Renames.Operations.Count == 0;
 
     /// <summary>The text from its beginning, for who reads it himself instead of by <see cref="ReadAll"/>.</summary>
     internal Stream Stream => _stream;
@@ -82,7 +95,7 @@ public sealed class HistoryInput : IDisposable
     /// <exception cref="MalformedInputException">Something is not an operation.</exception>
     public IEnumerable<Operation> ReadAll()
     {
-        foreach (var operation in new IndependentKeys(_independence).Unwrap(ReadFormat()))
+        foreach (var operation in ReadRenamed())
         {
             if (_nilReads == NilReads.Unknown && operation is { Type: OperationType.Ok, Function: FunctionName.Read, Value.IsNil: true })
             {
@@ -101,10 +114,18 @@ public sealed class HistoryInput : IDisposable
 
     public void Dispose() => _stream.Dispose();
 
+    private IEnumerable<Operation> ReadRenamed()
+    {
+        var keys = new IndependentKeys(_independence);
+        return Renames.Operations.Count == 0
+            ? keys.Unwrap(ReadFormat())
+            : keys.Unwrap(ReadFormat().Select(Renames.RenameFunction)).Select(Renames.RenameSteps);
+    }
+
     private IEnumerable<Operation> ReadFormat() => Format switch
     {
-        HistoryFormat.Edn => new HistoryReader(_stream, _source, () => new EdnLineParser()).ReadAll(),
+        HistoryFormat.Edn => new HistoryReader(_stream, _source, () => new EdnLineParser(Fields)).ReadAll(),
         HistoryFormat.JepsenLog => new HistoryReader(_stream, _source, () => new JepsenLogParser()).ReadAll(),
-        _ => (_jsonLines = new HistoryReader(_stream, _source)).ReadAll(),
+        _ => (_jsonLines = new HistoryReader(_stream, _source, () => new OperationParser(Fields))).ReadAll(),
     };
 }

@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Histories.Formats;
 /// <summary>
 /// Takes the key out of values that are Jepsen's <c>[key value]</c>, as its independent tests write them. Whether they are is asked of the first
 /// invocation that cannot be meant otherwise: <c>read [k nil]</c> has a key, <c>read nil</c> has none. Until then operations wait; a history without such an invocation
-/// has no reads, and is left as it is.
+/// has no reads, and is left as it is unless its compare-and-sets have keys.
 /// </summary>
 internal sealed class IndependentKeys(Independence independence)
 {
@@ -27,8 +27,18 @@ internal sealed class IndependentKeys(Independence independence)
             yield return Unwrap(operation);
         }
 
+        _isIndependent = HasKeyedCas();
         foreach (var operation in _waiting)
-            yield return operation;
+            yield return Unwrap(operation);
+    }
+
+    /// <summary>Without reads, <c>cas [k [old new]]</c> throughout is the sign of keys.</summary>
+    private bool HasKeyedCas()
+    {
+        var values = _waiting.Where(one => one is { Type: OperationType.Invoke, Function: FunctionName.Cas })
+            .Select(one => one.Value)
+            .ToList();
+        return values.Count > 0 && values.TrueForAll(value => !value[0].IsListOrNil && value[1].Count == 2);
     }
 
     private bool TryDecide(Operation operation)

@@ -58,7 +58,14 @@ internal sealed class JepsenLogParser : ILineParser<Operation>
         _words.Items.Clear();
         var text = new EdnText(rest, _words);
         fields.Function = text.Read().Text;
-        if (text.SkipBlank() != 0)
-            fields.Value = text.Read();
+        try
+        {
+            if (text.SkipBlank() != 0)
+                fields.Value = text.Read();
+        }
+        catch (FormatException) when (!fields.IsValueJudged)
+        {
+            fields.Value = OperationValue.Nil;
+        }
     }
 }

@@ -11,7 +11,7 @@ internal sealed class CallBatch : ILineBatch
 
     private readonly ICallEvents _history;
     private readonly CallScanner _scanner;
-    private readonly OperationParser _general = new();
+    private readonly OperationParser _general;
     private readonly NameTranslation _functions;
     private readonly NameTranslation _keys;
     private readonly NameTranslation _nodes;
@@ -20,8 +20,10 @@ internal sealed class CallBatch : ILineBatch
     private CallEvent _event;
 
     /// <param name="history">Takes the events.</param>
-    public CallBatch(ICallEvents history)
+    /// <param name="fields">Understands other field names.</param>
+    public CallBatch(ICallEvents history, HistoryFields? fields = null)
     {
+        _general = new OperationParser(fields);
         var names = new CallNames();
         _history = history;
         _scanner = new CallScanner(names);

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Histories.Parsing;
@@ -11,13 +12,21 @@ internal static class CallReader
     /// <param name="history">Takes the events.</param>
     /// <param name="input">The history.</param>
     /// <param name="progressed">Is told now and then, and in the end, how many events there are; may throw to end it.</param>
-    public static void ReadInto(ICallEvents history, HistoryInput input, Action<long> progressed)
+    /// <param name="needsValues">Whether the model looks at values.</param>
+    /// <exception cref="MalformedInputException">A line is wrong, or the values seem to be in an ignored field.</exception>
+    public static void ReadInto(ICallEvents history, HistoryInput input, Action<long> progressed, bool needsValues = true)
     {
         if (input.IsPlain)
-            new BatchIntake(input, () => new CallBatch(history)).Read(() => progressed(history.EventCount));
+            new BatchIntake(input, () => new CallBatch(history, input.Fields)).Read(() => progressed(history.EventCount));
         else
             ReadOperations(history, input, progressed);
         progressed(history.EventCount);
+        if (needsValues && input.IgnoredFields is [var first, ..] ignored && !history.HasValues)
+        {
+            var reason = $"no operation has a \"value\", and these fields were ignored: {string.Join(", ", ignored)}. "
+                + $"Name the right one, as in --rename-field {first}=value";
+            throw new MalformedInputException(input.Source, 0, reason);
+        }
     }
 
     private static void ReadOperations(ICallEvents history, HistoryInput input, Action<long> progressed)

@@ -38,16 +38,18 @@ public class BankBalancesTests
     }
 
     [TestCase(
-        "transfer [a b 1]; transfer? [a b 2]; read [[a 5] [b 5]]",
-        "wrong-balance #5: #5 (read [[a 5] [b 5]] by process 2) shows 5 on a, where there can only have been from 2 to 4.")]
+        "read [[a 5] [b 5]]; transfer [a b 1]; transfer? [a b 2]; read [[a 5] [b 5]]",
+        "wrong-balance #1 #7: #7 (read [[a 5] [b 5]] by process 3) shows 5 on a, where there can only have been from 2 to 4, given #1.")]
     [TestCase("transfer [a b]", "not-in-model: a bank has no transfer like #1 (transfer [a b] by process 0).")]
     [TestCase("transfer [a b c]", "not-in-model: a bank has no transfer like #1 (transfer [a b c] by process 0).")]
     public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("bank-balances", history), Is.EqualTo(expected));
 
-    [TestCase("read [[a 1]]; read [[a 2]]; read [[a 2]]", "wrong-total #1 #3, wrong-balance #1")]
+    [TestCase("read [[a 1]]; read [[a 2]]; read [[a 2]]", "wrong-total #1 #3")]
+    [TestCase("read [[a 9] [b 0]]; transfer {:amount 2 :to b :from a}; read [[a 7] [b 2]]", "")]
+    [TestCase("read [[a 9] [b 0]]; transfer {:from a :to b :amount 2}; read [[a 9] [b 0]]", "wrong-balance #1 #5, wrong-balance #1 #5")]
     [TestCase("read [[a 2]]; read [[a nil] 7]", "no-balance #3")]
     [TestCase("read? [[a 1]]; read? [[a 1]]; read [[a 2]]", "")]
-    public void Accounts_began_with_what_most_completed_reads_say(string history, string expected) =>
+    public void Opening_balances_are_inferred_from_the_reads(string history, string expected) =>
         Assert.That(CallScript.Found("bank-balances", history), Is.EqualTo(expected));
 
     [TestCase("read [[\"first account\" 6] [b 6]]", "")]
@@ -63,5 +65,5 @@ public class BankBalancesTests
     private void Record(int process, OperationType type, string function, OperationValue value) =>
         _history.Add(new Operation { Index = _history.Count, Time = _history.Count, Process = process, Type = type, Function = function, Value = value });
 
-    private CheckResult Judge() => new ModelChecker("bank", "bank-balances").Check(new RunRecord { History = new History(_history) }, CancellationToken.None);
+    private CheckResult Judge() => new ModelChecker("bank", "bank-balances") { Initial = 100 }.Check(new RunRecord { History = new History(_history) }, CancellationToken.None);
 }

@@ -20,6 +20,12 @@ public sealed class RecordedHistoriesTests
     [TestCase("long-fork.jsonl", "rw-register", "causal-cerone", Verdict.Valid)]
     [TestCase("read-before-add.jsonl", "set-full", null, Verdict.Invalid)]
     [TestCase("read-of-nothing.jsonl", "register", null, Verdict.Valid)]
+    [TestCase("foreign-add.edn", "set-full", null, Verdict.Valid)]
+    [TestCase("independent-txns.edn", "list-append", null, Verdict.Valid)]
+    [TestCase("bank-uneven-start.edn", "bank-balances", null, Verdict.Valid)]
+    [TestCase("var-in-error.edn", "register", null, Verdict.Valid)]
+    [TestCase("text-or-number.edn", "register", null, Verdict.Invalid)]
+    [TestCase("cas-without-read.edn", "register", null, Verdict.Valid)]
     public async Task It_gets_the_right_answer(string file, string model, string? consistency, Verdict expected)
     {
         var judgement = await JudgeAsync(file, model, consistency);

@@ -134,7 +134,7 @@ public sealed class CallReaderTests
     {
         using var input = HistoryInput.Read(new MemoryStream(text), "test", HistoryFormat.JsonLines);
         var table = new CallTable();
-        CallReader.ReadInto(table, input, _ => { });
+        CallReader.ReadInto(table, input, _ => { }, needsValues: false);
         return table;
     }
 

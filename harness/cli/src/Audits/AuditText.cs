@@ -1,5 +1,6 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Disks.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -12,7 +13,7 @@ internal static class AuditText
 
     public static void Write(AuditReport report, TextWriter output)
     {
-        output.WriteLine(Headline(report));
+        output.WriteLine(PrintableText.Of(Headline(report)));
         Section(output, "Violations, worst first", report.Violations.SelectMany(Group));
         Section(output, "Could not be judged", report.Doubts.SelectMany(Group));
         Section(output, "Not asked", report.NotAsked);
@@ -120,7 +121,7 @@ internal static class AuditText
             if (!any)
                 output.WriteLine($"\n{title}");
             any = true;
-            output.WriteLine($"  {line}");
+            output.WriteLine($"  {PrintableText.Of(line)}");
         }
     }
 

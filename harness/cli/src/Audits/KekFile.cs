@@ -6,6 +6,8 @@ namespace Elastickv.Jepsen.Cli.Audits;
 /// <summary>Reads the file of <c>--kek</c>.</summary>
 internal static class KekFile
 {
+    private const int MostCounted = 1 << 16;
+
     /// <exception cref="BadInputException">It cannot be read, or is not a key.</exception>
     public static byte[] Read(string path)
     {
@@ -14,10 +16,14 @@ internal static class KekFile
             throw new BadInputException($"--kek {path} is a folder: {Remedy}");
         try
         {
-            var length = new FileInfo(path).Length;
+            // Only reading tells the length behind a symbolic link or a pipe.
+            using var file = File.OpenRead(path);
+            var bytes = new byte[MostCounted];
+            var length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+            var size = length < MostCounted ? $"{length}" : $"at least {length}";
             return length == KeyWrap.KeySize
-                ? File.ReadAllBytes(path)
-                : throw new BadInputException($"--kek {path} has {length} bytes: {Remedy}");
+                ? bytes[..length]
+                : throw new BadInputException($"--kek {path} has {size} bytes: {Remedy}");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

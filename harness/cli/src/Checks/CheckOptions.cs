@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Elastickv.Jepsen.Checker.Consistency.Limits;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories;
@@ -11,12 +10,6 @@ namespace Elastickv.Jepsen.Cli.Checks;
 /// <summary>The options of <c>check</c>, and how they become an order.</summary>
 internal sealed class CheckOptions
 {
-    private const int MaxSeconds = 86_400;
-    private const int MaxMegabytes = 1 << 20;
-
-    /// <summary>With less the runtime itself has no room.</summary>
-    private const int LeastMegabytes = 64;
-
     private static readonly IReadOnlyDictionary<string, HistoryFormat> Formats = new Dictionary<string, HistoryFormat>(StringComparer.Ordinal)
     {
         ["auto"] = HistoryFormat.Auto,
@@ -28,21 +21,25 @@ internal sealed class CheckOptions
     private readonly Option<string?> _model = new("--model") { Description = "What the store claims to be." };
     private readonly Option<string?> _assembly = new("--model-assembly") { Description = "A class library with a model of your own." };
     private readonly Option<string?> _consistency = new("--consistency") { Description = "The consistency model it claims. [default: the model's strongest]" };
-    private readonly Option<double> _timeout = new("--timeout") { Description = "Seconds for reading and judging together; then unknown.", DefaultValueFactory = _ => 60 };
-    private readonly Option<int> _memory = new("--memory") { Description = "Megabytes the process may take; then unknown.", DefaultValueFactory = _ => 4096 };
+    private readonly LimitOptions _limits = new(defaultSeconds: 60, defaultMegabytes: 4096);
+    private readonly RenameOptions _renames = new();
     private readonly Option<string> _format = new("--format") { Description = $"{string.Join(", ", Formats.Keys)}.", DefaultValueFactory = _ => "auto" };
     private readonly Option<string?> _svg = new("--svg") { Description = "Where to write the explanation as a picture, if the history is wrong." };
 
     private readonly Option<bool> _all = new("--all") { Description = "Judge every key, also once one is proven wrong." };
     private readonly Option<string> _independent = new("--independent") { Description = "Whether values are Jepsen's [key value]: auto, yes, no.", DefaultValueFactory = _ => "auto" };
-    private readonly Option<string?> _initial = new("--initial") { Description = "What each register begins as, for example 0. [default: missing]" };
+    private readonly Option<string?> _initial = new("--initial") { Description = "What each register, counter or bank account begins as, for example 0. [default: see below]" };
     private readonly Option<bool> _json = new("--json") { Description = "Print all that is known as JSON, a line for each file." };
 
     private readonly TransactionFlags _transactions = new();
 
     public Argument<string[]> Files { get; } = new("file") { Description = "The histories; packed with gzip or not.", Arity = ArgumentArity.OneOrMore };
 
-    public IEnumerable<Option> All => [_model, _assembly, _consistency, _timeout, _memory, _format, _independent, _initial, _all, _json, _svg, .. _transactions.All];
+    public IEnumerable<Option> All =>
+    [
+        _model, _assembly, _consistency, _limits.Timeout, _limits.Memory, _format, _independent, _initial, .. _renames.All,
+        _all, _json, _svg, .. _transactions.All,
+    ];
 
     /// <summary>How a format is spelled.</summary>
     public static string NameOf(HistoryFormat format) => Formats.Single(entry => entry.Value == format).Key;
@@ -64,7 +61,8 @@ internal sealed class CheckOptions
             },
             Independence = ReadIndependence(parsed.GetRequiredValue(_independent)),
             IsJson = parsed.GetValue(_json),
-            Limits = new SearchLimits(ReadTimeout(parsed.GetRequiredValue(_timeout)), ReadMemory(parsed.GetRequiredValue(_memory))),
+            Limits = _limits.Read(parsed),
+            Renames = _renames.Read(parsed),
             Format = ReadFormat(parsed.GetRequiredValue(_format)),
             Svg = parsed.GetValue(_svg),
         };
@@ -92,7 +90,10 @@ internal sealed class CheckOptions
             throw new BadInputException($"--initial means nothing to {model.Name}: leave it out.");
         try
         {
-            return OperationValue.Parse(text);
+            var initial = OperationValue.Parse(text);
+            return model.AcceptsInitial(initial)
+                ? initial
+                : throw new BadInputException($"--initial {text} does not fit {model.Name}: give a whole number.");
         }
         catch (FormatException e)
         {
@@ -129,14 +130,6 @@ internal sealed class CheckOptions
             ? $"--consistency means nothing to {model.Name}: leave it out."
             : $"--consistency {name} is unknown to {model.Name}: use {string.Join(", ", model.Consistencies)}.");
     }
-
-    private static TimeSpan ReadTimeout(double seconds) => seconds is > 0 and <= MaxSeconds
-        ? TimeSpan.FromSeconds(seconds)
-        : throw new BadInputException($"--timeout is {seconds}; it must be more than 0 and at most {MaxSeconds} seconds.");
-
-    private static long ReadMemory(int megabytes) => megabytes is >= LeastMegabytes and <= MaxMegabytes
-        ? (long)megabytes << 20
-        : throw new BadInputException($"--memory is {megabytes}; it must be from {LeastMegabytes} to {MaxMegabytes} megabytes.");
 
     private static HistoryFormat ReadFormat(string name) => Formats.TryGetValue(name, out var format)
         ? format

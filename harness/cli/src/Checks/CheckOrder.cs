@@ -19,6 +19,8 @@ internal sealed record CheckOrder
 
     public Independence Independence { get; init; }
 
+    public Renames Renames { get; init; } = new();
+
     /// <summary>Whether the answer is for a machine.</summary>
     public bool IsJson { get; init; }
 

@@ -16,10 +16,14 @@ internal static class CheckReportJson
     {
         var result = judgement.Report.Result;
         json.WriteString("model", order.Model.Name);
-        json.WriteString("consistency", order.Request.Consistency ?? (order.Model.Consistencies is [var usual, ..] ? usual : null));
+        json.WriteString("consistency", judgement.Report.Consistency ?? order.Request.Consistency ?? (order.Model.Consistencies is [var usual, ..] ? usual : null));
         json.WriteString("format", CheckOptions.NameOf(input.Format));
         json.WriteNumber("events", judgement.Events);
         json.WriteBoolean("tornTail", input.TornTail);
+        json.WriteStartArray("ignoredFields");
+        foreach (var name in input.IgnoredFields)
+            json.WriteStringValue(name);
+        json.WriteEndArray();
         json.WriteNumber("parseSeconds", judgement.ParseTime.TotalSeconds);
         json.WriteNumber("checkSeconds", judgement.CheckTime.TotalSeconds);
         json.WriteStartObject("looked");

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Histories.Formats;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -16,8 +17,11 @@ internal sealed class CheckReportText(CheckOrder order, string file, HistoryInpu
     {
         var result = judgement.Report.Result;
         await WriteAsync(output, "verdict", VerdictName.Of(result.Verdict));
-        await WriteAsync(output, "model", order.Request.Consistency is null ? order.Model.Name : $"{order.Model.Name}, {order.Request.Consistency}");
+        var consistency = judgement.Report.Consistency ?? order.Request.Consistency;
+        await WriteAsync(output, "model", consistency is null ? order.Model.Name : $"{order.Model.Name}, {consistency}");
         await WriteAsync(output, "history", History());
+        if (input.IgnoredFields is [_, ..] ignored)
+            await WriteAsync(output, "ignored", $"the fields {string.Join(", ", ignored)}");
         await WriteAsync(output, "parse", $"{Seconds(judgement.ParseTime)}{ParseRate()}");
         await WriteAsync(output, "check", Seconds(judgement.CheckTime));
         await WriteAsync(output, "memory", Text($"{PeakBytes() / (1 << 20)} MiB at the peak"));
@@ -32,13 +36,15 @@ internal sealed class CheckReportText(CheckOrder order, string file, HistoryInpu
             return;
         await output.WriteLineAsync();
         foreach (var finding in result.Findings.Take(MaxFindings))
-            await output.WriteLineAsync($"{finding.Kind}: {finding.Message}");
+            await output.WriteLineAsync(PrintableText.Of($"{finding.Kind}: {finding.Message}"));
         if (result.Findings.Length > MaxFindings)
             await output.WriteLineAsync(Text($"… and {result.Findings.Length - MaxFindings} more."));
+        if (result.Findings.Any(finding => finding.Kind == "not-in-model"))
+            await output.WriteLineAsync("If the model knows that operation under another name, use --rename THEIRS=OURS.");
         if (judgement.Report.Explanation is not { } explanation)
             return;
         await output.WriteLineAsync();
-        await output.WriteAsync(explanation.Text);
+        await output.WriteAsync(PrintableText.OfLines(explanation.Text));
     }
 
     private string History()
@@ -64,5 +70,5 @@ internal sealed class CheckReportText(CheckOrder order, string file, HistoryInpu
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
-    private static Task WriteAsync(TextWriter output, string name, string text) => output.WriteLineAsync($"{name,-9} {text}");
+    private static Task WriteAsync(TextWriter output, string name, string text) => output.WriteLineAsync($"{name,-9} {PrintableText.Of(text)}");
 }

@@ -1,5 +1,6 @@
 using System.Runtime;
 using Elastickv.Jepsen.Checker.Consistency.Models;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Histories.Formats;
@@ -50,12 +51,12 @@ internal static class CheckRun
             var judgement = await JudgeAsync(order, file, input, stop);
             var result = judgement.Report.Result;
             var reason = result.Findings.IsEmpty ? "" : $"  {result.Findings[0].Kind}: {result.Findings[0].Message}";
-            await output.WriteLineAsync(order.IsJson ? CheckReportJson.Of(order, file, input, judgement) : $"{VerdictName.Of(result.Verdict),-9} {file}{reason}");
+            await output.WriteLineAsync(order.IsJson ? CheckReportJson.Of(order, file, input, judgement) : PrintableText.Of($"{VerdictName.Of(result.Verdict),-9} {file}{reason}"));
             return ExitCode.Of(result.Verdict);
         }
         catch (BadInputException e)
         {
-            await output.WriteLineAsync(order.IsJson ? CheckReportJson.OfBadInput(file, e.Message) : $"{"bad input",-9} {e.Message}");
+            await output.WriteLineAsync(order.IsJson ? CheckReportJson.OfBadInput(file, e.Message) : PrintableText.Of($"{"bad input",-9} {e.Message}"));
             return ExitCode.BadInput;
         }
     }
@@ -64,11 +65,14 @@ internal static class CheckRun
     {
         try
         {
-            return HistoryInput.Open(file, order.Format, independence: order.Independence);
+            MixedRun.Refuse(file, order.Model);
+            var input = HistoryInput.Open(file, order.Format, independence: order.Independence);
+            input.Renames = order.Renames;
+            return input;
         }
         catch (MalformedInputException e)
         {
-            throw new BadInputException(File.Exists(file) ? $"{e.Message}." : $"{e.Message}: name a history, for example store/latest/history.jsonl.", e);
+            throw new BadInputException(File.Exists(file) ? $"{e.Message}." : $"{e.Message}: name a history, for example store/latest/histories/registers.jsonl.", e);
         }
     }
 
@@ -82,7 +86,7 @@ internal static class CheckRun
         {
             throw new BadInputException($"{e.Message}: {OrderRemedy}", e);
         }
-        catch (MalformedInputException e) when (e.Line > 0)
+        catch (MalformedInputException e) when (e.Line > 0 && !e.Reason.Contains("--rename-field", StringComparison.Ordinal))
         {
             throw new BadInputException($"{e.Message}. It was read as {CheckOptions.NameOf(input.Format)}: if it is not that, say so with --format.", e);
         }
@@ -115,6 +119,6 @@ internal static class CheckRun
         }
 
         if (!order.IsJson)
-            await output.WriteLineAsync($"picture   {result}");
+            await output.WriteLineAsync($"picture   {PrintableText.Of(result)}");
     }
 }

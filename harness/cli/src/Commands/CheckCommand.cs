@@ -31,6 +31,10 @@ internal static class CheckCommand
                 "Models:",
                 .. models,
                 "",
+                "Without --initial, registers begin as missing and counters at 0; the opening balances of a bank are",
+                "inferred from its reads. Sets, queues, lists and texts begin empty. Each key is an object of its own.",
+                "An operation that the model does not know makes its key unknown: map its name with --rename.",
+                "",
                 "Consistency models of transactions, weaker ones first, with their other names:",
                 .. ConsistencyModels.All.Select(model => $"  {string.Join(", ", model.Aliases.Insert(0, model.Name))}"),
             ]);

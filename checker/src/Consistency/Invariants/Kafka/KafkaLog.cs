@@ -16,6 +16,9 @@ internal sealed class KafkaLog(OperationValue key)
     /// <summary>Each message that somebody tried to send, with the attempt.</summary>
     public Dictionary<OperationValue, KafkaMessage> Sent { get; } = [];
 
+    /// <summary>The messages that were sent more than once, so that their sender is not known.</summary>
+    public HashSet<OperationValue> Resent { get; } = [];
+
     /// <summary>Each message that was polled, with the first call that did.</summary>
     public Dictionary<OperationValue, KafkaMessage> Polled { get; } = [];
 

@@ -32,19 +32,20 @@ internal sealed class KafkaLogs : IInvariant
         if (!KafkaSteps.IsMessaging(call))
         {
             if (call.Function is not (FunctionName.Assign or FunctionName.Subscribe or "crash" or "debug-topic-partitions"))
-                observations.Doubt("not-in-model", $"a log has no operation like {CallText.Of(call)}.");
+                observations.Unprovable(call.Key, "not-in-model", $"a log has no operation like {CallText.Of(call)}.");
             return;
         }
 
         if (!KafkaSteps.AreAll(call))
         {
-            observations.Doubt("not-in-model", $"{CallText.Of(call)} has other steps than [send k v] and [poll].");
+            observations.Unprovable(call.Key, "not-in-model", $"{CallText.Of(call)} has other steps than [send k v] and [poll].");
             return;
         }
 
         foreach (var message in KafkaSteps.Sent(number, call))
         {
-            LogOf(message.Key).Sent.TryAdd(message.Value, message);
+            if (!LogOf(message.Key).Sent.TryAdd(message.Value, message))
+                LogOf(message.Key).Resent.Add(message.Value);
             Place(message, table, observations);
         }
     }
@@ -69,22 +70,29 @@ internal sealed class KafkaLogs : IInvariant
         if (LogOf(message.Key).Place(message) is not { } other)
             return;
         var (one, two) = (table[other.Call], table[message.Call]);
-        if (other.Value == message.Value)
-            observations.Violation("duplicate", $"{message.Value} stands in log {message.Key} at {other.Offset} (#{one.Index}) and at {message.Offset} (#{two.Index}).", one, two);
+        if (other.Value == message.Value && LogOf(message.Key).Resent.Contains(message.Value))
+            DoubtResent(message, observations);
+        else if (other.Value == message.Value)
+            observations.Violation("duplicate", $"{CallText.InFull(message.Value)} stands in log {CallText.InFull(message.Key)} at {other.Offset} (#{one.Index}) and at {message.Offset} (#{two.Index}).", one, two);
         else
-            observations.Violation("inconsistent-offsets", $"In log {message.Key} at {message.Offset} stands {other.Value} (#{one.Index}) and {message.Value} (#{two.Index}).", one, two);
+            observations.Violation("inconsistent-offsets", $"In log {CallText.InFull(message.Key)} at {message.Offset} stands {CallText.InFull(other.Value)} (#{one.Index}) and {CallText.InFull(message.Value)} (#{two.Index}).", one, two);
     }
+
+    private static void DoubtResent(in KafkaMessage message, Observations observations) => observations.Doubt(
+        "written-twice", $"{CallText.OfValue(message.Value)} was sent more than once to log {CallText.OfValue(message.Key)}.");
 
     private static void JudgeSource(KafkaLog log, in KafkaMessage message, in Call poll, CallTable table, Observations observations)
     {
         if (!log.Sent.TryGetValue(message.Value, out var sent))
-            observations.Violation("garbage-read", $"#{poll.Index} polled {message.Value} of log {log.Key}, which nobody sent.", poll);
+            observations.Violation("garbage-read", $"#{poll.Index} polled {CallText.InFull(message.Value)} of log {CallText.InFull(log.Key)}, which nobody sent.", poll);
+        else if (log.Resent.Contains(message.Value))
+            DoubtResent(message, observations);
         else if (sent.Call == message.Call)
-            observations.Violation("precommitted-read", $"#{poll.Index} polled {message.Value} of log {log.Key}, which it sent itself and had not committed.", poll);
+            observations.Violation("precommitted-read", $"#{poll.Index} polled {CallText.InFull(message.Value)} of log {CallText.InFull(log.Key)}, which it sent itself and had not committed.", poll);
         else if (table[sent.Call] is { Outcome: OperationType.Fail } failed)
-            observations.Violation("G1a", $"#{poll.Index} polled {message.Value} of log {log.Key}, but #{failed.Index}, which sent it, failed.", failed, poll);
+            observations.Violation("G1a", $"#{poll.Index} polled {CallText.InFull(message.Value)} of log {CallText.InFull(log.Key)}, but #{failed.Index}, which sent it, failed.", failed, poll);
         else if (table[sent.Call] is var later && poll.Precedes(later))
-            observations.Violation("future-read", $"#{poll.Index} polled {message.Value} of log {log.Key} before #{later.Index} began to send it.", poll, later);
+            observations.Violation("future-read", $"#{poll.Index} polled {CallText.InFull(message.Value)} of log {CallText.InFull(log.Key)} before #{later.Index} began to send it.", poll, later);
     }
 
     /// <summary>What stands before a message that was polled, and was acknowledged, was polled by somebody; what stands behind may only be late.</summary>
@@ -99,11 +107,11 @@ internal sealed class KafkaLogs : IInvariant
             {
                 var (writer, reader) = (table[sent.Call], table[polled.Call]);
                 observations.Violation(
-                    "lost-write", $"{value} is lost: #{writer.Index} sent it to log {log.Key} at {sent.Offset}, nobody polled it, but #{reader.Index} polled {polled.Value} behind it, at {polled.Offset}.", writer, reader);
+                    "lost-write", $"{CallText.InFull(value)} is lost: #{writer.Index} sent it to log {CallText.InFull(log.Key)} at {sent.Offset}, nobody polled it, but #{reader.Index} polled {CallText.InFull(polled.Value)} behind it, at {polled.Offset}.", writer, reader);
             }
             else
             {
-                observations.Doubt("unseen", $"{value} was sent to log {log.Key} by #{table[sent.Call].Index} and never polled: let consumers poll everything in the end.");
+                observations.Doubt("unseen", $"{CallText.InFull(value)} was sent to log {CallText.InFull(log.Key)} by #{table[sent.Call].Index} and never polled: let consumers poll everything in the end.");
             }
         }
     }

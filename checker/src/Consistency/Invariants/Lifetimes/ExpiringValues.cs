@@ -35,7 +35,7 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
     private static bool IsWrite(in Call call, Observations observations)
     {
         if (call is { IsRead: false, Function: not FunctionName.Write })
-            observations.Doubt("not-in-model", $"{CallText.Of(call)} is no read, nor a write of [v milliseconds].");
+            observations.NotInModel(call, $"{CallText.Of(call)} is no read, nor a write of [v milliseconds].");
         return !call.IsRead;
     }
 
@@ -50,7 +50,14 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
         else if (seen.IsOverFor(read))
             Report("served-after-end", $"{CallText.Of(read)} saw what {CallText.Of(seen.Write)} wrote for {seen.Milliseconds} ms, though that time was over.", seen.Write, read);
 
-        void Report(string kind, string message, params ReadOnlySpan<Call> calls) => observations.Violation(kind, $"key {calls[^1].Key}: {message}", calls);
+        void Report(string kind, string message, params ReadOnlySpan<Call> calls)
+        {
+            var key = calls[^1].Key;
+            if (lives.Count(life => life.Value == value) > 1)
+                observations.Doubt("written-twice", $"key {key}: {CallText.OfValue(value)} was written more than once.");
+            else
+                observations.Violation(kind, $"key {key}: {message}", calls);
+        }
     }
 
     /// <summary>Nothing was there: then no life can have been going on all the time that the read took.</summary>

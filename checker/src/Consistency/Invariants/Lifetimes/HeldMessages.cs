@@ -28,6 +28,8 @@ internal sealed class HeldMessages(long? clocksUntil) : IInvariant
             earlier.Add(call);
         }
 
+        if (observations.HasViolations)
+            FindUnknown(table, observations);
         clocks.Doubt(observations);
     }
 
@@ -38,5 +40,15 @@ internal sealed class HeldMessages(long? clocksUntil) : IInvariant
             return;
         var message = $"queue {one.Key}: {CallText.Of(one)} and {CallText.Of(other)} got the same message within {MessageVisibility.Promised.TotalSeconds} s.";
         observations.Violation("delivered-twice", message, one, other);
+    }
+
+    /// <summary>An unknown operation may have made a message visible again.</summary>
+    private static void FindUnknown(CallTable table, Observations observations)
+    {
+        foreach (var call in table)
+        {
+            if (call.Function is not (FunctionName.Send or FunctionName.Receive or FunctionName.Delete or FunctionName.Drain))
+                observations.NotInModel(call, $"a queue has no operation like {CallText.Of(call)}.");
+        }
     }
 }

@@ -29,11 +29,11 @@ internal sealed class CallNames(Partition partition)
 
     /// <summary>A state in words; where it is a value that has a letter, the letter.</summary>
     public string OfState(string state) =>
-        _letters.FirstOrDefault(entry => string.Equals(entry.Key.Text, state, StringComparison.Ordinal)).Value ?? (state.Length == 0 ? "empty" : CallText.Shorten(state));
+        _letters.FirstOrDefault(entry => entry.Key.Text == state || CallText.InFull(entry.Key) == state).Value ?? (state.Length == 0 ? "empty" : CallText.Shorten(state));
 
     public string Of(OperationValue value)
     {
-        var text = value.ToString();
+        var text = CallText.InFull(value);
         if (text.Length <= MaxPlainCharacters || value.Count >= 0)
             return CallText.Shorten(text);
         if (!_letters.TryGetValue(value, out var letter))

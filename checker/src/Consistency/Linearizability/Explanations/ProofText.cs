@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Elastickv.Jepsen.Checker.Consistency.Explanations;
+using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
@@ -44,7 +45,7 @@ internal sealed class ProofText(Proof proof)
         foreach (var call in shown)
         {
             var full = proof.Core.Full(call);
-            var node = full.Node is null ? "" : $" at {full.Node}";
+            var node = CallText.AtNode(full.Node);
             var mark = call == proof.Culprit ? '>' : ' ';
             Line($"  {mark} {proof.Names.Index(call),-6} {proof.Names.Action(call).PadRight(width)}  process {full.Process}{node}, {CallSpan.Of(full)}");
         }

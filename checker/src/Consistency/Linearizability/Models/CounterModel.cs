@@ -10,7 +10,7 @@ public sealed class CounterModel : IModel<long>
 {
     public string Name => "counter";
 
-    public long Initial => 0;
+    public long Initial { get; internal init; }
 
     public bool Step(long state, in Call call, out long next)
     {

@@ -46,7 +46,7 @@ public sealed class ElementQueue : IEquatable<ElementQueue>
 
     public override int GetHashCode() => (int)(_hash >> 32);
 
-    public override string ToString() => $"[{string.Join(' ', _elements)}]";
+    public override string ToString() => $"[{string.Join(' ', _elements.Select(CallText.InFull))}]";
 
     private static ulong Code(OperationValue element) => (uint)element.GetHashCode() + 1UL;
 

@@ -46,5 +46,5 @@ public sealed class ElementSet : IEquatable<ElementSet>
 
     public override int GetHashCode() => _hash;
 
-    public override string ToString() => $"{{{string.Join(' ', _elements.Select(element => element.ToString()).Order(StringComparer.Ordinal))}}}";
+    public override string ToString() => $"{{{string.Join(' ', _elements.Select(CallText.InFull).Order(StringComparer.Ordinal))}}}";
 }

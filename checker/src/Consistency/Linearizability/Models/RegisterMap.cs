@@ -37,5 +37,5 @@ public sealed class RegisterMap : IEquatable<RegisterMap>
 
     public override int GetHashCode() => _hash;
 
-    public override string ToString() => $"{{{string.Join(", ", _values.Select(entry => $"{entry.Key} {entry.Value}").Order(StringComparer.Ordinal))}}}";
+    public override string ToString() => $"{{{string.Join(", ", _values.Select(entry => $"{CallText.InFull(entry.Key)} {CallText.InFull(entry.Value)}").Order(StringComparer.Ordinal))}}}";
 }

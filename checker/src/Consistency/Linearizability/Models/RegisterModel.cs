@@ -31,7 +31,7 @@ public sealed class RegisterModel(OperationValue initial = default) : IModel<Ope
 
     public bool IsReadOnly(in Call call) => call.IsRead;
 
-    public bool IsObservation(in Call call) => call.IsRead;
+    public bool IsObservation(in Call call) => call.IsRead || (call.IsOk && call.Function is FunctionName.Cas);
 
     public bool Accepts(in Call call) => call.Function switch
     {

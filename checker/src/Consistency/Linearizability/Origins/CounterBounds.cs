@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 /// The value of a counter lies between two sums: at least all that was certainly added and may have been taken away before, at most all that
 /// may have been added and was certainly taken away.
 /// </summary>
-internal sealed class CounterBounds : IOrigins
+internal sealed class CounterBounds(long initial = 0) : IOrigins
 {
     private readonly SumBefore _certainlyAdded = new();
     private readonly SumBefore _possiblyAdded = new();
@@ -39,8 +39,8 @@ internal sealed class CounterBounds : IOrigins
     {
         var own = call.Function is FunctionName.Incr ? 1 : 0;
         return (
-            _certainlyAdded.At(call.Start) + _possiblyTaken.At(call.End) + own,
-            _possiblyAdded.At(call.End) + _certainlyTaken.At(call.Start));
+            initial + _certainlyAdded.At(call.Start) + _possiblyTaken.At(call.End) + own,
+            initial + _possiblyAdded.At(call.End) + _certainlyTaken.At(call.Start));
     }
 
     private static void Add(in Call call, long amount, SumBefore certain, SumBefore possible)

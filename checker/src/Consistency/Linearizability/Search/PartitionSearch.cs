@@ -51,7 +51,7 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
 
     /// <summary>The order that the search finds, or null.</summary>
     public PlacedOrder? FindOrder(SearchBudget turn) =>
-        _search?.Run(turn) == SearchEnd.Found ? new PlacedOrder(_search.Placed, _search.State.ToString() ?? "") : null;
+        _search?.Run(turn) == SearchEnd.Found ? new PlacedOrder(_search.Placed, CallText.OfState(_search.State)) : null;
 
     public void Dispose() => _search?.Dispose();
 
@@ -66,7 +66,7 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
         var stuck = _partition.Full(search.Longest.Stuck);
         var message = $"{_partition.Name}: no order of the operations explains what clients saw. After {search.Longest.CertainCalls} of "
             + $"{CertainCalls()} completed ones {CallText.Of(stuck)} cannot be placed before it ended, "
-            + $"where the value is {CallText.Shorten(search.StuckState.ToString() ?? "")}.";
+            + $"where the value is {CallText.Shorten(CallText.OfState(search.StuckState))}.";
         return new Finding("not-linearizable", message)
         {
             Key = _partition.Key,

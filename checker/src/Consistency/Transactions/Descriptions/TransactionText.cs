@@ -29,8 +29,7 @@ internal static class TransactionText
         if (steps.Length > ShownSteps)
             text.Append(" …");
         text.Append($", by process {row.Process}");
-        if (table.NodeOf(transaction) is { } node)
-            text.Append($" at {node}");
+        text.Append(CallText.AtNode(table.NodeOf(transaction)));
         return text.Append(row.Outcome switch
         {
             OperationType.Ok => "",

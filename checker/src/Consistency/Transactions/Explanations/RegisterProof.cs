@@ -87,7 +87,7 @@ internal sealed class RegisterProof(KeyIndex index, RegisterSources sources, Reg
         if (read.First == RegisterSources.Initial && level == OrderLevel.Data)
         {
             return Find(later, interaction => interaction.HasWritten) is { } write
-                ? $"{earlier.Name} read {name} as nil, before {later.Name} or anybody wrote it ({later.Name} wrote {Value(write.Last)})"
+                ? $"{earlier.Name} read {name} as {Value(RegisterSources.Initial)}, before {later.Name} or anybody wrote it ({later.Name} wrote {Value(write.Last)})"
                 : null;
         }
 
@@ -151,7 +151,7 @@ internal sealed class RegisterProof(KeyIndex index, RegisterSources sources, Reg
 
     private string Name(in Interaction interaction) => TransactionText.Name(_table, interaction.Transaction);
 
-    private string Value(int version) => version == RegisterSources.Initial ? CallText.OfValue(OperationValue.Nil) : TransactionText.ValueAt(_table, version);
+    private string Value(int version) => version == RegisterSources.Initial ? CallText.OfValue(_table.Initial) : TransactionText.ValueAt(_table, version);
 
     private HashSet<int> KeysOf(int transaction)
     {

@@ -33,6 +33,7 @@ public sealed class TransactionTable
     internal TransactionTable(TransactionTable other)
         : this(other.Model, HistoryNeeds.OnlyTime, other.Codes)
     {
+        InitialCode = other.InitialCode;
     }
 
     private TransactionTable(TransactionModel model, HistoryNeeds needs, ValueCodes codes)
@@ -55,6 +56,15 @@ public sealed class TransactionTable
     internal ReadOnlySpan<TransactionRow> Rows => CollectionsMarshal.AsSpan(_rows);
 
     internal ReadOnlySpan<Step> Steps => CollectionsMarshal.AsSpan(_steps);
+
+    /// <summary>What every register begins as.</summary>
+    internal OperationValue Initial
+    {
+        get => Codes.ValueOf(InitialCode);
+        init => InitialCode = Codes[value];
+    }
+
+    internal long InitialCode { get; private init; } = ValueCodes.Nil;
 
     internal ValueCodes Codes { get; }
 

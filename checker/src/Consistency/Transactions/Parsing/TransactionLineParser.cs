@@ -5,22 +5,22 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 
 /// <summary>Takes each line of JSON into a table at once; it never returns a record.</summary>
-internal sealed class TransactionLineParser(TransactionTable table) : ILineParser<Operation>
+internal sealed class TransactionLineParser(IndependentTables tables, HistoryFields? fields = null) : ILineParser<Operation>
 {
-    private readonly TransactionScanner _scanner = new(table);
-    private readonly OperationParser _general = new();
+    private readonly TransactionScanner _scanner = new(tables.Keyless);
+    private readonly OperationParser _general = new(fields);
 
     public Operation? Parse(ReadOnlySpan<byte> line)
     {
         var scanned = new ScannedLine { Index = Operation.Unnumbered, Process = -1 };
-        if (_scanner.TryScan(line, ref scanned) && scanned is { Type: { } type, Process: >= 0 } && (scanned.HasValue || type != OperationType.Invoke))
+        if (!tables.HasKeys && _scanner.TryScan(line, ref scanned) && scanned is { Type: { } type, Process: >= 0 } && (scanned.HasValue || type != OperationType.Invoke))
         {
-            var index = scanned.Index == Operation.Unnumbered ? table.EventCount : scanned.Index;
-            table.Record(new EventHeader(index, (int)scanned.Process, type, scanned.Node), _scanner.Steps, scanned.HasValue);
+            var index = scanned.Index == Operation.Unnumbered ? tables.EventCount : scanned.Index;
+            tables.Keyless.Record(new EventHeader(index, (int)scanned.Process, type, scanned.Node), _scanner.Steps, scanned.HasValue);
         }
         else if (_general.Parse(line) is { } operation)
         {
-            table.Add(operation.Index == Operation.Unnumbered ? operation with { Index = table.EventCount } : operation);
+            tables.Add(operation.Index == Operation.Unnumbered ? operation with { Index = tables.EventCount } : operation);
         }
 
         return null;

@@ -16,30 +16,30 @@ public static class TransactionReader
     {
         using var input = HistoryInput.Open(path, format);
         var table = new TransactionTable(model);
-        ReadInto(table, input, _ => { });
+        ReadInto(new IndependentTables(() => table), input, _ => { });
         return table;
     }
 
     /// <summary>Reads everything, once.</summary>
-    /// <param name="table">Takes the events.</param>
+    /// <param name="tables">Takes the events.</param>
     /// <param name="input">The history.</param>
     /// <param name="progressed">Is told now and then, and in the end, how many events there are.</param>
-    internal static void ReadInto(TransactionTable table, HistoryInput input, Action<long> progressed)
+    internal static void ReadInto(IndependentTables tables, HistoryInput input, Action<long> progressed)
     {
         if (input.IsPlain)
-            LineIntake.Read(input, new TransactionLineParser(table), () => progressed(table.EventCount));
+            LineIntake.Read(input, new TransactionLineParser(tables, input.Fields), () => progressed(tables.EventCount));
         else
-            ReadOperations(table, input, progressed);
-        progressed(table.EventCount);
+            ReadOperations(tables, input, progressed);
+        progressed(tables.EventCount);
     }
 
-    private static void ReadOperations(TransactionTable table, HistoryInput input, Action<long> progressed)
+    private static void ReadOperations(IndependentTables tables, HistoryInput input, Action<long> progressed)
     {
         foreach (var operation in input.ReadAll())
         {
-            table.Add(operation);
-            if (table.EventCount % EventsBetweenReports == 0)
-                progressed(table.EventCount);
+            tables.Add(operation);
+            if (tables.EventCount % EventsBetweenReports == 0)
+                progressed(tables.EventCount);
         }
     }
 }

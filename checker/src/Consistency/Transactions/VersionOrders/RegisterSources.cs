@@ -43,7 +43,15 @@ internal sealed class RegisterSources
             var read = _index.Table.Steps[step];
             if (read.Kind != StepKind.Read)
                 continue;
-            _sources[step] = read.Value == ValueCodes.Nil ? Initial : lookup.Find(read.Value);
+            _sources[step] = read.Value == ValueCodes.Nil ? WriterLookup.Nobody : lookup.Find(read.Value);
+            if (read.Value == _index.Table.InitialCode)
+            {
+                // If the initial value was also written, the read may have seen either.
+                if (_sources[step] >= 0 && !IsAborted(step) && WrittenTwice == WriterLookup.Nobody)
+                    WrittenTwice = _sources[step];
+                _sources[step] = Initial;
+            }
+
             if (_sources[step] >= 0 && !IsAborted(step))
                 IsObserved[_index.TransactionOf[_sources[step]]] = true;
         }

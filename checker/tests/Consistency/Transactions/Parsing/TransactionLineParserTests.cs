@@ -55,7 +55,7 @@ public sealed class TransactionLineParserTests
     private static string Parse(params string[] lines)
     {
         var table = new TransactionTable(TransactionModel.ListAppend);
-        var parser = new TransactionLineParser(table);
+        var parser = new TransactionLineParser(new IndependentTables(() => table));
         foreach (var line in lines)
             parser.Parse(Encoding.UTF8.GetBytes(line.Replace('\'', '"')));
         return string.Join('\n', InTurn.Lines(table));

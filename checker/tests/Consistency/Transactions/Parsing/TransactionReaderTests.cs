@@ -91,7 +91,7 @@ public sealed class TransactionReaderTests
         });
         var table = Read(TransactionModel.ListAppend, new MemoryStream(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
         var expected = lists.Select(list => list == "null" ? "[]" : list.Replace("\"", "").Replace(',', ' '));
-        Assert.That(Enumerable.Range(0, table.Count).Select(i => TransactionText.ListAt(table, i).Replace(',', ' ')), Is.EqualTo(expected));
+        Assert.That(Enumerable.Range(0, table.Count).Select(i => TransactionText.ListAt(table, i).Replace("\"", "").Replace(',', ' ')), Is.EqualTo(expected));
     }
 
     [Test]
@@ -124,7 +124,7 @@ public sealed class TransactionReaderTests
         using var input = HistoryInput.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "test");
         var told = new List<long>();
 
-        TransactionReader.ReadInto(new TransactionTable(TransactionModel.ListAppend), input, told.Add);
+        TransactionReader.ReadInto(new IndependentTables(() => new TransactionTable(TransactionModel.ListAppend)), input, told.Add);
 
         Assert.That(told, Is.EqualTo([4096L, 4100L]));
     }
@@ -186,7 +186,7 @@ public sealed class TransactionReaderTests
     {
         using var input = HistoryInput.Read(stream, "test");
         var table = new TransactionTable(model);
-        TransactionReader.ReadInto(table, input, _ => { });
+        TransactionReader.ReadInto(new IndependentTables(() => table), input, _ => { });
         return table;
     }
 

@@ -1,0 +1,46 @@
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
+
+/// <summary>
+/// The keys on which an operation ran that the model does not know. Such an operation may have done anything to its
+/// key, and one without a key to every key, so no violation is proven there.
+/// </summary>
+internal sealed class UnknownCalls
+{
+    private readonly HashSet<string?> _keys = new(StringComparer.Ordinal);
+    private Finding? _first;
+
+    public bool IsEmpty => _first is null;
+
+    /// <param name="key">The key of the operation.</param>
+    /// <param name="reason">The inconclusive finding that names it.</param>
+    public void Add(string? key, Finding reason)
+    {
+        _keys.Add(key);
+        _first ??= reason;
+    }
+
+    public bool Affects(string? key) => !IsEmpty && (key is null || _keys.Contains(null) || _keys.Contains(key));
+
+    /// <summary>The calls on the other keys. Without a key on every call, keys cannot be told apart.</summary>
+    public CallTable Unaffected(CallTable table)
+    {
+        var rest = new CallTable();
+        if (table.Any(call => call.Key is null))
+            return rest;
+        foreach (var call in table.Where(call => !Affects(call.Key)))
+            rest.Add(call);
+        return rest;
+    }
+
+    /// <summary>The result for the whole history, given the result for the unaffected keys.</summary>
+    public CheckResult Complete(CheckResult unaffected, long operations)
+    {
+        if (unaffected.Verdict == Verdict.Invalid)
+            return unaffected with { Findings = unaffected.Findings.Add(_first!) };
+        var looked = unaffected.Looked.SetItem("operations", operations);
+        return new CheckResult(unaffected.Checker, Verdict.Unknown, [_first!], looked);
+    }
+}

@@ -1,0 +1,42 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Histories.Formats;
+
+namespace Elastickv.Jepsen.Checker.Tests.Histories.Edn;
+
+public sealed class ClojureFormsTests
+{
+    private static readonly string[] Forms =
+    [
+        "#'db/put", "{:in #'db/put}", "#\"\\d+ [a-z]\"", "#<Atom@1f: {:a 1}>", "#<String[] [Ljava.lang.String;@1b6d>",
+        "#object[java.net.Socket 0x1f \"Socket[unconnected]\"]", "#error {:cause \"no\" :trace [[a.B <init> \"B.java\" 1]]}",
+        "#(inc %)", "'(1 2)", "@state", "##NaN", "#=(+ 1 2)", "\\space", "\\]", "\"\\q\"", "{:odd}", "[: 1]", "#", "(1 2 ...)",
+        "^:meta [1]", "#_ 1 2", "#:db{:id 1}", "#inst \"2026-01-01\"", ":connection refused", "#{1 2}",
+        new string('[', 200) + new string(']', 200),
+    ];
+
+    [Test]
+    public void Whatever_clojure_prints_is_skipped_in_a_field_that_is_not_judged(
+        [ValueSource(nameof(Forms))] string form, [Values("error", "exception")] string field)
+    {
+        var operations = Read($"{{:process 0, :{field} {form}, :type :ok, :f :read, :value 4, :{field} {form}}}");
+
+        Assert.That(operations.Select(one => (one.Type, one.Value.Integer)), Is.EqualTo(new[] { (OperationType.Ok, (long?)4) }));
+    }
+
+    [TestCase("{:value {:odd}, :process :nemesis, :type :info, :f :start}", 0)]
+    [TestCase("{:process 0, :type :info, :f :write, :value [#'a/b \"\\q\"]}", 1)]
+    [TestCase("INFO jepsen.util - 0\t:fail\t:write\t{:odd}", 1)]
+    public void A_value_that_is_not_judged_may_be_anything(string line, int count) => Assert.That(Read(line), Has.Count.EqualTo(count));
+
+    [Test]
+    public void A_value_that_is_judged_must_be_readable() =>
+        Assert.That(() => Read("{:process 0, :type :ok, :f :read, :value {:odd}}"), Throws.TypeOf<MalformedInputException>());
+
+    private static List<Operation> Read(string text)
+    {
+        using var input = HistoryInput.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "test");
+        return [.. input.ReadAll()];
+    }
+}
