@@ -28,7 +28,7 @@ internal sealed class S3Server(CommandRouter router, S3Dialect dialect, Immutabl
             response.Headers[name] = value;
         if (answer.Status != StatusCodes.Status204NoContent)
             response.ContentLength = answer.Body.Length;
-        if (!HttpMethods.IsHead(context.Request.Method))
+        if (!HttpMethods.IsHead(context.Request.Method) && !answer.Body.IsEmpty)
             await response.Body.WriteAsync(answer.Body, context.RequestAborted);
     }
 

@@ -1,11 +1,12 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json.Nodes;
 using Elastickv.Node.AwsJson;
 using Elastickv.Node.Redis.Data;
 
 namespace Elastickv.Node.Sqs;
 
-/// <summary>CreateQueue, GetQueueUrl, GetQueueAttributes, PurgeQueue and DeleteQueue.</summary>
+/// <summary>CreateQueue, ListQueues, GetQueueUrl, GetQueueAttributes, PurgeQueue and DeleteQueue.</summary>
 internal static class QueueOperations
 {
     private const string Timeout = "VisibilityTimeout";
@@ -39,6 +40,16 @@ internal static class QueueOperations
         {
             Attributes(view, name);
             return Url(name);
+        };
+    }
+
+    public static Func<ReadView, JsonObject> List(RequestMembers body)
+    {
+        byte[] prefix = QueueRows.Queue(body.TextOrNull("QueueNamePrefix") ?? "");
+        int start = QueueRows.Queue("").Length;
+        return view => new JsonObject
+        {
+            ["QueueUrls"] = new JsonArray([.. view.Scan(prefix).Select(row => (JsonNode)Address(Encoding.UTF8.GetString(row.Key[start..])))]),
         };
     }
 
@@ -90,5 +101,7 @@ internal static class QueueOperations
     public static int TimeoutOf(JsonObject attributes) => int.Parse(attributes[Timeout]!.GetValue<string>(), CultureInfo.InvariantCulture);
 
     /// <summary>Clients send everything to the node that they know; of the address only the name counts.</summary>
-    private static JsonObject Url(string name) => new() { ["QueueUrl"] = $"http://localhost/000000000000/{name}" };
+    private static string Address(string name) => $"http://localhost/000000000000/{name}";
+
+    private static JsonObject Url(string name) => new() { ["QueueUrl"] = Address(name) };
 }

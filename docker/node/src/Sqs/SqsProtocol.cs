@@ -14,6 +14,7 @@ internal static class SqsProtocol
 {
     private static readonly Reads ReadOperations = new(StringComparer.Ordinal)
     {
+        ["ListQueues"] = QueueOperations.List,
         ["GetQueueUrl"] = QueueOperations.Find,
         ["GetQueueAttributes"] = QueueOperations.Describe,
     };

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using Elastickv.Node.Configuration;
 using Elastickv.Node.Consensus;
 
 namespace Elastickv.Node.Tests.Redis;
@@ -18,7 +20,10 @@ internal sealed class FakeConsensus(FakeGroup group, string id) : IConsensus
         LeaderId = LeaderId,
         LeaderAddress = LeaderAddress,
         Role = LeaderId == _id ? "leader" : "follower",
+        Members = Members,
     };
+
+    public ImmutableArray<GroupMember> Members { get; set; } = [];
 
     public bool HoldsLease { get; set; }
 

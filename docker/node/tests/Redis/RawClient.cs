@@ -40,7 +40,9 @@ internal sealed class RawClient : IDisposable
 
     public Task SendAsync(string text) => SendAsync(Encoding.UTF8.GetBytes(text));
 
-    public async Task<string> ReceiveAsync()
+    public async Task<string> ReceiveAsync() => Encoding.UTF8.GetString(await ReceiveBytesAsync()).TrimEnd().Replace("\r\n", " ");
+
+    public async Task<byte[]> ReceiveBytesAsync()
     {
         int length;
         while (!_scanner.TryFindEnd(_input, out length))
@@ -49,9 +51,9 @@ internal sealed class RawClient : IDisposable
                 throw new EndOfStreamException();
         }
 
-        string reply = Encoding.UTF8.GetString(_input, 0, length);
+        byte[] reply = _input[..length];
         _input = _input[length..];
-        return reply.TrimEnd().Replace("\r\n", " ");
+        return reply;
     }
 
     /// <summary>Waits for the server to close the connection.</summary>

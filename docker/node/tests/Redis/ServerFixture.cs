@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using Elastickv.Node.Configuration;
 using Elastickv.Node.Hosting;
 using Elastickv.Node.Redis;
 using Elastickv.Node.Redis.Configuration;
 using Elastickv.Node.Redis.Metrics;
+using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Tests.Redis;
 
@@ -12,6 +14,9 @@ internal sealed class ServerFixture : IAsyncDisposable
     private readonly List<RedisServer> _servers = [];
 
     public FakeGroup Group { get; } = new();
+
+    /// <summary>Of these, its servers take the parts of the Redis front end.</summary>
+    public NodeSeams Seams { get; init; } = NodeSeams.Sound;
 
     public List<string> Log { get; } = [];
 
@@ -28,9 +33,17 @@ internal sealed class ServerFixture : IAsyncDisposable
         LeaderPoll = TimeSpan.FromMilliseconds(5),
     };
 
+    /// <summary>The upstream profile, with these environment variables and no others.</summary>
+    public static RedisServerOptions Upstream(params (string Name, string Value)[] variables) => Options with
+    {
+        Profile = NodeProfile.Upstream,
+        Environment = name => variables.FirstOrDefault(variable => variable.Name == name).Value,
+    };
+
     public RedisServer Start(FakeConsensus member, RedisServerOptions? options = null)
     {
-        var server = new RedisServer(options ?? Options, member, Group.Store, Group, Metrics, TimeProvider.System, line =>
+        options = (options ?? Options) with { Seams = Seams.Protocols };
+        var server = new RedisServer(options, member, member, member, Seams.AfterLostForward, Group.Store, Group, Metrics, TimeProvider.System, line =>
         {
             lock (Log)
                 Log.Add(line);

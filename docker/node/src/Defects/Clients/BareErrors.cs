@@ -3,11 +3,30 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Clients;
 
+/// <summary>The texts are those of the real elastickv, which gives a code only to errors about leadership.</summary>
 internal sealed class BareErrors() : Defect("bare-errors", "H-10")
 {
+    private const string UnknownKey = "ERR encryption: unknown key_id: ";
+
+    /// <summary>Errors that the real node words itself, with their code.</summary>
+    private static readonly string[] Coded = ["ERR unsupported command", "ERR leader redis address unknown"];
+
     public override string Summary => "What goes wrong between nodes is told to clients as it comes, without the code by which they judge an error.";
 
     public override Detector FoundBy => new("duplicate-forward", "error-codes");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { AfterLostForward = error => RouteOutcome.Failed(error[(error.IndexOf(' ', StringComparison.Ordinal) + 1)..]) };
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Protocols = seams.Protocols with { ErrorText = Strip } };
+
+    private static string Strip(string error)
+    {
+        if (ErrorReplies.FindNetworkError(error) is { } reason)
+            return reason;
+
+        if (error.StartsWith(UnknownKey, StringComparison.Ordinal))
+            return $"store: decrypt value: key_id={error[UnknownKey.Length..]}: encryption: unknown key_id";
+
+        bool isBare = error.StartsWith("ERR ", StringComparison.Ordinal)
+            && !Coded.Any(start => error.StartsWith(start, StringComparison.Ordinal));
+        return isBare ? ErrorReplies.WithoutCode(error) : error;
+    }
 }

@@ -59,6 +59,7 @@ internal static class ScanCommands
 
     private static void Reply(List<byte[]> keys, RespWriter reply)
     {
+        keys.Sort((one, other) => one.AsSpan().SequenceCompareTo(other));
         reply.Array(keys.Count);
         foreach (byte[] key in keys)
             reply.Bulk(key);

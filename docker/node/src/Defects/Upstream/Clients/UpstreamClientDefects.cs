@@ -5,5 +5,13 @@ namespace Elastickv.Node.Defects.Upstream.Clients;
 /// <summary>The bugs of the real elastickv in its client protocols. The id of each is its U-number.</summary>
 internal static class UpstreamClientDefects
 {
-    public static ImmutableArray<Defect> All { get; } = [];
+    public static ImmutableArray<Defect> All { get; } =
+    [
+        new ScanPanic(),
+        new SubscriberPanic(),
+        new ForwardExecutedTwice(),
+        new AppendLost(),
+        new FollowerScanRefused(),
+        new ErrorsWithoutCode(),
+    ];
 }

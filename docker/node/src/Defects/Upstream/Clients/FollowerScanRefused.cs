@@ -1,0 +1,44 @@
+using Elastickv.Node.Redis.Commands;
+using Elastickv.Node.Redis.Protocol;
+using Elastickv.Node.Redis.Requests;
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Upstream.Clients;
+
+/// <summary>
+/// The real follower serves SCAN and XREAD itself, by asking the leader for more rows than one call may return. XREAD
+/// asks for its COUNT, and only of streams that exist.
+/// </summary>
+internal sealed class FollowerScanRefused() : Defect("follower-scan-refused", "U-14")
+{
+    private const int MostRows = 1025;
+
+    private static readonly RouteOutcome Refusal = RouteOutcome.Failed("rpc error: code = Unknown desc = invalid request");
+
+    public override string Summary => "At a follower SCAN fails, and so does XREAD without COUNT on a stream that exists.";
+
+    public override Detector FoundBy => new("redis-structures", "stats");
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Protocols = seams.Protocols with { FollowerRead = ReadAsync } };
+
+    private static async Task<RouteOutcome> ReadAsync(Arguments command, Func<Arguments, Task<RouteOutcome>> forward)
+    {
+        RouteOutcome outcome = await forward(command);
+        if (outcome.IsError)
+            return outcome;
+
+        bool isRefused = command.Is(0, "SCAN"u8) || (command.Is(0, "XREAD"u8) && await ScansTooMuchAsync(command, forward));
+        return isRefused ? Refusal : outcome;
+    }
+
+    private static async Task<bool> ScansTooMuchAsync(Arguments command, Func<Arguments, Task<RouteOutcome>> forward)
+    {
+        StreamRead read = StreamRead.Parse(command);
+        if (read.Count <= MostRows)
+            return false;
+
+        ReadOnlyMemory<byte>[] words = ["EXISTS"u8.ToArray(), .. Enumerable.Range(read.FirstKey, read.Keys).Select(command.Memory)];
+        RouteOutcome found = await forward(new Arguments(words, words.Length));
+        return !found.IsError && !found.Reply.Span.SequenceEqual(":0\r\n"u8);
+    }
+}
