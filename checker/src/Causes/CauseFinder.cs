@@ -1,91 +1,77 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Causes;
 
 /// <summary>
-/// Groups findings by what stands behind them: the same mechanism, and for nodes that are gone the same last words. What follows from a cause counts to it:
-/// of one key only the strongest mechanism is named, and a cluster that does not serve while nodes are gone is no cause of its own.
+/// Groups findings by their explanation, so that one bug is one cause. Each finding starts with a signature of its own.
+/// Rules then list it under the bug that it results from, or give it the signature of a better explanation.
 /// </summary>
 public static class CauseFinder
 {
-    /// <summary>Fewer may have met the same node by chance.</summary>
-    private const int KeysOfANodeBehind = 3;
+    /// <summary>A log tells its time to the second, and from a start whose moment is known only roughly.</summary>
+    private const long LogPrecision = 3_000_000_000;
+
+    /// <summary>The name of every mechanism that the cause of a violation can have.</summary>
+    public static ImmutableSortedSet<string> Mechanisms => MechanismCatalogue.Names;
 
     /// <summary>The causes, those of violations in the order of their first evidence. Of a run without violations: the reasons why it was not decided.</summary>
-    public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results)
-    {
-        var all = results.SelectMany(result => result.Findings.Select(finding => new Clue(run, finding, result.Verdict == Verdict.Invalid && !finding.IsDoubt))).ToList();
-        var notServing = all.Where(clue => clue.Mechanism.Scope == MechanismScope.Service).Select(clue => clue.Finding.Node).ToHashSet(StringComparer.Ordinal);
-        all.AddRange(FatalLines.Of(run).Where(halt => notServing.Contains(halt.Node)).Select(halt => new Clue(run, halt, IsViolation: true) { IsAdded = true }));
-        var groups = Groups(run, all);
-        var violations = groups.Where(group => group.Any(clue => clue.IsViolation)).ToList();
-        return [.. (violations.Count > 0 ? violations : groups).Select(group => New(run, group)).OrderBy(cause => cause.Time ?? long.MaxValue)];
-    }
+    public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results) => Find(run, results, []);
 
-    private static List<List<Clue>> Groups(RunRecord run, List<Clue> clues)
+    /// <inheritdoc cref="Find(RunRecord, ImmutableArray{CheckResult})"/>
+    /// <param name="run">The run.</param>
+    /// <param name="results">What its checkers found.</param>
+    /// <param name="workloads">The history of each workload by name, for naming the requests in flight at a crash.</param>
+    public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results, ImmutableArray<KeyValuePair<string, History>> workloads)
     {
-        var keys = new KeyCauses(clues);
-        var groups = clues
-            .Where(clue => clue.Mechanism.Scope != MechanismScope.Service)
-            .GroupBy(clue => Name(clue, keys), StringComparer.Ordinal)
-            .Select(group => group.ToList())
+        var clues = results
+            .SelectMany(result => result.Findings.Select(finding =>
+                new Clue(run, result.Checker, finding, result.Verdict == Verdict.Invalid && !finding.IsDoubt)))
             .ToList();
-        foreach (var service in clues.Where(clue => clue.Mechanism.Scope == MechanismScope.Service).GroupBy(clue => Explanation(run, groups, clue.Finding)).ToList())
+        var logs = new NodeLogs(run);
+        clues.AddRange([.. FindHalts(run, logs, clues)]);
+        FollowDetails(clues);
+        var damage = new DamageRules(run, logs, clues);
+        damage.Apply();
+        new ClientRules(run, clues).Apply();
+        damage.ApplyToClients();
+        OutageRules.Apply(run, clues);
+        if (clues.Find(clue => clue.Finding.Kind == StoreFull.Note) is { } full)
+            clues.FindAll(clue => !clue.IsViolation).ForEach(clue => clue.Follow(full));
+
+        var groups = clues.GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList()).ToList();
+        var violations = groups.FindAll(group => group.Exists(clue => clue.IsViolation));
+        var builder = new CauseBuilder(run, workloads);
+        return [.. (violations.Count > 0 ? violations : groups).Select(builder.Build).OrderBy(cause => cause.Time ?? long.MaxValue)];
+    }
+
+    /// <summary>Some findings only sum up others of their checker, or count those that it left out.</summary>
+    private static void FollowDetails(List<Clue> clues)
+    {
+        foreach (var summary in clues.Where(clue => clue.IsViolation && clue.Finding is { File: null, Key: null, Variant: null, Operations.IsEmpty: true }))
         {
-            if (service.Key is { } explained)
-                explained.AddRange(service);
-            else
-                groups.Add([.. service]);
+            var detail = clues.Find(other => other.IsViolation && other.Checker == summary.Checker && (summary.Finding.Kind == "not-consistent"
+                ? other.Finding.Kind != summary.Finding.Kind
+                : other.Finding.Kind == summary.Finding.Kind && other.Node == summary.Node && other.Finding.File is not null));
+            if (detail is not null)
+                summary.SumUp(detail);
         }
-
-        return groups;
     }
 
-    /// <summary>Two clues of one name have one cause.</summary>
-    private static string Name(Clue clue, KeyCauses keys) => clue.Mechanism.Scope switch
+    /// <summary>The halts that only the logs of nodes that do not serve tell of, unless a fault allowed them.</summary>
+    private static IEnumerable<Clue> FindHalts(RunRecord run, NodeLogs logs, List<Clue> clues)
     {
-        MechanismScope.Key => keys.Of(clue),
-        MechanismScope.Node => $"gone: {LastWords.Of(clue.Finding.Message)}",
-        _ => clue.Mechanism.Name,
-    };
-
-    /// <summary>The nodes that are gone and explain that something is not served: the node itself, or so many that there is no quorum.</summary>
-    private static List<Clue>? Explanation(RunRecord run, List<List<Clue>> groups, Finding finding)
-    {
-        var gone = groups.Where(group => group[0].Mechanism.Scope == MechanismScope.Node).ToList();
-        var nodes = gone.SelectMany(group => group.Select(clue => clue.Finding.Node)).Distinct(StringComparer.Ordinal).Count();
-        return gone.Find(group => group.Exists(clue => clue.Finding.Node == finding.Node)) ?? (nodes * 2 >= run.Nodes.Length ? gone.FirstOrDefault() : null);
+        if (run.Timeline.Any(happened => happened.Data is StoreFull))
+            return [];
+        var stops = NodeStops.Of(run);
+        return
+            from node in clues.Where(clue => clue.Mechanism.Scope == MechanismScope.Service).Select(clue => clue.Node).OfType<string>().Distinct(StringComparer.Ordinal)
+            from halt in logs.FindHalts(node)
+            where !stops.Any(stop => stop.Node == node && stop.Kind != NodeStopKind.Unprovoked && stop.Error.Signature == halt.Variant)
+            where halt.Time is not { } time || !(NodeStops.HasSpoiltDisk(run, node, time) || NodeStops.HasSpoiltDisk(run, node, time + LogPrecision))
+            select new Clue(run, "", halt, isViolation: true) { IsAdded = true };
     }
-
-    private static Cause New(RunRecord run, List<Clue> clues)
-    {
-        var mechanism = Strongest(clues);
-        var proofs = clues.Where(clue => clue.Mechanism == mechanism || (mechanism.Scope is MechanismScope.Key or MechanismScope.Node && clue.Mechanism.Scope == mechanism.Scope)).ToList();
-        var first = proofs.Where(clue => clue.Mechanism == mechanism || (mechanism.Scope == MechanismScope.Node && !clue.IsAdded)).MinBy(clue => clue.Time ?? long.MaxValue)!;
-        var named = IsOneNodeBehind(mechanism, proofs) ? MechanismCatalogue.NodeBehind : mechanism;
-        // A place on a disk does not tell when; what clients saw of it does.
-        var showed = first.Time ?? clues.Where(clue => clue.IsViolation).Min(clue => clue.Time);
-        return new Cause(named.Name, named.What, first.Finding, clues.Count(clue => !clue.IsAdded))
-        {
-            Expected = named.Expected,
-            Time = showed,
-            After = showed is { } time ? Precedent.Of(run.Timeline, time) : null,
-            Nodes = Names(proofs, finding => finding.Node),
-            Keys = Names(proofs, finding => finding.Key),
-        };
-    }
-
-    /// <summary>What a cause is named after. What a checker found of a node that is gone says more than the node's log.</summary>
-    private static Mechanism Strongest(List<Clue> clues) =>
-        clues.OrderBy(clue => clue.Mechanism.Scope == MechanismScope.Service).ThenBy(clue => clue.IsAdded).ThenBy(clue => MechanismCatalogue.Rank(clue.Mechanism)).First().Mechanism;
-
-    /// <summary>Whether stale values of several keys all came from one node.</summary>
-    private static bool IsOneNodeBehind(Mechanism mechanism, List<Clue> proofs) =>
-        mechanism.Name == MechanismCatalogue.StaleRead && Names(proofs, finding => finding.Key).Length >= KeysOfANodeBehind
-        && proofs.TrueForAll(clue => clue.Finding.Node is not null) && Names(proofs, finding => finding.Node).Length == 1;
-
-    private static ImmutableArray<string> Names(List<Clue> clues, Func<Finding, string?> name) =>
-        [.. clues.Select(clue => name(clue.Finding)).OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
 }

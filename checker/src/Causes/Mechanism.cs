@@ -8,4 +8,8 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// <param name="Expected">What a sound database does instead, as a clause; null where the findings say it themselves.</param>
 /// <param name="Scope">What else it explains.</param>
 /// <param name="Kinds">The kinds of findings that prove it.</param>
-internal sealed record Mechanism(string Name, string What, string? Expected, MechanismScope Scope, params ImmutableArray<string> Kinds);
+internal sealed record Mechanism(string Name, string What, string? Expected, MechanismScope Scope, params ImmutableArray<string> Kinds)
+{
+    /// <summary>Whether the same findings in the store and in the Raft log are different bugs.</summary>
+    public bool DependsOnPlace { get; init; }
+}

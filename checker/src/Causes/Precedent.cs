@@ -12,24 +12,17 @@ internal static class Precedent
     /// <param name="time">Nanoseconds since the start of the run.</param>
     public static string? Of(ImmutableArray<RunEvent> timeline, long time)
     {
-        var fault = Last(timeline, RunEventKind.FaultBegin, time);
-        var step = Last(timeline, RunEventKind.RolloutBegin, time);
-        string?[] parts = [fault is null ? null : Describe(timeline, fault, RunEventKind.FaultEnd, time), step is null ? null : Describe(timeline, step, RunEventKind.RolloutEnd, time)];
-        return string.Join(" and ", parts.OfType<string>()) is { Length: > 0 } text ? text : null;
+        var last = new[] { Period.Faults(timeline), Period.Steps(timeline) }
+            .Select(periods => periods.LastOrDefault(period => period.Begin <= time))
+            .OfType<Period>();
+        return string.Join(" and ", last.Select(period => Describe(period, time))) is { Length: > 0 } text ? text : null;
     }
 
-    private static RunEvent? Last(ImmutableArray<RunEvent> timeline, string kind, long time) => timeline.LastOrDefault(happened => happened.Kind == kind && happened.Time <= time);
-
-    /// <summary>Faults of one name may overlap; the details of their events begin with the id of their step.</summary>
-    private static bool IsOfTheSame(RunEvent begin, RunEvent end) =>
-        end.Name == begin.Name && (begin.Kind != RunEventKind.FaultBegin || end.Detail?.Split(':')[0] == begin.Detail);
-
-    private static string Describe(ImmutableArray<RunEvent> timeline, RunEvent begin, string endKind, long time)
+    private static string Describe(Period period, long time)
     {
-        var name = string.Join(' ', [begin.Name, .. begin.Nodes]);
-        var end = timeline.FirstOrDefault(happened => happened.Kind == endKind && IsOfTheSame(begin, happened) && happened.Time >= begin.Time);
-        return end is null || end.Time >= time
-            ? string.Create(CultureInfo.InvariantCulture, $"{name} (since {begin.Time / 1e9:0.0} s)")
-            : string.Create(CultureInfo.InvariantCulture, $"{name} (over at {end.Time / 1e9:0.0} s)");
+        var name = string.Join(' ', [period.Name, .. period.Nodes]);
+        return period.Covers(time)
+            ? string.Create(CultureInfo.InvariantCulture, $"{name} (since {period.Begin / 1e9:0.0} s)")
+            : string.Create(CultureInfo.InvariantCulture, $"{name} (over at {period.End / 1e9:0.0} s)");
     }
 }

@@ -1,13 +1,16 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
 /// Asks whether every admin call was refused that had to be (spec §7.2, H-04, H-05): one that is accepted ends in the log, where every replica must apply it or halt.
-/// Valid without any such call, for most runs make none.
+/// Valid without any such call, for most runs make none. A call that the node does not implement is unsupported, not refused.
 /// </summary>
 public sealed class AdminChecker : IChecker
 {
@@ -16,18 +19,28 @@ public sealed class AdminChecker : IChecker
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var calls = run.Timeline.Where(happened => happened.Kind == RunEventKind.ForbiddenCall).ToList();
-        var accepted = calls.Where(call => Is(call, AdminAnswer.Accepted)).Select(Explain).ToImmutableArray();
+        var accepted = calls.Where(call => call.Data is AdminReplied { Result: AdminResult.Accepted }).Select(Explain).ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("forbidden-calls", calls.Count)
-            .Add("refused", calls.Count(call => Is(call, AdminAnswer.Refused)));
-        return new CheckResult(Name, accepted.IsEmpty ? Verdict.Valid : Verdict.Invalid, accepted, looked);
+            .Add("refused", calls.Count(call => call.Data is AdminReplied { Result: AdminResult.Refused } && !IsUnimplemented(call)));
+        var faults = Period.Faults(run.Timeline);
+        return new CheckResult(Name, accepted.IsEmpty ? Verdict.Valid : Verdict.Invalid, accepted, looked)
+        {
+            NotTested = [.. calls.Where(IsUnimplemented).Select(call => Unsupported(call, faults)).Distinct()],
+        };
     }
 
-    private static bool Is(RunEvent call, string answer) => call.Detail?.StartsWith(answer, StringComparison.Ordinal) == true;
+    private static bool IsUnimplemented(RunEvent call) => call.Data is AdminReplied { Status: "Unimplemented" };
+
+    private static Untested Unsupported(RunEvent call, ImmutableArray<Period> faults) => new(
+        UntestedReason.Unsupported,
+        faults.LastOrDefault(fault => fault.Covers(call.Time))?.Name ?? "admin",
+        $"the node replied with Unimplemented to {call.Name}");
 
     private static Finding Explain(RunEvent call)
     {
         var node = call.Nodes.FirstOrDefault();
-        return new Finding("accepted", string.Create(CultureInfo.InvariantCulture, $"{node} accepted an admin call at {call.Time / 1e9:0.0} s that it had to refuse: {call.Name}.")) { Node = node, Time = call.Time };
+        var message = string.Create(CultureInfo.InvariantCulture, $"{node} accepted an admin call at {call.Time / 1e9:0.0} s that it had to refuse: {call.Name}.");
+        return new Finding("accepted", message) { Node = node, Time = call.Time, Variant = ErrorSignature.WordsOf(call.Name) };
     }
 }

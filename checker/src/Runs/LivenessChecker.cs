@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -33,14 +35,21 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
             return Unknown(new Finding("malformed-history", e.Message));
         }
 
-        return Judge(table, run.Nodes, healed.Time, run.Timeline.LastOrDefault(e => e is { Kind: RunEventKind.Note, Name: RunNote.NoMajority }));
+        return Judge(table, run, healed, run.Timeline.LastOrDefault(e => e is { Kind: RunEventKind.Note, Name: RunNote.NoMajority }));
     }
 
-    private CheckResult Judge(CallTable table, ImmutableArray<string> nodes, long healed, RunEvent? few)
+    private CheckResult Judge(CallTable table, RunRecord run, RunEvent healing, RunEvent? few)
     {
+        var (nodes, healed) = (run.Nodes, healing.Time);
         var deadline = healed + (limit.Ticks * NanosecondsPerTick);
-        var services = nodes.Select(node => Service.Of(node, table, healed)).ToList();
-        var findings = services.Where(service => service.FirstAcknowledged > deadline).Select(service => Explain(service, healed, deadline, few)).ToImmutableArray();
+        var viaLeader = run.Timeline.Any(happened => happened.Data is ClientsSetUp { WritesGoToLeader: true });
+        var services = nodes.Select(node => viaLeader ? Service.WithoutForwarding(node, table, healed) : Service.Of(node, table, healed)).ToList();
+        var lost = FindNodesLostBySuite(run);
+        var lostQuorum = few is not null && lost.Count > 0 && healing.Nodes.Union(lost, StringComparer.Ordinal).Count() * 2 > nodes.Length;
+        var findings = services
+            .Where(service => service.FirstAcknowledged > deadline)
+            .Select(service => lostQuorum || lost.Contains(service.Node) ? NotOwed(service, lost) : Explain(service, healed, deadline, few))
+            .ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("nodes", nodes.Length)
             .Add("tries", services.Sum(service => (long)service.Tries))
@@ -63,6 +72,19 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
         var when = service.Served ? $"only after {(service.FirstAcknowledged - healed) / 1e9:0.0} s" : "never";
         return NotLive(service, $"{service.Node} had to acknowledge a write within {seconds} s after everything was healed, and did so {when} in {service.Tries} tries.");
     }
+
+    /// <summary>The nodes that stay down because of the suite's wrong flags, or on a disk that it spoilt and could not replace.</summary>
+    private static List<string> FindNodesLostBySuite(RunRecord run) =>
+    [
+        .. from stops in NodeStops.Of(run).GroupBy(stop => stop.Node, StringComparer.Ordinal)
+           let last = stops.Last()
+           where last.Kind == NodeStopKind.WrongFlags || NodeStops.HasSpoiltDisk(run, last.Node, last.Event.Time)
+           where last.Node is not null && !NodeStops.StartedAfter(run, last.Node, last.Event.Time)
+           select last.Node,
+    ];
+
+    private static Finding NotOwed(Service service, List<string> lost) =>
+        new("not-restored", $"{service.Node} did not serve, but the suite had failed to bring back {string.Join(", ", lost)}.") { Node = service.Node, IsDoubt = true };
 
     private static Finding NotTried(Service service, string message) => new("not-tried", message) { Node = service.Node, IsDoubt = true };
 

@@ -1,96 +1,137 @@
 using System.Collections.Immutable;
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
 /// Asks whether every node that had to refuse to start did (spec §4.6, §5.5, §10), and whether no other node refused, and none died by itself.
-/// Unknown when sidecars were tampered with and no start tells what came of it, when no start was seen at all, or when something else killed a node.
+/// Unknown when a tampered start did not reach the check that it tests, when no start was seen at all, when the node
+/// rejected the suite's flags, or when something else killed a node.
 /// </summary>
 public sealed class RefusalChecker : IChecker
 {
-    /// <summary>The reasons of starts that must be refused.</summary>
-    private static readonly ImmutableArray<string> TamperedStarts = [StartReason.WipedSidecar, StartReason.OlderSidecar, StartReason.ForgedSidecar, StartReason.WrongKek, StartReason.DroppedFlags];
-
-    /// <summary>What a node ends with that was killed: by itself it cannot. Where the suite did not do it, a system short of memory did, or a person.</summary>
-    private const string Killed = "exit 137:";
-
     public string Name => "refusals";
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var starts = run.Timeline.Where(happened => happened.Kind == RunEventKind.NodeStart).ToList();
-        var deaths = run.Timeline.Where(IsDeath).ToList();
-        var changed = run.Timeline.Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.ChangedByRefusal }).Select(Changed);
-        var violations = starts.Select(start => Judge(run, start)).OfType<Finding>().Concat(changed).Concat(deaths.Where(death => !WasKilled(death)).Select(Died)).ToImmutableArray();
-        var gaps = Gaps(run, starts).Select(gap => gap with { IsDoubt = true }).ToImmutableArray();
+        var stops = NodeStops.Of(run);
+        var unprovoked = stops.Where(stop => stop.Kind == NodeStopKind.Unprovoked).ToList();
+        ImmutableArray<Finding> violations =
+        [
+            .. starts.Where(MustRefuse).Select(start => FindMissedRefusal(run, start)).OfType<Finding>(),
+            .. unprovoked.Where(stop => stop.IsRefusal).Select(Describe),
+            .. run.Timeline.Where(happened => happened.Kind == RunEventKind.Note).Select(FindInNote).OfType<Finding>(),
+            .. unprovoked.Where(stop => !stop.IsRefusal).Select(Describe),
+        ];
+        var gaps = FindGaps(run, starts, stops).Select(gap => gap with { IsDoubt = true }).ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("starts", starts.Count)
             .Add("tampered-starts", starts.Count(MustRefuse))
-            .Add("refusals", starts.Count(IsRefused))
-            .Add("deaths", deaths.Count);
+            .Add("refusals", stops.Count(stop => stop.IsRefusal))
+            .Add("deaths", stops.Count(stop => !stop.IsRefusal && stop.Kind != NodeStopKind.Allowed));
         var verdict = !violations.IsEmpty ? Verdict.Invalid : gaps.IsEmpty ? Verdict.Valid : Verdict.Unknown;
-        return new CheckResult(Name, verdict, [.. violations, .. gaps], looked);
+        return new CheckResult(Name, verdict, [.. violations, .. gaps], looked)
+        {
+            NotTested = [.. gaps.Where(gap => gap.Subject is not null).Select(gap => new Untested(UntestedReason.NotReached, gap.Subject!, gap.Message))],
+        };
     }
 
-    private static bool MustRefuse(RunEvent start) => TamperedStarts.Contains(start.Name);
+    private static bool MustRefuse(RunEvent start) => NodeStops.TamperedStarts.Contains(start.Name);
 
-    private static bool IsRefused(RunEvent start) => start.Detail?.StartsWith(StartOutcome.Refused, StringComparison.Ordinal) == true;
+    private static StartResult? ResultOf(RunEvent start) => (start.Data as NodeStarted)?.Result;
 
-    /// <summary>A node that went down with its machine, or for want of a sound disk, has done nothing wrong.</summary>
-    private static bool IsDeath(RunEvent happened) => happened.Kind == RunEventKind.NodeExit && happened.Name is not (ExitReason.Host or ExitReason.Excused);
-
-    private static bool WasKilled(RunEvent exit) => exit.Detail?.StartsWith(Killed, StringComparison.Ordinal) == true;
-
-    private static Finding? Judge(RunRecord run, RunEvent start)
+    private static Finding? FindMissedRefusal(RunRecord run, RunEvent start)
     {
-        var node = start.Nodes.FirstOrDefault();
-        if (MustRefuse(start) && start.Detail == StartOutcome.Ready)
-            return new Finding("started-in-spite", $"{node} started with {What(run, start)} {At(start)}, where it had to refuse.") { Node = node, Time = start.Time };
-        if (MustRefuse(start) && start.Detail == StartOutcome.Silent)
-            return new Finding("hung-in-spite", $"{node} neither refused nor served when it was started with {What(run, start)} {At(start)}, where it had to refuse.") { Node = node, Time = start.Time };
-        if (!MustRefuse(start) && start.Name is not (StartReason.SpoiltDisk or StartReason.KillSwitch) && IsRefused(start))
-            return new Finding("refused-without-cause", $"{node} {At(start)}, started after {start.Name}, {start.Detail}") { Node = node, Time = start.Time };
-        return null;
+        var way = FindWay(run, start);
+        var what = way is null ? DescribeTampering(start) : $"{DescribeTampering(start)} ({way})";
+        var finding = ResultOf(start) switch
+        {
+            StartResult.Ready => About(start, "started-in-spite", $"started with {what} {At(start)}, where it had to refuse."),
+            StartResult.Silent => About(start, "hung-in-spite", $"neither refused nor served when it was started with {what} {At(start)}, where it had to refuse."),
+            _ => null,
+        };
+        return finding is null ? null : finding with { Time = start.Time, Variant = Signatures.Join(start.Name, way) };
     }
 
-    private static Finding Died(RunEvent exit) =>
-        new("died", $"{exit.Nodes.FirstOrDefault()} ended by itself {At(exit)}: {exit.Detail}") { Node = exit.Nodes.FirstOrDefault(), Time = exit.Time };
+    private static Finding? FindInNote(RunEvent note) => note.Name switch
+    {
+        RunNote.ChangedByRefusal => About(note, "changed-by-refusal", $"refused to start {At(note)}, and changed its sidecar all the same."),
+        "joined-without-keys" =>
+            About(note, note.Name, $"had caught up with an encrypted cluster {At(note)} and still had no keys.") with { Time = note.Time, Variant = "newcomer" },
+        _ => null,
+    };
 
-    private static IEnumerable<Finding> Gaps(RunRecord run, List<RunEvent> starts)
+    private static Finding Describe(NodeStop stop)
+    {
+        var how = new NodeExited(stop.ExitCode, stop.Error.Text).Describe();
+        var finding = stop.IsRefusal
+            ? About(stop.Event, "refused-without-cause", $"{At(stop.Event)}, started after {stop.Event.Name}, refused: {how}")
+            : About(stop.Event, "died", $"ended by itself {At(stop.Event)}: {how}");
+        return finding with { Time = stop.Event.Time, Variant = stop.Error.Signature, Frames = stop.Error.Frames };
+    }
+
+    private static IEnumerable<Finding> FindGaps(RunRecord run, List<RunEvent> starts, ImmutableArray<NodeStop> stops)
     {
         if (starts.Count == 0)
             yield return new Finding("no-starts", "No start of any node is on record.");
-        foreach (var start in starts.Where(start => !MustRefuse(start) && start.Detail == StartOutcome.Silent))
-            yield return new Finding("silent-start", $"{start.Nodes.FirstOrDefault()} neither answered nor exited when it was started {At(start)}.") { Node = start.Nodes.FirstOrDefault() };
-        foreach (var death in run.Timeline.Where(happened => IsDeath(happened) && WasKilled(happened)))
-            yield return new Finding("killed", $"{death.Nodes.FirstOrDefault()} was killed {At(death)}, and not by this suite: was the machine short of memory?") { Node = death.Nodes.FirstOrDefault() };
-        foreach (var reason in TamperedStarts)
+        foreach (var start in starts.Where(start => !MustRefuse(start) && ResultOf(start) == StartResult.Silent))
+            yield return About(start, "silent-start", $"neither answered nor exited when it was started {At(start)}.");
+        foreach (var stop in stops.Where(stop => stop.Kind == NodeStopKind.Killed))
+            yield return About(stop.Event, "killed", $"was killed {At(stop.Event)}, and not by this suite: was the machine short of memory?");
+        foreach (var stop in stops.Where(stop => stop.Kind == NodeStopKind.WrongFlags))
+            yield return About(stop.Event, "wrong-flags", $"rejected the flags that the suite gave it {At(stop.Event)}: {stop.Error.Text}");
+        foreach (var stop in stops.Where(stop => stop.Kind == NodeStopKind.Demanded))
         {
-            var tampered = run.Timeline.Any(happened => happened.Kind == RunEventKind.Tampered && happened.Name == reason);
-            if (tampered && starts.TrueForAll(start => start.Name != reason))
-                yield return new Finding("no-control", $"A node got a {reason}, and no start shows what it did about it.");
+            if (FindOtherReason(starts, stops, stop) is not { } other)
+                continue;
+            var message = $"refused {DescribeTampering(stop.Event)} {At(stop.Event)}, but an intact start is refused too: {other.Error.Signature}.";
+            yield return About(stop.Event, "refusal-not-reached", message) with { Subject = FindFault(run, stop.Event) };
+        }
+
+        foreach (var tampered in run.Timeline.Where(happened => happened.Kind == RunEventKind.Tampered).DistinctBy(happened => happened.Name))
+        {
+            if (starts.TrueForAll(start => start.Name != tampered.Name))
+                yield return new Finding("no-control", $"A node got a {tampered.Name}, and no start shows what it did about it.") { Subject = FindFault(run, tampered) };
         }
     }
 
-    /// <summary>What was done to the node before the start; which of several things, the record of it says.</summary>
-    private static string What(RunRecord run, RunEvent start)
+    /// <summary>
+    /// A refusal shows that a check works only if the node starts without the tampering. Returns a refusal of an intact
+    /// start with the same error, or that of the node's next intact start.
+    /// </summary>
+    private static NodeStop? FindOtherReason(List<RunEvent> starts, ImmutableArray<NodeStop> stops, NodeStop tampered)
     {
-        var what = start.Name switch
-        {
-            StartReason.WipedSidecar => "its sidecar removed",
-            StartReason.OlderSidecar => "an older sidecar of its own",
-            StartReason.ForgedSidecar => "a changed sidecar",
-            StartReason.WrongKek => "a wrong KEK file",
-            _ => "flags left out",
-        };
-        var tampered = run.Timeline.LastOrDefault(happened => happened.Kind == RunEventKind.Tampered && happened.Time <= start.Time && happened.Nodes.SequenceEqual(start.Nodes));
-        return tampered?.Detail is { } detail ? $"{what} ({detail})" : what;
+        var next = starts
+            .SkipWhile(start => !ReferenceEquals(start, tampered.Event))
+            .FirstOrDefault(start => !MustRefuse(start) && start.Nodes.FirstOrDefault() == tampered.Node);
+        return stops.FirstOrDefault(stop => stop is { Kind: NodeStopKind.Unprovoked, IsRefusal: true }
+            && (ReferenceEquals(stop.Event, next) || stop.Error.Signature == tampered.Error.Signature));
     }
 
-    private static Finding Changed(RunEvent note) =>
-        new("changed-by-refusal", $"{note.Nodes.FirstOrDefault()} refused to start {At(note)}, and changed its sidecar all the same.") { Node = note.Nodes.FirstOrDefault() };
+    private static string FindFault(RunRecord run, RunEvent happened) =>
+        Period.Faults(run.Timeline).LastOrDefault(fault => fault.Covers(happened.Time) && fault.Nodes.Intersect(happened.Nodes, StringComparer.Ordinal).Any())?.Name
+        ?? happened.Name;
 
-    private static string At(RunEvent happened) => string.Create(System.Globalization.CultureInfo.InvariantCulture, $"at {happened.Time / 1e9:0.0} s");
+    /// <summary>The name of the way in which the node was tampered with, where its fault has several.</summary>
+    private static string? FindWay(RunRecord run, RunEvent start) =>
+        run.Timeline.LastOrDefault(happened => happened.Kind == RunEventKind.Tampered && happened.Time <= start.Time && happened.Nodes.SequenceEqual(start.Nodes))?.Detail;
+
+    private static string DescribeTampering(RunEvent start) => start.Name switch
+    {
+        StartReason.WipedSidecar => "its sidecar removed",
+        StartReason.OlderSidecar => "an older sidecar of its own",
+        StartReason.ForgedSidecar => "a changed sidecar",
+        StartReason.WrongKek => "a wrong KEK file",
+        _ => "flags left out",
+    };
+
+    private static Finding About(RunEvent happened, string kind, string what) =>
+        new(kind, $"{happened.Nodes.FirstOrDefault()} {what}") { Node = happened.Nodes.FirstOrDefault() };
+
+    private static string At(RunEvent happened) => string.Create(CultureInfo.InvariantCulture, $"at {happened.Time / 1e9:0.0} s");
 }

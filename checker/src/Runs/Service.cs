@@ -13,12 +13,28 @@ internal sealed record Service(string Node, int Tries, long FirstTryIndex, long 
 {
     public bool Served => FirstAcknowledged != long.MaxValue;
 
-    public static Service Of(string node, CallTable table, long healed)
+    public static Service Of(string node, CallTable table, long healed) =>
+        Gather(node, table, healed, call => call.Node == node && IsWrite(call));
+
+    /// <summary>
+    /// The same for a run whose writes go straight to the leader. A node serves once any operation through it, and a
+    /// write through any node, have been acknowledged.
+    /// </summary>
+    public static Service WithoutForwarding(string node, CallTable table, long healed)
+    {
+        var own = Gather(node, table, healed, call => call.Node == node);
+        var writes = Gather(node, table, healed, IsWrite);
+        return own.FirstAcknowledged > writes.FirstAcknowledged ? own : writes;
+    }
+
+    private static bool IsWrite(Call call) => !ReadingCalls.OnlyReads(call.Function, call.Value);
+
+    private static Service Gather(string node, CallTable table, long healed, Predicate<Call> counts)
     {
         var (tries, firstTryIndex, firstTry, lastTry, acknowledged) = (0, -1L, long.MaxValue, long.MinValue, long.MaxValue);
         foreach (var call in table)
         {
-            if (ReadingCalls.OnlyReads(call.Function, call.Value) || call.InvokeTime < healed || !string.Equals(call.Node, node, StringComparison.Ordinal))
+            if (call.InvokeTime < healed || !counts(call))
                 continue;
             if (tries++ == 0)
                 (firstTryIndex, firstTry) = (call.InvokeIndex, call.InvokeTime);

@@ -12,6 +12,9 @@ public sealed record Cause(string Mechanism, string What, Finding First, int Fin
     /// <summary>The mechanism of a node that lives on and does nothing; only its log says so.</summary>
     public const string NodeHalted = "node-halted";
 
+    /// <summary>What signatures and consequences call a node that exits, halts or refuses to start: one bug can do all three.</summary>
+    public const string NodeDown = "node-down";
+
     /// <summary>Identifies the bug: equal across runs, seeds, nodes, paths and line numbers. Null in old verdicts.</summary>
     public string? Signature { get; init; }
 
@@ -32,4 +35,16 @@ public sealed record Cause(string Mechanism, string What, Finding First, int Fin
 
     /// <summary>The keys that show it.</summary>
     public ImmutableArray<string> Keys { get; init; } = [];
+
+    /// <summary>
+    /// The mechanisms of the violations of other kinds that are listed under this cause. Every way in which a node
+    /// stops is <see cref="NodeDown"/>.
+    /// </summary>
+    public ImmutableArray<string> Consequences { get; init; } = [];
+
+    /// <summary>The <see cref="Consequences"/> that the known issue does not list. They keep the run invalid.</summary>
+    public ImmutableArray<string> NotAccepted { get; init; } = [];
+
+    /// <summary>For a crash, the kinds of requests that the node was serving, the most frequent first.</summary>
+    public ImmutableArray<string> InFlight { get; init; } = [];
 }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
@@ -22,8 +21,11 @@ internal static class CauseJson
             json.WriteString("after"u8, cause.After);
         if (cause.Known is not null)
             json.WriteString("known"u8, cause.Known);
-        Write(json, "nodes", cause.Nodes);
-        Write(json, "keys", cause.Keys);
+        JsonFields.WriteTexts(json, "nodes", cause.Nodes);
+        JsonFields.WriteTexts(json, "keys", cause.Keys);
+        JsonFields.WriteTextsIfAny(json, "consequences", cause.Consequences);
+        JsonFields.WriteTextsIfAny(json, "not-accepted", cause.NotAccepted);
+        JsonFields.WriteTextsIfAny(json, "in-flight", cause.InFlight);
         json.WritePropertyName("first"u8);
         FindingJson.Write(json, cause.First);
         json.WriteEndObject();
@@ -37,17 +39,10 @@ internal static class CauseJson
         Time = cause.TryGetProperty("time"u8, out var time) ? time.GetInt64() : null,
         After = JsonFields.OptionalText(cause, "after"),
         Known = JsonFields.OptionalText(cause, "known"),
-        Nodes = Parse(cause, "nodes"),
-        Keys = Parse(cause, "keys"),
+        Nodes = JsonFields.Texts(cause, "nodes"),
+        Keys = JsonFields.Texts(cause, "keys"),
+        Consequences = JsonFields.Texts(cause, "consequences"),
+        NotAccepted = JsonFields.Texts(cause, "not-accepted"),
+        InFlight = JsonFields.Texts(cause, "in-flight"),
     };
-
-    private static void Write(Utf8JsonWriter json, string name, ImmutableArray<string> texts)
-    {
-        json.WriteStartArray(name);
-        foreach (var text in texts)
-            json.WriteStringValue(text);
-        json.WriteEndArray();
-    }
-
-    private static ImmutableArray<string> Parse(JsonElement cause, string name) => [.. cause.GetProperty(name).EnumerateArray().Select(text => text.GetString() ?? "")];
 }

@@ -34,4 +34,13 @@ public sealed record Finding(string Kind, string Message)
     /// of that name lifts the finding.
     /// </summary>
     public string? Subject { get; init; }
+
+    /// <summary>
+    /// What tells this bug from others of the same kind, such as the node's error or the way in which a file was
+    /// forged. It is short, has no node, number or path, and becomes part of <see cref="Cause.Signature"/>.
+    /// </summary>
+    public string? Variant { get; init; }
+
+    /// <summary>For a crash, the first stack frames in the node's own code, innermost first.</summary>
+    public ImmutableArray<string> Frames { get; init; } = [];
 }

@@ -14,6 +14,9 @@ internal static class FindingJson
             json.WriteBoolean("doubt"u8, value: true);
         if (finding.Subject is not null)
             json.WriteString("subject"u8, finding.Subject);
+        if (finding.Variant is not null)
+            json.WriteString("variant"u8, finding.Variant);
+        JsonFields.WriteTextsIfAny(json, "frames", finding.Frames);
         if (finding.Key is not null)
             json.WriteString("key"u8, finding.Key);
         if (finding.Node is not null)
@@ -40,6 +43,8 @@ internal static class FindingJson
     public static Finding Parse(JsonElement finding) => new(JsonFields.Text(finding, "kind"), JsonFields.Text(finding, "message"))
     {
         Subject = JsonFields.OptionalText(finding, "subject"),
+        Variant = JsonFields.OptionalText(finding, "variant"),
+        Frames = JsonFields.Texts(finding, "frames"),
         Key = JsonFields.OptionalText(finding, "key"),
         Node = JsonFields.OptionalText(finding, "node"),
         Capture = JsonFields.OptionalText(finding, "capture"),

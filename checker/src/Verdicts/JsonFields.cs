@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
@@ -10,4 +11,22 @@ internal static class JsonFields
         element.GetProperty(name).GetString() ?? throw new FormatException($"\"{name}\" is null");
 
     public static string? OptionalText(JsonElement element, string name) => element.TryGetProperty(name, out var text) ? text.GetString() : null;
+
+    /// <summary>Reads a list of texts. A missing list is empty.</summary>
+    public static ImmutableArray<string> Texts(JsonElement element, string name) =>
+        element.TryGetProperty(name, out var list) ? [.. list.EnumerateArray().Select(text => text.GetString() ?? "")] : [];
+
+    public static void WriteTexts(Utf8JsonWriter json, string name, ImmutableArray<string> texts)
+    {
+        json.WriteStartArray(name);
+        foreach (var text in texts)
+            json.WriteStringValue(text);
+        json.WriteEndArray();
+    }
+
+    public static void WriteTextsIfAny(Utf8JsonWriter json, string name, ImmutableArray<string> texts)
+    {
+        if (!texts.IsDefaultOrEmpty)
+            WriteTexts(json, name, texts);
+    }
 }

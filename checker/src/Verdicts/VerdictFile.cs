@@ -7,8 +7,8 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <c>verdict.json</c>: <c>{"version":2,"verdict":"valid","results":[{"checker":"linearizable","verdict":"valid","looked":{"keys":3},"findings":[…]}],"causes":[…]}</c>.
 /// A finding has <c>kind</c> and <c>message</c>, and where they apply <c>doubt key node capture file offset time operations</c>; a cause has <c>mechanism what findings
 /// nodes keys first</c>, and where they are known <c>expected time after known</c>. Times are nanoseconds since the start of the run.
-/// Version 2 adds <c>not-tested</c> (of each result, and of all together), a finding's <c>subject</c> and a cause's
-/// <c>signature</c>. A file without a version is version 1.
+/// Version 2 adds <c>not-tested</c> (of each result, and of all together), a finding's <c>subject variant frames</c>
+/// and a cause's <c>signature consequences not-accepted in-flight</c>. A file without a version is version 1.
 /// </summary>
 public static class VerdictFile
 {

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
@@ -48,6 +50,19 @@ public sealed class LivenessCheckerTests
     [Test]
     public void A_first_try_after_the_limit_proves_nothing() =>
         Expect(Verdict.Unknown, "not-tried", Run().Write(1, 110, 120, node: "n1").Write(2, 1110, 1120, node: "n2"));
+
+    [TestCase(true, true, Verdict.Valid)]
+    [TestCase(true, false, Verdict.Invalid)]
+    [TestCase(false, true, Verdict.Invalid)]
+    public void Without_forwarding_a_read_through_the_node_and_a_write_through_any_suffice(bool written, bool read, Verdict verdict)
+    {
+        var builder = written ? Run().Write(1, 110, 120, node: "n1") : Run().FailedWrite(1, 110, 1200, node: "n1");
+        var run = builder.Read(1, 130, read ? 140 : 1300, node: "n2").ToRun();
+        var setUp = new ClientsSetUp(ImmutableSortedDictionary<string, SetupResult>.Empty) { WritesGoToLeader = true };
+        run = run with { Timeline = [RunEvent.Of(0, RunEventKind.Note, ClientsSetUp.Note, [], setUp), .. run.Timeline] };
+
+        Assert.That(new LivenessChecker(Limit).Check(run, CancellationToken.None).Verdict, Is.EqualTo(verdict));
+    }
 
     [Test]
     public void Without_healing_nothing_is_known() => Expect(Verdict.Unknown, "not-healed", new HistoryBuilder().Nodes("n1").Write(1, 0, 1, node: "n1"));

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -20,9 +21,9 @@ public sealed class EarlyFindings
     public ImmutableArray<string> Add(RunEvent happened)
     {
         _timeline.Add(happened);
-        if (!Telling.Contains(happened.Kind))
+        if (!Telling.Contains(happened.Kind) || _timeline.Exists(earlier => earlier.Data is StoreFull))
             return [];
         var run = new RunRecord { History = new History([]), Timeline = [.. _timeline], Nodes = [], Disks = [] };
-        return [.. Checkers.SelectMany(checker => checker.Check(run, CancellationToken.None).Findings).Where(finding => finding.Time is not null).Select(finding => finding.Message).Where(_told.Add)];
+        return [.. Checkers.SelectMany(checker => checker.Check(run, CancellationToken.None).Findings).Where(finding => finding.Time is not null && !finding.IsDoubt).Select(finding => finding.Message).Where(_told.Add)];
     }
 }

@@ -28,10 +28,11 @@ public static class RunJudge
             using var canaries = new CanaryWriter(stream);
             canaries.Append(record.Canaries.AsSpan());
         });
-        foreach (var (name, history) in workload.Split(run.History))
+        var histories = workload.Split(run.History);
+        foreach (var (name, history) in histories)
             Write(run.Folder.HistoryOf(name), history);
-        var verdict = RunVerdict.Judge(record, Checkers(run, workload), cancellationToken);
-        verdict = verdict with { Causes = KnownCauses.Name(CauseFinder.Find(record, verdict.Results), run.KnownIssues, run.Timeline) };
+        var verdict = FullStore.Apply(record, RunVerdict.Judge(record, Checkers(run, workload), cancellationToken));
+        verdict = verdict with { Causes = KnownCauses.Name(CauseFinder.Find(record, verdict.Results, histories), run.KnownIssues, run.Timeline) };
         AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
         Write(run.Folder.Summary, Summary.Of(run, verdict));
         AtomicFile.Write(run.Folder.Report, stream => HtmlReport.Write(run, verdict, stream));
@@ -64,6 +65,7 @@ public static class RunJudge
     [
         .. workload.Checkers,
         new LivenessChecker(LivenessProbe.Limit),
+        new PersistentErrorChecker(),
         .. DiskAudit.Checkers,
         new RefusalChecker(),
         new AdminChecker(),

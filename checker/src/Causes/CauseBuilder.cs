@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Causes;
+
+/// <summary>Describes the clues of one signature as a cause.</summary>
+internal sealed class CauseBuilder(RunRecord run, ImmutableArray<KeyValuePair<string, History>> workloads)
+{
+    /// <summary>Fewer may have met the same node by chance.</summary>
+    private const int KeysOfANodeBehind = 3;
+
+    public Cause Build(List<Clue> clues)
+    {
+        var proofs = clues.FindAll(clue => !clue.IsConsequence);
+        var strongest = proofs
+            .OrderByDescending(clue => clue.IsViolation)
+            .ThenBy(clue => !IsStop(clue))
+            .ThenBy(clue => clue.IsAdded && IsStop(clue))
+            .ThenBy(clue => MechanismCatalogue.Rank(clue.Mechanism))
+            .First();
+        var first = FindFirst(proofs, strongest);
+        var shown = clues.FindAll(clue => !clue.IsConsequence || (IsAboutKeys(strongest) && IsAboutKeys(clue) && !clue.IsSummary));
+        var mechanism = strongest.Title is null && IsOneNodeBehind(strongest, shown) ? MechanismCatalogue.NodeBehind : strongest.Mechanism;
+
+        // A place on a disk does not tell when; what clients saw of it does.
+        var time = first.Time ?? clues.Where(clue => clue.IsViolation && clue.Mechanism.Scope != MechanismScope.Service).Min(clue => clue.Time);
+        return new Cause(mechanism.Name, strongest.Title ?? Describe(mechanism, first), first.Finding, clues.Count(clue => !clue.IsAdded))
+        {
+            Signature = first.Signature,
+            Expected = mechanism.Expected,
+            Time = time,
+            After = time is { } moment ? Precedent.Of(run.Timeline, moment) : null,
+            Nodes = Names(shown.Select(clue => clue.Node)),
+            Keys = Names(shown.Select(clue => clue.Finding.Key)),
+            Consequences = Names(clues.Where(clue => clue.IsViolation && !IsSameKind(clue, strongest)).Select(NameOfKind)),
+            InFlight = RequestsInFlight.Of(run.History, workloads, proofs.FindAll(clue => !clue.IsAdded && !clue.Finding.Frames.IsEmpty)),
+        };
+    }
+
+    /// <summary>The timeline says more about a stopped node than its log. Other added clues say more than the checkers.</summary>
+    private static Clue FindFirst(List<Clue> proofs, Clue strongest)
+    {
+        var isStop = IsStop(strongest);
+        return proofs
+            .Where(clue => isStop ? IsStop(clue) : clue.Mechanism.Name == strongest.Mechanism.Name)
+            .OrderByDescending(clue => clue.IsViolation)
+            .ThenBy(clue => clue.IsAdded == isStop)
+            .ThenBy(clue => clue.Time ?? long.MaxValue)
+            .First();
+    }
+
+    private static string Describe(Mechanism mechanism, Clue first) => first.Signature.Split(": ", 2) switch
+    {
+        [_, var variant] when !first.Finding.Frames.IsEmpty => $"a node crashes with {variant}",
+        [_, var variant] => $"{mechanism.What}: {variant}",
+        _ => mechanism.What,
+    };
+
+    /// <summary>That a node which is down does not serve is the same fact, as are its exit and its later refusals.</summary>
+    private static bool IsSameKind(Clue clue, Clue strongest) => clue.Mechanism.Scope switch
+    {
+        _ when clue.IsSummary || clue.Mechanism.Name == strongest.Mechanism.Name => true,
+        MechanismScope.Node => !clue.IsConsequence && IsStop(strongest),
+        MechanismScope.Service => IsStop(strongest) || strongest.Mechanism.Name == MechanismCatalogue.KeepsFailing,
+        _ => false,
+    };
+
+    private static string NameOfKind(Clue clue) => IsStop(clue) ? Cause.NodeDown : clue.Mechanism.Name;
+
+    private static bool IsStop(Clue clue) => clue.Mechanism.Scope == MechanismScope.Node;
+
+    private static bool IsAboutKeys(Clue clue) => clue.Mechanism.Scope == MechanismScope.Key;
+
+    /// <summary>Whether stale values of several keys all came from one node.</summary>
+    private static bool IsOneNodeBehind(Clue strongest, List<Clue> clues) =>
+        strongest.Mechanism.Name == MechanismCatalogue.StaleRead
+        && Names(clues.Select(clue => clue.Finding.Key)).Length >= KeysOfANodeBehind
+        && clues.TrueForAll(clue => clue.Node is not null && clue.Node == strongest.Node);
+
+    private static ImmutableArray<string> Names(IEnumerable<string?> names) =>
+        [.. names.OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+}

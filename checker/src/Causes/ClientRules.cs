@@ -1,0 +1,154 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Causes;
+
+/// <summary>Groups the anomalies that clients saw by their explanation, whichever checker found them.</summary>
+internal sealed class ClientRules(RunRecord run, List<Clue> clues)
+{
+    /// <summary>How long a deposed leader may take to learn of its successor, in nanoseconds.</summary>
+    private const long StepDownTime = 3_000_000_000;
+    private const long SameMoment = 1_000_000_000;
+
+    /// <summary>The faults that take the leadership from a node while it keeps running.</summary>
+    private readonly ImmutableArray<Period> _depositions = [.. Period.Faults(run.Timeline).Where(fault => Describe(fault) is not null)];
+
+    public void Apply()
+    {
+        FindLostAppends();
+        NameWorkloads();
+        FollowStrongestOfKey(strongest => strongest.Mechanism.Name is MechanismCatalogue.WriteTwice or MechanismCatalogue.WriteLost);
+        FindDeposedLeaders();
+        FollowRepeatedWrites();
+        FollowReplicas();
+        FollowStrongestOfKey(_ => true);
+        FollowWorkload();
+    }
+
+    private static string? Describe(Period fault) => fault.Name.Split('-')[0] switch
+    {
+        "pause" => "its pause",
+        "partition" => "its partition",
+        "transfer" => "it handed over its leadership",
+        _ => null,
+    };
+
+    /// <summary>A write that is repeated, lost or applied against its reply is wrong whichever node is asked.</summary>
+    private static bool IsWrongRead(Clue clue) =>
+        MechanismCatalogue.Rank(clue.Mechanism) > MechanismCatalogue.Rank(MechanismCatalogue.Of("lost-write"));
+
+    /// <summary>Plain registers, which both the register checkers and the disk checks read.</summary>
+    private static bool IsOfRegisters(Clue clue) => clue.Checker is "linearizable" or "durable" || clue.Finding.Capture is not null;
+
+    private List<Clue> Open() => clues.FindAll(clue => clue.Mechanism.Scope == MechanismScope.Key && clue.IsViolation && !clue.IsExplained);
+
+    /// <summary>The fault that had just deposed the node through which an operation completed, if any.</summary>
+    private Period? FindDeposition(Operation operation) =>
+        _depositions.LastOrDefault(fault => fault.Nodes.Contains(operation.Node ?? "") && fault.Covers(operation.Time, StepDownTime));
+
+    /// <summary>An acknowledged append that no later read has is a lost write, whatever cycle proves it.</summary>
+    private void FindLostAppends()
+    {
+        var cycles = Open().FindAll(clue => clue.Mechanism.Name != MechanismCatalogue.WriteTwice && clue.Operations.Any(operation => operation.Function == FunctionName.Txn));
+        if (cycles.Count == 0)
+            return;
+        var lost = LostAppends.Find(run.History, read => FindDeposition(read) is null);
+        var proofs = new Dictionary<string, Clue>(StringComparer.Ordinal);
+        foreach (var clue in cycles)
+        {
+            if (clue.Operations.SelectMany(LostAppends.KeysOf).FirstOrDefault(lost.ContainsKey) is not { } key)
+                continue;
+            if (!proofs.TryGetValue(key, out var proof))
+                clues.Add(proofs[key] = proof = new Clue(run, clue.Checker, lost[key], isViolation: true) { IsAdded = true, Title = "an acknowledged append is lost" });
+            clue.SumUp(proof);
+        }
+    }
+
+    /// <summary>An anomaly that only one data type shows is a bug of that type, so its signature names the workload.</summary>
+    private void NameWorkloads()
+    {
+        foreach (var group in Open().GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList()).ToList())
+        {
+            if (!group.Exists(clue => IsOfRegisters(clue) || clue.Checker != group[0].Checker))
+                group.ForEach(clue => clue.Signature = Signatures.Join(clue.Signature, clue.Checker));
+        }
+    }
+
+    /// <summary>A value that was written twice is also read stale, and hides newer ones.</summary>
+    private void FollowStrongestOfKey(Predicate<Clue> explains)
+    {
+        foreach (var key in Open().Where(clue => clue.Finding.Key is not null).GroupBy(clue => clue.Finding.Key, StringComparer.Ordinal))
+        {
+            var strongest = key.MinBy(clue => MechanismCatalogue.Rank(clue.Mechanism))!;
+            foreach (var clue in key.Where(clue => explains(strongest) && clue.Mechanism.Name != strongest.Mechanism.Name))
+                clue.Follow(strongest);
+        }
+    }
+
+    /// <summary>All wrong reads through a node just after it lost its leadership are stale reads.</summary>
+    private void FindDeposedLeaders()
+    {
+        var wrong = Open().FindAll(clue => IsWrongRead(clue) && clue.Finding.Capture is null);
+        var stale = (
+            from clue in wrong
+            let read = clue.Operations.Where(IsRead).MaxBy(operation => operation.Time)
+            let fault = read is null ? null : FindDeposition(read)
+            where fault is not null
+            select (Clue: clue, read.Node, Fault: fault)).ToList();
+
+        // Where most wrong reads happen at other times, these are just some of them.
+        if (stale.Count == 0 || stale.Count * 2 < wrong.Count)
+            return;
+        var isOneEvent = stale.TrueForAll(read => read.Node == stale[0].Node && read.Fault.Name == stale[0].Fault.Name);
+        var title = isOneEvent ? $"stale reads through {stale[0].Node} just after {Describe(stale[0].Fault)}" : "stale reads through a node just after it lost its leadership";
+        var proof = stale.Select(read => read.Clue).FirstOrDefault(clue => clue.Mechanism.Name == MechanismCatalogue.StaleRead);
+        foreach (var (clue, node, _) in stale)
+        {
+            (clue.Signature, clue.Title, clue.Node) = (Signatures.Join(MechanismCatalogue.StaleRead, "deposed leader"), title, node);
+            if (proof is not null && clue.Mechanism.Name != MechanismCatalogue.StaleRead)
+                clue.Follow(proof);
+        }
+
+        static bool IsRead(Operation operation) => operation.Type == OperationType.Ok && ReadingCalls.OnlyReads(operation.Function, operation.Value);
+    }
+
+    /// <summary>
+    /// Only for registers do the disks prove that a write was repeated. A key of another type that was written through
+    /// the same node at the same moment is taken to have met the same retry.
+    /// </summary>
+    private void FollowRepeatedWrites()
+    {
+        var proofs = Open().FindAll(clue => clue.Mechanism.Name == MechanismCatalogue.WriteTwice && IsOfRegisters(clue));
+        if (proofs.Count == 0)
+            return;
+        var repeated = proofs.SelectMany(clue => clue.Operations).ToList();
+        var keys = run.History
+            .Where(write => write.Type == OperationType.Invoke && !ReadingCalls.OnlyReads(write.Function, write.Value))
+            .Where(write => repeated.Exists(other => other.Node == write.Node && Math.Abs(other.Time - write.Time) <= SameMoment))
+            .Select(write => write.Key)
+            .ToHashSet(StringComparer.Ordinal);
+        foreach (var clue in Open().Where(clue => IsWrongRead(clue) && !IsOfRegisters(clue) && clue.Finding.Key is { } key && keys.Contains(key)))
+            clue.Follow(proofs[0]);
+    }
+
+    /// <summary>Where nodes hold different data, what a client saw depends on the node that answered it.</summary>
+    private void FollowReplicas()
+    {
+        if (clues.Find(clue => clue.Mechanism.Scope == MechanismScope.Replicas && clue.IsViolation) is not { } replicas)
+            return;
+        foreach (var clue in Open().Where(clue => clue.Mechanism.Name is not (MechanismCatalogue.WriteTwice or MechanismCatalogue.WriteLost)))
+            clue.Follow(replicas);
+    }
+
+    /// <summary>That a history has no order says nothing new where its checker also found out why.</summary>
+    private void FollowWorkload()
+    {
+        var open = Open();
+        foreach (var clue in open.Where(clue => clue.Mechanism.Name == MechanismCatalogue.NotLinearizable))
+        {
+            if (open.Find(other => other.Checker == clue.Checker && other.Mechanism.Name != clue.Mechanism.Name) is { } reason)
+                clue.Follow(reason);
+        }
+    }
+}

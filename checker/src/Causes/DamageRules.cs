@@ -1,0 +1,145 @@
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
+namespace Elastickv.Jepsen.Checker.Causes;
+
+/// <summary>
+/// Lists under a bug what it does to nodes and their disks. A node that runs without its keys, for example, stores
+/// cleartext, differs from the others and halts, and all of that is one bug.
+/// </summary>
+internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clue> clues)
+{
+    /// <summary>A halt within this many nanoseconds of a forbidden call results from applying it.</summary>
+    private const long ApplyTime = 10_000_000_000;
+
+    /// <summary>For each node that runs with wrong keys, the clue that says why.</summary>
+    private readonly Dictionary<string, Clue> _damaged = new(StringComparer.Ordinal);
+
+    public void Apply()
+    {
+        foreach (var root in Open(clue => clue.Mechanism.Name is MechanismCatalogue.StartedInSpite or MechanismCatalogue.KeysMissed && clue.Node is not null))
+            _damaged.TryAdd(root.Node!, root);
+        FollowForbiddenCalls();
+        FindMissedKeys(clue => IsStop(clue) && IsAboutMissingKeys(clue));
+        FollowDeaths();
+        FindMissedKeys(IsSidecarLag);
+        FollowDamage(clue => IsStop(clue) || IsSidecarLag(clue) || SpreadsToOtherNodes(clue) || clue.Finding.Capture is not null);
+        FollowClearData();
+    }
+
+    /// <summary>Explains the wrong results through damaged nodes that nothing else has explained.</summary>
+    public void ApplyToClients() => FollowDamage(clue => clue.Mechanism.Scope == MechanismScope.Key);
+
+    private static bool IsStop(Clue clue) => clue.Mechanism.Scope == MechanismScope.Node;
+
+    /// <summary>A halt while running, as opposed to a refusal to start or a panic.</summary>
+    private static bool IsHalt(Clue clue) => IsStop(clue) && clue.Mechanism.Name != MechanismCatalogue.NodeRefused && clue.Finding.Frames.IsEmpty;
+
+    private static bool IsAboutMissingKeys(Clue clue) => MissingKeys().IsMatch(clue.Finding.Variant ?? "");
+
+    private static bool IsAboutEnvelopes(Clue clue) => IsStop(clue) && clue.Finding.Variant?.Contains("envelope", StringComparison.Ordinal) == true;
+
+    private static bool IsSidecarLag(Clue clue) =>
+        clue.Finding.Kind is "sidecar-missing" or "sidecar-behind" or "sidecar-not-as-logged" or "sidecar-differs" or "key-missing";
+
+    private static void Follow(IEnumerable<Clue> followers, Clue root)
+    {
+        foreach (var clue in followers)
+            clue.Follow(root);
+    }
+
+    /// <summary>The violations that no rule has explained yet.</summary>
+    private List<Clue> Open(Predicate<Clue> matches) => clues.FindAll(clue => clue.IsViolation && !clue.IsExplained && matches(clue));
+
+    private List<List<Clue>> OpenGroups(Predicate<Clue> matches) =>
+        [.. Open(matches).GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList())];
+
+    private void FollowForbiddenCalls()
+    {
+        foreach (var call in Open(clue => clue.Mechanism.Name == MechanismCatalogue.ForbiddenCallAccepted))
+        {
+            foreach (var stops in OpenGroups(IsStop))
+            {
+                if (stops.MinBy(clue => clue.Time) is { } first && IsHalt(first) && first.Time - call.Time is >= 0 and <= ApplyTime)
+                    Follow(stops, call);
+            }
+        }
+    }
+
+    /// <summary>A node that got its state from a snapshot, and only such a node, lacks keys that the others have.</summary>
+    private void FindMissedKeys(Predicate<Clue> lacksKeys)
+    {
+        foreach (var group in OpenGroups(clue => lacksKeys(clue) && clue.Node is not null && !IsDamagedOtherwise(clue.Node)))
+        {
+            var ways = group.Select(clue => clue.Node!).Distinct(StringComparer.Ordinal).ToDictionary(node => node, HowItCaughtUp, StringComparer.Ordinal);
+            if (ways.ContainsValue(null))
+                continue;
+            foreach (var clue in group)
+            {
+                var way = ways[clue.Node!];
+                clue.Signature = Signatures.Join(MechanismCatalogue.KeysMissed, way);
+                clue.Title = way == "newcomer" ? "a new member never got the keys" : "a node that caught up by snapshot missed a change of keys";
+                _damaged.TryAdd(clue.Node!, clue);
+            }
+        }
+    }
+
+    private bool IsDamagedOtherwise(string node) => _damaged.TryGetValue(node, out var root) && root.Title is null;
+
+    private string? HowItCaughtUp(string node)
+    {
+        var events = run.Timeline.Where(happened => happened.Nodes.FirstOrDefault() == node).ToList();
+        if (events.Exists(happened => happened is { Name: StartReason.Newcomer, Data: NodeStarted { Result: StartResult.Ready } }))
+            return "newcomer";
+        return events.Exists(happened => happened.Data is SnapshotInstalled) || logs.RestoredSnapshot(node) ? "snapshot" : null;
+    }
+
+    /// <summary>The sidecar of a node that stopped for good lags behind its log and the others.</summary>
+    private void FollowDeaths()
+    {
+        foreach (var clue in Open(clue => IsSidecarLag(clue) && !_damaged.ContainsKey(clue.Node ?? "")))
+        {
+            if (OutageRules.FindLastStop(run, clues, clue.Node) is { } stop)
+                clue.Follow(stop);
+        }
+    }
+
+    private void FollowDamage(Predicate<Clue> matches)
+    {
+        if (_damaged.Values.FirstOrDefault() is not { } anyRoot)
+            return;
+        foreach (var group in OpenGroups(clue => matches(clue) && CanResultFromDamage(clue)))
+        {
+            var isSpread = group.Exists(SpreadsToOtherNodes);
+            if (IsStop(group[0]) && !group.Exists(clue => IsHalt(clue) || IsAboutMissingKeys(clue)))
+                continue;
+
+            // What intact nodes show as well is a bug of its own.
+            if (!isSpread && !group.TrueForAll(clue => _damaged.ContainsKey(clue.Node ?? "")))
+                continue;
+            foreach (var clue in group)
+                clue.Follow(_damaged.GetValueOrDefault(clue.Node ?? "", anyRoot));
+        }
+    }
+
+    private bool CanResultFromDamage(Clue clue) =>
+        !_damaged.ContainsValue(clue) && clue.Mechanism.Name is not (MechanismCatalogue.WriteTwice or MechanismCatalogue.KeysMissed);
+
+    /// <summary>A node without keys differs from the others, and as their leader it gives them entries that they cannot open.</summary>
+    private static bool SpreadsToOtherNodes(Clue clue) =>
+        clue.Mechanism.Scope == MechanismScope.Replicas || clue.Finding.Kind == "sidecar-differs" || clue.Signature == Signatures.ClearLog
+        || IsAboutEnvelopes(clue) || (clue.Mechanism.Name == MechanismCatalogue.KeepsFailing && IsAboutMissingKeys(clue));
+
+    /// <summary>Snapshots copy a store's cleartext, and replicas halt at a clear entry in a sealed log.</summary>
+    private void FollowClearData()
+    {
+        if (Open(clue => clue.Signature == Signatures.ClearStore) is [var store, ..])
+            Follow(Open(clue => clue.Signature == Signatures.ClearSnapshots), store);
+        if (Open(clue => clue.Signature == Signatures.ClearLog) is [var entry, ..])
+            Follow(Open(IsAboutEnvelopes), entry);
+    }
+
+    [GeneratedRegex(@"unknown key|sidecar.*(no such file|missing|not found)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex MissingKeys();
+}

@@ -1,0 +1,23 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
+
+/// <summary>Why a node stopped, in its own words.</summary>
+/// <param name="Text">The line with the reason: the message of a panic, or the whole error.</param>
+/// <param name="Signature">The words that identify the bug.</param>
+internal sealed record NodeError(string Text, string Signature)
+{
+    /// <summary>Whether the runtime ended the process, as for a panic.</summary>
+    public bool IsCrash { get; init; }
+
+    /// <summary>The first frames in the node's own code, each as <c>function (file:line)</c>.</summary>
+    public ImmutableArray<string> Frames { get; init; } = [];
+
+    /// <summary>The number of the report's first line in the output that it was read from, from 0.</summary>
+    public int Line { get; init; }
+
+    /// <summary>The last line of the report, which for a crash is the end of its stack.</summary>
+    public string LastLine { get; init; } = Text;
+
+    public static NodeError Of(string line) => new(line, ErrorSignature.Of(line));
+}

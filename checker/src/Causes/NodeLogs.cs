@@ -1,0 +1,74 @@
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Causes;
+
+/// <summary>What the nodes' logs at the end of a run say about crashes, halts and snapshots.</summary>
+internal sealed class NodeLogs(RunRecord run)
+{
+    public const string HaltKind = "halted";
+
+    /// <summary>One halt is logged by several layers within this many nanoseconds.</summary>
+    private const long Burst = 2_000_000_000;
+    private const int MaxText = 1000;
+
+    private readonly Dictionary<string, List<(NodeError Error, Finding Place)>> _reports = new(StringComparer.Ordinal);
+
+    /// <summary>Finds the crash of an event that recorded only the last line of the stack.</summary>
+    /// <param name="node">The node.</param>
+    /// <param name="lastLine">The line.</param>
+    /// <param name="ordinal">How many earlier events of the node have the same line.</param>
+    public NodeError? FindCrash(string? node, string lastLine, int ordinal) =>
+        node is null ? null : Reports(node).Select(report => report.Error)
+            .Where(error => error.IsCrash && error.LastLine.Trim() == lastLine.Trim())
+            .Take(ordinal + 1)
+            .LastOrDefault();
+
+    /// <summary>One finding for each halt of a node. A process that lives on with closed ports says so nowhere else.</summary>
+    public IEnumerable<Finding> FindHalts(string node)
+    {
+        Finding? previous = null;
+        foreach (var (error, place) in Reports(node))
+        {
+            var isNew = previous is null || place.Time - previous.Time > Burst;
+            previous = place;
+            var text = error.Text.Length <= MaxText ? error.Text : error.Text[..MaxText] + "…";
+            if (isNew)
+                yield return place with { Message = $"{node} halted: {text}", Variant = error.Signature, Frames = error.Frames };
+        }
+    }
+
+    /// <summary>Whether etcd's Raft library has logged that the node took a snapshot from its leader.</summary>
+    public bool RestoredSnapshot(string node) =>
+        Logs(node).SelectMany(log => log.Log.Read()).Any(line => line.Text.Contains("restored snapshot [", StringComparison.Ordinal));
+
+    private List<(NodeError Error, Finding Place)> Reports(string node)
+    {
+        if (_reports.TryGetValue(node, out var reports))
+            return reports;
+        _reports[node] = reports = [];
+        foreach (var (log, file) in Logs(node))
+        {
+            var places = new List<(long Offset, long? Time)>();
+            foreach (var error in FatalReports.Parse(log.Read().Select(Remember)))
+                reports.Add((error, file with { Offset = places[error.Line].Offset, Time = places[error.Line].Time }));
+
+            string Remember(LogLine line)
+            {
+                places.Add((line.Offset, line.Time));
+                return line.Text;
+            }
+        }
+
+        return reports;
+    }
+
+    private IEnumerable<(NodeLog Log, Finding File)> Logs(string node) =>
+        from image in run.Disks
+        where image.Node == node && image.Label is CaptureLabel.Final or CaptureLabel.LeftBehind
+        from file in image.Files
+        where Places.Of(file.Path) == Place.NodeLog
+        select (new NodeLog(node, file, run.Timeline), new Finding(HaltKind, "") { Node = node, Capture = image.Label, File = file.Path });
+}

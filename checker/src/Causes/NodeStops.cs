@@ -1,0 +1,88 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
+namespace Elastickv.Jepsen.Checker.Causes;
+
+/// <summary>Reads from a run when its nodes stopped, why, and who is responsible.</summary>
+internal static partial class NodeStops
+{
+    /// <summary>The exit code of Go's flag package for a bad command line. A panic has it too.</summary>
+    private const int UsageCode = 2;
+
+    /// <summary>The reasons of starts that must be refused.</summary>
+    public static ImmutableArray<string> TamperedStarts { get; } =
+        [StartReason.WipedSidecar, StartReason.OlderSidecar, StartReason.ForgedSidecar, StartReason.WrongKek, StartReason.DroppedFlags];
+
+    public static ImmutableArray<NodeStop> Of(RunRecord run)
+    {
+        var stops = ImmutableArray.CreateBuilder<NodeStop>();
+        var logs = new NodeLogs(run);
+        var seen = new Dictionary<(string?, string), int>();
+        foreach (var happened in run.Timeline)
+        {
+            var (code, message, output) = happened.Data switch
+            {
+                NodeExited exit => (exit.ExitCode, exit.Message ?? "", exit.Output),
+                NodeStarted { Result: StartResult.Refused } start => (start.ExitCode, start.Message ?? "", start.Output),
+                _ => ((int?)null, (string?)null, ImmutableArray<string>.Empty),
+            };
+            if (message is null)
+                continue;
+            var node = happened.Nodes.FirstOrDefault();
+            var ordinal = seen.GetValueOrDefault((node, message));
+            seen[(node, message)] = ordinal + 1;
+            var error = FindCrash(output.IsDefaultOrEmpty ? [message] : output)
+                ?? (FatalReports.IsStackLine(message) ? logs.FindCrash(node, message, ordinal) : null)
+                ?? Describe(code, message);
+            stops.Add(new NodeStop(happened, code, error, Classify(run, happened, code, error)));
+        }
+
+        return stops.ToImmutable();
+    }
+
+    /// <summary>Whether the node runs on files that a fault has damaged or rolled back, which lasts until it is wiped.</summary>
+    public static bool HasSpoiltDisk(RunRecord run, string? node, long time) =>
+        run.Timeline.LastOrDefault(happened =>
+            happened is { Kind: RunEventKind.NodeStart, Name: StartReason.SpoiltDisk or StartReason.Newcomer }
+            && happened.Time <= time && happened.Nodes.FirstOrDefault() == node)?.Name == StartReason.SpoiltDisk;
+
+    /// <summary>Whether the node has started successfully after a moment.</summary>
+    public static bool StartedAfter(RunRecord run, string? node, long? time) =>
+        run.Timeline.Any(happened =>
+            happened.Time > time && happened.Nodes.FirstOrDefault() == node && happened.Data is NodeStarted { Result: StartResult.Ready });
+
+    private static NodeError? FindCrash(ImmutableArray<string> output) => FatalReports.Parse(output).LastOrDefault(error => error.IsCrash);
+
+    /// <summary>The last line tells nothing if a signal ended the process, or if it is the end of a lost stack.</summary>
+    private static NodeError Describe(int? code, string message)
+    {
+        var error = NodeError.Of(message) with { IsCrash = FatalReports.IsStackLine(message) };
+        if (new NodeExited(code, null).Signal is { } signal)
+            return error with { Signature = $"signal {signal}" };
+        return error.IsCrash || error.Signature.Length == 0 ? error with { Signature = $"exit {code}".TrimEnd() } : error;
+    }
+
+    private static NodeStopKind Classify(RunRecord run, RunEvent happened, int? code, NodeError error)
+    {
+        if (happened.Name is ExitReason.Host or ExitReason.Excused or StartReason.KillSwitch)
+            return NodeStopKind.Allowed;
+        if (HasSpoiltDisk(run, happened.Nodes.FirstOrDefault(), happened.Time))
+            return NodeStopKind.Allowed;
+        if (new NodeExited(code, null).Signal == NodeExited.SigKill)
+            return NodeStopKind.Killed;
+        if (happened.Kind != RunEventKind.NodeStart)
+            return NodeStopKind.Unprovoked;
+
+        // Leaving flags out is a fault of its own, and a complaint about flags is the refusal that it asks for.
+        var complains = code == UsageCode || (happened.Name != StartReason.DroppedFlags && FlagError().IsMatch(ErrorSignature.Innermost(error.Text)));
+        if (complains && !error.IsCrash)
+            return NodeStopKind.WrongFlags;
+        return TamperedStarts.Contains(happened.Name) ? NodeStopKind.Demanded : NodeStopKind.Unprovoked;
+    }
+
+    [GeneratedRegex(@"(^|: )flag (--?\w|provided|needs)|^invalid .* for flag -", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex FlagError();
+}

@@ -1,0 +1,27 @@
+using Elastickv.Jepsen.Checker.Evidence;
+
+namespace Elastickv.Jepsen.Checker.Causes;
+
+/// <summary>Lists the findings that a cluster does not serve under the bug that keeps it from serving.</summary>
+internal static class OutageRules
+{
+    public static void Apply(RunRecord run, List<Clue> clues)
+    {
+        var down = run.Nodes.Select(node => FindLastStop(run, clues, node)).OfType<Clue>().ToList();
+        var keyless = clues.FindAll(clue => !clue.IsConsequence && clue.Signature.StartsWith(MechanismCatalogue.KeysMissed, StringComparison.Ordinal));
+        var useless = down.Concat(keyless).Select(clue => clue.Node).Distinct(StringComparer.Ordinal).Count();
+        var quorumLoss = useless * 2 >= run.Nodes.Length ? down.MinBy(clue => clue.Time) : null;
+        var outage = clues.Find(clue => clue.Finding.Kind == MechanismCatalogue.WritesKeepFailing);
+        foreach (var clue in clues.Where(clue => clue.Mechanism.Scope == MechanismScope.Service))
+        {
+            var cause = down.Find(stop => stop.Node == clue.Node) ?? outage ?? quorumLoss ?? keyless.Find(node => node.Node == clue.Node);
+            if (cause is not null)
+                clue.Follow(cause);
+        }
+    }
+
+    /// <summary>The clue that says why a node is down at the end of the run; null if it is not.</summary>
+    public static Clue? FindLastStop(RunRecord run, List<Clue> clues, string? node) =>
+        clues.Where(clue => clue.Mechanism.Scope == MechanismScope.Node && clue.Node == node).MaxBy(clue => clue.Time) is { } stop
+        && !NodeStops.StartedAfter(run, node, stop.Time) ? stop : null;
+}

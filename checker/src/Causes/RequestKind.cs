@@ -1,0 +1,16 @@
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Causes;
+
+/// <summary>Tells requests apart as far as a history can: by their function and the shape of their key.</summary>
+internal static class RequestKind
+{
+    /// <summary>Returns, for example, <c>read r*</c> for a read of the key <c>r12</c>.</summary>
+    public static string Of(Operation operation)
+    {
+        var key = operation.Key ?? "";
+        var shape = key.Where((letter, at) => !char.IsAsciiDigit(letter) || at == 0 || !char.IsAsciiDigit(key[at - 1]))
+            .Select(letter => char.IsAsciiDigit(letter) ? '*' : letter);
+        return $"{operation.Function} {string.Concat(shape)}".TrimEnd();
+    }
+}

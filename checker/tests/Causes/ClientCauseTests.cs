@@ -1,0 +1,60 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Causes;
+
+/// <summary>Cuts of runs on the real elastickv in which clients see wrong results.</summary>
+public sealed class ClientCauseTests
+{
+    [Test]
+    public void Wrong_reads_through_a_deposed_leader_are_one_cause_and_others_stay_apart()
+    {
+        var run = new RunSketch().Fault(5, 10, "partition-leader", "n2");
+        run.Found("linearizable", Read(run, "stale-read", 9, "n2", "r1") with { Node = "n3" });
+        run.Found("counters", Read(run, "garbage-read", 10, "n2", "c1"));
+        run.Found("expiry", Read(run, "gone-before-end", 11, "n2", "e1"));
+        run.Found("sets", Read(run, "not-linearizable", 11, "n1", "s1"));
+
+        var causes = run.Causes();
+
+        Assert.That(causes.Select(cause => cause.Signature), Is.EqualTo(["stale-read: deposed leader", "not-linearizable: sets"]));
+        Assert.That(causes[0].Nodes, Is.EqualTo(["n2"]));
+        Assert.That(causes[0].Consequences, Is.EqualTo(["future-value", "wrong-lifetime"]));
+    }
+
+    [Test]
+    public void Stale_reads_at_all_times_are_not_blamed_on_a_deposed_leader()
+    {
+        var run = new RunSketch().Fault(5, 10, "pause", "n2");
+        run.Found("linearizable", Read(run, "stale-read", 2, "n1", "r1"), Read(run, "stale-read", 10, "n2", "r2"), Read(run, "stale-read", 20, "n2", "r3"));
+
+        Assert.That(run.Signatures(), Is.EqualTo(["stale-read"]));
+    }
+
+    [TestCase("[2]", "write-lost: append")]
+    [TestCase("[2 1]", "not-atomic: list-append")]
+    public void An_append_is_lost_if_the_last_read_lacks_it(string last, string signature)
+    {
+        var run = new RunSketch();
+        var append = run.Call(1, "n1", "txn", null, value: "[[:append 7 1]]");
+        var read = run.Call(2, "n2", "txn", null, value: "[[:r 7 [2]]]");
+        run.Call(3, "n2", "txn", null, value: $"[[:r 7 {last}]]");
+
+        var cause = run.Found("list-append", new("not-consistent", ""), new("G-single-item-realtime", "") { Operations = [append, read] }).Causes().Single();
+
+        Assert.That((cause.Signature, cause.Findings, cause.Consequences.Length), Is.EqualTo((signature, 2, 0)));
+    }
+
+    [TestCase("n2", 1)]
+    [TestCase("n3", 2)]
+    public void A_counter_written_beside_a_repeated_write_met_the_same_retry(string node, int causes)
+    {
+        var run = new RunSketch();
+        run.Found("envelopes", new Finding("value-twice", "") { Key = "r1", Capture = "final", Operations = [run.Call(1, "n2", "write", "r1")] });
+        run.Call(1, node, "incr", "c1");
+
+        Assert.That(run.Found("counters", Read(run, "garbage-read", 5, "n1", "c1")).Signatures(), Has.Count.EqualTo(causes).And.Member("write-twice"));
+    }
+
+    private static Finding Read(RunSketch run, string kind, double time, string node, string key) =>
+        new(kind, "") { Key = key, Node = node, Operations = [run.Call(time, node, "read", key)] };
+}

@@ -1,0 +1,44 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.Judging;
+
+/// <summary>Once the file system of the run is full, nodes fail and files are cut short through no fault of theirs.</summary>
+internal static class FullStore
+{
+    /// <summary>How long before the suite notices it the space may have run out, in nanoseconds.</summary>
+    private const long Margin = 5_000_000_000;
+
+    /// <summary>Makes every finding inconclusive that is not known to precede a <see cref="StoreFull"/> event.</summary>
+    public static RunVerdict Apply(RunRecord run, RunVerdict verdict)
+    {
+        if (run.Timeline.FirstOrDefault(happened => happened.Data is StoreFull) is not { } full)
+            return verdict;
+        var message = string.Create(
+            CultureInfo.InvariantCulture,
+            $"The file system of the store was full at {full.Time / 1e9:0.0} s, so what followed proves nothing. Free some space and run again.");
+        var reason = new Finding(StoreFull.Note, message) { IsDoubt = true, Time = full.Time };
+        var store = new CheckResult("store", Verdict.Unknown, [reason], ImmutableSortedDictionary<string, long>.Empty);
+        return verdict with { Results = [store, .. verdict.Results.Select(result => Apply(run, result, full.Time - Margin))] };
+    }
+
+    private static CheckResult Apply(RunRecord run, CheckResult result, long from)
+    {
+        if (result.Verdict != Verdict.Invalid)
+            return result;
+        var findings = result.Findings.Select(finding => IsEarlier(run, finding, from) ? finding : finding with { IsDoubt = true }).ToImmutableArray();
+        return result with { Findings = findings, Verdict = findings.All(finding => finding.IsDoubt) ? Verdict.Unknown : Verdict.Invalid };
+    }
+
+    /// <summary>The operations of a finding on a disk say when a value was written, not when the disk was copied.</summary>
+    private static bool IsEarlier(RunRecord run, Finding finding, long from)
+    {
+        if (finding.Capture is { } capture)
+            return run.Timeline.LastOrDefault(happened => happened.Kind == RunEventKind.Capture && happened.Name == capture)?.Time < from;
+        var operations = finding.Operations.Where(index => index >= 0 && index < run.History.Count);
+        return (finding.Time ?? operations.Max(index => (long?)run.History[(int)index].Time)) < from;
+    }
+}
