@@ -71,6 +71,17 @@ public sealed partial class DefectCatalogueTests
     }
 
     [Test]
+    public void Every_defect_can_be_planted_on_top_of_all_upstream_bugs()
+    {
+        foreach (var defect in DefectCatalogue.All)
+            Assert.That(() => DefectCatalogue.Plant(["upstream", defect.Name]), Throws.Nothing, defect.Name);
+    }
+
+    [Test]
+    public void A_number_plants_its_bug_alone() =>
+        Assert.That(Seam.ChangedIn(DefectCatalogue.Plant(["u-04"])).Select(seam => seam.Name), Is.EqualTo(["Start.CheckGap"]));
+
+    [Test]
     public void The_environment_adds_defects_to_those_of_the_flag()
     {
         var options = NodeOptionsReader.Read(

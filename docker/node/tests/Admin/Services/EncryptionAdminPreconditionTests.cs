@@ -178,8 +178,8 @@ public sealed class EncryptionAdminPreconditionTests
     {
         using FakeCluster cluster = await BootstrappedAsync();
         var gate = new TaskCompletionSource();
-        cluster.BeforeApply = _ => gate.Task;
-        using var deadline = new CancellationTokenSource(TimeSpan.FromMilliseconds(20));
+        using var deadline = new CancellationTokenSource();
+        cluster.BeforeApply = _ => Task.WhenAll(deadline.CancelAsync(), gate.Task);
         await Assert.ThrowsAsync(Is.InstanceOf<OperationCanceledException>(), () => cluster.Service.RotateDekAsync(cluster.Rotate(3), deadline.Token));
 
         // The same id with another key: judged before the first is applied it would halt every replica.

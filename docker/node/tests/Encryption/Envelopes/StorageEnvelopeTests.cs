@@ -80,6 +80,21 @@ public sealed class StorageEnvelopeTests
         });
     }
 
+    [TestCase(1, TestName = "Compressed_value_of_the_first_release_opens")]
+    [TestCase(2, TestName = "Compressed_value_of_version_2_opens")]
+    public void Compressed_value_opens(byte version)
+    {
+        byte[] prefix = [version, 1, 1, 2, 3, 4];
+        var (nonce, ciphertext, tag) = (new byte[12], new byte[5], new byte[16]);
+        using var cipher = new AesGcm(Dek, tag.Length);
+        cipher.Encrypt(nonce, "value"u8, ciphertext, tag, [.. prefix, .. Header, .. RowKey]);
+        byte[] envelope = [.. prefix, .. nonce, .. ciphertext, .. tag];
+
+        Assert.That(StorageEnvelope.Open(_keys, Header, RowKey, envelope, out var compressed), Is.EqualTo("value"u8.ToArray()));
+        Assert.That(compressed, Is.True);
+        Assert.That(StorageEnvelope.IsRebadged(_keys, 0x0203040506070809, RowKey, envelope), Is.True);
+    }
+
     [Test]
     public void Recognises_an_envelope_whose_state_bits_were_cleared()
     {

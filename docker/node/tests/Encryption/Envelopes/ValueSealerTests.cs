@@ -53,9 +53,11 @@ public sealed class ValueSealerTests
         Assert.Multiple(() =>
         {
             Assert.That(fromRandom, Has.Length.EqualTo(434));
-            Assert.That(fromRandom[1], Is.Zero);
+            Assert.That(fromRandom[..2], Is.EqualTo(new byte[] { 1, 0 }));
             Assert.That(fromText, Has.Length.LessThan(300));
-            Assert.That(fromText[1], Is.EqualTo(1));
+            Assert.That(fromText[..2], Is.EqualTo(new byte[] { 2, 1 }));
+            Assert.That(Seal(sealer, new byte[31])[..2], Is.EqualTo(new byte[] { 1, 0 }), "too short to be compressed");
+            Assert.That(Seal(sealer, new byte[32])[..2], Is.EqualTo(new byte[] { 2, 1 }));
             Assert.That(sealer.Open(Header, RowKey, fromText), Is.EqualTo(text));
             Assert.That(Sealer(compress: false).Open(Header, RowKey, fromText), Is.EqualTo(text), "any node reads it");
         });

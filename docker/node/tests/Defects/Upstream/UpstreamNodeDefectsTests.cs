@@ -1,0 +1,225 @@
+using Elastickv.Node.Admin.Client;
+using Elastickv.Node.Configuration;
+using Elastickv.Node.Consensus;
+using Elastickv.Node.Defects;
+using Elastickv.Node.Encryption.Keys;
+using Elastickv.Node.Encryption.Sidecars;
+using Elastickv.Node.Hosting.Startup;
+using Elastickv.Node.Hosting.Upstream;
+using Elastickv.Node.StateMachine;
+using Elastickv.Node.StateMachine.Writers;
+using Elastickv.Node.Tests.Hosting.Clusters;
+using Elastickv.Node.Tests.Hosting.Upstream;
+using Elastickv.Node.Transport.Rpc;
+using Elastickv.Node.Wal;
+using Elastickv.Proto;
+using Google.Protobuf;
+
+namespace Elastickv.Node.Tests.Defects.Upstream;
+
+/// <summary>Each bug shows on its trigger, with the recorded text, and not without it.</summary>
+public sealed class UpstreamNodeDefectsTests
+{
+    private TestCluster _cluster = null!;
+    private RolloutClient _rollout = null!;
+    private MembershipClient _members = null!;
+
+    [TearDown]
+    public async Task Stop()
+    {
+        _rollout.Dispose();
+        _members.Dispose();
+        await _cluster.DisposeAsync();
+    }
+
+    [TestCase("U-04", 1)]
+    [TestCase("U-04,U-16", 2)]
+    public async Task Restart_is_refused_once_a_membership_change_has_compacted_the_log(string defects, int epoch)
+    {
+        await BootstrapAsync(defects);
+        await RestartAsync();
+        await _cluster.StartAsync(1);
+        await _members.AddLearnerAsync(1);
+
+        Assert.That(await RefusalAsync(), Is.EqualTo(Transcripts.ExitLine("restart-after-compaction")));
+        Assert.That(_rollout.Sidecar(0).Keys[1].LocalEpoch, Is.EqualTo(epoch), "only with U-16 does the refusal raise it");
+    }
+
+    [Test]
+    public async Task Restart_is_refused_without_a_write_since_the_bootstrap()
+    {
+        await BootstrapAsync("U-05");
+
+        Assert.That(await RefusalAsync(), Is.EqualTo(Transcripts.ExitLine("restarts-without-writes-after-bootstrap")));
+    }
+
+    [Test]
+    public async Task Third_restart_without_a_write_is_refused_after_the_cutover()
+    {
+        await BootstrapAsync("U-05");
+        await _cluster.SetAsync("k", "v");
+        await _rollout.EnableStorageAsync();
+        for (var epoch = 1U; epoch <= 2; epoch++)
+        {
+            await RestartAsync();
+            await TestCluster.UntilAsync(() => _rollout.Registered("n1", 1) == epoch, "a registration");
+        }
+
+        Assert.That(await RefusalAsync(), Is.EqualTo(Transcripts.ExitLine("restarts-without-writes-after-cutover")));
+    }
+
+    [Test]
+    public async Task Restart_is_refused_without_a_row_under_the_new_storage_key()
+    {
+        await BootstrapAsync("U-06");
+        await _rollout.EnableStorageAsync();
+        await RestartAsync();
+        await _cluster.StopAsync(0);
+        var sidecar = _rollout.Sidecar(0);
+        new SidecarFile(_cluster.SidecarPath(0)).Write(
+            sidecar.WithKey(3, sidecar.Keys[1] with { Binding = [] }).WithActive(Purpose.Storage, 3));
+
+        var refusal = await Assert.ThrowsAsync<RefusalException>(() => _cluster.StartAsync(0));
+
+        Assert.That(refusal!.Message, Does.Contain("writer-registry has no row for full_node_id=0x8b37b07b558d4c0 dek_id=3"));
+    }
+
+    [Test]
+    public async Task Failed_cutover_marker_shuts_out_writes_until_a_cutover_succeeds()
+    {
+        await BootstrapAsync("U-09");
+        var group = _cluster[0].Consensus;
+        await Assert.ThrowsAsync<NotLeaderException>(
+            () => group.ProposeAsync(ReplicatedState.EncodeCeiling(0), ProposalKind.Marker, CancellationToken.None, leadTerm: 99));
+
+        await Assert.ThrowsAsync<CutoverInProgressException>(
+            () => group.ProposeAsync(ClusterClient.Set("k", "v"), ProposalKind.User, CancellationToken.None));
+        await _rollout.EnableRaftAsync();
+        Assert.That((await _cluster.SetAsync("k", "v")).Index, Is.GreaterThan(_rollout.Sidecar(0).RaftEnvelopeCutoverIndex));
+    }
+
+    [Test]
+    public async Task Second_bootstrap_halts_the_node_now_and_at_its_next_start()
+    {
+        const string Reason = "raftengine/etcd: FSM-requested apply halt: kv/fsm: apply bootstrap: applier: cluster already "
+            + "bootstrapped with different wrapped DEK material at the same DEK IDs — use rotate-dek: encryption: FSM apply "
+            + "failed; halting apply (see design §6.3)";
+        await BootstrapAsync("upstream");
+        var kek = KekFile.Load(_cluster.KekFile());
+        var request = new BootstrapEncryptionRequest
+        {
+            StorageDekId = 1,
+            RaftDekId = 2,
+            WrappedStorageDek = ByteString.CopyFrom(NewKey.Wrap(kek)),
+            WrappedRaftDek = ByteString.CopyFrom(NewKey.Wrap(kek)),
+            WriterBatch = { new WriterRegistryEntry { FullNodeId = NodeIdentity.Of("n1").FullId } },
+        };
+        using var rpc = new RpcClient();
+        var admin = new EncryptionAdminClient(rpc, _cluster.Address(0), TimeSpan.FromSeconds(20));
+        await Assert.ThrowsAsync<RpcException>(() => admin.BootstrapAsync(request, CancellationToken.None));
+
+        Assert.That(await LastLineAsync(0), Is.EqualTo($"failed to serve: raft group 1 engine stopped: {Reason}"));
+        Assert.That(await RefusalAsync(), Is.EqualTo(Transcripts.Normalize($"failed to start raft group 1: {Reason}")));
+    }
+
+    [Test]
+    public async Task Node_without_its_sidecar_starts_and_stores_values_in_clear()
+    {
+        await BootstrapAsync("U-12");
+        await _rollout.EnableStorageAsync();
+        await _cluster.SetAsync("k", "sealed");
+        await _cluster.StopAsync(0);
+        File.Delete(_cluster.SidecarPath(0));
+        await _cluster.StartAsync(0);
+        await _cluster.SetAsync("k", "clear");
+        await _cluster.StopAsync(0);
+
+        Assert.That(_cluster.Audit(0).ClearValues, Is.Positive);
+    }
+
+    [Test]
+    public async Task Newcomer_gets_no_keys_and_halts_at_the_storage_cutover()
+    {
+        await BootstrapAsync("U-18");
+        await _cluster.StartAsync(1);
+        await _members.AddLearnerAsync(1);
+        await _cluster.AppliedEverywhereAsync((await _cluster.SetAsync("k", "v")).Index);
+        Assert.That(_rollout.FindSidecar(1), Is.Null);
+
+        await _rollout.EnableStorageAsync();
+
+        Assert.That(await LastLineAsync(1), Does.Contain("applier: read sidecar for enable-storage-envelope: "));
+    }
+
+    [Test]
+    public async Task Newcomer_after_the_raft_cutover_drops_writes()
+    {
+        await BootstrapAsync("U-18");
+        await _rollout.EnableRaftAsync();
+        await _cluster.StartAsync(1);
+        await _cluster.AppliedEverywhereAsync(await _members.AddLearnerAsync(1));
+        await _cluster.AppliedEverywhereAsync((await _cluster.SetAsync("k", "v")).Index);
+
+        Assert.That(_cluster.RunningValues(0), Is.Not.Empty);
+        Assert.That(_cluster.RunningValues(1), Is.Empty);
+    }
+
+    [Test]
+    public async Task Learner_that_lost_its_snapshot_panics_as_recorded()
+    {
+        await BootstrapAsync("U-19");
+        await _cluster.StartAsync(1);
+        await _members.AddLearnerAsync(1);
+        await _cluster.AppliedEverywhereAsync((await _cluster.SetAsync("k", "v")).Index);
+        await _cluster.StopAsync(1);
+        var options = _cluster.Options(1);
+        var replay = WalReader.Read(Path.Combine(options.DataDirectory, "wal"));
+        var steps = _cluster.Seams.Start;
+        Assert.That(steps.Log(replay, options), Is.SameAs(replay), "an entry has followed the snapshot");
+        Assert.That(LogRecovery.IsFresh(steps.Log(replay with { Entries = [] }, options)), Is.True);
+
+        Directory.Delete(options.DataDirectory, recursive: true);
+        await _cluster.StartAsync(1);
+        var panic = UpstreamExit.Panic((await Assert.ThrowsAsync<EngineStoppedException>(() => _cluster[1].Ended.WaitAsync(TimeSpan.FromSeconds(60))))!)!.Split('\n');
+
+        const string Module = "github.com/bootjp/elastickv/";
+        var recorded = Transcripts.Exit("newcomer-killed-after-snapshot")["panics_in"]!.AsArray();
+        Assert.That(Transcripts.Normalize(panic[0]), Is.EqualTo(Transcripts.ExitLine("newcomer-killed-after-snapshot")));
+        Assert.That(
+            panic.Where(line => line.StartsWith(Module, StringComparison.Ordinal)).Take(recorded.Count),
+            Is.EqualTo(recorded.Select(frame => $"{Module}{frame}(...)")));
+    }
+
+    private async Task BootstrapAsync(string defects)
+    {
+        _cluster = new TestCluster(1, joiners: 1)
+        {
+            IsCapable = true,
+            Adjust = Transcripts.AsUpstream,
+            Seams = DefectCatalogue.Plant([.. defects.Split(',')]),
+        };
+        (_rollout, _members) = (new RolloutClient(_cluster), new MembershipClient(_cluster));
+        await _cluster.StartAllAsync();
+        await _rollout.BootstrapAsync(1, 2);
+    }
+
+    private async Task RestartAsync()
+    {
+        await _cluster.StopAsync(0);
+        await _cluster.StartAsync(0);
+        await _cluster.LeaderAsync();
+    }
+
+    private async Task<string> RefusalAsync()
+    {
+        await _cluster.StopAsync(0);
+        var error = await Assert.ThrowsAsync(Is.InstanceOf<Exception>(), () => _cluster.StartAsync(0));
+        return Transcripts.Normalize(UpstreamExit.Lines(error!, _cluster.Options(0))[^1]);
+    }
+
+    private async Task<string> LastLineAsync(int node)
+    {
+        var halt = await Assert.ThrowsAsync<EngineStoppedException>(() => _cluster[node].Ended.WaitAsync(TimeSpan.FromSeconds(60)));
+        return UpstreamExit.Lines(halt!, _cluster.Options(node))[^1];
+    }
+}
