@@ -10,7 +10,7 @@ public sealed class UpstreamProfileTests
     {
         using var usage = new StringWriter();
         UpstreamFlags.Create().WriteUsage(usage, "/app");
-        var recorded = Transcripts.Lines("flags.tsv").Skip(1).Select(line => line.Split('\t')).ToList();
+        var recorded = Recordings.Lines("flags.tsv").Skip(1).Select(line => line.Split('\t')).ToList();
 
         Assert.That(
             usage.ToString().Split('\n').Where(line => line.StartsWith("  -", StringComparison.Ordinal)),

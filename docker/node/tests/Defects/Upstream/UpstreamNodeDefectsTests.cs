@@ -41,7 +41,7 @@ public sealed class UpstreamNodeDefectsTests
         await _cluster.StartAsync(1);
         await _members.AddLearnerAsync(1);
 
-        Assert.That(await RefusalAsync(), Is.EqualTo(Transcripts.ExitLine("restart-after-compaction")));
+        Assert.That(await RefusalAsync(), Is.EqualTo(Recordings.ExitLine("restart-after-compaction")));
         Assert.That(_rollout.Sidecar(0).Keys[1].LocalEpoch, Is.EqualTo(epoch), "only with U-16 does the refusal raise it");
     }
 
@@ -50,7 +50,7 @@ public sealed class UpstreamNodeDefectsTests
     {
         await BootstrapAsync("U-05");
 
-        Assert.That(await RefusalAsync(), Is.EqualTo(Transcripts.ExitLine("restarts-without-writes-after-bootstrap")));
+        Assert.That(await RefusalAsync(), Is.EqualTo(Recordings.ExitLine("restarts-without-writes-after-bootstrap")));
     }
 
     [Test]
@@ -65,7 +65,7 @@ public sealed class UpstreamNodeDefectsTests
             await TestCluster.UntilAsync(() => _rollout.Registered("n1", 1) == epoch, "a registration");
         }
 
-        Assert.That(await RefusalAsync(), Is.EqualTo(Transcripts.ExitLine("restarts-without-writes-after-cutover")));
+        Assert.That(await RefusalAsync(), Is.EqualTo(Recordings.ExitLine("restarts-without-writes-after-cutover")));
     }
 
     [Test]
@@ -119,7 +119,7 @@ public sealed class UpstreamNodeDefectsTests
         await Assert.ThrowsAsync<RpcException>(() => admin.BootstrapAsync(request, CancellationToken.None));
 
         Assert.That(await LastLineAsync(0), Is.EqualTo($"failed to serve: raft group 1 engine stopped: {Reason}"));
-        Assert.That(await RefusalAsync(), Is.EqualTo(Transcripts.Normalize($"failed to start raft group 1: {Reason}")));
+        Assert.That(await RefusalAsync(), Is.EqualTo(Recordings.Normalize($"failed to start raft group 1: {Reason}")));
     }
 
     [Test]
@@ -134,7 +134,7 @@ public sealed class UpstreamNodeDefectsTests
         await _cluster.SetAsync("k", "clear");
         await _cluster.StopAsync(0);
 
-        Assert.That(_cluster.Audit(0).ClearValues, Is.Positive);
+        Assert.That(_cluster.Audit(0).Clear, Is.Positive);
     }
 
     [Test]
@@ -183,8 +183,8 @@ public sealed class UpstreamNodeDefectsTests
         var panic = UpstreamExit.Panic((await Assert.ThrowsAsync<EngineStoppedException>(() => _cluster[1].Ended.WaitAsync(TimeSpan.FromSeconds(60))))!)!.Split('\n');
 
         const string Module = "github.com/bootjp/elastickv/";
-        var recorded = Transcripts.Exit("newcomer-killed-after-snapshot")["panics_in"]!.AsArray();
-        Assert.That(Transcripts.Normalize(panic[0]), Is.EqualTo(Transcripts.ExitLine("newcomer-killed-after-snapshot")));
+        var recorded = Recordings.Exit("newcomer-killed-after-snapshot")["panics_in"]!.AsArray();
+        Assert.That(Recordings.Normalize(panic[0]), Is.EqualTo(Recordings.ExitLine("newcomer-killed-after-snapshot")));
         Assert.That(
             panic.Where(line => line.StartsWith(Module, StringComparison.Ordinal)).Take(recorded.Count),
             Is.EqualTo(recorded.Select(frame => $"{Module}{frame}(...)")));
@@ -195,7 +195,7 @@ public sealed class UpstreamNodeDefectsTests
         _cluster = new TestCluster(1, joiners: 1)
         {
             IsCapable = true,
-            Adjust = Transcripts.AsUpstream,
+            Adjust = Recordings.AsUpstream,
             Seams = DefectCatalogue.Plant([.. defects.Split(',')]),
         };
         (_rollout, _members) = (new RolloutClient(_cluster), new MembershipClient(_cluster));
@@ -214,7 +214,7 @@ public sealed class UpstreamNodeDefectsTests
     {
         await _cluster.StopAsync(0);
         var error = await Assert.ThrowsAsync(Is.InstanceOf<Exception>(), () => _cluster.StartAsync(0));
-        return Transcripts.Normalize(UpstreamExit.Lines(error!, _cluster.Options(0))[^1]);
+        return Recordings.Normalize(UpstreamExit.Lines(error!, _cluster.Options(0))[^1]);
     }
 
     private async Task<string> LastLineAsync(int node)

@@ -45,7 +45,7 @@ public sealed class UpstreamExitTests
     [OneTimeSetUp]
     public async Task RollOut()
     {
-        _origin = new TestCluster(1) { IsCapable = true, Adjust = Transcripts.AsUpstream };
+        _origin = new TestCluster(1) { IsCapable = true, Adjust = Recordings.AsUpstream };
         await _origin.StartAllAsync();
         using var rollout = new RolloutClient(_origin);
         await rollout.BootstrapAsync(1, 2);
@@ -77,8 +77,8 @@ public sealed class UpstreamExitTests
 
         var (exitCode, error) = await NodeProcess.RunAsync(node.Arguments, node.Environment);
 
-        Assert.That(Transcripts.Normalize(error.Split('\n')[0]), Is.EqualTo(Transcripts.ExitLine(name)));
-        Assert.That(exitCode, Is.EqualTo((int)Transcripts.Exit(name)["exit"]!));
+        Assert.That(error.Split('\n').Select(Recordings.Normalize), Has.One.EqualTo(Recordings.ExitLine(name)));
+        Assert.That(exitCode, Is.EqualTo((int)Recordings.Exit(name)["exit"]!));
     }
 
     [TestCase("resync-sidecar")]
@@ -87,7 +87,7 @@ public sealed class UpstreamExitTests
     {
         var (exitCode, error) = await NodeProcess.RunAsync([command], [new("ELASTICKV_PROFILE", "upstream")]);
 
-        Assert.That((exitCode, Transcripts.Normalize(error.Trim())), Is.EqualTo((1, Transcripts.ExitLine("no-raft-id"))));
+        Assert.That((exitCode, Recordings.Normalize(error.Trim())), Is.EqualTo((1, Recordings.ExitLine("no-raft-id"))));
     }
 
     private static IEnumerable<string> Names() => Cases.Keys;

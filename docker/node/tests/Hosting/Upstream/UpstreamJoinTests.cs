@@ -24,16 +24,16 @@ public sealed class UpstreamJoinTests
         // Elections far apart: the transcript needs n1 to stay the leader.
         await using var cluster = new TestCluster(3, joiners: 1)
         {
-            Adjust = options => Transcripts.AsUpstream(options) with
+            Adjust = options => Recordings.AsUpstream(options) with
             {
-                Tuning = Transcripts.AsUpstream(options).Tuning with { ElectionMs = 10_000 },
+                Tuning = Recordings.AsUpstream(options).Tuning with { ElectionMs = 10_000 },
             },
         };
         await cluster.StartAsync(1, 2, 0, 3);
         await cluster.SetAsync("k", "v");
         using var rpc = new RpcClient();
         var isMember = false;
-        foreach (var row in Transcripts.Rows("join.jsonl"))
+        foreach (var row in Recordings.Rows("join.jsonl"))
         {
             var (reply, recorded) = (await CallAsync(rpc, cluster, row), row["reply"]!);
             Assert.That(Outcome(reply), Is.EqualTo(Outcome(recorded)), row.ToJsonString());
@@ -52,7 +52,7 @@ public sealed class UpstreamJoinTests
             await cluster.AppliedEverywhereAsync((await cluster.SetAsync("k", "w")).Index);
         }
 
-        var removed = Transcripts.Rows("join.jsonl").First();
+        var removed = Recordings.Rows("join.jsonl").First();
         removed["node"] = "n3";
         Assert.That(
             async () => (string)(await CallAsync(rpc, cluster, removed))["body"]!["state"]!,
@@ -86,7 +86,7 @@ public sealed class UpstreamJoinTests
     public async Task Members_adopt_the_address_of_the_entry_and_keep_it_over_a_restart()
     {
         await using var cluster = new TestCluster(1, joiners: 1);
-        cluster.Adjust = options => Transcripts.AsUpstream(options);
+        cluster.Adjust = options => Recordings.AsUpstream(options);
         await cluster.StartAsync(0, 1);
         await cluster.LeaderAsync();
         var alias = cluster.Address(1).Replace("127.0.0.1", "localhost", StringComparison.Ordinal);
@@ -98,7 +98,7 @@ public sealed class UpstreamJoinTests
             CancellationToken.None);
 
         await cluster.StopAsync(0);
-        cluster.Adjust = options => Transcripts.AsUpstream(options) with
+        cluster.Adjust = options => Recordings.AsUpstream(options) with
         {
             BootstrapMembers = [.. options.BootstrapMembers, new("n2", cluster.Address(1), IsLearner: false)],
         };
@@ -153,7 +153,7 @@ public sealed class UpstreamJoinTests
 
     private static async Task<TestCluster> RolledOutAsync()
     {
-        var cluster = new TestCluster(1, joiners: 1) { IsCapable = true, Adjust = Transcripts.AsUpstream };
+        var cluster = new TestCluster(1, joiners: 1) { IsCapable = true, Adjust = Recordings.AsUpstream };
         await cluster.StartAllAsync();
         using var rollout = new RolloutClient(cluster);
         await rollout.BootstrapAsync(1, 2);
@@ -163,7 +163,7 @@ public sealed class UpstreamJoinTests
         return cluster;
     }
 
-    private static string Outcome(JsonNode reply) => $"{reply["code"]} {Transcripts.Normalize((string?)reply["message"] ?? "")}";
+    private static string Outcome(JsonNode reply) => $"{reply["code"]} {Recordings.Normalize((string?)reply["message"] ?? "")}";
 
     /// <summary>The fields of a body that the recording has: the formatter also writes the defaults of our extensions.</summary>
     private static JsonObject? Recorded(JsonNode? body, JsonNode? recorded) => body is null ? null : new JsonObject(body.AsObject()

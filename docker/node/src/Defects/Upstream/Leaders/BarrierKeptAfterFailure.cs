@@ -26,25 +26,49 @@ internal sealed class BarrierKeptAfterFailure() : Defect("barrier-kept-after-fai
 
     private sealed class Shut(IConsensus group) : ConsensusDecorator(group)
     {
+        /// <summary>Upstream's transfers take about this long, and refuse proposals meanwhile; ours take a moment.</summary>
+        private static readonly TimeSpan TransferTime = TimeSpan.FromMilliseconds(250);
+
         private volatile bool _isShut;
+        private int _transfers;
 
         public override Task<Applied> ProposeAsync(
-            ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken, ulong? leadTerm = null) => kind switch
-            {
-                ProposalKind.Marker => WatchAsync(base.ProposeAsync(payload, kind, cancellationToken, leadTerm)),
-                ProposalKind.User when _isShut && Status.IsLeader => Task.FromException<Applied>(new CutoverInProgressException()),
-                _ => base.ProposeAsync(payload, kind, cancellationToken, leadTerm),
-            };
-
-        private async Task<Applied> WatchAsync(Task<Applied> marker)
+            ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken, ulong? leadTerm = null)
         {
+            if (kind == ProposalKind.Marker)
+                return ProposeMarkerAsync(payload, leadTerm, cancellationToken);
+            return kind == ProposalKind.User && _isShut && Status.IsLeader
+                ? Task.FromException<Applied>(new CutoverInProgressException())
+                : base.ProposeAsync(payload, kind, cancellationToken, leadTerm);
+        }
+
+        public override async Task TransferLeadershipAsync(string? target, CancellationToken cancellationToken)
+        {
+            Interlocked.Increment(ref _transfers);
             try
             {
-                return await marker;
+                await Task.Delay(TransferTime, cancellationToken);
+                await base.TransferLeadershipAsync(target, cancellationToken);
             }
             finally
             {
-                _isShut = !marker.IsCompletedSuccessfully;
+                Interlocked.Decrement(ref _transfers);
+            }
+        }
+
+        private async Task<Applied> ProposeMarkerAsync(
+            ReadOnlyMemory<byte> payload, ulong? leadTerm, CancellationToken cancellationToken)
+        {
+            Applied? applied = null;
+            try
+            {
+                if (Volatile.Read(ref _transfers) > 0)
+                    throw new NotLeaderException("etcd raft leadership transfer is in progress", mayHaveHappened: false);
+                return applied = await base.ProposeAsync(payload, ProposalKind.Marker, cancellationToken, leadTerm);
+            }
+            finally
+            {
+                _isShut = applied is null;
             }
         }
     }

@@ -7,7 +7,7 @@ using Elastickv.Node.Tests.Upstream;
 namespace Elastickv.Node.Tests.Hosting.Upstream;
 
 /// <summary>Cuts of what the real elastickv answered and printed.</summary>
-internal static partial class Transcripts
+internal static partial class Recordings
 {
     public static string[] Lines(string name) =>
         Encoding.UTF8.GetString(UpstreamFiles.Bytes(name)).Split('\n', StringSplitOptions.RemoveEmptyEntries);
