@@ -15,7 +15,16 @@ namespace Elastickv.Jepsen.Checker.Disks.Audits;
 public static class DiskAudit
 {
     /// <summary>The disk checkers, in the order of a report.</summary>
-    public static ImmutableArray<IChecker> Checkers { get; } = [new CanaryScanChecker(), new EnvelopeChecker(), new NonceChecker(), new ReplicaChecker(), new RegistryChecker(), new SidecarChecker(), new AccountChecker()];
+    public static ImmutableArray<IChecker> Checkers { get; } =
+    [
+        new CanaryScanChecker(),
+        new SingleGroupChecker(new EnvelopeChecker()),
+        new SingleGroupChecker(new NonceChecker()),
+        new SingleGroupChecker(new ReplicaChecker()),
+        new SingleGroupChecker(new RegistryChecker()),
+        new SingleGroupChecker(new SidecarChecker()),
+        new AccountChecker(),
+    ];
 
     /// <summary>The answers of all of them about one run.</summary>
     public static ImmutableArray<CheckResult> Run(RunRecord run, CancellationToken cancellationToken) =>

@@ -47,7 +47,7 @@ public sealed class TableDamageTests
 
         Assert.That(Told(Changed(bytes, ^8, Hex("f7cff485b741e288"))), Is.EqualTo("Set 7 k=v"));
         Assert.That(Told(Changed(Changed(bytes, 22, 0, 0), ^53, 3)), Is.EqualTo("Set 7 k=v(58, its checksums are of kind 3, which is not verified)"));
-        Assert.That(Told(Changed(bytes, ^12, 5)), Is.EqualTo("(58, it has table format 5, which stores columns, and whose rows are not read)"));
+        Assert.That(Told(Changed(bytes, ^12, 8)), Is.EqualTo("(111, it has table format 8, which is not read)"));
         Assert.That(Told(Changed(bytes, ^1, 0)), Is.EqualTo("(111, it has no table footer)"));
         Assert.That(Told(Changed(bytes, ^50, Filled(11, 0xff))), Is.EqualTo("(111, it has no table footer)"));
         Assert.That(Told(Changed(bytes, ^51, 127)), Is.EqualTo("Set 7 k=v(45, a metaindex reaches beyond the file) (177, a part of the table is named by no index)"));

@@ -50,12 +50,12 @@ public sealed class TableFormatsTests
     }
 
     [Test]
-    public void Columns_are_named_as_not_read()
+    public void A_later_format_is_named_as_not_read()
     {
-        using var table = Open(ForgedTable.Of(Rows, format: 5));
+        using var table = Open(ForgedTable.Of(Rows, format: 8));
 
         Assert.That(table.Operations(), Is.Empty);
-        Assert.That(table.Damage.Single().Reason, Does.Contain("table format 5, which stores columns"));
+        Assert.That(table.Damage.Single().Reason, Does.Contain("table format 8"));
         Assert.That(table.Blocks().Count(), Is.GreaterThan(3), "the scan still looks into compressed blocks");
     }
 
