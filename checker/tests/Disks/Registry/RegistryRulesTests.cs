@@ -121,7 +121,7 @@ public sealed class RegistryRulesTests
         Assert.That(findings.Said(), Is.EqualTo(
         [
             "registry-late? n1 was captured too soon after it got key 4, or was started, to tell whether it registers as a writer under it",
-            "registry-late? n2 did not come to be registered as a writer while the run waited for it: why",
+            "registry-late? n2 did not come to be registered as a writer while the run waited for it",
         ]));
         Assert.That(findings.Select(Sketch.Whereabouts), Is.EqualTo(["n1 final", "n2"]));
     }
