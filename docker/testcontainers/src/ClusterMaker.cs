@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using Docker.DotNet;
 using Docker.DotNet.Models;
+using DotNet.Testcontainers.Configurations;
 
 namespace Testcontainers.Elastickv;
 
@@ -18,6 +19,7 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
     private static readonly TimeSpan RemovalPause = TimeSpan.FromMilliseconds(100);
 
     private readonly NodeVolumes _volumes = new(docker, cluster);
+    private readonly PublishedPorts _published = new(cluster.Endpoint.Endpoint, TestcontainersSettings.DockerHostOverride);
 
     private string Network => $"{cluster.Name}-net";
 
@@ -34,7 +36,10 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
         var toolboxes = places.Select((place, index) => StartToolboxAsync(place, network, index)).ToList();
         await Task.WhenAll([filling, .. toolboxes]);
         cancellationToken.ThrowIfCancellationRequested();
-        var nodes = await Task.WhenAll(places.Select(async (place, index) => await MakeNodeAsync(place, network, await toolboxes[index], index)));
+        // Filling the volumes has pulled the image.
+        var image = (await docker.Images.InspectImageAsync(cluster.Image, CancellationToken.None)).Config;
+        var program = ImageCommand.ProgramOf(image?.Entrypoint, image?.Cmd);
+        var nodes = await Task.WhenAll(places.Select(async (place, index) => await MakeNodeAsync(place, program, network, await toolboxes[index], index)));
         return (nodes, await filling);
     }
 
@@ -84,13 +89,13 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
         return toolbox;
     }
 
-    private async Task<ElastickvNode> MakeNodeAsync(NodePlace node, ClusterNetwork network, NodeContainer? toolbox, int index)
+    private async Task<ElastickvNode> MakeNodeAsync(NodePlace node, IReadOnlyList<string> program, ClusterNetwork network, NodeContainer? toolbox, int index)
     {
         var command = cluster.Command is { } special ? await special(node) : NodeFlags.Of(node, cluster);
         var builder = _volumes.MountNode(new NodeContainerBuilder(cluster, cluster.Image, node.Id), node.Id)
             .WithLabel(ElastickvNode.Label, node.Id)
             .WithEnvironment(cluster.Environment)
-            .WithCommand([.. command]);
+            .WithCommand([.. program, .. command]);
         var container = (toolbox is null ? Join(builder, node, network, index) : builder.WithCreateParameterModifier(spec => spec.HostConfig!.NetworkMode = $"container:{toolbox.Id}")).Build();
         await container.CreateAsync(CancellationToken.None);
         return new ElastickvNode(node, container, toolbox, port => Endpoint(node, network, toolbox ?? container, port))
@@ -119,6 +124,7 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
         });
         if (cluster.OnlyNode is not null)
             return Ports.Aggregate(joined, (all, port) => all.WithPortBinding(port, port));
+        joined = joined.WithCreateParameterModifier(_published.Restrict);
         if (cluster.BasePort is { } first)
             return Ports.Aggregate(joined, (all, port) => all.WithPortBinding(first + index * PortsPerNode + Ports.IndexOf(port), port));
         return network.IsReachable ? joined : Ports.Aggregate(joined, (all, port) => all.WithPortBinding(port, assignRandomHostPort: true));
@@ -128,8 +134,6 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
     {
         if (network.IsReachable || cluster.OnlyNode is not null)
             return new IPEndPoint(node.Address, port);
-        var host = cluster.Endpoint.Endpoint is { IsFile: false, Scheme: not ("unix" or "npipe") } engine ? engine.Host : "127.0.0.1";
-        var address = IPAddress.TryParse(host, out var known) ? known : Dns.GetHostAddresses(host).OrderBy(found => found.AddressFamily).First();
-        return new IPEndPoint(address, container.GetMappedPublicPort(port));
+        return new IPEndPoint(_published.Resolve(), container.GetMappedPublicPort(port));
     }
 }

@@ -16,10 +16,17 @@ internal static class NodeFlags
         "--sqsAddress", $"{node.Address}:{ElastickvNode.SqsPort}",
         "--metricsAddress", Metrics,
         "--raftDataDir", NodePaths.Data,
-        "--raftRedisMap", string.Join(',', node.Members.Select(member => $"{member.Address}:{ElastickvNode.GrpcPort}={member.Address}:{ElastickvNode.RedisPort}")),
+        "--raftRedisMap", LeaderMap(node, ElastickvNode.RedisPort),
+        "--raftDynamoMap", LeaderMap(node, ElastickvNode.DynamoPort),
+        "--raftS3Map", LeaderMap(node, ElastickvNode.S3Port),
+        "--raftSqsMap", LeaderMap(node, ElastickvNode.SqsPort),
         "--raftBootstrapMembers", string.Join(',', node.Members.Select(member => $"{member.Id}={member.Address}:{ElastickvNode.GrpcPort}")),
         "--raftBootstrap",
         .. configuration.IsEncrypted ? ["--encryption-enabled", "--kekFile", NodePaths.Kek, "--encryptionSidecarPath", NodePaths.Sidecar] : (string[])[],
         .. configuration.Flags,
     ];
+
+    /// <summary>Tells a follower where its leader serves a protocol. Without it the follower cannot forward.</summary>
+    private static string LeaderMap(NodePlace node, int port) =>
+        string.Join(',', node.Members.Select(member => $"{member.Address}:{ElastickvNode.GrpcPort}={member.Address}:{port}"));
 }

@@ -10,7 +10,11 @@ public sealed class NodeFlagsTests
     public void A_node_is_told_its_own_address_and_those_of_all() =>
         Assert.That(string.Join(' ', NodeFlags.Of(Second, new ClusterConfiguration { Image = "image" })), Is.EqualTo(
             "--raftId n2 --address 10.0.0.2:50051 --redisAddress 10.0.0.2:6379 --dynamoAddress 10.0.0.2:8000 --s3Address 10.0.0.2:9000 --sqsAddress 10.0.0.2:9324 --metricsAddress 127.0.0.1:9090 --raftDataDir /var/lib/elastickv/data/raft"
-            + " --raftRedisMap 10.0.0.1:50051=10.0.0.1:6379,10.0.0.2:50051=10.0.0.2:6379 --raftBootstrapMembers n1=10.0.0.1:50051,n2=10.0.0.2:50051 --raftBootstrap"));
+            + " --raftRedisMap 10.0.0.1:50051=10.0.0.1:6379,10.0.0.2:50051=10.0.0.2:6379"
+            + " --raftDynamoMap 10.0.0.1:50051=10.0.0.1:8000,10.0.0.2:50051=10.0.0.2:8000"
+            + " --raftS3Map 10.0.0.1:50051=10.0.0.1:9000,10.0.0.2:50051=10.0.0.2:9000"
+            + " --raftSqsMap 10.0.0.1:50051=10.0.0.1:9324,10.0.0.2:50051=10.0.0.2:9324"
+            + " --raftBootstrapMembers n1=10.0.0.1:50051,n2=10.0.0.2:50051 --raftBootstrap"));
 
     [Test]
     public void Encryption_and_flags_of_the_users_own_come_last() =>

@@ -17,4 +17,13 @@ internal static class CaptureFolder
             throw;
         }
     }
+
+    /// <summary>Removes the capture of one node, and the folder of its label if that is empty then.</summary>
+    public static void Remove(string folder)
+    {
+        Directory.Delete(folder, recursive: true);
+        var label = Path.GetDirectoryName(folder)!;
+        if (!Directory.EnumerateFileSystemEntries(label).Any())
+            Directory.Delete(label);
+    }
 }

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>A running set of nodes, of whatever kind. Disposing ends every process or container and removes what only the cluster needed.</summary>
@@ -16,6 +18,9 @@ public interface ICluster : IAsyncDisposable
 
     /// <summary>What the node under test can do, probed before the first start.</summary>
     NodeAbilities Abilities { get; }
+
+    /// <summary>The flags that the node's <c>--help</c> lists, without dashes.</summary>
+    ImmutableSortedSet<string> Flags => [];
 
     /// <summary>What can be done to it besides stopping nodes and cutting links.</summary>
     MachineAbilities Machine { get; }

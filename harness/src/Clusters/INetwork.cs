@@ -26,6 +26,32 @@ public interface INetwork
     /// <summary>Resets (RST) every open connection between the two nodes, in both directions.</summary>
     Task ResetAsync(string from, string to, CancellationToken cancellationToken);
 
+    /// <summary>The same, and returns how many connections were really ended.</summary>
+    async Task<long> ResetAndCountAsync(string from, string to, CancellationToken cancellationToken)
+    {
+        var before = Count();
+        await ResetAsync(from, to, cancellationToken);
+        return Count() - before;
+
+        long Count() => Traffic
+            .Where(link => (link.From, link.To) == (from, to) || (link.From, link.To) == (to, from))
+            .Sum(link => link.Reset);
+    }
+
+    /// <summary>
+    /// Cuts a node off from all others for the suite's own purposes, or ends that. The drivers keep this apart from
+    /// faults: it is not counted as traffic that was held back, and healing a link does not end it.
+    /// </summary>
+    async Task SetIsolatedAsync(string node, bool isIsolated, CancellationToken cancellationToken)
+    {
+        foreach (var link in Traffic.Where(link => link.From == node || link.To == node))
+        {
+            await (isIsolated
+                ? CutAsync(link.From, link.To, cancellationToken)
+                : HealAsync(link.From, link.To, cancellationToken));
+        }
+    }
+
     /// <summary>Undoes everything that is done to one link.</summary>
     Task HealAsync(string from, string to, CancellationToken cancellationToken);
 

@@ -27,6 +27,12 @@ public interface INode
     /// <summary>Where the suite speaks gRPC to it (EncryptionAdmin, RaftAdmin).</summary>
     IPEndPoint Admin { get; }
 
+    /// <summary>
+    /// The address under which it is added to the Raft group, valid for all members. Null where the address that any
+    /// member has for it will do.
+    /// </summary>
+    string? MembershipAddress => null;
+
     NodeState State { get; }
 
     /// <summary>The latest exit of its process; null if it never exited.</summary>
@@ -40,7 +46,7 @@ public interface INode
     /// </summary>
     Task<NodeStart> TryStartAsync(StartChange change, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>From its next start on the stopped node is started with this change; an empty one means as at first. Its KEK file stays.</summary>
+    /// <summary>From its next start on the stopped node is started with this change; an empty one means as at first. Its KEK file and its join flags stay.</summary>
     Task ChangeStartAsync(StartChange change, CancellationToken cancellationToken);
 
     /// <summary>Removes the stopped node's data and sidecar, as if its disk had been replaced. Its log stays.</summary>
@@ -79,6 +85,12 @@ public interface INode
     /// </summary>
     Task SetClockAsync(TimeSpan offset, CancellationToken cancellationToken);
 
+    /// <summary>Reads back from the running process how far its wall clock is set off. Null if that cannot be told.</summary>
+    Task<TimeSpan?> ReadClockOffsetAsync(CancellationToken cancellationToken) => Task.FromResult<TimeSpan?>(null);
+
+    /// <summary>The free bytes on the node's own file system. Null if it has none of its own.</summary>
+    Task<long?> ReadFreeSpaceAsync(CancellationToken cancellationToken) => Task.FromResult<long?>(null);
+
     /// <summary>The bytes of <c>keys.json</c>, or null if there is none.</summary>
     Task<byte[]?> ReadSidecarAsync(CancellationToken cancellationToken);
 
@@ -95,6 +107,9 @@ public interface INode
     /// The node's files as they are now. The caller pauses or stops the node if it needs one moment in time. What breaks off or is cancelled leaves nothing behind.
     /// </summary>
     Task<DiskImage> CaptureAsync(string label, CancellationToken cancellationToken);
+
+    /// <summary>Deletes a capture that served only as a backup.</summary>
+    Task DiscardCaptureAsync(string label, CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>The last lines of its log, oldest first.</summary>
     Task<IReadOnlyList<string>> ReadLogTailAsync(int lines, CancellationToken cancellationToken);

@@ -11,4 +11,10 @@ public sealed record LinkTraffic(string From, string To, long Forwarded, long Bl
 {
     /// <summary>Packets that a packet filter dropped; none where there are only streams.</summary>
     public long DroppedPackets { get; init; }
+
+    /// <summary>Bytes that met a delay or a rate limit. Null if the driver cannot count them.</summary>
+    public long? Delayed { get; init; }
+
+    /// <summary>Packets that were delivered twice. Null if the driver cannot count them.</summary>
+    public long? Duplicated { get; init; }
 }

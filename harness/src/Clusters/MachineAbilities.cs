@@ -13,6 +13,12 @@ public sealed record MachineAbilities(bool Delays, bool Packets)
     /// <summary>Why no node can have a wall clock of its own; null if it can.</summary>
     public string? ClockObstacle { get; init; }
 
+    /// <summary>Why connections between nodes cannot be reset; null if they can.</summary>
+    public string? ResetObstacle { get; init; }
+
+    /// <summary>Why packets cannot be duplicated although there are packets; null if they can.</summary>
+    public string? DuplicationObstacle { get; init; }
+
     /// <summary>Processes, whose connections are spliced by the suite itself.</summary>
     public static readonly MachineAbilities OfProcesses = new(Delays: true, Packets: false) { ClockObstacle = ProcessClock.Obstacle };
 

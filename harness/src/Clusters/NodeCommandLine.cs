@@ -22,6 +22,7 @@ public sealed class NodeCommandLine
     public NodeCommandLine(string help, bool resyncs)
     {
         _help = help;
+        Flags = ParseFlags(help);
         Abilities = new NodeAbilities(resyncs, Knows(DefectFlag)) { ReplacesKek = Knows(NextKekFlag), KillsItself = Knows(KillFlag) };
     }
 
@@ -32,6 +33,9 @@ public sealed class NodeCommandLine
     public static ImmutableArray<string> ResyncProbeArguments { get; } = [ResyncCommand, "--help"];
 
     public NodeAbilities Abilities { get; }
+
+    /// <summary>The flags that the help text lists, without dashes.</summary>
+    public ImmutableSortedSet<string> Flags { get; }
 
     /// <summary>Refuses a defect that the binary does not list in its help: better before a run than by nodes that do not start.</summary>
     /// <param name="defect">Null for none.</param>
@@ -58,25 +62,38 @@ public sealed class NodeCommandLine
             "--redisAddress", node.RedisAddress,
             "--metricsAddress", node.MetricsAddress,
             "--raftDataDir", node.DataDirectory,
-            "--raftRedisMap", Join(node.Members, member => $"{member.Raft}={member.Redis}"),
+            "--raftRedisMap", LeaderMap(node, member => member.Redis),
             "--raftBootstrapMembers", Join(node.Members, member => $"{member.Id}={member.Raft}"),
             "--raftBootstrap",
-            "--encryption-enabled",
-            "--kekFile", node.KekFile,
-            "--encryptionSidecarPath", node.SidecarPath,
         };
-        if (node.NextKekFile is { } next)
+        if (!node.Unencrypted)
+            arguments.AddRange(["--encryption-enabled", "--kekFile", node.KekFile, "--encryptionSidecarPath", node.SidecarPath]);
+        if (node is { Unencrypted: false, NextKekFile: { } next })
             AddIfKnown(arguments, NextKekFlag, next);
         AddIfKnown(arguments, "dynamoAddress", node.DynamoAddress);
-        AddIfKnown(arguments, "raftDynamoMap", Join(node.Members.Where(member => member.Dynamo.Length > 0), member => $"{member.Raft}={member.Dynamo}"));
+        AddIfKnown(arguments, "raftDynamoMap", LeaderMap(node, member => member.Dynamo));
         AddIfKnown(arguments, "s3Address", node.S3Address);
-        AddIfKnown(arguments, "raftS3Map", Join(node.Members.Where(member => member.S3.Length > 0), member => $"{member.Raft}={member.S3}"));
+        AddIfKnown(arguments, "raftS3Map", LeaderMap(node, member => member.S3));
         AddIfKnown(arguments, "sqsAddress", node.SqsAddress);
-        AddIfKnown(arguments, "raftSqsMap", Join(node.Members.Where(member => member.Sqs.Length > 0), member => $"{member.Raft}={member.Sqs}"));
+        AddIfKnown(arguments, "raftSqsMap", LeaderMap(node, member => member.Sqs));
         AddIfKnown(arguments, "pprofAddress", "");
         if (node.Defect is { } defect)
             arguments.AddRange([$"--{DefectFlag}", defect]);
-        return [.. arguments];
+        return [.. arguments, .. node.ExtraArguments];
+    }
+
+    /// <summary>The command line of a node with a change in it.</summary>
+    internal ImmutableArray<string> Start(NodeSettings node, StartChange change) =>
+        change.Apply(Start(node), hasLearnerFlag: Knows(StartChange.LearnerFlag));
+
+    /// <summary>Decides how a defect is planted: by the flag where the help lists it, else by a variable.</summary>
+    /// <exception cref="ClusterException">The help lists the flag, but not this defect.</exception>
+    internal (string? Flag, string? Variable) RouteDefect(string? defect, string program)
+    {
+        if (!Abilities.PlantsDefects)
+            return (null, defect);
+        RequireDefect(defect, program);
+        return (defect, null);
     }
 
     /// <summary>The offline command that rebuilds the sidecar of a stopped node from the leader: the node's whole start command line after its name.</summary>
@@ -85,7 +102,11 @@ public sealed class NodeCommandLine
     /// <summary>
     /// Variables that the node reads. A node of .NET makes sockets for debuggers in the temporary folder, which stay there when it is killed: it is told to make none.
     /// </summary>
-    public static ImmutableDictionary<string, string> Environment(NodeTuning tuning) => tuning.Variables().Add("DOTNET_EnableDiagnostics", "0");
+    public static ImmutableDictionary<string, string> Environment(NodeTuning tuning) => ImmutableDictionary<string, string>.Empty
+        .Add("DOTNET_EnableDiagnostics", "0")
+        // The node caps connections by source address (8 in older builds), and all of the suite's clients share one.
+        .Add("ELASTICKV_REDIS_PER_PEER_CONNECTIONS", "4096")
+        .SetItems(tuning.Variables());
 
     private void AddIfKnown(List<string> arguments, string flag, string value)
     {
@@ -93,9 +114,24 @@ public sealed class NodeCommandLine
             arguments.AddRange([$"--{flag}", value]);
     }
 
+    private bool Knows(string flag) => Flags.Contains(flag);
+
     /// <summary>Help texts write a flag with one or two dashes at the start of a line.</summary>
-    private bool Knows(string flag) =>
-        _help.Split('\n').Any(line => line.TrimStart().TrimStart('-').Split(' ', '\t', '=', ',')[0].TrimEnd('\r') == flag);
+    private static ImmutableSortedSet<string> ParseFlags(string help) => help.Split('\n')
+        .Select(line => line.Trim())
+        .Where(line => line.StartsWith('-'))
+        .Select(line => line.TrimStart('-').Split(' ', '\t', '=', ',')[0])
+        .Where(flag => flag.Length > 0)
+        .ToImmutableSortedSet(StringComparer.Ordinal);
+
+    /// <summary>Tells a follower where to forward to, under every Raft address by which it may know its leader.</summary>
+    private static string LeaderMap(NodeSettings node, Func<NodePeer, string> target) => string.Join(
+        ',',
+        from member in node.Members
+        where target(member).Length > 0
+        from address in new[] { member.Raft, member.MembershipAddress }
+        where address is not null
+        select $"{address}={target(member)}");
 
     private static string Join(IEnumerable<NodePeer> members, Func<NodePeer, string> entry) => string.Join(',', members.Select(entry));
 }

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>How a node's process ended.</summary>
@@ -8,4 +10,10 @@ public sealed record NodeExit(int ExitCode, bool Requested, string? LastLine)
 {
     /// <summary>Whether the machine that it ran on went down, and it with that.</summary>
     public bool WithHost { get; init; }
+
+    /// <summary>The lines that explain its end: the last ones of this life, or a crash report from its start.</summary>
+    public ImmutableArray<string> Output { get; init; } = [];
+
+    /// <summary>Whether it shut down by itself when asked to. A node without a handler for SIGTERM does not.</summary>
+    public bool IsOrderly => Requested && ExitCode == 0;
 }

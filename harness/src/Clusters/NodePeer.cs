@@ -14,4 +14,7 @@ public sealed record NodePeer(string Id, string Raft, string Redis)
 
     /// <summary>Its SQS address, <c>host:port</c>; empty for none.</summary>
     public string Sqs { get; init; } = "";
+
+    /// <summary>The address under which it is added to the group when it joins, if that is not <see cref="Raft"/>.</summary>
+    public string? MembershipAddress { get; init; }
 }

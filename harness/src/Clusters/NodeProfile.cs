@@ -16,4 +16,19 @@ public sealed record NodeProfile
 
     /// <summary>The admin calls that the node answered with gRPC Unimplemented, such as <c>RewrapDEKs</c>.</summary>
     public ImmutableSortedSet<string> UnimplementedCalls { get; init; } = [];
+
+    /// <summary>The flags that the node's <c>--help</c> lists, without dashes. Empty if it was not probed.</summary>
+    public ImmutableSortedSet<string> Flags { get; init; } = [];
+
+    /// <summary>
+    /// A timeout for a call that may go through Raft: <paramref name="least"/> for a fast node, and up to 30 s for one
+    /// whose elections or writes are slow.
+    /// </summary>
+    public TimeSpan ScaleTimeout(TimeSpan least)
+    {
+        const int Writes = 100;
+        const double MostSeconds = 30;
+        var needed = Math.Max(ElectionTime.TotalSeconds, WriteLatency.TotalSeconds * Writes);
+        return TimeSpan.FromSeconds(Math.Max(least.TotalSeconds, Math.Min(needed, MostSeconds)));
+    }
 }

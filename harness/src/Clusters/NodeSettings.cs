@@ -36,4 +36,10 @@ public sealed record NodeSettings
 
     /// <summary>Name of a planted defect; null for none.</summary>
     public string? Defect { get; init; }
+
+    /// <summary>Whether the encryption flags are left out.</summary>
+    public bool Unencrypted { get; init; }
+
+    /// <summary>Arguments that follow the suite's own, and so override them.</summary>
+    public ImmutableArray<string> ExtraArguments { get; init; } = [];
 }

@@ -7,6 +7,9 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// <summary>What is different about one start of a node, as after a mistake of its operator.</summary>
 public sealed record StartChange
 {
+    /// <summary>The real node accepts <see cref="Members"/> only together with this flag.</summary>
+    internal const string LearnerFlag = "raftJoinAsLearner";
+
     private const string Founder = "--raftBootstrap";
     private const string Founders = "--raftBootstrapMembers";
     private const string Members = "--raftJoinMembers";
@@ -38,8 +41,16 @@ public sealed record StartChange
     /// <summary>Whether the KEK file is not one of the cluster's.</summary>
     internal bool HasOwnKek => Kek is not null || KekPlace != KekPlace.File;
 
-    /// <summary>The same change to a node that was changed before: its KEKs stay unless this names others.</summary>
-    internal StartChange After(StartChange earlier) => this with { Keks = Keks ?? earlier.Keks };
+    /// <summary>
+    /// The same change to a node that was changed before: its KEKs stay unless this names others, and a node that has
+    /// joined keeps its join flags and its id until it joins anew.
+    /// </summary>
+    internal StartChange After(StartChange earlier) => this with
+    {
+        Keks = Keks ?? earlier.Keks,
+        Joins = Joins || earlier.Joins,
+        Id = Joins ? Id : Id ?? earlier.Id,
+    };
 
     /// <summary>What a node is told, with the change in it.</summary>
     internal NodeSettings Apply(NodeSettings node)
@@ -54,14 +65,16 @@ public sealed record StartChange
     }
 
     /// <summary>A command line with the change in it.</summary>
-    internal ImmutableArray<string> Apply(ImmutableArray<string> arguments)
+    internal ImmutableArray<string> Apply(ImmutableArray<string> arguments, bool hasLearnerFlag = false)
     {
         var changed = ImmutableArray.CreateBuilder<string>(arguments.Length);
         var isLeftOut = false;
         foreach (var argument in arguments)
         {
-            if (argument.StartsWith("--", StringComparison.Ordinal))
-                isLeftOut = Without.Contains(argument[2..]) || (Joins && argument == Founder);
+            if (argument.StartsWith('-'))
+                isLeftOut = Without.Contains(argument.TrimStart('-')) || (Joins && argument == Founder);
+            if (Joins && hasLearnerFlag && argument == Founder)
+                changed.Add($"--{LearnerFlag}");
             if (!isLeftOut)
                 changed.Add(Joins && argument == Founders ? Members : argument);
         }

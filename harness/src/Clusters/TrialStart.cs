@@ -28,6 +28,8 @@ internal static class TrialStart
         // Killed for want of an answer: it neither refused nor served.
         if (result.ExitCode > KilledBySignal)
             return new NodeStart(Ready: false, Exit: null);
-        return new NodeStart(Ready: false, new NodeExit(result.ExitCode, Requested: false, result.Output.TrimEnd().Split('\n')[^1]));
+        var lines = result.Output.TrimEnd().Split('\n');
+        var exit = new NodeExit(result.ExitCode, Requested: false, lines[^1]) { Output = LifeOutput.Of(lines) };
+        return new NodeStart(Ready: false, exit);
     }
 }

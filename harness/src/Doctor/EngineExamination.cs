@@ -75,9 +75,12 @@ public sealed class EngineExamination(TimeProvider time, string? build, Immutabl
             await probe.CanAsync(KernelProbe.Filter, cancellationToken)
                 ? new Examination("packet filter", Grade.Good, "partitions and lost packets")
                 : new Examination("packet filter", Grade.Missing, "iptables does not work in a container", "the kernel of the Engine's machine needs nf_tables with xt_statistic"),
-            await probe.CanAsync(KernelProbe.Tee, cancellationToken)
+            machine.DuplicationObstacle is null
                 ? new Examination("packet duplication", Grade.Good, "by TEE")
                 : new Examination("packet duplication", Grade.Limited, "the kernel has no TEE", "leave out the --faults that double packets"),
+            machine.ResetObstacle is { } obstacle
+                ? new Examination("connection resets", Grade.Limited, obstacle, "another kernel, or --driver process")
+                : new Examination("connection resets", Grade.Good, "by ss -K"),
             .. FaultExamination.Examine(faults, machine),
         ];
     }

@@ -33,4 +33,7 @@ public sealed record RunSetup
 
     /// <summary>Told of each stage as it begins, however soon it is over.</summary>
     public Action<RunStage> StageBegan { get; init; } = _ => { };
+
+    /// <summary>The run's folder. If it is given, the run ends once its file system is full, and records that.</summary>
+    public string? StoreFolder { get; init; }
 }

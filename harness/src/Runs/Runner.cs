@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -13,68 +14,97 @@ using Elastickv.Jepsen.Harness.Runs.Workers;
 namespace Elastickv.Jepsen.Harness.Runs;
 
 /// <summary>
-/// Carries out a plan: starts the cluster, lets clients work while the plan is done to it, heals everything, probes that every node serves, reads everything back,
-/// stops the nodes and captures their disks. What it saw is in the history, the timeline and the captures.
+/// Carries out a plan: starts and probes the cluster, lets clients work while the plan is done to it, heals everything,
+/// checks that every node serves, reads everything back, stops the nodes and captures their disks. What it saw is in
+/// the history, the timeline and the captures.
 /// </summary>
 public sealed class Runner
 {
-    /// <summary>Clients go on after the plan is done until so many operations more are, so that the last phase has values, too; but no longer than this.</summary>
-    private const int LastOperations = 150;
-    private static readonly TimeSpan Afterthought = TimeSpan.FromSeconds(1.5);
-    private static readonly TimeSpan AfterthoughtPause = TimeSpan.FromMilliseconds(50);
+    /// <summary>A run that falls behind may take this multiple of its time limit: a late verdict is worth more than none.</summary>
+    private const double TimeLimitFactor = 2.5;
 
-    /// <summary>The plan's times count from a cluster that can serve; one that cannot is put to the test all the same.</summary>
-    private static readonly TimeSpan FirstElectionLimit = TimeSpan.FromSeconds(15);
-
-    /// <summary>What nodes do on their own behind a write, such as registering a writer, is done before they are stopped.</summary>
+    /// <summary>What nodes do on their own after a write, such as registering a writer, is done before they are stopped.</summary>
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(0.5);
-
-    /// <summary>A run that falls behind its plan may take this much of its time limit: on a busy machine a late verdict is worth more than none.</summary>
-    private const double Patience = 2.5;
-
     private static readonly TimeSpan StopGrace = TimeSpan.FromSeconds(5);
 
     private readonly RunSetup _setup;
-    private readonly RunClock _clock;
     private readonly Timeline _timeline;
     private readonly PhaseLog _phases;
     private readonly HistoryLog _history;
     private readonly NodeKeeper _keeper;
     private readonly SidecarArchive _sidecars;
-    private readonly FaultDriver _faults;
-    private readonly ImmutableDictionary<string, IRolloutCall> _calls;
+    private readonly RunClients _clients;
     private readonly ClientGate _gate = new();
-    private readonly ProcessNumbers _processes = new();
     private volatile RunStage _stage = RunStage.Starting;
+    private volatile FaultDriver? _faults;
+    private volatile PlanExecutor? _executor;
+    private volatile bool _isStuck;
     private Action _giveUp = () => { };
 
     public Runner(RunSetup setup)
     {
         _setup = setup;
-        _clock = setup.Clock;
-        _timeline = new Timeline(_clock, setup.WriteTimeline);
+        _timeline = new Timeline(setup.Clock, setup.WriteTimeline);
+        _timeline.Recorded += happened => _isStuck |= happened.Data is PlanStuck;
         _phases = new PhaseLog(_timeline);
-        _history = new HistoryLog(_clock, _phases, setup.Workload, setup.WriteHistory);
+        _history = new HistoryLog(setup.Clock, _phases, setup.Workload, setup.WriteHistory);
         _keeper = new NodeKeeper(setup.Cluster, setup.Control, _timeline, setup.Time, () => _giveUp());
-        _sidecars = new SidecarArchive(setup.Control, _clock);
-        _calls = RolloutCalls.Create(setup.Cluster, setup.Control);
-        var scene = new FaultScene(setup.Cluster, _keeper, _sidecars, setup.Control, new RolloutCaller(setup.Cluster, setup.Control, _calls), _gate, new FaultEvidence(_timeline), setup.Time);
-        _faults = new FaultDriver(scene, _timeline);
+        _sidecars = new SidecarArchive(setup.Control, setup.Clock);
+        _clients = new RunClients(setup.Cluster, setup.Control, setup.Workload, setup.Plan.Settings, _history, _gate, _timeline, setup.Time);
     }
 
-    public RunSnapshot Snapshot() => new(_clock.Elapsed, _stage, _phases.Name, [.. _faults.Active], _history.Counts);
+    public RunSnapshot Snapshot() => new(_setup.Clock.Elapsed, _stage, _phases.Name, [.. _faults?.Active ?? []], _history.Counts)
+    {
+        Awaiting = [.. _executor?.Awaited ?? [], .. _timeline.Waits.Current],
+    };
 
     /// <summary>Runs to the end, or, once a person or a lost cluster stops it, heals and finishes with what there is.</summary>
+    /// <returns>The final captures; none if the store is full.</returns>
     /// <exception cref="ClusterException">The cluster could not be started.</exception>
+    /// <exception cref="NodeFlagsException">A node rejects the suite's own flags.</exception>
     /// <exception cref="OperationCanceledException">It was stopped before a client could write, or abandoned. Nothing of it goes on.</exception>
     public async Task<ImmutableArray<DiskImage>> RunAsync(Interruption interruption)
     {
+        using var full = new CancellationTokenSource();
+        using var store = StoreWatch.Create(_setup.StoreFolder, _timeline, full.Cancel);
+        using var abandon = CancellationTokenSource.CreateLinkedTokenSource(interruption.Abandon, full.Token);
+        await using var abandoned = interruption.Abandon.Register(() => _timeline.Record(RunEventKind.Note, RunNote.Abandoned, $"{_stage}"));
+        using var watching = new CancellationTokenSource();
+        var watch = store.WatchAsync(_setup.Time, watching.Token);
+        try
+        {
+            await RunStagesAsync(interruption with { Abandon = abandon.Token });
+            return await CaptureAsync(abandon.Token);
+        }
+        catch (Exception failure) when (failure is IOException or OperationCanceledException or ClusterException)
+        {
+            if (interruption.Abandon.IsCancellationRequested || !store.Check(failure))
+                throw;
+
+            // Captures, and even healing, would take the space that the verdict needs.
+            await Task.WhenAll(_setup.Cluster.Nodes.Select(node => node.KillAsync(interruption.Abandon)));
+            Begin(RunStage.Done);
+            return [];
+        }
+        finally
+        {
+            await watching.CancelAsync();
+            await watch.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task RunStagesAsync(Interruption interruption)
+    {
         using var dead = new CancellationTokenSource();
         _giveUp = dead.Cancel;
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(interruption.Stop, _setup.Cluster.Lost, dead.Token);
-        await using var abandoned = interruption.Abandon.Register(() => _timeline.Record(RunEventKind.Note, RunNote.Abandoned, $"{_stage}"));
-        await StartAsync(stop.Token);
-        using var watching = new CancellationTokenSource();
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(interruption.Stop, interruption.Abandon, _setup.Cluster.Lost, dead.Token);
+        using var watching = CancellationTokenSource.CreateLinkedTokenSource(interruption.Abandon);
+        Begin(RunStage.Starting);
+        _timeline.Record(RunEventKind.Note, RunNote.ClusterMade);
+        using (_timeline.Waits.Begin("the nodes to start"))
+            await FirstStart.RunAsync(_setup.Cluster, _keeper, _setup.Plan.Settings, stop.Token);
+
+        // A node may die of the probe's first write already.
         var watches = Task.WhenAll(
             _sidecars.WatchAsync(_setup.Cluster, watching.Token),
             new MachineClock(_timeline, _setup.Time).WatchAsync(watching.Token),
@@ -82,7 +112,9 @@ public sealed class Runner
             new HaltWatch(_setup.Cluster, _setup.Control, _keeper, _timeline, _setup.Time).WatchAsync(watching.Token));
         try
         {
-            await WorkAsync(interruption, stop.Token);
+            using var stopEarly = CancellationTokenSource.CreateLinkedTokenSource(interruption.Stop, interruption.Abandon, _setup.Cluster.Lost);
+            var profile = await SetUpAsync(stopEarly.Token);
+            await WorkAsync(profile, interruption, stop.Token);
             await FinishAsync(interruption.Abandon);
         }
         finally
@@ -90,8 +122,6 @@ public sealed class Runner
             await watching.CancelAsync();
             await watches.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
-
-        return await CaptureAsync(interruption.Abandon);
     }
 
     private void Begin(RunStage stage)
@@ -100,51 +130,49 @@ public sealed class Runner
         _setup.StageBegan(stage);
     }
 
-    private async Task StartAsync(CancellationToken stop)
+    /// <summary>The plan's times count from a cluster that can serve; one that cannot is put to the test all the same.</summary>
+    private async Task<NodeProfile> SetUpAsync(CancellationToken stop)
     {
-        Begin(RunStage.Starting);
-        _timeline.Record(RunEventKind.Note, RunNote.ClusterMade);
-        await _setup.Cluster.StartAsync(stop);
-        foreach (var node in _setup.Cluster.Nodes)
-            _keeper.Record(node, StartReason.First, new NodeStart(node.State == NodeState.Running, node.LastExit));
-        if (_setup.Cluster.Nodes.All(node => node.State != NodeState.Running))
-            throw new ClusterException($"no node started; {_setup.Cluster.Nodes[0].Id} said: {await ReasonAsync(_setup.Cluster.Nodes[0], stop)}");
-        await _setup.Control.FindLeaderAsync(FirstElectionLimit, stop);
-        foreach (var skipped in await _setup.Workload.PrepareAsync(_setup.Cluster.Nodes.First(node => node.State == NodeState.Running), stop))
-            _timeline.Record(RunEventKind.Note, RunNote.WorkloadSkipped, [], skipped);
-        _phases.Reach(Phase.Phase0);
-    }
+        NodeProfile profile;
+        using (_timeline.Waits.Begin("a leader, and the measurement of its elections and writes"))
+            profile = await NodeProbe.ProbeAsync(_setup.Cluster, _setup.Control, _setup.Plan.Settings.ElectionTimeout, _setup.Time, stop);
+        var profiled = new NodeProfiled(profile.ElectionTime.TotalMilliseconds, profile.WriteLatency.TotalMilliseconds)
+        {
+            UnimplementedCalls = [.. profile.UnimplementedCalls],
+            Flags = [.. profile.Flags],
+        };
+        _timeline.RecordData(RunEventKind.Note, NodeProfiled.Note, [], profiled);
+        if (_setup.Cluster.Nodes.Any(node => node.State == NodeState.Running))
+        {
+            using var wait = _timeline.Waits.Begin("the workloads to be set up");
+            await _clients.SetUpAsync(profile, stop);
+        }
 
-    /// <summary>A wrong command line is answered with the reason first and the usage after it; every other refusal is the last line (spec §10.3).</summary>
-    private static async Task<string?> ReasonAsync(INode node, CancellationToken cancellationToken)
-    {
-        const int BadUsage = 2;
-        const int Lines = 200;
-        return node.LastExit is { ExitCode: BadUsage } && await node.ReadLogTailAsync(Lines, cancellationToken) is [var first, ..]
-            ? first
-            : node.LastExit?.LastLine;
+        _phases.Reach(Phase.Phase0);
+        return profile;
     }
 
     /// <summary>Clients work while the plan is done to the cluster.</summary>
-    private async Task WorkAsync(Interruption interruption, CancellationToken stop)
+    private async Task WorkAsync(NodeProfile profile, Interruption interruption, CancellationToken stop)
     {
         await using var cutShort = interruption.Stop.Register(() => _timeline.Record(RunEventKind.Note, RunNote.CutShort));
+        var (cluster, control, time) = (_setup.Cluster, _setup.Control, _setup.Time);
+        var calls = RolloutCalls.Create(cluster, control);
+        var caller = new RolloutCaller(cluster, control, calls);
+        var scene = new FaultScene(cluster, _keeper, _sidecars, control, caller, _gate, new FaultEvidence(_timeline), time) { Profile = profile };
+        var faults = _faults = new FaultDriver(scene, _timeline);
         Begin(RunStage.Running);
-        using var workDone = new CancellationTokenSource();
-        var random = new SeededRandom(_setup.Plan.Seed).Fork();
-        var pool = new WorkerPool(_setup.Cluster, _setup.Workload, _history, _processes, _gate, _setup.Time);
-        var work = pool.RunAsync(_setup.Plan.Settings, random, workDone.Token);
-        using var timeLimit = new CancellationTokenSource(_setup.Plan.Settings.TimeLimit * Patience, _setup.Time);
+        using var workDone = CancellationTokenSource.CreateLinkedTokenSource(interruption.Abandon);
+        var work = _clients.WorkAsync(new SeededRandom(_setup.Plan.Seed).Fork(), workDone.Token);
+        using var timeLimit = new CancellationTokenSource(_setup.Plan.Settings.TimeLimit * TimeLimitFactor, time);
         using var timeUp = CancellationTokenSource.CreateLinkedTokenSource(timeLimit.Token, stop);
-        var rollout = new RolloutDriver(_setup.Control, _calls, _timeline, _phases, _setup.Time);
-        using var captures = new CaptureDriver(_faults, _setup.Cluster, _timeline, _setup.Time);
+        var rollout = new RolloutDriver(control, calls, _timeline, _phases, time) { Profile = profile };
+        using var captures = new CaptureDriver(faults, cluster, _timeline, time);
         try
         {
-            var events = new EventWatch(_setup.Cluster, _setup.Control, _setup.Time);
-            await new PlanExecutor(_setup.Plan, _faults, captures, rollout, events, _setup.Time).RunAsync(interruption with { Stop = stop }, timeUp.Token);
-            var done = _history.Counts.Ok;
-            Task enough = Repeat.UntilAsync(_ => Task.FromResult(_history.Counts.Ok - done >= LastOperations), AfterthoughtPause, Afterthought, _setup.Time, stop);
-            await enough.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var executor = _executor = new PlanExecutor(_setup.Plan, faults, captures, rollout, new EventWatch(cluster, control, time), time);
+            await executor.RunAsync(interruption with { Stop = stop }, timeUp.Token);
+            await _clients.CoolDownAsync(stop);
         }
         finally
         {
@@ -155,15 +183,32 @@ public sealed class Runner
 
     private async Task FinishAsync(CancellationToken abandon)
     {
+        var (cluster, control, time) = (_setup.Cluster, _setup.Control, _setup.Time);
+        abandon.ThrowIfCancellationRequested();
+        RequireAcceptedFlags();
         Begin(RunStage.Healing);
-        await new Healer(_setup.Cluster, _keeper, _timeline).HealAsync(abandon);
+        await new Healer(cluster, _keeper, _timeline) { IsStuck = _isStuck }.HealAsync(abandon);
+        RequireAcceptedFlags();
         Begin(RunStage.Probing);
-        var isServing = await new LivenessProbe(_setup.Cluster, _setup.Workload, _history, _processes, _timeline, _setup.Time).RunAsync(abandon);
+        bool isServing;
+        using (_timeline.Waits.Begin("a write through every node"))
+            isServing = await _clients.ProbeAsync(abandon);
         Begin(RunStage.FinalReads);
-        await new FinalReads(_setup.Cluster, _setup.Workload, _history, _processes, _timeline, _setup.Time).RunAsync(isServing, _keeper.IsOutside, abandon);
-        var behind = isServing ? await new CatchUp(_setup.Cluster, _setup.Control, _timeline, _setup.Time).WaitAsync(_keeper.IsOutside, abandon) : [];
-        await new WriterRegistrations(_setup.Cluster, _setup.Control, _timeline, _setup.Time).WaitAsync(behind, abandon);
-        await Task.Delay(SettleTime, _setup.Time, abandon);
+        await _clients.ReadEverythingAsync(isServing, _keeper.IsOutside, abandon);
+
+        // A cluster that takes no writes neither catches up nor registers anybody.
+        if (!isServing)
+            return;
+        var behind = await new CatchUp(cluster, control, _timeline, time).WaitAsync(_keeper.IsOutside, abandon);
+        await new WriterRegistrations(cluster, control, _timeline, time).WaitAsync(behind, abandon);
+        await Task.Delay(SettleTime, time, abandon);
+    }
+
+    /// <summary>A node that is down because of the suite's flags must not be blamed for it, so there is no verdict.</summary>
+    private void RequireAcceptedFlags()
+    {
+        if (_keeper.Rejection is { } rejection)
+            throw rejection.ToException(hasUserArguments: !_setup.Plan.Settings.NodeArgs.IsEmpty);
     }
 
     /// <summary>Stops the nodes and takes their disks as a thief would find them.</summary>

@@ -73,11 +73,48 @@ public sealed class NodeCommandLineTests
         var tuning = new NodeTuning { SnapshotCount = 500, ElectionTimeout = TimeSpan.FromSeconds(0.3) };
 
         Assert.That(
-            NodeCommandLine.Environment(tuning).Where(variable => variable.Key.StartsWith("ELASTICKV_", StringComparison.Ordinal)).Select(variable => $"{variable.Key}={variable.Value}"),
+            NodeCommandLine.Environment(tuning).Where(variable => variable.Key.StartsWith("ELASTICKV_RAFT_", StringComparison.Ordinal)).Select(variable => $"{variable.Key}={variable.Value}"),
             Is.EquivalentTo(new[] { "ELASTICKV_RAFT_SNAPSHOT_COUNT=500", "ELASTICKV_RAFT_ELECTION_MS=300", "ELASTICKV_RAFT_HEARTBEAT_MS=50" }));
     }
 
     [Test]
     public void A_killed_node_has_no_debugger_sockets_to_leave_behind() =>
         Assert.That(NodeCommandLine.Environment(NodeTuning.Default)["DOTNET_EnableDiagnostics"], Is.EqualTo("0"));
+
+    [TestCase("  -raftJoinAsLearner\n", true)]
+    [TestCase("", false)]
+    public void A_newcomer_joins_as_a_learner_where_the_build_has_that_flag(string help, bool hasFlag)
+    {
+        var start = new NodeCommandLine(help, resyncs: false).Start(Settings, new StartChange().After(new StartChange { Joins = true }));
+
+        Assert.That(start, Does.Contain("--raftJoinMembers").And.Not.Contain("--raftBootstrap").And.Not.Contain("--raftBootstrapMembers"));
+        Assert.That(start.Contains("--raftJoinAsLearner"), Is.EqualTo(hasFlag));
+    }
+
+    [Test]
+    public void A_leader_map_knows_a_member_under_its_membership_address_too()
+    {
+        var start = new NodeCommandLine("", resyncs: false).Start(Settings with { Members = [new("n1", "a:1", "a:2") { MembershipAddress = "s:1" }] });
+
+        Assert.That(start[start.IndexOf("--raftRedisMap") + 1], Is.EqualTo("a:1=a:2,s:1=a:2"));
+    }
+
+    [Test]
+    public void An_unencrypted_node_gets_no_key_flags_and_the_users_arguments_come_last()
+    {
+        var node = Settings with { Unencrypted = true, NextKekFile = "next", ExtraArguments = ["-tsoEnabled"] };
+
+        var start = new NodeCommandLine("  -kekNextFile string\n", resyncs: false).Start(node);
+
+        Assert.That(start.TakeLast(2), Is.EqualTo(["--raftBootstrap", "-tsoEnabled"]));
+    }
+
+    [Test]
+    public void The_users_variables_override_the_suites()
+    {
+        const string Cap = "ELASTICKV_REDIS_PER_PEER_CONNECTIONS";
+        var tuning = NodeTuning.Default with { ExtraVariables = NodeTuning.Default.ExtraVariables.Add(Cap, "8") };
+
+        Assert.That((NodeCommandLine.Environment(NodeTuning.Default)[Cap], NodeCommandLine.Environment(tuning)[Cap]), Is.EqualTo(("4096", "8")));
+    }
 }

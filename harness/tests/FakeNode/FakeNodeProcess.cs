@@ -10,6 +10,7 @@ namespace Elastickv.Jepsen.Harness.Tests.FakeNode;
 /// <summary>
 /// A node that listens on its ports, answers every line with its id and that line, and leaves files. <c>FAKE_NODE</c> holds words that change it:
 /// <c>refuse</c> (or <c>refuse:ID</c>), <c>deaf</c>, <c>stubborn</c>, <c>bare</c> (an upstream binary without extras), <c>deleted-file</c>,
+/// <c>plants</c> (confirms the defects in its environment),
 /// <c>leader:ID:TERM</c> (that node says it leads; with one such word every node serves RaftAdmin). Asked for <see cref="Time"/>, it tells its wall clock in ticks.
 /// </summary>
 internal static class FakeNodeProcess
@@ -42,6 +43,8 @@ internal static class FakeNodeProcess
         if (Ways.Contains("refuse") || Ways.Contains($"refuse:{id}"))
             return Refuse("encryption startup guards refused process start: because the test wants it");
         using var term = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context => context.Cancel = Ways.Contains("stubborn"));
+        if (Ways.Contains("plants"))
+            Console.Error.WriteLine($"2026/01/02 03:04:05 planted defects: {Environment.GetEnvironmentVariable("ELASTICKV_DEFECT")}");
         Console.WriteLine($"fake node {id} starts");
         var folder = Path.Combine(flags["--raftDataDir"], id);
         Directory.CreateDirectory(Path.Combine(folder, "wal"));

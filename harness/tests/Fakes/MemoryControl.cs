@@ -60,7 +60,7 @@ internal sealed class MemoryControl(MemoryCluster cluster) : IClusterControl
         ChangeMembers($"add {(member.IsLearner ? "learner" : "voter")} {member.Id}", () => Members.Add(member));
 
     public Task PromoteAsync(INode leader, string id, TimeSpan limit, CancellationToken cancellationToken) =>
-        ChangeMembers($"promote {id}", () => Members[Members.FindIndex(member => member.Id == id)] = new Member(id, $"{id}:1", IsLearner: false));
+        ChangeMembers($"promote {id}", () => Members[Members.FindIndex(member => member.Id == id)] = Members.First(member => member.Id == id) with { IsLearner = false });
 
     public Task RemoveMemberAsync(INode leader, string id, TimeSpan limit, CancellationToken cancellationToken) =>
         ChangeMembers($"remove {id}", () => Members.RemoveAll(member => member.Id == id));
@@ -99,6 +99,25 @@ internal sealed class MemoryControl(MemoryCluster cluster) : IClusterControl
     {
         await Task.Yield();
         return IsRegistered(writer);
+    }
+
+    /// <summary>The methods of EncryptionAdmin that the nodes lack.</summary>
+    public HashSet<string> Unimplemented { get; } = [];
+
+    public Task<bool> ImplementsAsync(INode node, string method, TimeSpan limit, CancellationToken cancellationToken) =>
+        Task.FromResult(!Unimplemented.Contains(method));
+
+    /// <summary>How long the next write takes; null if it is not acknowledged.</summary>
+    public Func<TimeSpan?> WriteTime { get; set; } = () => TimeSpan.FromMilliseconds(1);
+
+    public Task<TimeSpan?> TimeWriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult(WriteTime());
+
+    public Task<ResyncSidecarResponse?> ResyncSidecarAsync(INode leader, string id, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var response = new ResyncSidecarResponse { LeaderLatestAppliedIndex = Position(leader).Applied };
+        if (RegisteredEpoch is { } epoch)
+            response.WriterRegistryForCaller.Add(cluster.Sidecar.Storage, epoch);
+        return Task.FromResult<ResyncSidecarResponse?>(response);
     }
 
     public Task BootstrapAsync(

@@ -38,6 +38,15 @@ internal sealed class MemoryNetwork : INetwork
         return Task.CompletedTask;
     }
 
+    /// <summary>The node that the suite has cut off for its own purposes.</summary>
+    public string? Isolated { get; private set; }
+
+    public Task SetIsolatedAsync(string node, bool isIsolated, CancellationToken cancellationToken)
+    {
+        Isolated = isIsolated ? node : null;
+        return Task.CompletedTask;
+    }
+
     public Task HealAllAsync(CancellationToken cancellationToken)
     {
         _links.Clear();

@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Net;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
 
@@ -39,19 +41,30 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
     /// <summary>The last log line of a node that cannot start with the disk that it has.</summary>
     public string? FirstStartFails { get; set; }
 
+    public string? MembershipAddress { get; set; }
+
+    /// <summary>Whether it never gets a sidecar once its disk was wiped.</summary>
+    public bool JoinsWithoutKeys { get; set; }
+
+    /// <summary>The last log line of a node that refuses every start until its sidecar is replaced.</summary>
+    public string? RefusesItsSidecar { get; set; }
+
+    /// <summary>Called when it is started in a way that it must refuse.</summary>
+    public Action Tried { get; set; } = () => { };
+
     /// <summary>Everything that was asked of it.</summary>
     public List<string> Calls { get; } = [];
 
     public Task<NodeStart> StartAsync(TimeSpan limit, CancellationToken cancellationToken)
     {
         Calls.Add("start");
-        if (FirstStartFails is { } reason)
+        if ((FirstStartFails ?? RefusesItsSidecar) is { } reason)
         {
             LastExit = new NodeExit(2, false, reason);
             return Task.FromResult(new NodeStart(false, LastExit));
         }
 
-        var isIntact = _applied is null || (_sidecar is not null && _sidecar.AsSpan().SequenceEqual(_applied) && !_isSidecarShared);
+        var isIntact = _applied is null || (_sidecar is not null && IsSameJson(_sidecar, _applied) && !_isSidecarShared);
         if (!isIntact && !IgnoresSidecar)
         {
             LastExit = new NodeExit(1, false, "raft_applied_index is behind");
@@ -67,6 +80,7 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
     /// <summary>Refuses, as it should, unless it ignores everything.</summary>
     public Task<NodeStart> TryStartAsync(StartChange change, TimeSpan limit, CancellationToken cancellationToken)
     {
+        Tried();
         Calls.Add($"try without {string.Join(',', change.Without)} kek {change.Kek?.Length}");
         return Task.FromResult(IgnoresSidecar ? new NodeStart(true, null) : new NodeStart(false, new NodeExit(1, false, "refused")));
     }
@@ -88,7 +102,7 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
     /// <summary>Applies every entry of the cluster.</summary>
     public void Apply()
     {
-        if (cluster.Sidecar.Index == 0)
+        if (cluster.Sidecar.Index == 0 || (JoinsWithoutKeys && _applied is null))
             return;
         _sidecar = cluster.Sidecar.ToBytes(CountsEpochs ? _starts - 1 : 1);
         (_applied, _isSidecarShared) = (_sidecar, false);
@@ -150,7 +164,7 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
 
     public Task WriteSidecarAsync(byte[]? content, CancellationToken cancellationToken)
     {
-        (_sidecar, _isSidecarShared) = (content, false);
+        (_sidecar, _isSidecarShared, RefusesItsSidecar) = (content, false, null);
         return Task.CompletedTask;
     }
 
@@ -187,6 +201,18 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
     public ConcurrentBag<string> Log { get; } = [];
 
     public Task<IReadOnlyList<string>> ReadLogTailAsync(int lines, CancellationToken cancellationToken) => Task.FromResult<IReadOnlyList<string>>([.. Log]);
+
+    private static bool IsSameJson(byte[] one, byte[] other)
+    {
+        try
+        {
+            return JsonNode.DeepEquals(JsonNode.Parse(one), JsonNode.Parse(other));
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
+    }
 
     private Task End(string call)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
@@ -98,11 +99,11 @@ public class RunnerTests
     public void A_cluster_of_which_no_node_starts_is_an_error_with_the_last_log_line()
     {
         foreach (var node in _cluster.MemoryNodes)
-            node.FirstStartFails = "flag provided but not defined";
+            node.FirstStartFails = "failed to listen";
 
         Assert.That(
             () => RunnerOf(PlanGenerator.Generate(5, PlanSample.Settings, PlanSample.Faults)).RunAsync(Interruption.None),
-            Throws.TypeOf<ClusterException>().With.Message.Contains("flag provided but not defined"));
+            Throws.TypeOf<ClusterException>().With.Message.Contains("failed to listen"));
     }
 
     [Test]
@@ -111,6 +112,28 @@ public class RunnerTests
         await RunnerOf(PlanGenerator.Generate(5, PlanSample.Settings, PlanSample.Faults)).RunAsync(Interruption.None);
 
         Assert.That(_stages, Is.EqualTo(Enum.GetValues<RunStage>()));
+    }
+
+    [TestCase(false, typeof(NodeFlagsException))]
+    [TestCase(true, typeof(ClusterException))]
+    public void Flags_that_one_node_rejects_are_an_error_of_whoever_chose_them(bool areUsers, Type error)
+    {
+        _cluster.MemoryNodes[1].FirstStartFails = "flag provided but not defined: -nope";
+        var settings = PlanSample.Settings with { NodeArgs = areUsers ? ["--nope"] : [] };
+
+        Assert.That(() => RunnerOf(PlanGenerator.Generate(5, settings, PlanSample.Faults)).RunAsync(Interruption.None), Throws.TypeOf(error));
+        Assert.That(Named(RunEventKind.NodeStart), Is.Empty);
+    }
+
+    [Test]
+    public async Task The_profile_and_the_keys_of_the_rollout_are_recorded_as_data()
+    {
+        await RunnerOf(PlanGenerator.Generate(5, PlanSample.Settings with { Faults = [] }, PlanSample.Faults)).RunAsync(Interruption.None);
+
+        var data = _timeline.Select(happened => happened.Data).ToList();
+        Assert.That(data.OfType<NodeProfiled>().Single().WriteMilliseconds, Is.EqualTo(1));
+        Assert.That(data.OfType<RolloutEnded>().Select(end => end.StorageKey).OfType<uint>(), Is.EqualTo([1u, 3u]));
+        Assert.That(data.OfType<RolloutEnded>().Select(end => end.RaftKey).OfType<uint>(), Is.EqualTo([2u, 4u]));
     }
 
     private Runner RunnerOf(Plan plan)

@@ -63,11 +63,30 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
         if (known.ActiveStorageId == 0)
             return true;
         var state = await GetSidecarStateAsync(leader, limit, cancellationToken);
-        var present = (await GetCapabilityAsync(writer, limit, cancellationToken)).LocalEpochsById;
+        var present = await PresentEpochsAsync(writer, limit, cancellationToken);
         return IsListed(known.ActiveStorageId) && (state.RaftEnvelopeCutoverIndex == 0 || IsListed(known.ActiveRaftId));
 
         bool IsListed(uint key) => known.WriterRegistryForCaller.TryGetValue(key, out var epoch) && !(present.TryGetValue(key, out var own) && own > epoch);
     }
+
+    public async Task<ResyncSidecarResponse?> ResyncSidecarAsync(INode leader, string id, TimeSpan limit, CancellationToken cancellationToken) =>
+        await Encryption(leader).ResyncSidecarAsync(FullNodeId.Of(id), limit, cancellationToken);
+
+    public async Task<bool> ImplementsAsync(INode node, string method, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await Client(node).CallAsync($"/EncryptionAdmin/{method}", new Empty(), Empty.Parser, limit, cancellationToken);
+            return true;
+        }
+        catch (GrpcException exception)
+        {
+            return exception.Status != GrpcStatus.Unimplemented;
+        }
+    }
+
+    public Task<TimeSpan?> TimeWriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) =>
+        ProbeWrite.TimeAsync(node.Redis, limit, time, cancellationToken);
 
     public Task BootstrapAsync(
         INode leader, DataKey storage, DataKey raft, IReadOnlyList<WriterRegistryEntry> writers, TimeSpan limit, CancellationToken cancellationToken) =>
@@ -93,6 +112,15 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
     public Task<RewriteValuesResponse> RewriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) => Encryption(node).RewriteAsync(limit, cancellationToken);
 
     public Task RetireAsync(INode leader, uint key, TimeSpan limit, CancellationToken cancellationToken) => Encryption(leader).RetireAsync(key, limit, cancellationToken);
+
+    /// <summary>A node's epoch under each key. Where its capability report has none, its sidecar tells.</summary>
+    private async Task<IReadOnlyDictionary<uint, uint>> PresentEpochsAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var reported = (await GetCapabilityAsync(node, limit, cancellationToken)).LocalEpochsById;
+        if (reported.Count > 0 || SidecarContent.Parse(await node.ReadSidecarAsync(cancellationToken)) is not { } sidecar)
+            return reported;
+        return sidecar.Keys.ToDictionary(key => key.Key, key => (uint)key.Value.LocalEpoch);
+    }
 
     private EncryptionAdmin Encryption(INode node) => new(Client(node));
 

@@ -50,6 +50,19 @@ public interface IClusterControl
     /// </summary>
     Task<bool> IsRegisteredAsync(INode leader, INode writer, TimeSpan limit, CancellationToken cancellationToken);
 
+    /// <summary>The keys, and the epochs under which the leader has registered a member. Null if that cannot be asked.</summary>
+    Task<ResyncSidecarResponse?> ResyncSidecarAsync(INode leader, string id, TimeSpan limit, CancellationToken cancellationToken) =>
+        Task.FromResult<ResyncSidecarResponse?>(null);
+
+    /// <summary>
+    /// Sends an empty request to a method of EncryptionAdmin. Returns false only for the status Unimplemented. Meant for
+    /// a cluster without keys, which refuses every request that would change something.
+    /// </summary>
+    Task<bool> ImplementsAsync(INode node, string method, TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult(true);
+
+    /// <summary>Writes a key of the suite's own and returns how long that took. Null if it was not acknowledged.</summary>
+    Task<TimeSpan?> TimeWriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult<TimeSpan?>(null);
+
     Task BootstrapAsync(
         INode leader, DataKey storage, DataKey raft, IReadOnlyList<WriterRegistryEntry> writers, TimeSpan limit, CancellationToken cancellationToken);
 

@@ -39,6 +39,11 @@ internal abstract class ClockStub(string function, byte[] code)
         return (code.Length, bytes);
     }
 
+    /// <summary>The inverse of <see cref="Offset"/>.</summary>
+    public static TimeSpan ParseOffset(ReadOnlySpan<byte> bytes) =>
+        TimeSpan.FromSeconds(BinaryPrimitives.ReadInt64LittleEndian(bytes))
+        + TimeSpan.FromTicks(BinaryPrimitives.ReadInt64LittleEndian(bytes[8..]) / TimeSpan.NanosecondsPerTick);
+
     /// <summary>A jump to the stub, as it stands where the function began.</summary>
     /// <param name="distance">From there to the stub, in bytes.</param>
     public abstract byte[] Jump(int distance);

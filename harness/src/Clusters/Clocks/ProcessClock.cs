@@ -50,6 +50,17 @@ internal sealed class ProcessClock
         RandomAccess.Write(memory, bytes, _stub + place);
     }
 
+    /// <summary>Reads the offset back from the process's memory.</summary>
+    /// <exception cref="IOException">The process is gone.</exception>
+    public TimeSpan Read()
+    {
+        using var memory = Open(_memory);
+        var (place, bytes) = Stub!.Offset(TimeSpan.Zero);
+        return RandomAccess.Read(memory, bytes, _stub + place) == bytes.Length
+            ? ClockStub.ParseOffset(bytes)
+            : throw new IOException($"{_memory} cannot be read");
+    }
+
     private static SafeFileHandle Open(string memory) => File.OpenHandle(memory, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);
 
     private static (long Start, int Length) Mapping(int pid)

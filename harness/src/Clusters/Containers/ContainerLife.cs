@@ -68,6 +68,19 @@ internal sealed class ContainerLife
         }
     }
 
+    /// <summary>Null if it ends meanwhile.</summary>
+    public TimeSpan? ReadClockOffset()
+    {
+        try
+        {
+            return _clocks is [var first, ..] ? first.Read() : TimeSpan.Zero;
+        }
+        catch (IOException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>A frozen container dies, too.</summary>
     public async Task KillAsync()
     {
@@ -128,7 +141,7 @@ internal sealed class ContainerLife
         var (code, withHost) = await EndAsync();
         logEnd.CancelAfter(LogLimit);
         await log;
-        return new NodeExit(code, _requested, _log.LastLine) { WithHost = withHost };
+        return new NodeExit(code, _requested, _log.LastLine) { WithHost = withHost, Output = _log.Output.Lines };
     }
 
     /// <summary>Its exit code, and whether its host went down with it: the Engine tells that once it is back.</summary>

@@ -56,5 +56,7 @@ internal sealed class ContainerRecipe(
             Sqs = $"{member.Address}:{ElastickvNode.SqsPort}",
         })],
         Defect = options.Defect,
+        Unencrypted = options.Tuning.Unencrypted,
+        ExtraArguments = options.Tuning.ExtraArguments,
     };
 }

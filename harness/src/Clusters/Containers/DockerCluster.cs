@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -42,6 +43,8 @@ public sealed class DockerCluster : ICluster
 
     public required NodeAbilities Abilities { get; init; }
 
+    public ImmutableSortedSet<string> Flags { get; private init; } = [];
+
     public required MachineAbilities Machine { get; init; }
 
     /// <summary>What every container, network and volume of the run is labelled with, <c>name=value</c>.</summary>
@@ -49,6 +52,11 @@ public sealed class DockerCluster : ICluster
 
     /// <summary>The containers beside the nodes.</summary>
     internal IReadOnlyList<Toolbox> Toolboxes { get; init; } = [];
+
+    /// <summary>The defect that was passed in a variable, which the nodes must confirm.</summary>
+    private string? UnconfirmedDefect { get; init; }
+
+    private TimeProvider Time { get; init; } = TimeProvider.System;
 
     /// <summary>Cancelled when the Engine has stopped answering.</summary>
     public CancellationToken Lost => _engine.Lost;
@@ -89,6 +97,7 @@ public sealed class DockerCluster : ICluster
         try
         {
             await Task.WhenAll(_nodes.Select(node => node.StartAsync(_options.StartLimit, cancellationToken)));
+            await DefectConfirmation.RequireAsync(_nodes, UnconfirmedDefect, Time, cancellationToken);
         }
         catch (EngineException e) when (e.Status is not null)
         {
@@ -121,8 +130,12 @@ public sealed class DockerCluster : ICluster
         Directory.CreateDirectory(options.RunDirectory);
         var keks = options.Keks ?? KekPair.Create(Path.Combine(options.RunDirectory, "kek"));
         options.Say($"making {options.NodeCount} nodes of {options.Image} on the Docker Engine at {engine.Address}: a network, volumes, a toolbox beside each node");
-        var probe = ProbeAsync(image, options, cancellationToken);
-        var recipe = new ContainerRecipe(options, labels, image, keks, engine.Endpoint);
+        var probe = image.ProbeAsync(cancellationToken);
+        // Only a defect makes the containers depend on the probe before their command lines are needed.
+        var defect = options.Defect is null ? default : (await probe).RouteDefect(options.Defect, $"image {options.Image}");
+        if (defect.Variable is not null)
+            image = image.With(DefectConfirmation.Variable, defect.Variable);
+        var recipe = new ContainerRecipe(options with { Defect = defect.Flag }, labels, image, keks, engine.Endpoint);
         var containers = recipe.Build(async place => (await probe).Start(new StartChange().Apply(recipe.Settings(place))), disks);
         try
         {
@@ -144,6 +157,9 @@ public sealed class DockerCluster : ICluster
                 Kek = keks.First,
                 NextKek = keks.Next,
                 Abilities = commandLine.Abilities,
+                Flags = commandLine.Flags,
+                UnconfirmedDefect = defect.Variable,
+                Time = time,
             };
         }
         catch (Exception e) when (e is not EngineException { Status: null })
@@ -151,13 +167,6 @@ public sealed class DockerCluster : ICluster
             await containers.DisposeAsync();
             throw;
         }
-    }
-
-    private static async Task<NodeCommandLine> ProbeAsync(NodeImage image, DockerClusterOptions options, CancellationToken cancellationToken)
-    {
-        var commandLine = await image.ProbeAsync(cancellationToken);
-        commandLine.RequireDefect(options.Defect, $"image {options.Image}");
-        return commandLine;
     }
 
     /// <summary>What an Engine that does not answer keeps is removed before the next run.</summary>

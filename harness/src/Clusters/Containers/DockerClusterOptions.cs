@@ -17,7 +17,7 @@ public sealed record DockerClusterOptions
 
     public required EngineAddress Engine { get; init; }
 
-    /// <summary>The node under test: its entry point takes the node's flags. Nothing else is expected of it, not even a shell.</summary>
+    /// <summary>The node under test: its entry point, or else its default command, takes the node's flags. Nothing else is expected of it, not even a shell.</summary>
     public string Image { get; init; } = DefaultImage;
 
     /// <summary>Where iptables, tc and ss are.</summary>
@@ -32,7 +32,7 @@ public sealed record DockerClusterOptions
     /// <summary>What every node is told about its log and its elections.</summary>
     public NodeTuning Tuning { get; init; } = NodeTuning.Default;
 
-    /// <summary>A planted defect, for every node; only where <see cref="NodeAbilities.PlantsDefects"/>.</summary>
+    /// <summary>A planted defect, for every node. A build that cannot plant it is refused.</summary>
     public string? Defect { get; init; }
 
     /// <summary>

@@ -21,10 +21,17 @@ internal sealed class DockerNetwork : INetwork
     /// <summary>Sets up the filters of all nodes, and finds out what the kernel can do.</summary>
     public static async Task<DockerNetwork> CreateAsync(IReadOnlyList<Toolbox> toolboxes, CancellationToken cancellationToken)
     {
-        var probing = toolboxes[0].TryAsync(["sh", "-c", QueueRules.Probe], cancellationToken);
+        // Nodes with a gateway have hosts of their own, whose kernels may differ.
+        var probing = Task.WhenAll(toolboxes.Where((toolbox, index) => index == 0 || toolbox.Gateway is not null).Select(
+            toolbox => KernelFeatures.ProbeAsync(async script => (await toolbox.TryAsync(["sh", "-c", script], cancellationToken)).ExitCode == 0)));
         var filters = toolboxes.Select(own => new NodeFilter(own, [.. toolboxes.Where(peer => peer != own).Select(peer => new FilterPeer(peer.Node, peer.Address, own.Gateway))])).ToList();
         await Task.WhenAll([probing, .. filters.Select(filter => filter.SetUpAsync(cancellationToken))]);
-        return new DockerNetwork(filters, MachineAbilities.OfContainers with { Delays = (await probing).ExitCode == 0 });
+        return new DockerNetwork(filters, (await probing).Aggregate((all, host) => all with
+        {
+            Delays = all.Delays && host.Delays,
+            ResetObstacle = all.ResetObstacle ?? host.ResetObstacle,
+            DuplicationObstacle = all.DuplicationObstacle ?? host.DuplicationObstacle,
+        }));
     }
 
     public Task CutAsync(string from, string to, CancellationToken cancellationToken) =>
@@ -41,9 +48,19 @@ internal sealed class DockerNetwork : INetwork
             ? throw new NotSupportedException("the kernel has no netem: packets cannot be made late")
             : Find(from).LeavingAsync(Find(to).Node, faults => faults with { Delay = delay, BytesPerSecond = bytesPerSecond }, cancellationToken);
 
-    public async Task ResetAsync(string from, string to, CancellationToken cancellationToken) => await Task.WhenAll(
-        Find(from).ResetAsync(Find(to).Node, cancellationToken),
-        Find(to).ResetAsync(Find(from).Node, cancellationToken));
+    public Task ResetAsync(string from, string to, CancellationToken cancellationToken) => ResetAndCountAsync(from, to, cancellationToken);
+
+    /// <summary>Both ends are reset, since a partition may swallow the RST. A connection counts once.</summary>
+    public async Task<long> ResetAndCountAsync(string from, string to, CancellationToken cancellationToken)
+    {
+        var ended = await Task.WhenAll(
+            Find(from).ResetAsync(Find(to).Node, cancellationToken),
+            Find(to).ResetAsync(Find(from).Node, cancellationToken));
+        return ended[0].Union(ended[1]).Count();
+    }
+
+    public Task SetIsolatedAsync(string node, bool isIsolated, CancellationToken cancellationToken) =>
+        Find(node).SetIsolatedAsync(isIsolated, cancellationToken);
 
     public async Task HealAsync(string from, string to, CancellationToken cancellationToken) => await Task.WhenAll(
         Find(to).ArrivingAsync(Find(from).Node, _ => LinkFaults.None, cancellationToken),

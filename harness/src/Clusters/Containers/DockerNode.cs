@@ -35,6 +35,7 @@ public sealed class DockerNode : INode, IDisposable
     private LogCursor _cursor;
     private int _changes;
     private StartChange _change = new();
+    private volatile bool _isWiped;
 
     internal DockerNode(EngineClient engine, NodeParts parts, string runDirectory, TimeProvider time)
     {
@@ -76,15 +77,17 @@ public sealed class DockerNode : INode, IDisposable
 
     public async Task<NodeStart> StartAsync(TimeSpan limit, CancellationToken cancellationToken)
     {
+        var readiness = ReadinessOf(_change);
         var life = await BeginAsync(cancellationToken);
-        return await FirstAnswer.OfAsync(life.Ended, stop => PortProbe.AnswersAsync(_parts.Node, _time, stop), limit, _time, cancellationToken);
+        return await FirstAnswer.OfAsync(life.Ended, readiness.IsReadyAsync, limit, _time, cancellationToken);
     }
 
     public async Task<NodeStart> TryStartAsync(StartChange change, TimeSpan limit, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
         RequireStopped("it is stopped before it is started in another way");
-        var settings = change.After(_change).Apply(_parts.Settings);
+        var changed = change.After(_change);
+        var settings = changed.Apply(_parts.Settings);
         try
         {
             if (change.HasOwnKek)
@@ -93,9 +96,9 @@ public sealed class DockerNode : INode, IDisposable
                 settings = settings with { KekFile = $"{NodePaths.SidecarFolder}/{TrialKek}" };
             }
 
-            var command = await BesideToolboxAsync(change.Apply(_parts.CommandLine.Start(settings)), cancellationToken);
+            var command = await BesideToolboxAsync(_parts.CommandLine.Start(settings, changed), cancellationToken);
             return await TrialStart.WatchAsync(
-                stop => _parts.Image.RunAsync($"{Id}-trial", command, limit, stop), stop => PortProbe.AnswersAsync(_parts.Node, _time, stop), _time, cancellationToken);
+                stop => _parts.Image.RunAsync($"{Id}-trial", command, limit, stop), ReadinessOf(changed).IsReadyAsync, _time, cancellationToken);
         }
         finally
         {
@@ -108,7 +111,7 @@ public sealed class DockerNode : INode, IDisposable
         using var turn = await _turn.TakeAsync(cancellationToken);
         RequireStopped("it is stopped before it is started in another way");
         var changed = change.After(_change);
-        var command = await BesideToolboxAsync(changed.Apply(_parts.CommandLine.Start(changed.Apply(_parts.Settings))), cancellationToken);
+        var command = await BesideToolboxAsync(_parts.CommandLine.Start(changed.Apply(_parts.Settings), changed), cancellationToken);
         var next = await _parts.Image.CreateAsync($"{Id}-{++_changes}", command);
         var before = _container;
         (_change, _container, _cursor) = (changed, next, new LogCursor(_engine, next, _log));
@@ -120,6 +123,7 @@ public sealed class DockerNode : INode, IDisposable
         using var turn = await _turn.TakeAsync(cancellationToken);
         RequireStopped("its files are removed once it is stopped");
         await _parts.Toolbox.RunAsync(["find", NodePaths.Data, NodePaths.SidecarFolder, "-mindepth", "1", "-delete"], cancellationToken, $"{_parts.Owner}");
+        _isWiped = true;
     }
 
     public async Task KillAsync(CancellationToken cancellationToken)
@@ -150,6 +154,9 @@ public sealed class DockerNode : INode, IDisposable
         using var turn = await _turn.TakeAsync(cancellationToken);
         using var archive = ImageArchive.Of(image, _parts.Owner);
         await _engine.Containers.WriteArchiveAsync(_container, "/", archive.Finish(), cancellationToken);
+        _isWiped = false;
+        _sidecar.Forget();
+        await FlushAsync();
     }
 
     public async Task SetDiskFullAsync(bool isFull, CancellationToken cancellationToken)
@@ -188,6 +195,10 @@ public sealed class DockerNode : INode, IDisposable
             await life.ResumeAsync();
     }
 
+    public Task<TimeSpan?> ReadClockOffsetAsync(CancellationToken cancellationToken) => Task.FromResult(Living?.ReadClockOffset());
+
+    public Task<long?> ReadFreeSpaceAsync(CancellationToken cancellationToken) => Task.FromResult(_parts.Disk?.FreeBytes);
+
     public Task<byte[]?> ReadSidecarAsync(CancellationToken cancellationToken) => _sidecar.ReadAsync(_container, cancellationToken);
 
     public async Task WriteSidecarAsync(byte[]? content, CancellationToken cancellationToken)
@@ -201,6 +212,7 @@ public sealed class DockerNode : INode, IDisposable
         archive.File(NodePaths.SidecarName, content, SidecarMode);
         await _engine.Containers.WriteArchiveAsync(_container, NodePaths.SidecarFolder, archive.Finish(), cancellationToken);
         _sidecar.Forget();
+        await FlushAsync();
     }
 
     public async Task SetSidecarModeAsync(UnixFileMode mode, CancellationToken cancellationToken)
@@ -229,6 +241,17 @@ public sealed class DockerNode : INode, IDisposable
         await CaptureFolder.FillAsync(copy, async () => unseen = await CopyAllAsync(copy, cancellationToken));
         return FolderImage.Read(Id, label, copy) with { Unseen = unseen is null ? [] : [$"files that {Id} has deleted and holds open: {unseen}"] };
     }
+
+    public Task DiscardCaptureAsync(string label, CancellationToken cancellationToken)
+    {
+        CaptureFolder.Remove(Path.Combine(_runDirectory, "captures", label, Id));
+        return Task.CompletedTask;
+    }
+
+    /// <summary>A later loss of power must not take away files that the suite wrote.</summary>
+    private Task FlushAsync() => _parts.Disk?.FlushAsync() ?? Task.CompletedTask;
+
+    private StartReadiness ReadinessOf(StartChange change) => PortProbe.ReadinessOf(_parts.Node, change.Joins, _isWiped, _time);
 
     private void RequireStopped(string reason)
     {
@@ -279,6 +302,7 @@ public sealed class DockerNode : INode, IDisposable
             return living;
         await _parts.Toolbox.ReviveAsync(cancellationToken);
         var life = await ContainerLife.StartAsync(_engine, _container, _cursor, _time);
+        _isWiped = false;
         _earlierExit = LastExit;
         _life = life;
         return life;

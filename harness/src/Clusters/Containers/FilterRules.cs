@@ -11,6 +11,7 @@ internal static class FilterRules
 {
     private const string FromPrefix = "from-";
     private const string ToPrefix = "to-";
+    private const string IsolationChain = "isolation";
 
     /// <summary>The chain of packets from a node.</summary>
     public static string From(string node) => FromPrefix + node;
@@ -18,7 +19,8 @@ internal static class FilterRules
     /// <summary>Makes the chains, empty, with all others as peers.</summary>
     public static string Setup(IEnumerable<FilterPeer> peers)
     {
-        var filter = new StringBuilder("*filter\n");
+        var filter = new StringBuilder(
+            $"*filter\n:{IsolationChain} - [0:0]\n-A INPUT -j {IsolationChain}\n-A OUTPUT -j {IsolationChain}\n");
         var mangle = new StringBuilder("*mangle\n");
         foreach (var peer in peers)
         {
@@ -47,6 +49,14 @@ internal static class FilterRules
             ? string.Create(CultureInfo.InvariantCulture, $"-A {ToPrefix}{to.Node} {Share(faults.Doubled)} -j TEE --gateway {to.Gateway ?? to.Address}\n")
             : "";
         return $"*mangle\n:{ToPrefix}{to.Node} - [0:0]\n{rule}COMMIT\n";
+    }
+
+    /// <summary>Replaces the list of nodes with which no packet is exchanged, whatever faults do.</summary>
+    public static string Isolation(IEnumerable<FilterPeer> peers)
+    {
+        var rules = peers.Select(peer =>
+            $"-A {IsolationChain} -s {peer.Address} -j DROP\n-A {IsolationChain} -d {peer.Address} -j DROP\n");
+        return $"*filter\n:{IsolationChain} - [0:0]\n{string.Concat(rules)}COMMIT\n";
     }
 
     private static string Share(double share) =>

@@ -33,6 +33,8 @@ public sealed class HostsCluster : ICluster
 
     public NodeAbilities Abilities => _parts[0].Abilities;
 
+    public ImmutableSortedSet<string> Flags => _parts[0].Flags;
+
     /// <summary>Cancelled when any of the Engines has stopped answering.</summary>
     public CancellationToken Lost => _lost.Token;
 

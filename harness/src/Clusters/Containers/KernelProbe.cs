@@ -11,16 +11,10 @@ internal sealed class KernelProbe : IAsyncDisposable
     /// <summary>Drops by chance.</summary>
     public const string Filter = "iptables -w -A INPUT -s 10.192.0.1 -m statistic --mode random --probability 0.5 -j DROP && iptables-save -c -t filter";
 
-    /// <summary>Doubles.</summary>
-    public const string Tee = "iptables -w -t mangle -A POSTROUTING -d 10.192.0.1 -j TEE --gateway 10.192.0.1";
-
     private readonly EngineClient _engine;
     private readonly string _id;
 
     private KernelProbe(EngineClient engine, string id) => (_engine, _id) = (engine, id);
-
-    /// <summary>Makes packets late.</summary>
-    public static string Netem => QueueRules.Probe;
 
     public static async Task<KernelProbe> StartAsync(EngineClient engine)
     {
@@ -50,9 +44,8 @@ internal sealed class KernelProbe : IAsyncDisposable
         (await _engine.Containers.ExecAsync(_id, ["sh", "-c", command], user: null, cancellationToken)).ExitCode == 0;
 
     /// <summary>What the Engine's machine lets be done to nodes, as far as it can be known without any.</summary>
-    public async Task<MachineAbilities> AbilitiesAsync(CancellationToken cancellationToken) => MachineAbilities.OfContainers with
+    public async Task<MachineAbilities> AbilitiesAsync(CancellationToken cancellationToken) => await KernelFeatures.ProbeAsync(script => CanAsync(script, cancellationToken)) with
     {
-        Delays = await CanAsync(Netem, cancellationToken),
         ClockObstacle = await ContainerClock.ObstacleAsync(_engine, _id, cancellationToken),
         PowerObstacle = await VolumeProbe.ObstacleAsync() ?? await SameMachine.ObstacleAsync(_engine, _id, cancellationToken),
     };

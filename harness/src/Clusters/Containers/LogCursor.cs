@@ -14,10 +14,13 @@ internal sealed class LogCursor(EngineClient engine, string container, LogFile f
     /// <summary>The last line of the life that is followed.</summary>
     public string? LastLine { get; private set; }
 
+    /// <summary>The lines that explain the end of the life that is followed.</summary>
+    public LifeOutput Output { get; private set; } = new();
+
     /// <summary>Follows one life of the container to its end.</summary>
     public async Task FollowAsync(CancellationToken cancellationToken)
     {
-        LastLine = null;
+        (LastLine, Output) = (null, new LifeOutput());
         await foreach (var piece in engine.Containers.FollowLogAsync(container, _last, cancellationToken))
         {
             Add(piece.Bytes);
@@ -45,5 +48,6 @@ internal sealed class LogCursor(EngineClient engine, string container, LogFile f
         _line.Clear();
         file.Append(line);
         LastLine = System.Text.Encoding.UTF8.GetString(line);
+        Output.Add(LastLine);
     }
 }

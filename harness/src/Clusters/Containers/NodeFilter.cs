@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>The packet filter and the queue of one node, and what they have counted. One change at a time.</summary>
@@ -52,12 +54,21 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     }
 
     /// <summary>Ends every connection with a node; both sides are told (RST).</summary>
-    public async Task ResetAsync(string peer, CancellationToken cancellationToken)
+    public async Task<ImmutableHashSet<(int Low, int High)>> ResetAsync(string peer, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
-        var ended = await toolbox.RunAsync(["ss", "-H", "-t", "-n", "-K", "dst", $"{Peer(peer).Address}"], cancellationToken);
+        var ended = EndedConnections.Parse(
+            await toolbox.RunAsync(["ss", "-H", "-t", "-n", "-K", "dst", $"{Peer(peer).Address}"], cancellationToken));
         lock (_countsLock)
-            _counts[peer].Reset += ended.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length;
+            _counts[peer].Reset += ended.Count;
+        return ended;
+    }
+
+    /// <summary>Drops all packets from and to the other nodes, apart from what faults do and uncounted; or ends that.</summary>
+    public async Task SetIsolatedAsync(bool isIsolated, CancellationToken cancellationToken)
+    {
+        using var turn = await _turn.TakeAsync(cancellationToken);
+        await RestoreAsync(FilterRules.Isolation(isIsolated ? peers : []), cancellationToken);
     }
 
     /// <summary>Undoes everything, and counts once more.</summary>

@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using Docker.DotNet.Models;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
+using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>The image under test: nothing is expected of it but an entry point that takes the node's flags.</summary>
+/// <summary>The image under test: nothing is expected of it but an entry point or a default command that takes the node's flags.</summary>
 internal sealed class NodeImage
 {
     /// <summary>Generous, for a loaded machine; an entry point that takes a probe for a start would run on.</summary>
@@ -14,12 +15,15 @@ internal sealed class NodeImage
     private readonly RunLabels _labels;
     private readonly TimeProvider _time;
     private readonly ImmutableDictionary<string, string> _environment;
+    private readonly EngineImage _info;
+    private readonly IReadOnlyList<string> _program;
 
-    private NodeImage(EngineClient engine, RunLabels labels, EngineImage info, NodeTuning tuning, TimeProvider time)
+    private NodeImage(EngineClient engine, RunLabels labels, EngineImage info, ImmutableDictionary<string, string> environment, TimeProvider time)
     {
         (_engine, _labels, _time) = (engine, labels, time);
         Id = info.Id;
-        _environment = NodeCommandLine.Environment(tuning);
+        (_info, _environment) = (info, environment);
+        _program = ImageCommand.ProgramOf(info.EntryPoint, info.Command);
     }
 
     /// <summary>Its digest: what a name means may change while a run goes on.</summary>
@@ -34,8 +38,11 @@ internal sealed class NodeImage
     {
         var info = await engine.Things.FindImageAsync(options.Image, cancellationToken)
             ?? throw new ClusterException($"the Docker Engine at {engine.Address} has no image {options.Image}: make images builds the reference node's; load or pull any other first.");
-        return new NodeImage(engine, labels, info, options.Tuning, time);
+        return new NodeImage(engine, labels, info, NodeCommandLine.Environment(options.Tuning), time);
     }
+
+    /// <summary>The same image with one more variable.</summary>
+    public NodeImage With(string variable, string value) => new(_engine, _labels, _info, _environment.SetItem(variable, value), _time);
 
     /// <summary>Asks it what it can do (see <see cref="NodeCommandLine"/>).</summary>
     public async Task<NodeCommandLine> ProbeAsync(CancellationToken cancellationToken)
@@ -50,7 +57,7 @@ internal sealed class NodeImage
     public CreateContainerParameters Container(ImmutableArray<string> arguments, string networkMode, IReadOnlyList<Mount>? mounts, string? node = null) => new()
     {
         Image = Id,
-        Cmd = [.. arguments],
+        Cmd = [.. _program, .. arguments],
         Env = [.. _environment.Select(variable => $"{variable.Key}={variable.Value}")],
         Labels = _labels.Of(node),
         Healthcheck = new HealthcheckConfig { Test = ["NONE"] },

@@ -17,8 +17,12 @@ internal static class PortProbe
 
     private static readonly byte[] Ping = [.. "*1\r\n$4\r\nPING\r\n"u8];
 
-    public static async Task<bool> AnswersAsync(ElastickvNode node, TimeProvider time, CancellationToken cancellationToken) =>
-        await AnswersAsync(node.Redis, Ping, time, cancellationToken) && await AnswersAsync(node.Grpc, Http2Preface, time, cancellationToken);
+    public static StartReadiness ReadinessOf(ElastickvNode node, bool joins, bool isWiped, TimeProvider time) => new(
+        stop => AnswersAsync(node.Grpc, Http2Preface, time, stop),
+        stop => AnswersAsync(node.Redis, Ping, time, stop),
+        joins,
+        isWiped,
+        time);
 
     private static async Task<bool> AnswersAsync(IPEndPoint port, byte[] question, TimeProvider time, CancellationToken cancellationToken)
     {

@@ -14,11 +14,17 @@ internal sealed class Link(string from, string to, TimeProvider time)
     private long _blocked;
     private long _held;
     private long _reset;
+    private long _delayed;
 
     public bool IsCut => _state.Cut;
 
+    public bool IsBlocked => _state.IsBlocked;
+
     public LinkTraffic Traffic => new(
-        from, to, Interlocked.Read(ref _forwarded), Interlocked.Read(ref _blocked), Interlocked.Read(ref _held), Interlocked.Read(ref _reset));
+        from, to, Interlocked.Read(ref _forwarded), Interlocked.Read(ref _blocked), Interlocked.Read(ref _held), Interlocked.Read(ref _reset))
+    {
+        Delayed = Interlocked.Read(ref _delayed),
+    };
 
     /// <summary>The moment bytes arrive, for <see cref="PassAsync"/>.</summary>
     public long Now => time.GetTimestamp();
@@ -42,6 +48,8 @@ internal sealed class Link(string from, string to, TimeProvider time)
     {
         if (_state.Cut)
             Interlocked.Add(ref _blocked, bytes);
+        if (_state.IsSlow)
+            Interlocked.Add(ref _delayed, bytes);
     }
 
     public void Delivered(int bytes) => Interlocked.Add(ref _forwarded, bytes);
@@ -74,7 +82,7 @@ internal sealed class Link(string from, string to, TimeProvider time)
         lock (_lock)
         {
             changed = _changed.Task;
-            if (_state.Cut)
+            if (_state.IsBlocked)
                 return Timeout.InfiniteTimeSpan;
             var now = Now;
             var due = Math.Max(_freeAt, arrivedAt + Ticks(_state.Delay));

@@ -12,6 +12,9 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
     private readonly CancellationTokenSource _end = new();
     private volatile bool _reset;
 
+    /// <summary>The link from the node that opened it.</summary>
+    public Link Forward => forward;
+
     /// <summary>Runs until both directions are done, the connection is reset, or <paramref name="cancellationToken"/> ends it.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -42,8 +45,9 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
     /// <summary>Ends it with RST towards both nodes.</summary>
     public void Reset()
     {
+        if (!_reset)
+            forward.WasReset();
         _reset = true;
-        forward.WasReset();
         try
         {
             _end.Cancel();
@@ -66,7 +70,7 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
             await forward.PassAsync(forward.Now, 0, cancellationToken);
             await back.PassAsync(back.Now, 0, cancellationToken);
         }
-        while (forward.IsCut);
+        while (forward.IsBlocked);
     }
 
     private async Task PumpAsync(LinkPump pump, CancellationToken cancellationToken)

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Links;
 
-/// <summary>The address under which one node knows one port of another: accepts connections and splices each to the real port.</summary>
+/// <summary>An address under which one port of a node is known to others: accepts connections and splices each to the real port.</summary>
 internal sealed class LinkListener : IAsyncDisposable
 {
     /// <summary>Beyond this, connections wait in the system's backlog until an earlier one ends.</summary>
@@ -16,13 +16,14 @@ internal sealed class LinkListener : IAsyncDisposable
     private readonly ConcurrentDictionary<LinkConnection, Task> _connections = new();
     private readonly CancellationTokenSource _end = new();
     private readonly IPEndPoint _target;
-    private readonly Link _forward;
-    private readonly Link _back;
+    private readonly Func<Socket, Task<(Link Forward, Link Back)?>> _route;
     private readonly Task _accepting;
 
-    public LinkListener(IPEndPoint target, Link forward, Link back)
+    /// <param name="target">The real port.</param>
+    /// <param name="route">Finds the links that an accepted connection obeys; null closes it.</param>
+    public LinkListener(IPEndPoint target, Func<Socket, Task<(Link Forward, Link Back)?>> route)
     {
-        (_target, _forward, _back) = (target, forward, back);
+        (_target, _route) = (target, route);
         _socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         _socket.Listen();
         Address = (IPEndPoint)_socket.LocalEndPoint!;
@@ -31,9 +32,10 @@ internal sealed class LinkListener : IAsyncDisposable
 
     public IPEndPoint Address { get; }
 
-    public void ResetConnections()
+    /// <summary>Resets the connections that were opened over this link.</summary>
+    public void ResetConnections(Link forward)
     {
-        foreach (var connection in _connections.Keys)
+        foreach (var connection in _connections.Keys.Where(connection => connection.Forward == forward))
             connection.Reset();
     }
 
@@ -54,7 +56,7 @@ internal sealed class LinkListener : IAsyncDisposable
             while (true)
             {
                 await _room.WaitAsync(_end.Token);
-                Splice(await AcceptAsync());
+                await SpliceAsync(await AcceptAsync());
             }
         }
         catch (OperationCanceledException)
@@ -67,10 +69,17 @@ internal sealed class LinkListener : IAsyncDisposable
     private Task<Socket> AcceptAsync() =>
         Repeat.TryAsync(async stop => await _socket.AcceptAsync(stop), failure => failure is SocketException, int.MaxValue, PauseAfterFailure, TimeProvider.System, _end.Token);
 
-    private void Splice(Socket opener)
+    private async Task SpliceAsync(Socket opener)
     {
+        if (await _route(opener) is not var (forward, back))
+        {
+            opener.Dispose();
+            _room.Release();
+            return;
+        }
+
         opener.NoDelay = true;
-        var connection = new LinkConnection(opener, _target, _forward, _back);
+        var connection = new LinkConnection(opener, _target, forward, back);
         var start = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _connections[connection] = RunAsync(connection, start.Task);
         start.SetResult();

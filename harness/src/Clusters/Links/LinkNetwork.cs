@@ -1,18 +1,22 @@
 using System.Net;
+using System.Net.Sockets;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Links;
 
 /// <summary>
 /// Links between nodes on loopback as TCP connections spliced in this process. Every ordered pair of nodes has its own listeners, because
-/// connections on loopback cannot be told apart by their source address.
+/// connections on loopback cannot be told apart by their source address. A node that joins needs one address for all
+/// members, and there the opener is found by its process; see <see cref="OpenShared"/>.
 /// </summary>
 public sealed class LinkNetwork : INetwork, IAsyncDisposable
 {
     private readonly Dictionary<(string From, string To), Link> _links;
-    private readonly List<(string From, string To, LinkListener Listener)> _listeners = [];
+    private readonly List<LinkListener> _listeners = [];
+    private readonly TimeProvider _time;
 
     public LinkNetwork(IReadOnlyCollection<string> nodes, TimeProvider time)
     {
+        _time = time;
         var pairs = from a in nodes from b in nodes where a != b select (a, b);
         _links = pairs.ToDictionary(pair => pair, pair => new Link(pair.a, pair.b, time));
     }
@@ -22,9 +26,32 @@ public sealed class LinkNetwork : INetwork, IAsyncDisposable
     /// <summary>A new address on loopback that leads <paramref name="from"/> to <paramref name="target"/>, a port of <paramref name="to"/>.</summary>
     public IPEndPoint Open(string from, string to, IPEndPoint target)
     {
-        var listener = new LinkListener(target, Find(from, to), Find(to, from));
-        _listeners.Add((from, to, listener));
-        return listener.Address;
+        var links = Task.FromResult<(Link, Link)?>((Find(from, to), Find(to, from)));
+        return Listen(target, _ => links);
+    }
+
+    /// <summary>
+    /// A new address that leads every node to <paramref name="target"/>, a port of <paramref name="to"/>. Each
+    /// connection obeys the links of the node that opened it. One that no node owns is closed, so that nothing can
+    /// bypass a partition.
+    /// </summary>
+    /// <param name="findOpener">Returns the id of the node that owns the other end of an accepted socket.</param>
+    internal IPEndPoint OpenShared(string to, IPEndPoint target, Func<Socket, Task<string?>> findOpener)
+    {
+        var loop = new Link(to, to, _time);
+        return Listen(target, async socket => await findOpener(socket) switch
+        {
+            null => null,
+            var opener when opener == to => (loop, loop),
+            var opener => (Find(opener, to), Find(to, opener)),
+        });
+    }
+
+    public Task SetIsolatedAsync(string node, bool isIsolated, CancellationToken cancellationToken)
+    {
+        foreach (var (_, link) in _links.Where(link => link.Key.From == node || link.Key.To == node))
+            link.Change(state => state with { Isolations = state.Isolations + (isIsolated ? 1 : -1) });
+        return Task.CompletedTask;
     }
 
     public Task CutAsync(string from, string to, CancellationToken cancellationToken) =>
@@ -41,29 +68,36 @@ public sealed class LinkNetwork : INetwork, IAsyncDisposable
 
     public Task ResetAsync(string from, string to, CancellationToken cancellationToken)
     {
-        Find(from, to);
-        foreach (var (a, b, listener) in _listeners)
+        var (forward, back) = (Find(from, to), Find(to, from));
+        foreach (var listener in _listeners)
         {
-            if ((a, b) == (from, to) || (a, b) == (to, from))
-                listener.ResetConnections();
+            listener.ResetConnections(forward);
+            listener.ResetConnections(back);
         }
         return Task.CompletedTask;
     }
 
     public Task HealAsync(string from, string to, CancellationToken cancellationToken) =>
-        ChangeAsync(from, to, _ => LinkState.Clear);
+        ChangeAsync(from, to, state => state.Heal());
 
     public Task HealAllAsync(CancellationToken cancellationToken)
     {
         foreach (var link in _links.Values)
-            link.Change(_ => LinkState.Clear);
+            link.Change(state => state.Heal());
         return Task.CompletedTask;
     }
 
     public async ValueTask DisposeAsync()
     {
-        await Task.WhenAll(_listeners.Select(entry => entry.Listener.DisposeAsync().AsTask()));
+        await Task.WhenAll(_listeners.Select(listener => listener.DisposeAsync().AsTask()));
         _listeners.Clear();
+    }
+
+    private IPEndPoint Listen(IPEndPoint target, Func<Socket, Task<(Link Forward, Link Back)?>> route)
+    {
+        var listener = new LinkListener(target, route);
+        _listeners.Add(listener);
+        return listener.Address;
     }
 
     private Task ChangeAsync(string from, string to, Func<LinkState, LinkState> change)

@@ -21,6 +21,8 @@ internal sealed class NodeCapture(string root)
         return FolderImage.Read(node, label, copy);
     }
 
+    public void Discard(string node, string label) => CaptureFolder.Remove(Path.Combine(root, label, node));
+
     private static async Task CopyAllAsync(string folder, string copy, int? pid, CancellationToken cancellationToken)
     {
         // Deleted files first: they are gone for good once the process closes them.

@@ -7,13 +7,14 @@ namespace Elastickv.Jepsen.Harness.Clusters.Local;
 internal sealed class NodeLife
 {
     private readonly ChildProcess _process;
+    private readonly LifeOutput _output;
     private volatile bool _requested;
     private volatile bool _paused;
     private ProcessClock? _clock;
 
-    public NodeLife(ChildProcess process)
+    public NodeLife(ChildProcess process, LifeOutput output)
     {
-        _process = process;
+        (_process, _output) = (process, output);
         Ended = WatchAsync();
     }
 
@@ -46,6 +47,19 @@ internal sealed class NodeLife
         catch (IOException) when (Ended.IsCompleted || ProcessIdentity.Of(Pid) is null)
         {
             // A dead process has no time.
+        }
+    }
+
+    /// <summary>Null if it ends meanwhile.</summary>
+    public TimeSpan? ReadClockOffset()
+    {
+        try
+        {
+            return _clock?.Read() ?? TimeSpan.Zero;
+        }
+        catch (IOException)
+        {
+            return null;
         }
     }
 
@@ -92,6 +106,6 @@ internal sealed class NodeLife
     private async Task<NodeExit> WatchAsync()
     {
         var code = await _process.Exited;
-        return new NodeExit(code, _requested, _process.LastLine);
+        return new NodeExit(code, _requested, _process.LastLine) { Output = _output.Lines };
     }
 }

@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Net.Sockets;
 using System.Text;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 
@@ -16,6 +18,9 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
     /// <summary>Generous, for a loaded machine; a binary that takes a probe for a start would run on.</summary>
     private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(60);
 
+    /// <summary>The working folder of every process of it that runs, offline commands included.</summary>
+    private readonly ConcurrentDictionary<int, string> _folders = new();
+
     /// <exception cref="ClusterException">There is no such program, or this user may not run it.</exception>
     public static NodeProgram Find(
         string path, ProcessRegistry registry, ImmutableDictionary<string, string> environment, TimeProvider time)
@@ -31,15 +36,29 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
     }
 
     /// <summary>Starts a life of a node.</summary>
-    public async Task<NodeLife> StartAsync(ImmutableArray<string> arguments, string folder, LogFile log) =>
-        new(await ChildProcess.StartAsync(new ProcessCommand(path, arguments, folder, environment), registry, line => log.Append(line.Span)));
+    public async Task<NodeLife> StartAsync(ImmutableArray<string> arguments, string folder, LogFile log)
+    {
+        var output = new LifeOutput();
+        var process = await SpawnAsync(arguments, folder, line =>
+        {
+            log.Append(line.Span);
+            output.Add(Encoding.UTF8.GetString(line.Span));
+        });
+        return new NodeLife(process, output);
+    }
+
+    /// <summary>The same program with one more variable.</summary>
+    public NodeProgram With(string variable, string value) => new(path, registry, environment.SetItem(variable, value), time);
+
+    /// <summary>The working folder of the process that opened a connection; null if it is none of this program.</summary>
+    public async Task<string?> FindOpenerAsync(Socket accepted) =>
+        await SocketOwner.FindAsync(accepted, () => _folders.Keys) is { } pid ? _folders.GetValueOrDefault(pid) : null;
 
     /// <summary>Runs it to its end. After <paramref name="limit"/> it is killed, and the exit code says so.</summary>
     public async Task<CommandResult> RunAsync(ImmutableArray<string> arguments, string folder, TimeSpan limit, CancellationToken cancellationToken)
     {
         var output = new StringBuilder();
-        var process = await ChildProcess.StartAsync(
-            new ProcessCommand(path, arguments, folder, environment), registry, line => Keep(output, line));
+        var process = await SpawnAsync(arguments, folder, line => Keep(output, line));
         try
         {
             await process.Exited.WaitAsync(limit, time, cancellationToken);
@@ -68,6 +87,14 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         if (help.ExitCode is CannotRun or NotFound)
             throw new ClusterException($"node binary {path} cannot be run on this machine: {help.Output.TrimEnd()}");
         return new NodeCommandLine(help.Output, resyncs: resync.ExitCode == 0);
+    }
+
+    private async Task<ChildProcess> SpawnAsync(ImmutableArray<string> arguments, string folder, Action<ReadOnlyMemory<byte>> log)
+    {
+        var process = await ChildProcess.StartAsync(new ProcessCommand(path, arguments, folder, environment), registry, log);
+        _folders[process.Pid] = folder;
+        _ = process.Exited.ContinueWith(_ => _folders.TryRemove(process.Pid, out var _), TaskScheduler.Default);
+        return process;
     }
 
     private static void Keep(StringBuilder output, ReadOnlyMemory<byte> line)

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Net;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -21,11 +22,15 @@ public sealed class ProcessCluster : ICluster
     private readonly List<ProcessNode> _nodes = [];
     private readonly List<NodeVolume> _volumes = [];
     private readonly TimeProvider _time;
+    private readonly Dictionary<string, string> _membershipAddresses = new(StringComparer.Ordinal);
+    private readonly (string? Flag, string? Variable) _defect;
     private bool _disposed;
 
     private ProcessCluster(ProcessClusterOptions options, ProcessRegistry registry, NodeCommandLine commandLine, TimeProvider time)
     {
         (_options, _registry, _time, Abilities) = (options, registry, time, commandLine.Abilities);
+        Flags = commandLine.Flags;
+        _defect = commandLine.RouteDefect(options.Defect, $"node binary {options.NodeBinary}");
         _links = new LinkNetwork([.. Ids(options)], time);
     }
 
@@ -38,6 +43,8 @@ public sealed class ProcessCluster : ICluster
     public ReadOnlyMemory<byte> NextKek { get; private set; }
 
     public NodeAbilities Abilities { get; }
+
+    public ImmutableSortedSet<string> Flags { get; }
 
     public MachineAbilities Machine { get; private set; } = MachineAbilities.OfProcesses with { PowerObstacle = "the nodes' files are on the machine's own file system" };
 
@@ -67,8 +74,11 @@ public sealed class ProcessCluster : ICluster
         }
     }
 
-    public Task StartAsync(CancellationToken cancellationToken) =>
-        Task.WhenAll(_nodes.Select(node => node.StartAsync(_options.StartLimit, cancellationToken)));
+    public async Task StartAsync(CancellationToken cancellationToken)
+    {
+        await Task.WhenAll(_nodes.Select(node => node.StartAsync(_options.StartLimit, cancellationToken)));
+        await DefectConfirmation.RequireAsync(_nodes, _defect.Variable, _time, cancellationToken);
+    }
 
     /// <summary>Ends every process, then the links. May be called again, and after a start that failed half-way.</summary>
     public async ValueTask DisposeAsync()
@@ -95,7 +105,6 @@ public sealed class ProcessCluster : ICluster
             var environment = NodeCommandLine.Environment(options.Tuning).SetItems(options.Environment);
             var program = NodeProgram.Find(options.NodeBinary, registry, environment, time);
             var commandLine = await program.ProbeAsync(options.RunDirectory, cancellationToken);
-            commandLine.RequireDefect(options.Defect, $"node binary {options.NodeBinary}");
             cluster = new ProcessCluster(options, registry, commandLine, time) { LeftoversEnded = killed.Processes };
             await cluster.MakeNodesAsync(program, commandLine);
             return cluster;
@@ -116,12 +125,30 @@ public sealed class ProcessCluster : ICluster
         var nextKekFile = Abilities.ReplacesKek ? $"{kekFile}-next" : null;
         for (var i = 0; i < _options.NodeCount; i++)
             _ports.Add(NodePorts.Reserve(_options.BasePort, i));
+        if (_defect.Variable is { } defect)
+            program = program.With(DefectConfirmation.Variable, defect);
+        OpenMembershipAddresses(program);
         var capture = new NodeCapture(Path.GetFullPath(Path.Combine(_options.RunDirectory, "captures")));
         foreach (var (id, ports) in Ids(_options).Zip(_ports))
         {
             var folder = new NodeFolder(Path.GetFullPath(Path.Combine(_options.RunDirectory, "nodes", id)));
             var volume = _options.HasVolumes ? await MakeVolumeAsync(id, folder) : null;
             _nodes.Add(new ProcessNode(Settings(id, ports, folder, kekFile) with { NextKekFile = nextKekFile }, folder, volume, program, commandLine, capture, _time));
+        }
+    }
+
+    /// <summary>
+    /// All members adopt the address under which a node is added, so a link that is private to one of them will not do.
+    /// A process works in its node's folder, which bears the node's id.
+    /// </summary>
+    private void OpenMembershipAddresses(NodeProgram program)
+    {
+        if (!_options.HasLinks || !SocketOwner.IsAvailable)
+            return;
+        foreach (var (id, ports) in Ids(_options).Zip(_ports))
+        {
+            var address = _links.OpenShared(id, ports.Raft, async socket => Path.GetFileName(await program.FindOpenerAsync(socket)));
+            _membershipAddresses[id] = $"{address}";
         }
     }
 
@@ -155,13 +182,21 @@ public sealed class ProcessCluster : ICluster
         KekFile = kekFile,
         SidecarPath = folder.Sidecar,
         Members = [.. Ids(_options).Zip(_ports, (peer, peerPorts) => View(id, peer, peerPorts))],
-        Defect = _options.Defect,
+        Defect = _defect.Flag,
+        Unencrypted = _options.Tuning.Unencrypted,
+        ExtraArguments = _options.Tuning.ExtraArguments,
     };
 
     /// <summary>A node knows itself by its real ports and every other by links of its own, if there are any.</summary>
     private NodePeer View(string viewer, string peer, NodePorts ports)
     {
-        return new NodePeer(peer, Way(ports.Raft), Way(ports.Redis)) { Dynamo = Way(ports.Dynamo), S3 = Way(ports.S3), Sqs = Way(ports.Sqs) };
+        return new NodePeer(peer, Way(ports.Raft), Way(ports.Redis))
+        {
+            Dynamo = Way(ports.Dynamo),
+            S3 = Way(ports.S3),
+            Sqs = Way(ports.Sqs),
+            MembershipAddress = _membershipAddresses.GetValueOrDefault(peer),
+        };
 
         string Way(IPEndPoint port) => viewer == peer || !_options.HasLinks ? $"{port}" : $"{_links.Open(viewer, peer, port)}";
     }

@@ -20,7 +20,7 @@ public sealed record ProcessClusterOptions
     /// <summary>What every node is told about its log and its elections.</summary>
     public NodeTuning Tuning { get; init; } = NodeTuning.Default;
 
-    /// <summary>A planted defect, for every node; only where <see cref="NodeAbilities.PlantsDefects"/>.</summary>
+    /// <summary>A planted defect, for every node. A build that cannot plant it is refused.</summary>
     public string? Defect { get; init; }
 
     /// <summary>Further variables for every node.</summary>

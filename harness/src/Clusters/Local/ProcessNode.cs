@@ -25,6 +25,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     private volatile NodeLife? _life;
     private NodeExit? _earlierExit;
     private StartChange _change = new();
+    private volatile bool _isWiped;
 
     internal ProcessNode(
         NodeSettings settings, NodeFolder folder, NodeVolume? volume, NodeProgram program, NodeCommandLine commandLine, NodeCapture capture, TimeProvider time)
@@ -51,6 +52,8 @@ public sealed class ProcessNode : INode, IAsyncDisposable
 
     public IPEndPoint Admin { get; }
 
+    public string? MembershipAddress => _settings.Members.First(member => member.Id == Id).MembershipAddress;
+
     /// <summary>Where the node serves <c>/metrics</c> (spec §12.6).</summary>
     public IPEndPoint Metrics { get; }
 
@@ -75,8 +78,9 @@ public sealed class ProcessNode : INode, IAsyncDisposable
 
     public async Task<NodeStart> StartAsync(TimeSpan limit, CancellationToken cancellationToken)
     {
+        var readiness = ReadinessOf(_change);
         var life = await BeginAsync(cancellationToken);
-        return await FirstAnswer.OfAsync(life.Ended, AnswersAsync, limit, _time, cancellationToken);
+        return await FirstAnswer.OfAsync(life.Ended, readiness.IsReadyAsync, limit, _time, cancellationToken);
     }
 
     public async Task<NodeStart> TryStartAsync(StartChange change, TimeSpan limit, CancellationToken cancellationToken)
@@ -87,9 +91,11 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         try
         {
             await TrialKek.PlaceAsync(kek, change, cancellationToken);
-            var settings = change.After(_change).Apply(_settings);
-            var arguments = change.Apply(_commandLine.Start(change.HasOwnKek ? settings with { KekFile = kek } : settings));
-            return await TrialStart.WatchAsync(stop => _program.RunAsync(arguments, _folder.Root, limit, stop), AnswersAsync, _time, cancellationToken);
+            var changed = change.After(_change);
+            var settings = changed.Apply(_settings);
+            var arguments = _commandLine.Start(change.HasOwnKek ? settings with { KekFile = kek } : settings, changed);
+            return await TrialStart.WatchAsync(
+                stop => _program.RunAsync(arguments, _folder.Root, limit, stop), ReadinessOf(changed).IsReadyAsync, _time, cancellationToken);
         }
         finally
         {
@@ -108,6 +114,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         using var turn = await _turn.TakeAsync(cancellationToken);
         RequireStopped("its files are removed once it is stopped");
         _folder.Wipe();
+        _isWiped = true;
     }
 
     public async Task KillAsync(CancellationToken cancellationToken)
@@ -131,6 +138,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         using var turn = await _turn.TakeAsync(cancellationToken);
         RequireStopped("its files are replaced once it is stopped");
         await _folder.RestoreAsync(image, cancellationToken);
+        await FlushAsync();
     }
 
     public async Task SetDiskFullAsync(bool isFull, CancellationToken cancellationToken)
@@ -173,12 +181,17 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         Living?.SetClock(offset);
     }
 
+    public Task<TimeSpan?> ReadClockOffsetAsync(CancellationToken cancellationToken) => Task.FromResult(Living?.ReadClockOffset());
+
+    public Task<long?> ReadFreeSpaceAsync(CancellationToken cancellationToken) => Task.FromResult(_volume?.FreeBytes);
+
     public Task<byte[]?> ReadSidecarAsync(CancellationToken cancellationToken) => _folder.ReadSidecarAsync(cancellationToken);
 
     public async Task WriteSidecarAsync(byte[]? content, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
         await _folder.WriteSidecarAsync(content, cancellationToken);
+        await FlushAsync();
     }
 
     public async Task SetSidecarModeAsync(UnixFileMode mode, CancellationToken cancellationToken)
@@ -202,6 +215,12 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         return await _capture.TakeAsync(Id, label, _folder.Root, Pid, cancellationToken);
     }
 
+    public Task DiscardCaptureAsync(string label, CancellationToken cancellationToken)
+    {
+        _capture.Discard(Id, label);
+        return Task.CompletedTask;
+    }
+
     public Task<IReadOnlyList<string>> ReadLogTailAsync(int lines, CancellationToken cancellationToken) => Task.FromResult(_log.Tail(lines));
 
     /// <summary>Ends the process, if there is one. May be called again.</summary>
@@ -217,7 +236,8 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         using var turn = await _turn.TakeAsync(cancellationToken);
         if (Living is { } living)
             return living;
-        var life = await _program.StartAsync(_change.Apply(_commandLine.Start(Settings)), _folder.Root, _log);
+        var life = await _program.StartAsync(_commandLine.Start(Settings, _change), _folder.Root, _log);
+        _isWiped = false;
         _earlierExit = LastExit;
         _life = life;
         return life;
@@ -229,8 +249,11 @@ public sealed class ProcessNode : INode, IAsyncDisposable
             throw new InvalidOperationException($"{Id} runs: {reason}");
     }
 
-    private async Task<bool> AnswersAsync(CancellationToken cancellationToken) =>
-        await AcceptsAsync(Redis, cancellationToken) && await AcceptsAsync(Admin, cancellationToken);
+    /// <summary>A later loss of power must not take away files that the suite wrote.</summary>
+    private Task FlushAsync() => _volume?.FlushAsync() ?? Task.CompletedTask;
+
+    private StartReadiness ReadinessOf(StartChange change) =>
+        new(stop => AcceptsAsync(Admin, stop), stop => AcceptsAsync(Redis, stop), change.Joins, _isWiped, _time);
 
     private static async Task<bool> AcceptsAsync(IPEndPoint port, CancellationToken cancellationToken)
     {

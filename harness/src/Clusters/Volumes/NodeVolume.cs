@@ -29,6 +29,8 @@ internal sealed class NodeVolume : IAsyncDisposable
     /// <summary>Where it is mounted.</summary>
     public string Root { get; }
 
+    public long FreeBytes => new DriveInfo(Root).AvailableFreeSpace;
+
     /// <summary>Makes the file system and shows its folders where the node has its own, which must be there and empty.</summary>
     /// <param name="run">The run's folder.</param>
     /// <param name="node">The node's id.</param>

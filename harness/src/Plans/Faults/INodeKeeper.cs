@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
@@ -69,4 +70,14 @@ public interface INodeKeeper
     /// after <paramref name="limit"/>. Returns whether the node runs.
     /// </summary>
     Task<bool> BringBackAsync(INode node, TimeSpan limit, CancellationToken cancellationToken);
+
+    /// <summary>Whether the node runs and has a vote. While one does not, taking down another may cost the quorum.</summary>
+    bool IsBack(INode node) => node.State != NodeState.Stopped;
+
+    /// <summary>
+    /// Tries again to bring back the nodes whose last recovery failed, and returns the ids of those that are still not
+    /// back. Nodes that a fault keeps down are neither touched nor listed. Returns at once if there are none.
+    /// </summary>
+    Task<ImmutableArray<string>> RecoverMissingAsync(TimeSpan limit, CancellationToken cancellationToken) =>
+        Task.FromResult(ImmutableArray<string>.Empty);
 }

@@ -12,6 +12,9 @@ public sealed class Timeline(RunClock clock, Action<RunEvent> write)
     /// <summary>Called with every event, in order. Must not call back.</summary>
     public event Action<RunEvent>? Recorded;
 
+    /// <summary>What has not happened yet and is being waited for. It is shown, not stored.</summary>
+    internal PendingWaits Waits { get; } = new();
+
     public void Record(string kind, string name, ImmutableArray<string> nodes, string? detail = null) =>
         Append(new RunEvent(0, kind, name, nodes, detail));
 

@@ -37,6 +37,7 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
 
     private async Task<bool> WaitAsync(INode node, TimeSpan limit, ulong committed, CancellationToken cancellationToken)
     {
+        using var wait = timeline.Waits.Begin($"{node.Id} to apply entry {committed}");
         var start = time.GetTimestamp();
         var (applied, since) = ((ulong?)null, start);
         await Repeat.UntilAsync(

@@ -1,5 +1,5 @@
-using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 
@@ -31,7 +31,7 @@ public sealed class ExitWatch(ICluster cluster, NodeKeeper keeper, Timeline time
             known = exit;
             if (exit.Requested || keeper.IsExcused(node) || keeper.IsOnRecord(exit))
                 continue;
-            timeline.Record(RunEventKind.NodeExit, exit.WithHost ? ExitReason.Host : ExitReason.Itself, [node.Id], Describe(exit));
+            timeline.RecordData(RunEventKind.NodeExit, exit.WithHost ? ExitReason.Host : ExitReason.Itself, [node.Id], EventOf(exit));
             if (++revivals <= MaxRevivals)
                 await keeper.ReviveAsync(node, RecoveryLimit, cancellationToken);
             else if (!exit.WithHost)
@@ -40,5 +40,5 @@ public sealed class ExitWatch(ICluster cluster, NodeKeeper keeper, Timeline time
     }
 
     /// <summary>How an exit stands on the timeline.</summary>
-    internal static string Describe(NodeExit exit) => string.Create(CultureInfo.InvariantCulture, $"exit {exit.ExitCode}: {exit.LastLine}");
+    internal static NodeExited EventOf(NodeExit exit) => new(exit.ExitCode, exit.LastLine) { Output = exit.Output };
 }

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Runs.Logs;
@@ -32,9 +33,10 @@ public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKee
             // A machine that is gone closes the ports of its nodes, too: only the node itself can say that it has halted.
             if ((await node.ReadLogTailAsync(TailLines, cancellationToken)).LastOrDefault(line => line.Contains("halt", StringComparison.OrdinalIgnoreCase)) is not { } reason)
                 continue;
-            timeline.Record(RunEventKind.NodeExit, ExitReason.Itself, [node.Id], $"halted, alive with closed ports: {reason}");
-            await node.KillAsync(cancellationToken);
-            await keeper.BringBackAsync(node, RecoveryLimit, cancellationToken);
+            await node.KillAsync(CancellationToken.None);
+            var halted = new NodeExited(ExitCode: null, reason) { Output = node.LastExit?.Output ?? [] };
+            timeline.RecordData(RunEventKind.NodeExit, ExitReason.Itself, [node.Id], halted);
+            await keeper.ReviveAsync(node, RecoveryLimit, cancellationToken);
         }
     }
 

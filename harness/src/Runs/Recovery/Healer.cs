@@ -10,6 +10,11 @@ public sealed class Healer(ICluster cluster, NodeKeeper keeper, Timeline timelin
     /// <summary>A sidecar is rebuilt from a leader: the others must have started and elected one, which on a busy machine takes its time.</summary>
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromSeconds(60);
 
+    /// <summary>The same for a cluster that was seen to be stuck, and will hardly agree on anything.</summary>
+    private static readonly TimeSpan RecoveryLimitWhenStuck = TimeSpan.FromSeconds(5);
+
+    internal bool IsStuck { get; init; }
+
     public async Task HealAsync(CancellationToken cancellationToken)
     {
         await cluster.Network.HealAllAsync(cancellationToken);
@@ -20,6 +25,6 @@ public sealed class Healer(ICluster cluster, NodeKeeper keeper, Timeline timelin
     private async Task HealAsync(INode node, CancellationToken cancellationToken)
     {
         await node.ResumeAsync(cancellationToken);
-        await keeper.BringBackAsync(node, RecoveryLimit, cancellationToken);
+        await keeper.BringBackAsync(node, IsStuck ? RecoveryLimitWhenStuck : RecoveryLimit, cancellationToken);
     }
 }

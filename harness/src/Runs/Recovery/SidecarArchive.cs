@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Formats.Images;
-using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 
@@ -96,6 +95,5 @@ public sealed class SidecarArchive(IClusterControl control, RunClock clock) : IS
         },
         PollInterval / 4, Patience, clock.Time, cancellationToken);
 
-    private static ulong? AppliedIndex(byte[] content) =>
-        SidecarReader.Read(new DiskFile(SidecarReader.FileName, content.Length, () => new MemoryStream(content)), out _)?.RaftAppliedIndex;
+    private static ulong? AppliedIndex(byte[] content) => SidecarContent.Parse(content)?.RaftAppliedIndex;
 }

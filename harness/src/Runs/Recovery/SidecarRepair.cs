@@ -1,49 +1,192 @@
+using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>Gives a stopped node a sidecar with which it starts, as an operator would.</summary>
-internal sealed class SidecarRepair(ICluster cluster, Timeline timeline, TimeProvider time)
+/// <summary>Tests a stopped node with a sidecar that was tampered with, and gives it one with which it starts.</summary>
+internal sealed class SidecarRepair(
+    ICluster cluster,
+    IClusterControl control,
+    IReadOnlyList<SupervisedNode> nodes,
+    NodeStarter starter,
+    Timeline timeline,
+    TimeProvider time)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(5);
+
+    /// <summary>How long a leader is waited for where there is another way, or none is likely to come.</summary>
+    private static readonly TimeSpan RebuildLimit = TimeSpan.FromSeconds(10);
+
+    /// <summary>Makes the one start that the tampering is to test, if it is still due, and then repairs and starts the node.</summary>
+    public async Task<bool> TestAndRepairAsync(SupervisedNode node, Tampering tampering, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        if (node.Status.Sidecar == SidecarCondition.Tampered)
+        {
+            if (await TestAsync(node, tampering.Reason, cancellationToken))
+            {
+                node.Apply(status => status.RepairSidecar());
+                return true;
+            }
+
+            node.Apply(status => status.TestSidecar());
+        }
+
+        if (node.Node.State != NodeState.Stopped || !await RepairAsync(node, tampering, limit, cancellationToken))
+            return false;
+        return await StartRepairedAsync(node, cancellationToken);
+    }
+
+    /// <summary>Makes a start that the node must refuse. Flags that are left out can take its keys away, as a lost sidecar does.</summary>
+    public Task TryStartAsync(INode node, string reason, StartChange change, CancellationToken cancellationToken) =>
+        cluster.Abilities.ResyncsSidecar || change.Without.IsEmpty
+            ? starter.TryStartAsync(node, reason, change, cancellationToken)
+            : TestAndUndoAsync(node, reason, change, cancellationToken);
 
     /// <summary>
-    /// Rebuilds the sidecar from the leader, for which there must be one. With a node that cannot, and where the others are no majority and so have no leader, puts
-    /// back the one it had.
+    /// Rebuilds the sidecar of a node that refuses its own, and starts it. That gets it past guards which compare the
+    /// sidecar with a compacted log.
     /// </summary>
-    /// <param name="node">The stopped node.</param>
-    /// <param name="others">How many more belong to the group.</param>
-    /// <param name="tampering">What was done to it.</param>
-    /// <param name="limit">How long it may take.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    public async Task<bool> PutRightAsync(INode node, int others, Tampering tampering, TimeSpan limit, CancellationToken cancellationToken)
+    public async Task<bool> RebuildAndStartAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
-        var canAsk = !tampering.PutsBack && cluster.Abilities.ResyncsSidecar && others > (others + 1) / 2;
-        if (canAsk && !await ResyncAsync(node, limit, cancellationToken))
+        var own = await node.Node.ReadSidecarAsync(cancellationToken);
+        if (!OthersAreMajority(node) || await RebuildAsync(node, own, limit, cancellationToken) is not { } rebuilt)
             return false;
-        if (!canAsk)
+        Note(RunNote.SidecarLost, node, own);
+        await node.Node.WriteSidecarAsync(rebuilt, cancellationToken);
+        return await StartRepairedAsync(node, cancellationToken);
+    }
+
+    /// <summary>Runs the node's own command that rebuilds its sidecar from the leader, until it works or the time is up.</summary>
+    public async Task<bool> ResyncAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        using var wait = timeline.Waits.Begin($"{node.Id} to rebuild its sidecar from a leader");
+        return await Repeat.UntilAsync(
+            async stop =>
+            {
+                var result = await node.ResyncSidecarAsync(stop);
+                timeline.Record(RunEventKind.Note, "resync-sidecar", [node.Id], $"exit {result.ExitCode}: {result.Output.Trim()}");
+                return result.ExitCode == 0;
+            },
+            Pause,
+            limit,
+            time,
+            cancellationToken);
+    }
+
+    /// <summary>Records what only the node's present sidecar tells.</summary>
+    public async Task NoteAsync(string name, SupervisedNode node, CancellationToken cancellationToken) =>
+        Note(name, node, await node.Node.ReadSidecarAsync(cancellationToken));
+
+    public void Note(string name, SupervisedNode node, byte[]? content)
+    {
+        if (SidecarContent.Parse(content) is { } sidecar)
+            timeline.RecordData(RunEventKind.Note, name, [node.Node.Id], SidecarObserved.Of(node.Status.RaftId, sidecar));
+    }
+
+    /// <summary>Returns whether the node runs on with what it was given.</summary>
+    private async Task<bool> TestAsync(SupervisedNode node, string reason, CancellationToken cancellationToken)
+    {
+        if (!cluster.Abilities.ResyncsSidecar)
         {
-            await node.WriteSidecarAsync(tampering.Original, cancellationToken);
-            if (!tampering.PutsBack)
-                timeline.Record(RunEventKind.Note, RunNote.SidecarPutBack, [node.Id], cluster.Abilities.ResyncsSidecar ? "without the node the others have no leader to rebuild it from" : "the node has no command that rebuilds it");
+            await TestAndUndoAsync(node.Node, reason, new StartChange(), cancellationToken);
+            return false;
+        }
+
+        var sidecar = await node.Node.ReadSidecarAsync(cancellationToken);
+        if (await starter.StartAsync(node, reason, cancellationToken))
+            return true;
+        if (node.Node.State == NodeState.Stopped)
+            await starter.CompareSidecarAsync(node.Node, sidecar, cancellationToken);
+        return false;
+    }
+
+    /// <summary>
+    /// A node that starts without its keys skips sealed entries for good, and a build that cannot rebuild a sidecar
+    /// cannot be replaced either. So its disk is put back afterwards. That is safe only because it was cut off and has
+    /// promised nothing to the others.
+    /// </summary>
+    private async Task TestAndUndoAsync(INode node, string reason, StartChange change, CancellationToken cancellationToken)
+    {
+        var label = string.Create(CultureInfo.InvariantCulture, $"backup-{node.Id}-{time.GetTimestamp()}");
+        var backup = await node.CaptureAsync(label, cancellationToken);
+        await cluster.Network.SetIsolatedAsync(node.Id, isIsolated: true, CancellationToken.None);
+        try
+        {
+            await starter.TryStartAsync(node, reason, change, cancellationToken);
+        }
+        finally
+        {
+            await cluster.Network.SetIsolatedAsync(node.Id, isIsolated: false, CancellationToken.None);
+            await node.RestoreAsync(backup, CancellationToken.None);
+            await node.DiscardCaptureAsync(label, CancellationToken.None);
+        }
+    }
+
+    /// <summary>Rebuilds the sidecar from the leader where that is possible, and puts back the old one otherwise.</summary>
+    private async Task<bool> RepairAsync(SupervisedNode node, Tampering tampering, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var canAsk = !tampering.PutsBack && OthersAreMajority(node);
+        if (canAsk && cluster.Abilities.ResyncsSidecar)
+            return await ResyncAsync(node.Node, limit, cancellationToken);
+        var rebuilt = canAsk ? await RebuildAsync(node, tampering.Original, limit, cancellationToken) : null;
+        await node.Node.WriteSidecarAsync(rebuilt ?? tampering.Original, cancellationToken);
+        if (rebuilt is null && !tampering.PutsBack)
+        {
+            timeline.Record(RunEventKind.Note, RunNote.SidecarPutBack, [node.Node.Id], canAsk
+                ? "no leader was at the same step of the rollout to rebuild it from"
+                : "without the node the others have no leader to rebuild it from");
         }
 
         return true;
     }
 
-    /// <summary>Lets the node rebuild its sidecar from the leader, until that works or the time is up.</summary>
-    public Task<bool> ResyncAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) => Repeat.UntilAsync(
-        async stop =>
+    private async Task<bool> StartRepairedAsync(SupervisedNode node, CancellationToken cancellationToken)
+    {
+        node.Apply(status => status.RepairSidecar());
+        await NoteAsync(RunNote.SidecarRebuilt, node, cancellationToken);
+        return await starter.StartAsync(node, StartReason.RebuiltSidecar, cancellationToken);
+    }
+
+    private bool OthersAreMajority(SupervisedNode node)
+    {
+        var others = nodes.Where(other => other != node && other.Status.Membership == Membership.Voter).ToList();
+        return others.Count(other => other.Status.Health != Health.Lost) > (others.Count + 1) / 2;
+    }
+
+    /// <summary>Returns null if no leader answers in time, or if its sidecar does not suit the node.</summary>
+    private async Task<byte[]?> RebuildAsync(SupervisedNode node, byte[]? own, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        using var wait = timeline.Waits.Begin($"a leader to rebuild the sidecar of {node.Node.Id} from");
+        byte[]? rebuilt = null;
+        await Repeat.UntilAsync(AskAsync, Pause, limit < RebuildLimit ? limit : RebuildLimit, time, cancellationToken);
+        return rebuilt;
+
+        async Task<bool> AskAsync(CancellationToken stop)
         {
-            var result = await node.ResyncSidecarAsync(stop);
-            timeline.Record(RunEventKind.Note, "resync-sidecar", [node.Id], $"exit {result.ExitCode}: {result.Output.Trim()}");
-            return result.ExitCode == 0;
-        },
-        Pause,
-        limit,
-        time,
-        cancellationToken);
+            if (await control.FindLeaderAsync(LeaderLimit, stop) is not { } leader)
+                return starter.IsMajorityLost;
+            try
+            {
+                if (await control.ResyncSidecarAsync(leader, node.Status.RaftId, AskLimit, stop) is { } known
+                    && await leader.ReadSidecarAsync(stop) is { } leaders)
+                {
+                    rebuilt = SidecarRebuild.Create(leaders, own, known.WriterRegistryForCaller, known.LeaderLatestAppliedIndex);
+                }
+
+                return true;
+            }
+            catch (GrpcException exception)
+            {
+                return exception.Status == GrpcStatus.Unimplemented;
+            }
+        }
+    }
 }

@@ -27,6 +27,7 @@ public sealed class WriterRegistrations(ICluster cluster, IClusterControl contro
         var registered = ImmutableArray.CreateBuilder<string>();
         foreach (var node in cluster.Nodes.Where(node => node.State == NodeState.Running && !behind.Contains(node.Id)))
         {
+            using var wait = timeline.Waits.Begin($"{node.Id} to be registered as a writer");
             var left = Limit - time.GetElapsedTime(start);
             var answer = await Repeat.UntilAsync(stop => IsRegisteredAsync(node, stop), known => known != false, Pause, left > TimeSpan.Zero ? left : TimeSpan.Zero, time, cancellationToken);
             if (answer == true)

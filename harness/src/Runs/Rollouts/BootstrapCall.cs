@@ -11,6 +11,10 @@ internal sealed class BootstrapCall(ICluster cluster, IClusterControl control, R
 {
     public string Action => RolloutAction.Bootstrap;
 
+    public uint? StorageKey => keys.Storage.Id;
+
+    public uint? RaftKey => keys.Raft.Id;
+
     public bool HasTakenEffect(SidecarStateReport? state) => state is { ActiveStorageId: not 0, ActiveRaftId: not 0 };
 
     public Task<PreparedCall> PrepareAsync(INode leader, SidecarStateReport? state, TimeSpan limit, CancellationToken cancellationToken)

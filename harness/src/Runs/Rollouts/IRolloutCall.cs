@@ -13,6 +13,12 @@ public interface IRolloutCall
     /// <summary>How long one attempt may take.</summary>
     TimeSpan Limit => TimeSpan.FromSeconds(2);
 
+    /// <summary>The id of the storage key that the step makes active, if it makes one.</summary>
+    uint? StorageKey => null;
+
+    /// <summary>The id of the Raft key that the step makes active, if it makes one.</summary>
+    uint? RaftKey => null;
+
     /// <summary>Whether the leader's sidecar, or null if it has none, shows that the step has taken effect: so an attempt whose outcome nobody saw is settled.</summary>
     bool HasTakenEffect(SidecarStateReport? state);
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -22,77 +23,80 @@ public sealed class RolloutDriver(
     /// <summary>A leader that refuses this often in a row may be stuck (spec §3.5); another one may not be.</summary>
     private const int RefusalsBeforeTransfer = 10;
 
+    /// <summary>A leader that keeps timing out gets up to this multiple of the timeout: it may only be slow.</summary>
+    private const int MaxTimeoutFactor = 4;
+
+    /// <summary>Scales the timeouts of the calls.</summary>
+    public NodeProfile Profile { get; init; } = NodeProfile.Assumed;
+
     /// <summary>Takes one step. Calls <paramref name="begun"/> right before the first call. Returns whether the step has taken effect within the limit.</summary>
     public async Task<bool> TakeAsync(string action, TimeSpan limit, Action begun, CancellationToken cancellationToken)
     {
         timeline.Record(RunEventKind.RolloutBegin, action);
         using var deadline = new CancellationTokenSource(limit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var (detail, attempts) = await RepeatAsync(calls[action], begun, either.Token);
+        var ended = await RepeatAsync(calls[action], begun, either.Token);
         begun();
-        if (detail is null)
-        {
-            timeline.Record(RunEventKind.RolloutEnd, action, $"{RolloutOutcome.NotDone} after {attempts} attempts");
-            return false;
-        }
-
-        if (detail.Length == 0)
-        {
-            timeline.Record(RunEventKind.RolloutEnd, action, $"{RolloutOutcome.Unavailable}: the node has no such call");
-            return false;
-        }
-
-        if (RolloutPhase.Of(action) is { } phase)
+        if (ended.Result == RolloutResult.Done && RolloutPhase.Of(action) is { } phase)
             phases.Reach(phase);
-        timeline.Record(RunEventKind.RolloutEnd, action, $"{RolloutOutcome.Done}: {detail}");
-        return true;
+        timeline.RecordData(RunEventKind.RolloutEnd, action, [], ended);
+        return ended.Result == RolloutResult.Done;
     }
 
-    /// <summary>The detail of the attempt that worked, or null if none did in time, and how many there were. Empty if the node does not know the call, and need not.</summary>
-    private async Task<(string? Detail, int Attempts)> RepeatAsync(IRolloutCall call, Action begun, CancellationToken cancellationToken)
+    private async Task<RolloutEnded> RepeatAsync(IRolloutCall call, Action begun, CancellationToken cancellationToken)
     {
-        var attempts = 0;
-        var refusals = 0;
+        var (attempts, refusals) = (0, 0);
+        var timeouts = new Dictionary<string, int>(StringComparer.Ordinal);
         try
         {
-            return (await Repeat.UntilAsync(OnceAsync, detail => detail is not null, PauseBetweenAttempts, Timeout.InfiniteTimeSpan, time, cancellationToken), attempts);
+            var ended = await Repeat.UntilAsync(
+                OnceAsync, end => end is not null, PauseBetweenAttempts, Timeout.InfiniteTimeSpan, time, cancellationToken);
+            return ended! with { Attempts = attempts };
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            return (null, attempts);
+            return new RolloutEnded(RolloutResult.NotDone) { Attempts = attempts };
         }
 
-        async Task<string?> OnceAsync(CancellationToken stop)
+        async Task<RolloutEnded?> OnceAsync(CancellationToken stop)
         {
             if (await control.FindLeaderAsync(LeaderLimit, stop) is not { } leader)
                 return null;
             attempts++;
-            var answer = await AttemptAsync(call, leader, begun, stop);
-            if (answer.Error == GrpcStatus.Unimplemented && RolloutAction.Afterwards.Contains(call.Action))
-                return "";
-            refusals = answer.Error == GrpcStatus.FailedPrecondition ? refusals + 1 : 0;
+            var factor = Math.Min(1 + timeouts.GetValueOrDefault(leader.Id), MaxTimeoutFactor);
+            var (error, note) = await AttemptAsync(call, leader, factor, begun, stop);
+            if (error is null)
+                return new RolloutEnded(RolloutResult.Done) { Note = note, StorageKey = call.StorageKey, RaftKey = call.RaftKey };
+            if (error == GrpcStatus.Unimplemented && RolloutAction.Afterwards.Contains(call.Action))
+                return new RolloutEnded(RolloutResult.Unsupported);
+            if (error == GrpcStatus.DeadlineExceeded)
+                timeouts[leader.Id] = factor;
+            refusals = error == GrpcStatus.FailedPrecondition ? refusals + 1 : 0;
             if (refusals > 0 && refusals % RefusalsBeforeTransfer == 0)
                 await TransferAsync(leader, stop);
-            return answer.Error is null ? answer.Detail : null;
+            return null;
         }
     }
 
-    private async Task<(GrpcStatus? Error, string Detail)> AttemptAsync(IRolloutCall call, INode leader, Action begun, CancellationToken cancellationToken)
+    private async Task<(GrpcStatus? Error, string Note)> AttemptAsync(
+        IRolloutCall call, INode leader, int timeoutFactor, Action begun, CancellationToken cancellationToken)
     {
         try
         {
-            var state = await SidecarState.OfAsync(control, leader, StateLimit, cancellationToken);
+            var state = await SidecarState.OfAsync(control, leader, Profile.ScaleTimeout(StateLimit) * timeoutFactor, cancellationToken);
             if (call.HasTakenEffect(state))
                 return (null, $"{SidecarState.Keys(state)}the sidecar of {leader.Id} shows that an earlier attempt took effect");
-            var prepared = await call.PrepareAsync(leader, state, call.Limit, cancellationToken);
+            var timeout = Profile.ScaleTimeout(call.Limit) * timeoutFactor;
+            var prepared = await call.PrepareAsync(leader, state, timeout, cancellationToken);
             begun();
-            await prepared.Send(leader, call.Limit, cancellationToken);
-            timeline.Record(RunEventKind.RolloutAttempt, call.Action, [leader.Id], "ok");
+            await prepared.Send(leader, timeout, cancellationToken);
+            timeline.RecordData(RunEventKind.RolloutAttempt, call.Action, [leader.Id], new RolloutAttempted(null, null));
             return (null, $"{prepared.Detail}, through {leader.Id}");
         }
         catch (GrpcException exception)
         {
-            timeline.Record(RunEventKind.RolloutAttempt, call.Action, [leader.Id], $"{exception.Status}: {exception.Message}");
+            var failed = new RolloutAttempted($"{exception.Status}", exception.Message);
+            timeline.RecordData(RunEventKind.RolloutAttempt, call.Action, [leader.Id], failed);
             return (exception.Status, exception.Message);
         }
     }
@@ -102,7 +106,7 @@ public sealed class RolloutDriver(
         var answer = "ok";
         try
         {
-            await control.TransferLeadershipAsync(leader, TransferLimit, cancellationToken);
+            await control.TransferLeadershipAsync(leader, Profile.ScaleTimeout(TransferLimit), cancellationToken);
         }
         catch (GrpcException exception)
         {

@@ -11,6 +11,10 @@ internal sealed class RotateCall(IClusterControl control, string action, RotateD
 {
     public string Action => action;
 
+    public uint? StorageKey => purpose == RotateDEKRequest.Types.Purpose.Storage ? key.Id : null;
+
+    public uint? RaftKey => purpose == RotateDEKRequest.Types.Purpose.Raft ? key.Id : null;
+
     public bool HasTakenEffect(SidecarStateReport? state) => ActiveKey(state) == key.Id;
 
     public async Task<PreparedCall> PrepareAsync(INode leader, SidecarStateReport? state, TimeSpan limit, CancellationToken cancellationToken)

@@ -10,6 +10,9 @@ public sealed class FilterRulesTests
     public void Every_peer_has_a_chain_for_what_it_sends_and_one_for_what_it_is_sent() =>
         Assert.That(FilterRules.Setup([Peer]), Is.EqualTo("""
             *filter
+            :isolation - [0:0]
+            -A INPUT -j isolation
+            -A OUTPUT -j isolation
             :from-n2 - [0:0]
             -A INPUT -s 10.192.0.12 -j from-n2
             COMMIT

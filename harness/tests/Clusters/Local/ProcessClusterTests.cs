@@ -141,7 +141,9 @@ public sealed class ProcessClusterTests
     [Test]
     public async Task A_defect_is_refused_for_a_binary_that_has_none()
     {
-        var e = await Assert.ThrowsAsync<ClusterException>(() => FakeCluster.CreateAsync(FakeCluster.Options(_folder, "bare") with { Defect = "stale-read" }));
+        await using var cluster = await FakeCluster.CreateAsync(FakeCluster.Options(_folder, "bare") with { Defect = "stale-read", NodeCount = 1 });
+
+        var e = await Assert.ThrowsAsync<ClusterException>(() => cluster.StartAsync(default));
         Assert.That(e.Message, Does.Contain("--defect stale-read"));
     }
 
@@ -193,5 +195,15 @@ public sealed class ProcessClusterTests
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         return ((IPEndPoint)listener.LocalEndpoint).Port;
+    }
+
+    [Test]
+    public async Task A_binary_without_the_flag_gets_its_defects_in_a_variable()
+    {
+        var options = FakeCluster.Options(_folder, "bare plants") with { Defect = "one,two", NodeCount = 1 };
+        await using var cluster = await FakeCluster.StartAsync(options);
+
+        Assert.That(FakeCluster.FlagsOf(cluster.Node("n1")).Has("--defect"), Is.False);
+        Assert.That(await cluster.Nodes[0].ReadLogTailAsync(10, default), Has.One.EndsWith("planted defects: one,two"));
     }
 }

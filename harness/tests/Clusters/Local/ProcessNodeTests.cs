@@ -23,7 +23,8 @@ public sealed class ProcessNodeTests
         var before = File.ReadAllText($"/proc/{node.Pid}/cmdline");
         await node.KillAsync(default);
         Assert.That(node.State, Is.EqualTo(NodeState.Stopped));
-        Assert.That(node.LastExit, Is.EqualTo(new NodeExit(137, Requested: true, "fake node n1 starts")));
+        Assert.That(node.LastExit! with { Output = [] }, Is.EqualTo(new NodeExit(137, Requested: true, "fake node n1 starts")));
+        Assert.That(node.LastExit!.Output, Is.EqualTo(["fake node n1 starts"]));
         Assert.That(await node.StartAsync(Long, default), Is.EqualTo(new NodeStart(Ready: true, Exit: null)));
         Assert.That(File.ReadAllText($"/proc/{node.Pid}/cmdline"), Is.EqualTo(before));
         Assert.That(node.LastExit!.ExitCode, Is.EqualTo(137), "the latest exit stays known");

@@ -103,7 +103,9 @@ public class NodeKeeperTests
     [Test]
     public async Task Nor_is_a_node_that_was_removed_part_of_a_majority()
     {
+        await BringBackAsync();
         await _keeper.TakeOutAsync(_cluster.Nodes.First(other => other != _node), Limit, CancellationToken.None);
+        await _node.KillAsync(CancellationToken.None);
         await WipeAsync();
 
         var runs = await BringBackAsync();

@@ -1,0 +1,37 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace Elastickv.Jepsen.Harness.Clusters.Admin;
+
+/// <summary>One Redis <c>SET</c> of a key that no workload uses.</summary>
+internal static class ProbeWrite
+{
+    private static readonly byte[] Request = [.. "*3\r\n$3\r\nSET\r\n$12\r\njepsen:probe\r\n$1\r\n1\r\n"u8];
+
+    /// <summary>Returns how long the reply took, or null if the write was not acknowledged within the limit.</summary>
+    public static async Task<TimeSpan?> TimeAsync(IPEndPoint redis, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
+    {
+        using var deadline = new CancellationTokenSource(limit, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        using var socket = new Socket(redis.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        var reply = new byte[256];
+        try
+        {
+            await socket.ConnectAsync(redis, either.Token);
+            var start = time.GetTimestamp();
+            await socket.SendAsync(Request, either.Token);
+
+            // A node that has just lost its leadership forwards the write, and replies with a bulk string.
+            var isAcknowledged = await socket.ReceiveAsync(reply, either.Token) > 0 && reply[0] is (byte)'+' or (byte)'$';
+            return isAcknowledged ? time.GetElapsedTime(start) : null;
+        }
+        catch (SocketException)
+        {
+            return null;
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,21 @@
+using System.Collections.Immutable;
+using System.Net;
+
+namespace Elastickv.Jepsen.Harness.Clusters.Containers;
+
+/// <summary>Reads the output of <c>ss -H -t -n -K</c>, which has a row for each ended socket, and maybe error lines.</summary>
+internal static class EndedConnections
+{
+    /// <summary>Returns the two ports of each connection, the lower first, so that both of its ends name it alike.</summary>
+    public static ImmutableHashSet<(int Low, int High)> Parse(string output) => [.. output.Split('\n').SelectMany(ParseRow)];
+
+    private static IEnumerable<(int, int)> ParseRow(string line)
+    {
+        if (line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, _, _, var localText, var peerText, ..]
+            && IPEndPoint.TryParse(localText, out var local)
+            && IPEndPoint.TryParse(peerText, out var peer))
+        {
+            yield return (Math.Min(local.Port, peer.Port), Math.Max(local.Port, peer.Port));
+        }
+    }
+}

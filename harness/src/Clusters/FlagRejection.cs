@@ -1,0 +1,28 @@
+using System.Text.RegularExpressions;
+
+namespace Elastickv.Jepsen.Harness.Clusters;
+
+/// <summary>A start that failed because of the command line itself, whatever is on the node's disk.</summary>
+/// <param name="Node">The node's id.</param>
+/// <param name="Reason">The line in which the node says so.</param>
+internal sealed partial record FlagRejection(string Node, string Reason)
+{
+    /// <summary>Recognizes the errors of Go's flag package and the node's checks of how flags combine.</summary>
+    public static FlagRejection? Find(string node, NodeExit? exit) =>
+        exit?.Output.Append(exit.LastLine ?? "").FirstOrDefault(line => Pattern().IsMatch(line)) is { } reason
+            ? new FlagRejection(node, reason)
+            : null;
+
+    /// <summary>It is the user's error if the user has added arguments, and the suite's otherwise.</summary>
+    public Exception ToException(bool hasUserArguments) => hasUserArguments
+        ? new ClusterException($"{Node} rejects its command line ({Reason}): correct --node-arg or --defect")
+        : new NodeFlagsException(
+            $"{Node} rejects the command line that the suite made for it ({Reason}): this suite cannot drive that build");
+
+    [GeneratedRegex(
+        @"flag provided but not defined: -|flag needs an argument: -|bad flag syntax: |invalid (boolean )?value .*for (flag )?-\w"
+        + @"|\bflags? --\w+ (and --\w+ are mutually|requires|cannot be combined|must include|is required|local address)",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Pattern();
+}

@@ -1,0 +1,32 @@
+namespace Elastickv.Jepsen.Harness.Clusters;
+
+/// <summary>
+/// Decides whether one start of a node is complete. A node with join flags may open its client ports only once it is a
+/// member and hears from a leader, so its gRPC port alone must do.
+/// </summary>
+/// <param name="admin">Whether the gRPC port answers.</param>
+/// <param name="clients">Whether the Redis port answers.</param>
+/// <param name="joins">Whether it was started with join flags.</param>
+/// <param name="isWiped">Whether its disk is empty: then it cannot be a member yet.</param>
+internal sealed class StartReadiness(
+    Func<CancellationToken, Task<bool>> admin,
+    Func<CancellationToken, Task<bool>> clients,
+    bool joins,
+    bool isWiped,
+    TimeProvider time)
+{
+    /// <summary>How long a member with join flags is given to open its client ports, or to exit.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
+
+    private long? _adminSince;
+
+    public async Task<bool> IsReadyAsync(CancellationToken cancellationToken)
+    {
+        if (!joins)
+            return await clients(cancellationToken) && await admin(cancellationToken);
+        if (!await admin(cancellationToken))
+            return false;
+        _adminSince ??= time.GetTimestamp();
+        return isWiped || time.GetElapsedTime(_adminSince.Value) >= Grace || await clients(cancellationToken);
+    }
+}

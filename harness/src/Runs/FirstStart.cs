@@ -1,0 +1,32 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Runs.Recovery;
+
+namespace Elastickv.Jepsen.Harness.Runs;
+
+/// <summary>Starts the nodes on empty disks, and tells a wrong command line from a failure of the node.</summary>
+internal static class FirstStart
+{
+    /// <exception cref="ClusterException">No node started, or one did not with the user's arguments.</exception>
+    /// <exception cref="NodeFlagsException">A node rejects the suite's own flags.</exception>
+    public static async Task RunAsync(ICluster cluster, NodeKeeper keeper, PlanSettings settings, CancellationToken cancellationToken)
+    {
+        await cluster.StartAsync(cancellationToken);
+        var stopped = cluster.Nodes.Where(node => node.State != NodeState.Running).ToList();
+        var hasUserArguments = !settings.Tuning.ExtraArguments.IsEmpty;
+        if (stopped.Select(node => FlagRejection.Find(node.Id, node.LastExit)).FirstOrDefault(found => found is not null) is { } rejection)
+            throw rejection.ToException(hasUserArguments || settings.Defect is not null);
+        if (stopped is [var failed, ..] && !settings.NodeArgs.IsEmpty)
+            throw new ClusterException($"{failed.Id} does not start with --node-arg; it said: {ReasonOf(failed)}");
+        foreach (var node in cluster.Nodes)
+            keeper.Record(node, StartReason.First, new NodeStart(node.State == NodeState.Running, node.LastExit));
+        if (stopped.Count == cluster.Nodes.Count)
+            throw new ClusterException($"no node started; {stopped[0].Id} said: {ReasonOf(stopped[0])}");
+    }
+
+    /// <summary>Exit code 2 comes with the reason first and a usage text or a stack after it (spec §10.3).</summary>
+    private static string? ReasonOf(INode node) => node.LastExit is { ExitCode: 2, Output: [var first, ..] output }
+        ? output.FirstOrDefault(line => line.StartsWith("panic: ", StringComparison.Ordinal), first)
+        : node.LastExit?.LastLine;
+}

@@ -1,0 +1,127 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+
+namespace Elastickv.Jepsen.Harness.Runs;
+
+/// <summary>
+/// Finds out what a build supports and how fast it is. The cluster must be started and have no keys yet. The probe
+/// changes no leader and no key; it writes one Redis key of its own and cuts off one follower for an election timeout.
+/// </summary>
+public static class NodeProbe
+{
+    private const int Writes = 5;
+    private const int LeastToSpareOne = 3;
+
+    /// <summary>Raft draws each election timeout from [T, 2T). This turns one draw into an estimate of 2T.</summary>
+    private const double LongestPerDraw = 1.5;
+
+    /// <summary>The calls that a build may lack. None of them changes a cluster that has no keys.</summary>
+    private static readonly ImmutableArray<string> OptionalCalls =
+        ["ResyncSidecar", "RewrapDEKs", "RewriteValues", "RetireDEK", "VerifyStore"];
+
+    private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan WriteLimit = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan FollowLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ElectionLimit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(25);
+
+    /// <summary>Whatever cannot be measured, as without a leader, keeps its value of <see cref="NodeProfile.Assumed"/>.</summary>
+    public static Task<NodeProfile> ProbeAsync(ICluster cluster, IClusterControl control, TimeProvider time, CancellationToken cancellationToken) =>
+        ProbeAsync(cluster, control, requestedTimeout: null, time, cancellationToken);
+
+    /// <summary>The admin calls that a running node answers with gRPC Unimplemented. A timeout proves nothing.</summary>
+    public static async Task<ImmutableSortedSet<string>> FindUnimplementedCallsAsync(
+        ICluster cluster, IClusterControl control, CancellationToken cancellationToken)
+    {
+        if (cluster.Nodes.FirstOrDefault(node => node.State == NodeState.Running) is not { } node)
+            return [];
+        var implemented = await Task.WhenAll(OptionalCalls.Select(call => control.ImplementsAsync(node, call, LeaderLimit, cancellationToken)));
+        return OptionalCalls.Where((_, index) => !implemented[index]).ToImmutableSortedSet(StringComparer.Ordinal);
+    }
+
+    /// <param name="requestedTimeout">The election timeout that the nodes were told, which a build may ignore.</param>
+    internal static async Task<NodeProfile> ProbeAsync(
+        ICluster cluster, IClusterControl control, TimeSpan? requestedTimeout, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var start = time.GetTimestamp();
+        var leader = await control.FindLeaderAsync(LeaderLimit, cancellationToken);
+        var firstElection = time.GetElapsedTime(start);
+        var profile = new NodeProfile
+        {
+            Flags = cluster.Flags,
+            UnimplementedCalls = await FindUnimplementedCallsAsync(cluster, control, cancellationToken),
+        };
+        if (leader is null)
+            return profile;
+        var latency = await TimeWritesAsync(control, leader, time, cancellationToken);
+        var draw = await TimeElectionTimeoutAsync(cluster, control, time, cancellationToken) ?? firstElection;
+        return profile with
+        {
+            WriteLatency = latency ?? profile.WriteLatency,
+            ElectionTime = EstimateElectionTime(draw, requestedTimeout),
+        };
+    }
+
+    /// <summary>A draw that fits the requested timeout shows that the build honours it, and then no estimate is needed.</summary>
+    internal static TimeSpan EstimateElectionTime(TimeSpan draw, TimeSpan? requestedTimeout)
+    {
+        const double NoiseSeconds = 0.5;
+        if (requestedTimeout * 2 is { } longest && draw.TotalSeconds <= longest.TotalSeconds + NoiseSeconds)
+            return longest;
+        var tenths = Math.Ceiling(Math.Max(draw.TotalSeconds * LongestPerDraw, NodeProfile.Assumed.ElectionTime.TotalSeconds) * 10);
+        return TimeSpan.FromMilliseconds(tenths * 100);
+    }
+
+    /// <summary>The median, since the first write of a process is slow. A new leader may refuse writes for a moment.</summary>
+    private static async Task<TimeSpan?> TimeWritesAsync(IClusterControl control, INode leader, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var times = new List<TimeSpan>();
+        await Repeat.UntilAsync(
+            async stop =>
+            {
+                if (await control.TimeWriteAsync(leader, WriteLimit, stop) is { } took)
+                    times.Add(took);
+                return times.Count == Writes;
+            },
+            Pause,
+            WriteLimit,
+            time,
+            cancellationToken);
+        return times.Count == 0 ? null : times.Order().ElementAt((times.Count - 1) / 2);
+    }
+
+    /// <summary>How long a follower that is cut off goes on following. Null if the group cannot spare one.</summary>
+    private static async Task<TimeSpan?> TimeElectionTimeoutAsync(
+        ICluster cluster, IClusterControl control, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var running = cluster.Nodes.Where(node => node.State == NodeState.Running).ToList();
+        if (running.Count < Math.Max(LeastToSpareOne, cluster.Nodes.Count)
+            || await control.FindLeaderAsync(AskLimit, cancellationToken) is not { } leader)
+        {
+            return null;
+        }
+
+        var follower = running.Last(node => node.Id != leader.Id);
+        if (!await WaitAsync(follows: true, AskLimit))
+            return null;
+        await cluster.Network.SetIsolatedAsync(follower.Id, isIsolated: true, CancellationToken.None);
+        var start = time.GetTimestamp();
+        TimeSpan? draw;
+        try
+        {
+            draw = await WaitAsync(follows: false, ElectionLimit) ? time.GetElapsedTime(start) : null;
+        }
+        finally
+        {
+            await cluster.Network.SetIsolatedAsync(follower.Id, isIsolated: false, CancellationToken.None);
+        }
+
+        await WaitAsync(follows: true, FollowLimit);
+        return draw;
+
+        Task<bool> WaitAsync(bool follows, TimeSpan limit) => Repeat.UntilAsync(
+            async stop => (await control.FindPositionAsync(follower, AskLimit, stop))?.Follows == follows, Pause, limit, time, cancellationToken);
+    }
+}

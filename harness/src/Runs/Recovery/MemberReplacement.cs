@@ -1,0 +1,166 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Runs.Logs;
+
+namespace Elastickv.Jepsen.Harness.Runs.Recovery;
+
+/// <summary>
+/// The steps that replace a member: remove it, wipe it, start it with the join flags, add it as a learner, and promote
+/// it once it has caught up. The caller holds the node's lock.
+/// </summary>
+internal sealed class MemberReplacement(
+    ICluster cluster,
+    IClusterControl control,
+    IReadOnlyList<SupervisedNode> nodes,
+    NodeStarter starter,
+    SidecarRepair sidecars,
+    Timeline timeline,
+    TimeProvider time)
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long a learner that has caught up may still be without a sidecar.</summary>
+    private static readonly TimeSpan KeyLimit = TimeSpan.FromSeconds(5);
+
+    private readonly GroupMembership _group = new(control, () => starter.IsMajorityLost, time);
+    private readonly Turn _removal = new();
+
+    /// <summary>Removes, stops and wipes a node, unless another one is not back. Returns whether it is out.</summary>
+    public async Task<bool> RemoveAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        using var removal = await _removal.TakeAsync(cancellationToken);
+        if (!await WaitForOthersAsync(node, limit, cancellationToken))
+        {
+            var missing = string.Join(" and ", Absent(node).Select(other => other.Node.Id));
+            return Record(node, MemberRole.Removed, new GroupMembership.Outcome($"{missing} must be back first"));
+        }
+
+        using var wait = timeline.Waits.Begin($"the removal of {node.Node.Id}");
+        if (!Record(node, MemberRole.Removed, await _group.RemoveAsync(node.Status.RaftId, limit, cancellationToken)))
+            return false;
+
+        // It is no member any more, so these steps must not be left half done.
+        var sidecar = await node.Node.ReadSidecarAsync(CancellationToken.None);
+        sidecars.Note(RunNote.SidecarLost, node, sidecar);
+        node.Apply(status => status.Remove(node.Node.Id, hadKeys: sidecar is not null));
+        await node.Node.KillAsync(CancellationToken.None);
+        await node.Node.WipeAsync(CancellationToken.None);
+        await node.Node.ChangeStartAsync(new StartChange { Joins = true }, CancellationToken.None);
+        return true;
+    }
+
+    /// <summary>Starts a removed node. A former writer must not reuse its nonces (spec §5.6), so it asks for its epochs first if it can.</summary>
+    public async Task<bool> StartAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        if (node.Status.Sidecar == SidecarCondition.Wiped)
+        {
+            if (cluster.Abilities.ResyncsSidecar && !await sidecars.ResyncAsync(node.Node, limit, cancellationToken))
+                return false;
+            await sidecars.NoteAsync(RunNote.SidecarRebuilt, node, cancellationToken);
+            node.Apply(status => status.RepairSidecar());
+        }
+
+        return await starter.StartAsync(node, StartReason.Newcomer, cancellationToken);
+    }
+
+    /// <summary>Adds a running newcomer. It gets a vote at once only if it has its keys already.</summary>
+    public async Task<bool> AddAsync(SupervisedNode node, bool asLearner, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var role = asLearner || !await HasKeysAsync(node.Node, cancellationToken) ? MemberRole.Learner : MemberRole.Voter;
+        if (!Record(node, role, await AddAsync(node, role, limit, cancellationToken)))
+            return false;
+        if (role == MemberRole.Voter)
+            node.Apply(status => status.Promote());
+        return asLearner || await PromoteAsync(node, limit, cancellationToken);
+    }
+
+    /// <summary>Takes whatever steps a running newcomer lacks to a vote. Returns whether it has one.</summary>
+    public async Task<bool> PromoteAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        if (node.Status.Membership != Membership.Joining)
+            return node.Status.Membership == Membership.Voter;
+        var outcome = await AddAsync(node, MemberRole.Learner, limit, cancellationToken);
+        using var wait = timeline.Waits.Begin($"{node.Node.Id} to catch up and be promoted");
+        if (outcome.IsDone)
+        {
+            outcome = await WaitForKeysAsync(node, limit, cancellationToken)
+                ? await _group.PromoteAsync(node.Status.RaftId, limit, cancellationToken)
+                : new GroupMembership.Outcome("it has not got the cluster's keys");
+        }
+
+        if (outcome.IsDone)
+            node.Apply(status => status.Promote());
+        return Record(node, MemberRole.Voter, outcome);
+    }
+
+    public static async Task<bool> HasKeysAsync(INode node, CancellationToken cancellationToken) =>
+        SidecarContent.Parse(await node.ReadSidecarAsync(cancellationToken)) is { ActiveStorage: not 0 };
+
+    private async Task<GroupMembership.Outcome> AddAsync(SupervisedNode node, MemberRole role, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        using var wait = timeline.Waits.Begin($"the leader to add {node.Node.Id}");
+        return await _group.AddAsync(node.Node, node.Status.RaftId, role == MemberRole.Learner, limit, cancellationToken);
+    }
+
+    private IEnumerable<SupervisedNode> Absent(SupervisedNode node) => nodes.Where(other => other != node && !other.IsBack);
+
+    /// <summary>Removing a node that is lost anyway costs no quorum, so there a majority will do.</summary>
+    private async Task<bool> WaitForOthersAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        using var wait = timeline.Waits.Begin($"the other nodes to be back before {node.Node.Id} is removed");
+        await Repeat.UntilAsync(
+            _ => Task.FromResult(CanRemove() || Absent(node).Any(other => other.Status.IsMissing)), Pause, limit, time, cancellationToken);
+        return CanRemove();
+
+        bool CanRemove() => node.Status.Health == Health.Lost
+            ? nodes.Count - 1 - Absent(node).Count() > nodes.Count / 2
+            : !Absent(node).Any();
+    }
+
+    /// <summary>
+    /// Nothing in a learner's Raft status shows that it has no keys, and once such a node leads, all others halt.
+    /// Returns whether it has the keys, or the cluster has none.
+    /// </summary>
+    private async Task<bool> WaitForKeysAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var (target, applied, caughtUp) = ((ulong?)null, 0UL, (long?)null);
+        var hasKeys = await Repeat.UntilAsync(LookAsync, answer => answer is not null, Pause, limit, time, cancellationToken);
+        if (hasKeys == false && node.Node.State == NodeState.Running)
+        {
+            node.Apply(status => status.MissKeys());
+            timeline.RecordData(RunEventKind.Note, JoinedWithoutKeys.Note, [node.Node.Id], new JoinedWithoutKeys(node.Status.RaftId, applied));
+        }
+
+        return hasKeys == true;
+
+        async Task<bool?> LookAsync(CancellationToken stop)
+        {
+            if (await HasKeysAsync(node.Node, stop))
+                return true;
+            if (node.Node.State == NodeState.Stopped)
+                return false;
+            if (target is null && await control.FindLeaderAsync(AskLimit, stop) is { } leader)
+            {
+                if (!await HasKeysAsync(leader, stop))
+                    return true;
+                target = (await control.FindPositionAsync(leader, AskLimit, stop))?.Committed;
+            }
+
+            applied = (await control.FindPositionAsync(node.Node, AskLimit, stop))?.Applied ?? applied;
+            if (applied >= target)
+                caughtUp ??= time.GetTimestamp();
+            return caughtUp is { } since && time.GetElapsedTime(since) >= KeyLimit ? false : null;
+        }
+    }
+
+    private bool Record(SupervisedNode node, MemberRole role, GroupMembership.Outcome outcome)
+    {
+        var changed = new MembershipChanged(node.Status.RaftId, role, outcome.Failure);
+        timeline.RecordData(RunEventKind.Note, MembershipChanged.Note, [node.Node.Id], changed);
+        return outcome.IsDone;
+    }
+}

@@ -1,0 +1,87 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Runs.Logs;
+
+namespace Elastickv.Jepsen.Harness.Runs.Recovery;
+
+/// <summary>Starts nodes, records every start, and notices when going on is pointless.</summary>
+/// <param name="endRun">Called once the majority is lost, or a node has rejected the suite's flags.</param>
+internal sealed class NodeStarter(IReadOnlyList<SupervisedNode> nodes, Timeline timeline, Action? endRun)
+{
+    /// <summary>After this a start counts as silent. A container on a very busy machine takes half a minute.</summary>
+    private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(60);
+
+    private volatile FlagRejection? _rejection;
+
+    /// <summary>Set once a node has rejected the command line of a start that should have worked.</summary>
+    public FlagRejection? Rejection => _rejection;
+
+    public bool IsMajorityLost => nodes.Count(node => node.Status.Health == Health.Lost) > nodes.Count / 2;
+
+    /// <summary>Returns whether the node runs.</summary>
+    public async Task<bool> StartAsync(SupervisedNode node, string reason, CancellationToken cancellationToken)
+    {
+        using var wait = timeline.Waits.Begin($"{node.Node.Id} to start");
+        var start = await node.Node.StartAsync(StartLimit, cancellationToken);
+        if (start.Exit is { } exit)
+            node.MarkRecorded(exit);
+        if (FlagRejection.Find(node.Node.Id, start.Exit) is { } rejection)
+        {
+            _rejection = rejection;
+            endRun?.Invoke();
+            return false;
+        }
+
+        Record(node.Node, reason, start);
+        if (start.Ready)
+            node.Apply(status => status.Start());
+        else if (start.Exit is not null)
+            Worsen(node, status => status.Refuse());
+        return start.Ready;
+    }
+
+    /// <summary>Makes a start that the node must refuse. It is stopped afterwards, whatever it did.</summary>
+    public async Task TryStartAsync(INode node, string reason, StartChange change, CancellationToken cancellationToken)
+    {
+        using var wait = timeline.Waits.Begin($"{node.Id} to refuse to start");
+        var sidecar = await node.ReadSidecarAsync(cancellationToken);
+        var start = await node.TryStartAsync(change, StartLimit, cancellationToken);
+        Record(node, reason, start);
+        if (!start.Ready)
+            await CompareSidecarAsync(node, sidecar, cancellationToken);
+    }
+
+    /// <summary>A node that refuses to start must leave its sidecar as it was (spec §10.3).</summary>
+    public async Task CompareSidecarAsync(INode node, byte[]? before, CancellationToken cancellationToken)
+    {
+        var after = await node.ReadSidecarAsync(cancellationToken);
+        if (before is null != after is null || !before.AsSpan().SequenceEqual(after))
+            timeline.Record(RunEventKind.Note, RunNote.ChangedByRefusal, [node.Id]);
+    }
+
+    public void GiveUp(SupervisedNode node) => Worsen(node, status => status.GiveUp());
+
+    public void Record(INode node, string reason, NodeStart start)
+    {
+        var started = start switch
+        {
+            { Ready: true } => new NodeStarted(StartResult.Ready),
+            { Exit: { } exit } => new NodeStarted(StartResult.Refused)
+            {
+                ExitCode = exit.ExitCode,
+                Message = exit.LastLine,
+                Output = exit.Output,
+            },
+            _ => new NodeStarted(StartResult.Silent),
+        };
+        timeline.RecordData(RunEventKind.NodeStart, reason, [node.Id], started);
+    }
+
+    private void Worsen(SupervisedNode node, Func<NodeStatus, NodeStatus> transition)
+    {
+        node.Apply(transition);
+        if (node.Status.Health == Health.Lost && IsMajorityLost)
+            endRun?.Invoke();
+    }
+}

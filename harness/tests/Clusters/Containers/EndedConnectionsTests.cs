@@ -1,0 +1,18 @@
+using Elastickv.Jepsen.Harness.Clusters.Containers;
+
+namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
+
+public class EndedConnectionsTests
+{
+    [Test]
+    public void Both_ends_name_a_connection_alike_and_an_error_is_none()
+    {
+        const string Output = """
+            ESTAB 0      0               10.192.0.2:41234          10.192.0.3:50051
+            SOCK_DESTROY answers: Operation not permitted
+            ESTAB 0      0      [::ffff:10.192.0.3]:50051 [::ffff:10.192.0.2]:41234
+            """;
+
+        Assert.That(EndedConnections.Parse(Output), Is.EqualTo([(41234, 50051)]));
+    }
+}
