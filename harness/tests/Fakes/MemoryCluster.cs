@@ -66,7 +66,7 @@ internal sealed class MemoryCluster : ICluster
         {
             var ids = new[] { (Storage, "storage"), (Raft, "raft") }.Where(key => key.Item1 != 0);
             var keys = string.Join(',', ids.Select(key => $$"""
-                "{{key.Item1}}": { "purpose": "{{key.Item2}}", "wrapped": "{{Convert.ToBase64String(new byte[60])}}", "created": "2026-01-02T03:04:05Z", "local_epoch": {{epoch}} }
+                "{{key.Item1}}": { "purpose": "{{key.Item2}}", "wrapped": "{{Convert.ToBase64String(Enumerable.Repeat((byte)key.Item1, 60).ToArray())}}", "created": "2026-01-02T03:04:05Z", "local_epoch": {{epoch}} }
                 """));
             return Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $$"""
                 {

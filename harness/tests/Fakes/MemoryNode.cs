@@ -60,7 +60,7 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
         Calls.Add("start");
         if ((FirstStartFails ?? RefusesItsSidecar) is { } reason)
         {
-            LastExit = new NodeExit(2, false, reason);
+            LastExit = new NodeExit(1, false, reason);
             return Task.FromResult(new NodeStart(false, LastExit));
         }
 

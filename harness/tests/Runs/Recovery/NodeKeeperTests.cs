@@ -173,8 +173,8 @@ public class NodeKeeperTests
             Assert.That(runs, Is.True);
             Assert.That(Starts(), Is.EqualTo(new[]
             {
-                "restart: refused: exit 2: requested index is unavailable due to compaction",
-                "restart: refused: exit 2: requested index is unavailable due to compaction",
+                "restart: refused: exit 1: requested index is unavailable due to compaction",
+                "restart: refused: exit 1: requested index is unavailable due to compaction",
                 "newcomer: ready",
             }));
         });
