@@ -102,7 +102,8 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             Found(image, entry, "key-purpose", $"is sealed under key {key.Id}, which is a {key.Purpose} key");
         if (!keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out var plain))
         {
-            Found(image, entry, "envelope-broken", $"does not open under key {key.Id}: {EnvelopeDiagnosis.OfRaft(keys.Ring, key, envelope)}");
+            var (why, variant) = EnvelopeDiagnosis.OfRaft(keys.Ring, key, envelope);
+            Found(image, entry, "envelope-broken", $"does not open under key {key.Id}: {why}", variant);
             return;
         }
 
@@ -136,7 +137,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         envelope.Version == Envelope.KnownVersion && envelope.Flag == 0 && keys.Ring.Find(envelope.KeyId) is { } key
         && keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out _);
 
-    private void Found(DiskImage image, WalEntry entry, string kind, string what) => notes.Violation(kind, image.Node, _ =>
+    private void Found(DiskImage image, WalEntry entry, string kind, string what, string? variant = null) => notes.Violation(kind, image.Node, _ =>
         origins.WithOrigin(
             new Finding(kind, $"entry {entry.Index} (term {entry.Term}) in the Raft log of {image.Node} {what}")
             {
@@ -144,6 +145,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
                 Capture = image.Label,
                 File = entry.File,
                 Offset = entry.Offset,
+            Variant = variant,
             },
             entry));
 }

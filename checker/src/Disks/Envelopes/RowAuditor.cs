@@ -76,7 +76,8 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
         var bound = AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]);
         if (!keys.Ring.TryOpen(key, envelope, bound, out var plain))
         {
-            Found(source, row, "envelope-broken", $"does not open under key {key.Id}: {EnvelopeDiagnosis.OfStorage(keys.Ring, key, envelope, row)}");
+            var (why, variant) = EnvelopeDiagnosis.OfStorage(keys.Ring, key, envelope, row);
+            Found(source, row, "envelope-broken", $"does not open under key {key.Id}: {why}", variant);
             return;
         }
 
@@ -145,7 +146,7 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
         Found(source, row, "rotated-key-used", $"is sealed under key {key.Id}, {why}");
 
     /// <summary>Reports a row.</summary>
-    public void Found(RowSource source, StoredRow row, string kind, string what)
+    public void Found(RowSource source, StoredRow row, string kind, string what, string? variant = null)
     {
         var key = row.Kind == RowKind.Version ? row.UserKey : row.Key;
         var name = PrintableKey.Of(key.Span);
@@ -157,6 +158,7 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
             Offset = row.Offset,
             Key = name,
             Operations = origins.Of(row),
+            Variant = variant,
         });
     }
 }

@@ -96,7 +96,7 @@ internal sealed class LogWrites
             if (!isExact)
                 continue;
             Note(request.Commit, index);
-            var isSure = request.Previous == 0 && !request.Reads.Concat(request.Rows.Select(row => row.UserKey))
+            var isSure = request.Previous == 0 && request.Commit >= request.Start && !request.Reads.Concat(request.Rows.Select(row => row.UserKey))
                 .Any(key => changed.GetValueOrDefault(RowDigest.Of(key.Span)) > request.Start);
             if (!isSure)
                 _idle.Add(index);

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Disks.Registry;
@@ -14,7 +15,7 @@ internal sealed class EndedKeys
     /// <param name="states">The registries of all nodes.</param>
     public EndedKeys(RunRecord run, DiskKeys keys, IEnumerable<RegistryState> states)
     {
-        if (!KeyRetirement.IsIn(run.Timeline))
+        if (!Retirements.AreIn(run, keys))
             return;
         _isDropped = (node, key) => run.Disks.Any(image => image.Node == node && !keys.IsListed(image, key));
         foreach (var node in states.GroupBy(state => state.Image.Node, StringComparer.Ordinal))

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Registry;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -62,22 +63,23 @@ public sealed class SidecarChecker : IChecker
     private static IEnumerable<Finding> Disagreements(RunRecord run, List<FoundSidecar> read, List<DiskImage> resting, bool bootstrapped)
     {
         var last = read.Where(found => resting.Contains(found.Image)).ToList();
+        using var keys = new DiskKeys(run);
+        var mayRetire = Retirements.AreIn(run, keys);
         return
         [
             .. bootstrapped ? resting.Where(image => !HasSidecar(image)).Select(Missing) : [],
             .. last.SelectMany(found => SidecarAgreement.WithPhases(found, run.PhasesReached)),
             .. SidecarAgreement.Between(last, run.Kek),
-            .. AgainstLog(run, last),
-            .. last.SelectMany(found => Earlier(read, found).SelectMany(earlier => SidecarHistory.Judge(earlier, found, KeyRetirement.IsIn(run.Timeline), WasRebuilt(run, earlier.Image)))),
+            .. AgainstLog(run, keys, last),
+            .. last.SelectMany(found => Earlier(read, found).SelectMany(earlier => SidecarHistory.Judge(earlier, found, mayRetire, WasRebuilt(run, earlier.Image)))),
         ];
     }
 
     /// <summary>Nodes may agree with each other, and not with what was committed.</summary>
-    private static IEnumerable<Finding> AgainstLog(RunRecord run, List<FoundSidecar> last)
+    private static IEnumerable<Finding> AgainstLog(RunRecord run, DiskKeys keys, List<FoundSidecar> last)
     {
         if (last.Count == 0)
             return [];
-        using var keys = new DiskKeys(run);
         var expected = ExpectedSidecar.Of(run, keys);
         return [.. last.SelectMany(found => expected.Differences(found.Sidecar).Select(difference =>
             About(found.Image, found.File, "sidecar-not-as-logged", $"the sidecar of {found.Image.Node} {difference.What}", difference.Path)))];

@@ -96,12 +96,27 @@ public sealed class RealNodeHabitsTests
     }
 
     [Test]
-    public void A_retired_key_may_be_gone_from_every_state_that_is_left([Values] bool isRetired)
+    public void A_retired_key_may_be_gone_from_every_state_that_is_left([Values("timeline", "log", "nothing")] string evidence)
     {
-        var run = Sketch.Run(Sketch.Node("n1", Sketch.Register(20, 9, "n1", 1)).WithSnapshot(150, Sketch.Writer(1, "n1")));
-        run = run with { Timeline = isRetired ? [new RunEvent(1, RunEventKind.RolloutBegin, "retire-storage-key", [], null)] : [] };
+        ForgedEntry[] log = [Sketch.Register(20, 9, "n1", 1), Sketch.Entry(21, evidence == "log" ? [5, 1, 3] : [2])];
+        var run = Sketch.Run(Sketch.Node("n1", log).WithSnapshot(150, Sketch.Writer(1, "n1")));
+        run = run with { Timeline = evidence == "timeline" ? [new RunEvent(1, RunEventKind.RolloutBegin, "retire-storage-key", [], null)] : [] };
 
-        Assert.That(Kinds(new RegistryChecker(), run).Contains("registry-lost"), Is.EqualTo(!isRetired));
+        Assert.That(Kinds(new RegistryChecker(), run).Contains("registry-lost"), Is.EqualTo(evidence == "nothing"));
+    }
+
+    [TestCase(RunEventKind.NodeStart, StartReason.Newcomer, false)]
+    [TestCase(RunEventKind.NodeStart, StartReason.Restart, true)]
+    public void Only_a_node_that_was_wiped_may_be_in_a_lower_epoch_than_at_an_earlier_capture(string kind, string name, bool isFound)
+    {
+        var before = Sketch.Node("n1");
+        before.Epoch = 2;
+        var run = Sketch.RunOf(before.Image("early"), Sketch.Node("n1").Image("final")) with
+        {
+            Timeline = [new RunEvent(1, kind, name, ["n1"], null), new RunEvent(2, RunEventKind.Healed, "", ["n1"], null)],
+        };
+
+        Assert.That(Kinds(new SidecarChecker(), run).Contains("sidecar-fell"), Is.EqualTo(isFound));
     }
 
     [Test]
