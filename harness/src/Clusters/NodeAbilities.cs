@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>What the node under test offers besides the common surface: asked of it, never assumed. A plan skips what it cannot do.</summary>
@@ -10,4 +12,7 @@ public sealed record NodeAbilities(bool ResyncsSidecar, bool PlantsDefects)
 
     /// <summary>It can be told to end itself between two durable steps, where a kill from outside hardly ever falls.</summary>
     public bool KillsItself { get; init; }
+
+    /// <summary>Of <c>dynamodb</c>, <c>s3</c> and <c>sqs</c>, those whose address flag its <c>--help</c> lacks.</summary>
+    public ImmutableHashSet<string> MissingProtocols { get; init; } = ImmutableHashSet<string>.Empty;
 }

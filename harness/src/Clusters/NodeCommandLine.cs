@@ -15,6 +15,8 @@ public sealed class NodeCommandLine
     /// <summary>After how many durable steps a node ends itself; see <see cref="StartChange.KillAtStep"/>.</summary>
     internal const string KillFlag = "killAtStep";
 
+    private static readonly (string Name, string Flag)[] Protocols = [("dynamodb", "dynamoAddress"), ("s3", "s3Address"), ("sqs", "sqsAddress")];
+
     private readonly string _help;
 
     /// <param name="help">What the binary printed for <see cref="HelpArguments"/>.</param>
@@ -23,7 +25,12 @@ public sealed class NodeCommandLine
     {
         _help = help;
         Flags = ParseFlags(help);
-        Abilities = new NodeAbilities(resyncs, Knows(DefectFlag)) { ReplacesKek = Knows(NextKekFlag), KillsItself = Knows(KillFlag) };
+        Abilities = new NodeAbilities(resyncs, Knows(DefectFlag))
+        {
+            ReplacesKek = Knows(NextKekFlag),
+            KillsItself = Knows(KillFlag),
+            MissingProtocols = ImmutableHashSet<string>.Empty.Union(Protocols.Where(one => !Knows(one.Flag)).Select(one => one.Name)),
+        };
     }
 
     /// <summary>Asks a binary for its flags.</summary>

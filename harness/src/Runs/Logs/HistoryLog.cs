@@ -29,6 +29,18 @@ public sealed class HistoryLog(RunClock clock, PhaseLog phases, IWorkload worklo
         }
     }
 
+    /// <summary>As <see cref="Invoke"/>, but records nothing if <paramref name="choose"/> has no operation.</summary>
+    internal Invocation? TryInvoke(int process, string node, Func<OperationSlot, Invocation?> choose)
+    {
+        lock (_lock)
+        {
+            var invocation = choose(new OperationSlot(_next, process, phases.Current));
+            if (invocation is not null)
+                Write(process, node, OperationType.Invoke, invocation, invocation.Value, null);
+            return invocation;
+        }
+    }
+
     public void Complete(int process, string node, Invocation invocation, Completion completion)
     {
         lock (_lock)

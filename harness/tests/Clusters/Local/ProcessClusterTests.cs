@@ -127,14 +127,15 @@ public sealed class ProcessClusterTests
     public async Task What_the_binary_can_do_is_asked()
     {
         await using var cluster = await FakeCluster.CreateAsync(FakeCluster.Options(_folder));
-        Assert.That(cluster.Abilities, Is.EqualTo(new NodeAbilities(ResyncsSidecar: true, PlantsDefects: true)));
+        Assert.That((cluster.Abilities.ResyncsSidecar, cluster.Abilities.PlantsDefects), Is.EqualTo((true, true)));
+        Assert.That(cluster.Abilities.MissingProtocols, Is.EquivalentTo(["s3", "sqs"]));
     }
 
     [Test]
     public async Task A_binary_without_extras_is_found_out()
     {
         await using var cluster = await FakeCluster.CreateAsync(FakeCluster.Options(_folder, "bare"));
-        Assert.That(cluster.Abilities, Is.EqualTo(new NodeAbilities(ResyncsSidecar: false, PlantsDefects: false)));
+        Assert.That((cluster.Abilities.ResyncsSidecar, cluster.Abilities.PlantsDefects), Is.EqualTo((false, false)));
         await Assert.ThrowsAsync<InvalidOperationException>(() => cluster.Nodes[0].ResyncSidecarAsync(default));
     }
 
