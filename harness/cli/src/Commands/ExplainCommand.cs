@@ -22,18 +22,8 @@ internal static class ExplainCommand
     private static async Task<int> ExplainAsync(string directory, ImmutableArray<Fault> faults, TextWriter output)
     {
         var run = StoredRun.Load(directory, faults);
-        var verdict = Read(run.Folder, directory);
+        var verdict = StoredVerdict.Read(run.Folder, directory);
         await output.WriteLineAsync(verdict.Causes.IsEmpty ? "There is nothing to explain: the run is valid." : BugReport.Of(run, verdict).TrimEnd());
         return ExitCode.Of(Verdict.Valid);
-    }
-
-    private static RunVerdict Read(RunFolder folder, string directory)
-    {
-        var judgeIt = $"judge it first: {Executable.Name} judge {directory}";
-        if (!File.Exists(folder.Verdict))
-            throw new BadInputException($"{directory} has no verdict yet; {judgeIt}");
-        using var stream = File.OpenRead(folder.Verdict);
-        var verdict = VerdictFile.Read(stream, folder.Verdict);
-        return verdict.Verdict == Verdict.Valid || !verdict.Causes.IsEmpty ? verdict : throw new BadInputException($"the verdict of {directory} is of an older build, which named no causes; {judgeIt}");
     }
 }

@@ -11,6 +11,9 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
 {
     public static readonly KnownIssueChoice Nothing = new([], Accepts: false);
 
+    /// <summary>The value of <c>--known-issues</c> that names the list from any folder; null if there is no list.</summary>
+    public string? Source { get; init; }
+
     /// <summary>The verdict that counts for the exit code.</summary>
     public Verdict Of(RunVerdict verdict) => Accepts ? KnownCauses.Accept(verdict) : verdict.Verdict;
 }

@@ -11,5 +11,21 @@ internal sealed class KnownIssuesExampleTests
     public void The_example_can_be_read_and_names_scenarios_that_there_are() =>
         Assert.That(KnownIssueFile.Read(Example()).Select(issue => issue.Scenario), Is.Not.Empty.And.SubsetOf(ScenarioCatalogue.All.Select(scenario => scenario.Name)));
 
+    [Test]
+    public void The_example_and_the_shipped_list_name_only_what_there_is() => Assert.That(
+        () => KnownIssueValidator.CheckNames(
+            [.. KnownIssueFile.Read(Example()), .. KnownIssueFile.ReadShipped()], "lists", [.. ScenarioCatalogue.All.Select(scenario => scenario.Name)], FaultCatalogue.All),
+        Throws.Nothing);
+
+    [Test]
+    public void Every_shipped_issue_has_a_scenario_and_signatures_of_its_own()
+    {
+        var issues = KnownIssueFile.ReadShipped();
+
+        Assert.That(issues.Select(issue => issue.Id), Is.EqualTo(Enumerable.Range(1, 19).Select(number => $"U-{number:00}")));
+        Assert.That(issues.Where(issue => issue.Scenario is null || issue.Signature.IsEmpty), Is.Empty);
+        Assert.That(issues.SelectMany(issue => issue.Signature), Is.Unique);
+    }
+
     private static string Example([CallerFilePath] string thisFile = "") => Path.Combine(Path.GetDirectoryName(thisFile)!, "../../../../known-issues.example.json");
 }

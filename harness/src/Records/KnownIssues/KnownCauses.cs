@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 
@@ -8,19 +9,17 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 /// <summary>Tells which causes are known issues, and what that changes.</summary>
 public static class KnownCauses
 {
-    private static readonly ImmutableArray<string> NodeNotes = [RunNote.Node, "driver", "commit"];
-
     /// <summary>The same causes, those that are known with the name of their issue. Nothing is left out.</summary>
     public static ImmutableArray<Cause> Name(ImmutableArray<Cause> causes, ImmutableArray<KnownIssue> issues, ImmutableArray<RunEvent> timeline)
     {
         var expected = Expected(issues, timeline);
-        return [.. causes.Select(cause => cause with { Known = expected.FirstOrDefault(issue => issue.Explains(cause))?.ToString() })];
+        return [.. causes.Select(cause => Name(cause, expected))];
     }
 
     /// <summary>The issues that the nodes of a run are known to have.</summary>
     public static ImmutableArray<KnownIssue> Expected(ImmutableArray<KnownIssue> issues, ImmutableArray<RunEvent> timeline)
     {
-        var node = string.Join('\n', timeline.Where(happened => happened.Kind == RunEventKind.Note && NodeNotes.Contains(happened.Name)).Select(happened => happened.Detail));
+        var node = RunSubject.In(timeline) is { } subject ? KnownIssue.Describe(subject) : "";
         return [.. issues.Where(issue => issue.IsExpectedOf(node))];
     }
 
@@ -35,9 +34,29 @@ public static class KnownCauses
            select issue.Avoid! with { Issue = issue.Id },
     ];
 
+    /// <summary>The same for a node as a run records it.</summary>
+    public static ImmutableArray<Avoidance> Avoidances(ImmutableArray<KnownIssue> issues, RunSubject subject, string? scenario) =>
+        Avoidances(issues, KnownIssue.Describe(subject), scenario);
+
+    /// <summary>Whether a run is invalid for known issues alone, and none of them has a consequence that its entry does not list.</summary>
+    public static bool ShowsOnlyKnown(RunVerdict verdict) =>
+        verdict.Verdict == Verdict.Invalid && !verdict.Causes.IsEmpty && verdict.Causes.All(cause => cause.Known is not null && cause.NotAccepted.IsEmpty);
+
     /// <summary>The verdict for those who accept what is known: if there is nothing else, what is left is valid, or unknown where something could not be judged.</summary>
-    public static Verdict Accept(RunVerdict verdict) =>
-        verdict.Verdict == Verdict.Invalid && !verdict.Causes.IsEmpty && verdict.Causes.All(cause => cause.Known is not null)
-            ? verdict.Results.Select(result => result.Verdict).Where(answer => answer != Verdict.Invalid).Append(Verdict.Valid).Max()
-            : verdict.Verdict;
+    public static Verdict Accept(RunVerdict verdict)
+    {
+        if (!ShowsOnlyKnown(verdict))
+            return verdict.Verdict;
+        return verdict.Results.Any(result => result.Verdict == Verdict.Unknown || (result.Verdict == Verdict.Invalid && result.Findings.Any(finding => finding.IsDoubt)))
+            ? Verdict.Unknown
+            : Verdict.Valid;
+    }
+
+    private static Cause Name(Cause cause, ImmutableArray<KnownIssue> issues)
+    {
+        var issue = issues.Where(issue => issue.Explains(cause)).MinBy(issue => NotListed(cause, issue).Length);
+        return cause with { Known = issue?.ToString(), NotAccepted = issue is null ? [] : NotListed(cause, issue) };
+    }
+
+    private static ImmutableArray<string> NotListed(Cause cause, KnownIssue issue) => [.. cause.Consequences.Except(issue.Consequences, StringComparer.Ordinal)];
 }

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 
@@ -10,6 +12,16 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 /// <param name="Link">Where it is discussed.</param>
 public sealed record KnownIssue(string Id, string Link)
 {
+    /// <summary>What the bug is, for a person.</summary>
+    public string? Summary { get; init; }
+
+    /// <summary>The signatures of its causes, as <c>verdict.json</c> has them; empty for any. A file may give just one.</summary>
+    [JsonConverter(typeof(TextOrListConverter))]
+    public ImmutableArray<string> Signature { get; init; } = [];
+
+    /// <summary>The <see cref="Cause.Consequences"/> that are accepted with it. Any other keeps a run invalid.</summary>
+    public ImmutableArray<string> Consequences { get; init; } = [];
+
     /// <summary>The scenario that shows it: where that is run and the issue does not show, it may be mended.</summary>
     public string? Scenario { get; init; }
 
@@ -33,9 +45,22 @@ public sealed record KnownIssue(string Id, string Link)
     /// <param name="node">What the run says about the node under test.</param>
     public bool IsExpectedOf(string node) => Nodes.IsEmpty || Nodes.Any(part => node.Contains(part, StringComparison.OrdinalIgnoreCase));
 
+    /// <summary>Whether the node under test is among those that have it.</summary>
+    public bool IsExpectedOf(RunSubject subject) => IsExpectedOf(Describe(subject));
+
     /// <summary>Whether a cause looks like it.</summary>
     public bool Explains(Cause cause) =>
-        (Mechanism is null || Mechanism == cause.Mechanism) && Matches(Message, cause.First.Message) && Matches(After, cause.After ?? "");
+        (Signature.IsEmpty || Signature.Contains(cause.Signature ?? ""))
+        && (Mechanism is null || Mechanism == cause.Mechanism)
+        && Matches(Message, cause.First.Message)
+        && Matches(After, cause.After ?? "");
+
+    /// <summary>The text in which the items of <see cref="Nodes"/> are looked for.</summary>
+    internal static string Describe(RunSubject subject)
+    {
+        var option = subject.Driver == RunSubject.DockerDriver ? "--image" : "--node-binary";
+        return string.Join('\n', subject.Node, subject.Commit, subject.Digest, $"driver {subject.Driver}", subject.IsNamed ? option : null);
+    }
 
     /// <summary>Takes a time that grows with the text only, whatever somebody wrote.</summary>
     /// <exception cref="ArgumentException">It is no regular expression.</exception>

@@ -5,11 +5,14 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>Reads <c>known-issues.json</c>: a list of <see cref="KnownIssue"/>, with <c>id link</c>, at least one of <c>mechanism message</c>, and where they apply <c>after scenario nodes</c>.</summary>
+/// <summary>Reads <c>known-issues.json</c>, a list of <see cref="KnownIssue"/>. The format is in <c>docs/known-issues.md</c>.</summary>
 public static class KnownIssueFile
 {
     /// <summary>Where it is looked for, if nobody says.</summary>
     public const string Name = "known-issues.json";
+
+    /// <summary>The name of the list that is shipped with the suite: the bugs of elastickv d9a031d.</summary>
+    public const string Shipped = "elastickv";
 
     private static readonly JsonSerializerOptions Options = new()
     {
@@ -23,37 +26,26 @@ public static class KnownIssueFile
 
     /// <exception cref="MalformedInputException">It is no such list; the message says where and why.</exception>
     /// <exception cref="IOException">It cannot be read.</exception>
-    public static ImmutableArray<KnownIssue> Read(string path)
+    public static ImmutableArray<KnownIssue> Read(string path) => Parse(File.ReadAllText(path), path);
+
+    /// <summary>Reads the list called <see cref="Shipped"/>.</summary>
+    public static ImmutableArray<KnownIssue> ReadShipped()
+    {
+        using var text = new StreamReader(typeof(KnownIssueFile).Assembly.GetManifestResourceStream($"known-issues/{Shipped}.json")!);
+        return Parse(text.ReadToEnd(), Shipped);
+    }
+
+    private static ImmutableArray<KnownIssue> Parse(string text, string source)
     {
         try
         {
-            var issues = JsonSerializer.Deserialize<ImmutableArray<KnownIssue>>(File.ReadAllText(path), Options);
-            foreach (var issue in issues)
-                Check(issue, path);
-            return issues.GroupBy(issue => issue.Id, StringComparer.Ordinal).FirstOrDefault(same => same.Count() > 1) is { } twice
-                ? throw new MalformedInputException(path, 0, $"has {twice.Key} twice")
-                : issues;
+            var issues = JsonSerializer.Deserialize<ImmutableArray<KnownIssue>>(text, Options);
+            KnownIssueValidator.CheckFields(issues, source);
+            return issues;
         }
         catch (JsonException exception)
         {
-            throw new MalformedInputException(path, (exception.LineNumber ?? -1) + 1, $"is no list of known issues: {exception.Message}", exception);
-        }
-    }
-
-    private static void Check(KnownIssue issue, string path)
-    {
-        if (issue.Mechanism is null && issue.Message is null)
-            throw new MalformedInputException(path, 0, $"does not say what {issue.Id} looks like: give it a mechanism or a message, or it would explain everything");
-        foreach (var pattern in (string?[])[issue.Message, issue.After])
-        {
-            try
-            {
-                _ = KnownIssue.Pattern(pattern ?? "");
-            }
-            catch (Exception exception) when (exception is ArgumentException or NotSupportedException)
-            {
-                throw new MalformedInputException(path, 0, $"has a pattern for {issue.Id} that cannot be used: {exception.Message}", exception);
-            }
+            throw new MalformedInputException(source, (exception.LineNumber ?? -1) + 1, $"is no list of known issues: {exception.Message}", exception);
         }
     }
 }

@@ -1,27 +1,53 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>What stands behind the findings: a line or two for each cause, at most ten lines.</summary>
+/// <summary>What stands behind the findings: a few lines for each new cause, and one for each known one after them.</summary>
 internal static class CauseSection
 {
-    private const int MaxCauses = 5;
+    private const int MaxCauses = 8;
     private const int MaxNames = 4;
+
+    /// <summary>Enough for the whole of a Go error with its advice.</summary>
+    private const int MaxMessage = 1000;
 
     public static IEnumerable<string> Lines(ImmutableArray<Cause> causes)
     {
-        // The last line is for those that have no room.
-        var shown = causes.Length <= MaxCauses ? causes.Length : MaxCauses - 1;
-        for (var i = 0; i < shown; i++)
+        var ordered = causes.OrderBy(IsCovered).ToList();
+        var shown = ordered.Where((cause, place) => place < MaxCauses || IsCovered(cause)).ToList();
+        for (var i = 0; i < shown.Count; i++)
         {
-            yield return string.Create(CultureInfo.InvariantCulture, $"{i + 1}. {causes[i].What}{Where(causes[i])}: {causes[i].Findings} finding{(causes[i].Findings == 1 ? "" : "s")}{Known(causes[i])}");
-            yield return string.Create(CultureInfo.InvariantCulture, $"   first {When(causes[i])}{Shorten(causes[i].First.Message)}");
+            var cause = shown[i];
+            var count = string.Create(CultureInfo.InvariantCulture, $"{cause.Findings} finding{(cause.Findings == 1 ? "" : "s")}");
+            yield return PrintableText.Of(string.Create(CultureInfo.InvariantCulture, $"{i + 1}. {cause.What}{Where(cause)}: {count}{Known(cause)}"));
+            foreach (var line in IsCovered(cause) ? [] : Details(cause))
+                yield return PrintableText.Of($"   {line}");
         }
 
-        if (shown < causes.Length)
-            yield return $"and {causes.Length - shown} more in verdict.json: {string.Join(", ", causes.Skip(shown).Select(cause => cause.Mechanism))}";
+        var rest = ordered.Skip(MaxCauses).Where(cause => !IsCovered(cause)).ToList();
+        if (rest.Count > 0)
+            yield return $"and {rest.Count} more in verdict.json: {string.Join(", ", rest.Select(cause => cause.Mechanism))}";
+    }
+
+    private static bool IsCovered(Cause cause) => cause.Known is not null && cause.NotAccepted.IsEmpty;
+
+    private static IEnumerable<string> Details(Cause cause)
+    {
+        var message = cause.First.Message.ReplaceLineEndings(" ").Replace('\t', ' ');
+        yield return $"first {When(cause)}{(message.Length <= MaxMessage ? message : message[..MaxMessage] + " …")}";
+        foreach (var frame in cause.First.Frames)
+            yield return $"  in {frame}";
+        if (!cause.InFlight.IsEmpty)
+            yield return $"requests in flight: {string.Join("; ", cause.InFlight)}";
+        if (!cause.Consequences.IsEmpty)
+            yield return $"what followed: {string.Join(", ", cause.Consequences)}";
+        if (!cause.NotAccepted.IsEmpty)
+            yield return $"not among the consequences of the known issue, so not accepted: {string.Join(", ", cause.NotAccepted)}";
+        if (cause.Signature is { } signature)
+            yield return $"signature: {signature}";
     }
 
     private static string Known(Cause cause) => cause.Known is { } issue ? $"; known: {issue}" : "";
@@ -33,13 +59,4 @@ internal static class CauseSection
     private static string Where(Cause cause) => cause.Keys.Length > 0 ? $", {Names(cause.Keys, "keys")}" : cause.Nodes.Length > 0 ? $", {Names(cause.Nodes, "nodes")}" : "";
 
     private static string Names(ImmutableArray<string> names, string kind) => names.Length <= MaxNames ? string.Join(", ", names) : $"{names.Length} {kind}";
-
-    private static string Shorten(string message)
-    {
-        // Errors that wrap each other tell most at both ends.
-        const int Begin = 130;
-        const int End = 150;
-        var line = message.ReplaceLineEndings(" ");
-        return line.Length <= Begin + End ? line : $"{line[..Begin]} … {line[^End..]}";
-    }
 }

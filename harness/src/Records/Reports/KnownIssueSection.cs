@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -11,5 +12,5 @@ internal static class KnownIssueSection
         from issue in KnownCauses.Expected(run.KnownIssues, run.Timeline)
         where issue.Scenario is { } scenario && scenario == run.Plan.Scenario?.Name && verdict.Verdict != Verdict.Unknown
         where !verdict.Causes.Any(cause => cause.Known == issue.ToString())
-        select $"{issue} did not show, though this is its scenario: is it mended?";
+        select PrintableText.Of($"{issue} did not show, though this is its scenario: is it fixed?");
 }

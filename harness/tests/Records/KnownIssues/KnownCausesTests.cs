@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
@@ -38,6 +39,43 @@ internal sealed class KnownCausesTests
             Assert.That(Accept([], Verdict.Invalid), Is.EqualTo(Verdict.Invalid));
             Assert.That(Accept([], Verdict.Valid), Is.EqualTo(Verdict.Valid));
         });
+    }
+
+    [TestCase("write-twice", true)]
+    [TestCase("write-twice: queues", false)]
+    [TestCase(null, false)]
+    public void A_signature_must_be_equal(string? signature, bool isKnown) =>
+        Assert.That(Name(Twice with { Signature = ["write-twice"] }, AfterReset with { Signature = signature })[0].Known is not null, Is.EqualTo(isKnown));
+
+    [Test]
+    public void Findings_of_another_kind_are_accepted_only_if_the_issue_lists_them()
+    {
+        var cause = AfterReset with { Consequences = ["stale-read", "write-lost"] };
+
+        Assert.That(Accept([cause], Verdict.Invalid), Is.EqualTo(Verdict.Invalid));
+        Assert.That(Name(Twice with { Consequences = ["stale-read"] }, cause)[0].NotAccepted, Is.EqualTo(["write-lost"]));
+        Assert.That(Name(Twice with { Consequences = cause.Consequences }, cause)[0].NotAccepted, Is.Empty);
+    }
+
+    [Test]
+    public void An_inconclusive_finding_beside_a_known_violation_is_not_accepted_with_it()
+    {
+        var result = new CheckResult("c", Verdict.Invalid, [AfterReset.First, new("part-missing", "") { IsDoubt = true }], ImmutableSortedDictionary<string, long>.Empty);
+
+        Assert.That(KnownCauses.Accept(new RunVerdict([result]) { Causes = Name(Twice, AfterReset) }), Is.EqualTo(Verdict.Unknown));
+    }
+
+    [TestCase("d9a031d", true)]
+    [TestCase("sha256:ab", true)]
+    [TestCase("--image", true)]
+    [TestCase("--node-binary", false)]
+    public void The_nodes_filter_reads_the_subject_of_the_run(string part, bool isExpected)
+    {
+        var subject = new RunSubject(RunSubject.DockerDriver, "elastickv:1.4") { IsNamed = true, Commit = "d9a031d0", Digest = "sha256:abcd" };
+
+        var expected = KnownCauses.Expected([Twice with { Nodes = [part] }], [RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], subject)]);
+
+        Assert.That(expected.IsEmpty, Is.EqualTo(!isExpected));
     }
 
     private static ImmutableArray<Cause> Name(KnownIssue issue, params ImmutableArray<Cause> causes) =>

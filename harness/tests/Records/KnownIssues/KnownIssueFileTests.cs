@@ -1,5 +1,8 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.KnownIssues;
@@ -21,6 +24,64 @@ public sealed class KnownIssueFileTests : IDisposable
             Is.EqualTo(("EK-1 https://example.org/1", "duplicate-forward", "write-twice", (string?)null, "reset", "d9a031d")));
     }
 
+    [TestCase("\"write-twice\"", 1)]
+    [TestCase("""["write-twice", "write-lost: append"]""", 2)]
+    public void A_signature_is_one_text_or_a_list(string signature, int count) =>
+        Assert.That(Read($$"""[{"id": "a", "link": "b", "signature": {{signature}}}]""").Single().Signature, Has.Length.EqualTo(count));
+
+    [Test]
+    public void An_issue_is_avoided_everywhere_but_in_its_scenario()
+    {
+        var issues = Read("""
+            [{"id": "a", "link": "b", "signature": "c", "scenario": "own", "nodes": ["d9a"],
+              "avoid": {"node-env": {"A_B": "1"}, "faults": [{"fault": "kill", "from": "bootstrap"}]}}]
+            """);
+
+        var avoided = KnownCauses.Avoidances(issues, "d9a031d", scenario: null).Single();
+
+        Assert.That((avoided.Issue, avoided.NodeEnv["A_B"], avoided.Faults.Single().From), Is.EqualTo(("a", "1", "bootstrap")));
+        Assert.That(KnownCauses.Avoidances(issues, "d9a031d", "own"), Is.Empty);
+        Assert.That(KnownCauses.Avoidances(issues, "another node", scenario: null), Is.Empty);
+    }
+
+    [Test]
+    public void A_draft_is_a_valid_file_that_covers_its_cause()
+    {
+        var cause = new Cause("node-died", "a \"crash\"", new Finding("died", ""), 1)
+        {
+            Signature = "node-down: panic: a <b>",
+            Consequences = ["cleartext"],
+            InFlight = ["read k"],
+        };
+        var dropped = RunEvent.Of(0, RunEventKind.Note, RequestDropped.Note, [], new RequestDropped("SCAN"));
+
+        var issues = Read(KnownIssueDraft.Format([cause], "own", [dropped]));
+
+        var named = KnownCauses.Name([cause], issues, []).Single();
+        Assert.That((named.Known is not null, named.NotAccepted.Length), Is.EqualTo((true, 0)));
+        Assert.That((issues[0].Scenario, issues[0].Avoid!.Commands.Single()), Is.EqualTo(("own", "SCAN")));
+    }
+
+    [TestCase("\"scenario\": \"stale-leadr\"", "stale-leader")]
+    [TestCase(""" "avoid": {"faults": [{"fault": "kil"}]}""", "fault kil is unknown")]
+    [TestCase(""" "avoid": {"faults": [{"fault": "all", "from": "boot"}]}""", "unknown step boot")]
+    public void Unknown_names_are_rejected(string field, string reason)
+    {
+        var issues = Read($$"""[{"id": "a", "link": "b", "signature": "c", {{field}} }]""");
+
+        Assert.That(() => KnownIssueValidator.CheckNames(issues, "file", ["stale-leader"], []), Throws.TypeOf<MalformedInputException>().With.Message.Contains(reason));
+    }
+
+    [TestCase("null", "no list of known issues")]
+    [TestCase("[null]", "is null")]
+    [TestCase("""[{"id": "a", "link": "", "message": ""}]""", "would explain everything")]
+    [TestCase("""[{"id": "a", "link": "b", "message": ".+"}]""", "would explain everything")]
+    [TestCase("""[{"id": "a", "link": "b", "signature": []}]""", "would explain everything")]
+    [TestCase("""[{"id": "a", "link": "b", "signature": [null]}]""", "empty signature")]
+    [TestCase("""[{"id": "a", "link": "b", "signature": 7}]""", "a text or a list")]
+    [TestCase("""[{"id": "a", "link": "b", "signature": "c", "nodes": [""]}]""", "empty signature, consequence or node")]
+    [TestCase("""[{"id": "a", "link": "b", "mechanism": "nonce-resued"}]""", "nonce-reused")]
+    [TestCase("""[{"id": "a", "link": "b", "signature": "c", "consequences": ["lost"]}]""", "write-lost")]
     [TestCase("", "no list of known issues")]
     [TestCase("""[{"id": "a"}]""", "link")]
     [TestCase("""[{"id": "a", "link": "b"}]""", "would explain everything")]

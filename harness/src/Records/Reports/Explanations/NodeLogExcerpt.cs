@@ -24,12 +24,14 @@ internal static class NodeLogExcerpt
             var lines = Lines(run, node, time);
             if (lines.Count == 0)
                 continue;
-            text.AppendLine(CultureInfo.InvariantCulture, $"The log of {node} at that time:").AppendLine().AppendLine("```");
-            foreach (var line in lines)
-                text.AppendLine(line.Length <= MaxWidth ? line : line[..MaxWidth] + "…");
-            text.AppendLine("```").AppendLine();
+            text.AppendLine(CultureInfo.InvariantCulture, $"The log of {node} at that time:").AppendLine();
+            text.AppendLine(Markdown.Block(lines.Select(line => line.Length <= MaxWidth ? line : line[..MaxWidth] + "…"))).AppendLine();
         }
     }
+
+    /// <summary>The cause shows the frames that matter. The rest of a Go stack would push the panic out of the excerpt.</summary>
+    private static bool IsStackFrame(string line) =>
+        line.StartsWith('\t') || line.StartsWith("created by ", StringComparison.Ordinal) || (line.EndsWith(')') && !line.Split('(')[0].Contains(' ', StringComparison.Ordinal));
 
     private static List<string> Lines(StoredRun run, string node, long time) =>
     [
@@ -37,7 +39,7 @@ internal static class NodeLogExcerpt
            where image.Node == node && image.Label is CaptureLabel.Final or CaptureLabel.LeftBehind
            from file in image.Files
            where Places.Of(file.Path) == Place.NodeLog
-           from line in new NodeLog(node, file, run.Timeline).Read().Where(line => line.Time >= time - Before && line.Time <= time + After).TakeLast(MaxLines)
+           from line in new NodeLog(node, file, run.Timeline).Read().Where(line => line.Time >= time - Before && line.Time <= time + After && !IsStackFrame(line.Text)).TakeLast(MaxLines)
            select line.Text,
     ];
 }

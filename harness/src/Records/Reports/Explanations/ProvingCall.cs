@@ -29,9 +29,10 @@ internal sealed record ProvingCall(long Begin, string Row)
     private static ProvingCall New(Operation invocation, Operation? completion)
     {
         var value = completion?.Type == OperationType.Ok ? completion.Value : invocation.Value;
-        var outcome = completion is null ? "no answer" : completion.Error is { } error ? $"{completion.Type}: {error.Replace('|', '/')}" : $"{completion.Type}";
+        var outcome = completion is null ? "no answer" : $"{completion.Type}".ToLowerInvariant() + (completion.Error is { } error ? $": {error}" : "");
+        var operation = Markdown.Text($"{invocation.Function} {invocation.Key} {value}");
         return new ProvingCall(invocation.Time, string.Create(
             CultureInfo.InvariantCulture,
-            $"| {invocation.Time / 1e9:0.000} s | {(completion is null ? "" : $"{completion.Time / 1e9:0.000} s")} | {invocation.Process} | {invocation.Node} | {invocation.Function} {invocation.Key} `{value}` | {outcome.ToLowerInvariant()} |"));
+            $"| {invocation.Time / 1e9:0.000} s | {(completion is null ? "" : $"{completion.Time / 1e9:0.000} s")} | {invocation.Process} | {invocation.Node} | {operation} | {Markdown.Text(outcome)} |"));
     }
 }

@@ -17,7 +17,7 @@ internal static class ReproductionChapter
         text.AppendLine("    artifacts/bin/elastickv-jepsen rollout --plan plan.json --node-binary PATH/TO/elastickv").AppendLine();
         var plan = File.ReadAllLines(run.Folder.Plan);
         if (plan.Length <= MaxLines)
-            text.AppendLine("```json").AppendLine(string.Join('\n', plan)).AppendLine("```");
+            text.AppendLine(Markdown.Block(plan, "json"));
         else
             text.AppendLine(CultureInfo.InvariantCulture, $"Attach the plan ({plan.Length} lines): `{Path.GetFileName(run.Folder.Plan)}` in the folder of the run.");
     }

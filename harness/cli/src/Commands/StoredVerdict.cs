@@ -1,0 +1,23 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Commands;
+
+/// <summary>Reads the verdict of a run for a command that works with its causes.</summary>
+internal static class StoredVerdict
+{
+    /// <exception cref="BadInputException">The run has no verdict, or one from before causes were named.</exception>
+    public static RunVerdict Read(RunFolder folder, string directory)
+    {
+        if (!File.Exists(folder.Verdict))
+            throw new BadInputException($"{directory} has no verdict yet; {JudgeIt(directory)}");
+        using var stream = File.OpenRead(folder.Verdict);
+        var verdict = VerdictFile.Read(stream, folder.Verdict);
+        return verdict.Verdict == Verdict.Valid || !verdict.Causes.IsEmpty
+            ? verdict
+            : throw new BadInputException($"the verdict of {directory} is of an older build, which named no causes; {JudgeIt(directory)}");
+    }
+
+    public static string JudgeIt(string directory) => $"judge it first: {Executable.Name} judge {directory}";
+}

@@ -1,0 +1,44 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+/// <summary>Drafts entries of a known-issues file from the causes of a run.</summary>
+public static class KnownIssueDraft
+{
+    private const int IdDigits = 6;
+
+    private static readonly JsonSerializerOptions Options = new() { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    /// <summary>Returns a file that is valid as it is. Its author should still give each entry its id and link.</summary>
+    /// <param name="causes">The causes, each with a signature.</param>
+    /// <param name="scenario">The scenario of their run, if it had one.</param>
+    /// <param name="timeline">The timeline of their run.</param>
+    public static string Format(IEnumerable<Cause> causes, string? scenario, ImmutableArray<RunEvent> timeline)
+    {
+        var dropped = timeline.Select(happened => happened.Data).OfType<RequestDropped>().Select(request => request.Command).ToList();
+        return new JsonArray([.. causes.Select(cause => Draft(cause, scenario, dropped))]).ToJsonString(Options);
+    }
+
+    private static JsonObject Draft(Cause cause, string? scenario, List<string> dropped)
+    {
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(cause.Signature!)));
+        var entry = new JsonObject { ["id"] = $"{cause.Mechanism}-{hash[..IdDigits]}", ["link"] = "", ["summary"] = cause.What, ["signature"] = cause.Signature };
+        if (!cause.Consequences.IsEmpty)
+            entry["consequences"] = List(cause.Consequences);
+        if (scenario is not null)
+            entry["scenario"] = scenario;
+        if (!cause.InFlight.IsEmpty && dropped.Count > 0)
+            entry["avoid"] = new JsonObject { ["commands"] = List(dropped) };
+        return entry;
+    }
+
+    private static JsonArray List(IEnumerable<string> texts) => [.. texts.Select(text => JsonValue.Create(text))];
+}

@@ -1,0 +1,83 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+
+namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+/// <summary>Rejects known issues that would match everything, or, through a misspelt name, nothing.</summary>
+public static class KnownIssueValidator
+{
+    /// <summary>Two texts without a word in common. A pattern that matches both tells no messages apart.</summary>
+    private static readonly ImmutableArray<string> UnrelatedTexts = ["qz 0: xj.", "Vw 9, Kq"];
+
+    /// <summary>Checks the names of scenarios, faults and rollout steps, and the rest of what is to be avoided.</summary>
+    /// <param name="issues">The issues.</param>
+    /// <param name="source">Their file, for the message.</param>
+    /// <param name="scenarios">The name of every scenario.</param>
+    /// <param name="faults">Every fault.</param>
+    /// <exception cref="MalformedInputException">A name is unknown; the message lists the known ones.</exception>
+    public static void CheckNames(ImmutableArray<KnownIssue> issues, string source, ImmutableArray<string> scenarios, ImmutableArray<Fault> faults)
+    {
+        foreach (var issue in issues)
+        {
+            if (issue.Scenario is { } scenario && !scenarios.Contains(scenario))
+                throw Unknown(source, issue, "scenario", scenario, scenarios);
+            try
+            {
+                AvoidanceValidator.Validate(issue.Avoid ?? new Avoidance(), faults);
+            }
+            catch (PlanException exception)
+            {
+                throw new MalformedInputException(source, 0, $"in {issue.Id}, {exception.Message}", exception);
+            }
+        }
+    }
+
+    /// <exception cref="MalformedInputException">An entry cannot be used.</exception>
+    internal static void CheckFields(ImmutableArray<KnownIssue> issues, string source)
+    {
+        if (issues.Any(issue => string.IsNullOrWhiteSpace(issue?.Id)))
+            throw new MalformedInputException(source, 0, "has an entry that is null or has an empty id: complete or remove it");
+        foreach (var issue in issues)
+            Check(issue, source);
+        if (issues.GroupBy(issue => issue.Id, StringComparer.Ordinal).FirstOrDefault(same => same.Count() > 1) is { } twice)
+            throw new MalformedInputException(source, 0, $"has {twice.Key} twice");
+    }
+
+    private static void Check(KnownIssue issue, string source)
+    {
+        if (issue.Signature.Concat(issue.Consequences).Concat(issue.Nodes).Any(string.IsNullOrWhiteSpace))
+            throw new MalformedInputException(source, 0, $"has an empty signature, consequence or node for {issue.Id}: complete or remove it");
+        _ = MatchesAnything(issue.After, issue, source);
+        if (MatchesAnything(issue.Message, issue, source) && issue.Mechanism is null && issue.Signature.IsEmpty)
+        {
+            var remedy = "give it a signature, a mechanism or a telling message, or it would explain everything";
+            throw new MalformedInputException(source, 0, $"does not say what {issue.Id} looks like: {remedy}");
+        }
+
+        if (issue.Mechanism is { } mechanism && !CauseFinder.Mechanisms.Contains(mechanism))
+            throw Unknown(source, issue, "mechanism", mechanism, CauseFinder.Mechanisms);
+        var prefixes = CauseFinder.Mechanisms.Add(Cause.NodeDown);
+        if (issue.Consequences.FirstOrDefault(name => !prefixes.Contains(name)) is { } consequence)
+            throw Unknown(source, issue, "consequence", consequence, prefixes);
+    }
+
+    private static bool MatchesAnything(string? pattern, KnownIssue issue, string source)
+    {
+        try
+        {
+            var regex = KnownIssue.Pattern(pattern ?? "");
+            return UnrelatedTexts.All(regex.IsMatch);
+        }
+        catch (Exception exception) when (exception is ArgumentException or NotSupportedException)
+        {
+            throw new MalformedInputException(source, 0, $"has a pattern for {issue.Id} that cannot be used: {exception.Message}", exception);
+        }
+    }
+
+    private static MalformedInputException Unknown(string source, KnownIssue issue, string what, string name, IEnumerable<string> known) =>
+        new(source, 0, $"{issue.Id} names the unknown {what} {name}; known are {string.Join(", ", known)}");
+}

@@ -1,0 +1,24 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+/// <summary>Reads and writes a list of texts, for which a single text may stand.</summary>
+internal sealed class TextOrListConverter : JsonConverter<ImmutableArray<string>>
+{
+    public override ImmutableArray<string> Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => reader.TokenType switch
+    {
+        JsonTokenType.String => [reader.GetString()!],
+        JsonTokenType.StartArray => [.. JsonSerializer.Deserialize<string[]>(ref reader, options)!],
+        _ => throw new JsonException("A signature must be a text or a list of texts."),
+    };
+
+    public override void Write(Utf8JsonWriter writer, ImmutableArray<string> value, JsonSerializerOptions options)
+    {
+        if (value is [var only])
+            writer.WriteStringValue(only);
+        else
+            JsonSerializer.Serialize(writer, value.ToArray(), options);
+    }
+}
