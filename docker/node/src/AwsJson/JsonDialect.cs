@@ -15,7 +15,8 @@ internal class JsonDialect(string model)
     public virtual JsonReply? LeaderUnmapped => null;
 
     /// <summary>The request was carried out.</summary>
-    public virtual JsonReply Done(string operation, ReadOnlyMemory<byte> answer) => new(StatusCodes.Status200OK, answer);
+    public virtual JsonReply Done(string operation, ReadOnlyMemory<byte> answer) =>
+        new(StatusCodes.Status200OK, answer);
 
     /// <summary>The operation refused the request and changed nothing.</summary>
     public virtual JsonReply Refused(JsonObject error) => new(StatusCodes.Status400BadRequest, Json.Bytes(error));
@@ -25,5 +26,6 @@ internal class JsonDialect(string model)
         ? Refused(new AwsException(model + "ThrottlingException", "nothing was done: " + answer.Error).ToJson())
         : new JsonReply(
             StatusCodes.Status500InternalServerError,
-            Json.Bytes(new AwsException(model + "InternalServerError", "the outcome is unknown: " + answer.Error).ToJson()));
+            Json.Bytes(
+                new AwsException(model + "InternalServerError", "the outcome is unknown: " + answer.Error).ToJson()));
 }

@@ -34,7 +34,8 @@ internal sealed class JsonProtocol<TBody>
         (_open, _reads, _writes) = (open, reads.ToFrozenDictionary(StringComparer.Ordinal), writes.ToFrozenDictionary(StringComparer.Ordinal));
         Refusal = name.ToUpperInvariant() + " ";
         Read = new CommandSpec($"!{name}|read", 3, (ReadView view, Arguments arguments, RespWriter reply) => Answer(reply, () => Prepare(_reads, Name(arguments), arguments[2])(view)));
-        Write = new CommandSpec($"!{name}|write", 3, (WriteView view, Arguments arguments, RespWriter reply) => Answer(reply, () => Prepare(_writes, Name(arguments), arguments[2])(view)))
+        Write = new CommandSpec($"!{name}|write", 3, (WriteView view, Arguments arguments, RespWriter reply) =>
+            Answer(reply, () => Prepare(_writes, Name(arguments), arguments[2])(view)))
         {
             WrittenKeys = arguments => conflicts?.Keys(Json.Parse(arguments[2])) ?? [],
             ConflictAttempts = conflicts?.Attempts,

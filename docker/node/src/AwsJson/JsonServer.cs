@@ -20,7 +20,10 @@ internal static class JsonServer
     /// <param name="leaderMap">The protocol's address by Raft address, which only some dialects need.</param>
     /// <exception cref="FormatException">The address is malformed.</exception>
     public static HttpEndpoint At<TBody>(
-        string address, JsonProtocol<TBody> protocol, CommandRouter router, ImmutableDictionary<string, string>? leaderMap = null)
+        string address,
+        JsonProtocol<TBody> protocol,
+        CommandRouter router,
+        ImmutableDictionary<string, string>? leaderMap = null)
         where TBody : RequestMembers
     {
         return new HttpEndpoint(address, ServeAsync, MaxBodyBytes);
@@ -46,7 +49,8 @@ internal static class JsonServer
         await context.Response.Body.WriteAsync(reply.Body, context.RequestAborted);
     }
 
-    private static async Task<JsonReply> AnswerAsync<TBody>(string target, byte[] body, JsonProtocol<TBody> protocol, CommandRouter router)
+    private static async Task<JsonReply> AnswerAsync<TBody>(
+        string target, byte[] body, JsonProtocol<TBody> protocol, CommandRouter router)
         where TBody : RequestMembers
     {
         JsonDialect dialect = protocol.Dialect;

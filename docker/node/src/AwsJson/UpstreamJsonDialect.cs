@@ -16,7 +16,8 @@ internal abstract class UpstreamJsonDialect(string proxyError, string internalEr
 
     public override JsonReply Refused(JsonObject error)
     {
-        (string type, string message) = Reword(error["__type"]!.GetValue<string>().Split('#')[^1], error["message"]!.GetValue<string>());
+        (string type, string message) = Reword(
+            error["__type"]!.GetValue<string>().Split('#')[^1], error["message"]!.GetValue<string>());
         return Error(StatusCodes.Status400BadRequest, type, message);
     }
 
@@ -33,7 +34,8 @@ internal abstract class UpstreamJsonDialect(string proxyError, string internalEr
     /// <summary>The real node's type and message for one of this node's refusals.</summary>
     protected abstract (string Type, string Message) Reword(string type, string message);
 
-    private JsonReply Unavailable(string message) => Error(StatusCodes.Status503ServiceUnavailable, proxyError, message);
+    private JsonReply Unavailable(string message) =>
+        Error(StatusCodes.Status503ServiceUnavailable, proxyError, message);
 
     private static JsonReply Error(int status, string type, string message) =>
         new(status, Json.Bytes(new AwsException(type, message).ToJson()), type);

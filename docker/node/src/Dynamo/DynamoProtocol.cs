@@ -9,12 +9,18 @@ internal static class DynamoProtocol
 {
     private const int ConflictAttempts = 128;
 
-    public static JsonProtocol<RequestBody> Requests { get; } = Create(new JsonDialect("com.amazonaws.dynamodb.v20120810#"));
+    public static JsonProtocol<RequestBody> Requests { get; } = Create(
+        new JsonDialect("com.amazonaws.dynamodb.v20120810#"));
 
     public static JsonProtocol<RequestBody> Upstream { get; } = Create(new UpstreamDynamoDialect());
 
     private static JsonProtocol<RequestBody> Create(JsonDialect dialect) =>
-        new("dynamo", members => new RequestBody(members), OperationTable.Reads, OperationTable.Writes, (WrittenItems, ConflictAttempts))
+        new(
+            "dynamo",
+            members => new RequestBody(members),
+            OperationTable.Reads,
+            OperationTable.Writes,
+            (WrittenItems, ConflictAttempts))
         {
             Target = "DynamoDB_20120810.",
             Dialect = dialect,

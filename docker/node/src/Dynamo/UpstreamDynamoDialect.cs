@@ -8,12 +8,17 @@ internal sealed class UpstreamDynamoDialect() : UpstreamJsonDialect("InternalSer
 {
     private const string Validation = "ValidationException";
 
-    public override JsonReply Done(string operation, ReadOnlyMemory<byte> answer) => base.Done(operation, operation switch
+    public override JsonReply Done(string operation, ReadOnlyMemory<byte> answer)
     {
-        "CreateTable" or "DeleteTable" => Without(answer, "TableDescription", "CreationDateTime", "KeySchema", "AttributeDefinitions"),
-        "DescribeTable" => Without(answer, "Table", "CreationDateTime"),
-        _ => answer,
-    });
+        ReadOnlyMemory<byte> shortened = operation switch
+        {
+            "CreateTable" or "DeleteTable" =>
+                Without(answer, "TableDescription", "CreationDateTime", "KeySchema", "AttributeDefinitions"),
+            "DescribeTable" => Without(answer, "Table", "CreationDateTime"),
+            _ => answer,
+        };
+        return base.Done(operation, shortened);
+    }
 
     protected override (string Type, string Message) Reword(string type, string message) => type switch
     {
@@ -24,7 +29,8 @@ internal sealed class UpstreamDynamoDialect() : UpstreamJsonDialect("InternalSer
         _ => (type, message),
     };
 
-    private static ReadOnlyMemory<byte> Without(ReadOnlyMemory<byte> answer, string table, params ReadOnlySpan<string> members)
+    private static ReadOnlyMemory<byte> Without(
+        ReadOnlyMemory<byte> answer, string table, params ReadOnlySpan<string> members)
     {
         JsonObject body = Json.Parse(answer.Span);
         foreach (string member in members)

@@ -9,7 +9,9 @@ using Elastickv.Node.Transport;
 
 namespace Elastickv.Node.Hosting;
 
-/// <summary>Creates the DynamoDB, S3 and SQS listeners that a node has an address for, in its profile's dialects.</summary>
+/// <summary>
+/// Creates the DynamoDB, S3 and SQS listeners that a node has an address for, in its profile's dialects.
+/// </summary>
 internal static class FrontEnds
 {
     /// <exception cref="FormatException">An address is malformed.</exception>

@@ -147,7 +147,8 @@ public sealed class RedisServer : IAsyncDisposable
     {
         int most = _options.ConnectionsPerClient;
         IPAddress? client = Session.AddressOf(socket);
-        return most > 0 && _sessions.Count >= most && _sessions.Keys.Count(session => Equals(session.Address, client)) >= most;
+        return most > 0 && _sessions.Count >= most
+            && _sessions.Keys.Count(session => Equals(session.Address, client)) >= most;
     }
 
     private async Task ServeAsync(Session session, Task started)

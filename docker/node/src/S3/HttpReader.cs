@@ -36,8 +36,11 @@ internal static class HttpReader
         int level = isObject ? 2 : names[0].Length > 0 ? 1 : 0;
 
         // Where "/bucket/" is an object, a listing that is sent there reads that object.
-        IQueryCollection query = isObject && names[1].Length == 0 && request.Query.ContainsKey("list-type") ? QueryCollection.Empty : request.Query;
-        string operation = Route.Find(request.Method, level, query) ?? throw S3Exception.NotImplemented($"{request.Method} with the query \"{request.QueryString}\"");
+        IQueryCollection query = isObject && names[1].Length == 0 && request.Query.ContainsKey("list-type")
+            ? QueryCollection.Empty
+            : request.Query;
+        string operation = Route.Find(request.Method, level, query)
+            ?? throw S3Exception.NotImplemented($"{request.Method} with the query \"{request.QueryString}\"");
         return (operation, S3Request.Encode(
         [
             .. query,

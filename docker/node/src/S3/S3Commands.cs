@@ -20,7 +20,8 @@ internal static class S3Commands
 
     public static CommandSpec Read { get; } = new("!s3|read", 4, (ReadView view, Arguments arguments, RespWriter reply) => Answer(OperationTable.Reads, arguments, view, reply));
 
-    public static CommandSpec Write { get; } = new("!s3|write", 4, (WriteView view, Arguments arguments, RespWriter reply) => Answer(OperationTable.Writes, arguments, view, reply))
+    public static CommandSpec Write { get; } = new("!s3|write", 4, (WriteView view, Arguments arguments, RespWriter reply) =>
+        Answer(OperationTable.Writes, arguments, view, reply))
     {
         WrittenKeys = WrittenObject,
         ConflictAttempts = 8,

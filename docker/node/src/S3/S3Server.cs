@@ -16,7 +16,10 @@ internal sealed class S3Server(CommandRouter router, S3Dialect dialect, Immutabl
 
     /// <exception cref="FormatException">The address is malformed.</exception>
     public static HttpEndpoint At(
-        string address, CommandRouter router, S3Dialect? dialect = null, ImmutableDictionary<string, string>? leaderMap = null) =>
+        string address,
+        CommandRouter router,
+        S3Dialect? dialect = null,
+        ImmutableDictionary<string, string>? leaderMap = null) =>
         new(address, new S3Server(router, dialect ?? S3Dialect.Reference, leaderMap).ServeAsync, MaxBodyBytes);
 
     private async Task ServeAsync(HttpContext context)

@@ -37,7 +37,9 @@ internal static class MessageOperations
         };
     }
 
-    /// <summary>Reads a ReceiveMessage request: the queue, the most messages, and the visibility timeout if it has one.</summary>
+    /// <summary>
+    /// Reads a ReceiveMessage request: the queue, the most messages, and the visibility timeout if it has one.
+    /// </summary>
     public static (string Queue, int Most, int? Timeout) ReadReceive(RequestMembers body)
     {
         string queue = QueueOperations.Queue(body);
@@ -62,7 +64,13 @@ internal static class MessageOperations
             {
                 view.Put(QueueRows.Flight(queue, number), flight.Encode());
                 string text = message[Body]!.GetValue<string>();
-                messages.Add((JsonNode)new JsonObject { ["MessageId"] = Hex(number), ["ReceiptHandle"] = new Receipt(number, flight.Receipt).ToString(), ["Body"] = text, ["MD5OfBody"] = Digest(text) });
+                messages.Add((JsonNode)new JsonObject
+                {
+                    ["MessageId"] = Hex(number),
+                    ["ReceiptHandle"] = new Receipt(number, flight.Receipt).ToString(),
+                    ["Body"] = text,
+                    ["MD5OfBody"] = Digest(text),
+                });
             }
 
             return messages.Count == 0 ? [] : new JsonObject { ["Messages"] = messages };

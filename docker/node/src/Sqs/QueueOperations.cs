@@ -49,7 +49,8 @@ internal static class QueueOperations
         int start = QueueRows.Queue("").Length;
         return view => new JsonObject
         {
-            ["QueueUrls"] = new JsonArray([.. view.Scan(prefix).Select(row => (JsonNode)Address(Encoding.UTF8.GetString(row.Key[start..])))]),
+            ["QueueUrls"] = new JsonArray(
+                [.. view.Scan(prefix).Select(row => (JsonNode)Address(Encoding.UTF8.GetString(row.Key[start..])))]),
         };
     }
 

@@ -1,8 +1,6 @@
+using System.Text.Json.Nodes;
 using Elastickv.Node.AwsJson;
-using Reads = System.Collections.Generic.Dictionary<string, System.Func<
-    Elastickv.Node.AwsJson.RequestMembers, System.Func<Elastickv.Node.Redis.Data.ReadView, System.Text.Json.Nodes.JsonObject>>>;
-using Writes = System.Collections.Generic.Dictionary<string, System.Func<
-    Elastickv.Node.AwsJson.RequestMembers, System.Func<Elastickv.Node.Redis.Data.WriteView, System.Text.Json.Nodes.JsonObject>>>;
+using Elastickv.Node.Redis.Data;
 
 namespace Elastickv.Node.Sqs;
 
@@ -12,14 +10,14 @@ namespace Elastickv.Node.Sqs;
 /// </summary>
 internal static class SqsProtocol
 {
-    private static readonly Reads ReadOperations = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<RequestMembers, Func<ReadView, JsonObject>>> Reads = new()
     {
         ["ListQueues"] = QueueOperations.List,
         ["GetQueueUrl"] = QueueOperations.Find,
         ["GetQueueAttributes"] = QueueOperations.Describe,
     };
 
-    private static readonly Writes WriteOperations = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<RequestMembers, Func<WriteView, JsonObject>>> Writes = new()
     {
         ["CreateQueue"] = QueueOperations.Create,
         ["DeleteQueue"] = QueueOperations.Delete,
@@ -31,13 +29,13 @@ internal static class SqsProtocol
     };
 
     public static JsonProtocol<RequestMembers> Requests { get; } =
-        Create("sqs", new JsonDialect(SqsErrors.Model), ReadOperations, WriteOperations);
+        Create("sqs", new JsonDialect(SqsErrors.Model), Reads, Writes);
 
     public static JsonProtocol<RequestMembers> Upstream { get; } = Create(
         "sqs-upstream",
         new UpstreamSqsDialect(),
-        new Reads(ReadOperations, StringComparer.Ordinal) { ["GetQueueAttributes"] = UpstreamOperations.Describe },
-        new Writes(WriteOperations, StringComparer.Ordinal)
+        new(Reads) { ["GetQueueAttributes"] = UpstreamOperations.Describe },
+        new(Writes)
         {
             ["SendMessage"] = UpstreamOperations.Send,
             ["ReceiveMessage"] = UpstreamOperations.Receive,
@@ -45,6 +43,10 @@ internal static class SqsProtocol
             ["ChangeMessageVisibility"] = UpstreamOperations.ChangeVisibility,
         });
 
-    private static JsonProtocol<RequestMembers> Create(string name, JsonDialect dialect, Reads reads, Writes writes) =>
+    private static JsonProtocol<RequestMembers> Create(
+        string name,
+        JsonDialect dialect,
+        Dictionary<string, Func<RequestMembers, Func<ReadView, JsonObject>>> reads,
+        Dictionary<string, Func<RequestMembers, Func<WriteView, JsonObject>>> writes) =>
         new(name, members => new RequestMembers(members), reads, writes) { Target = "AmazonSQS.", Dialect = dialect };
 }

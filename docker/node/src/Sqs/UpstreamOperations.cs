@@ -8,18 +8,24 @@ namespace Elastickv.Node.Sqs;
 
 /// <summary>
 /// The SQS operations in which the real elastickv differs from AWS. Messages are numbered from 1 and always come with
-/// their attributes. A receive gives at most one message of a group. A receipt deletes its message until another receive
+/// their attributes. A receive gives at most one message of a group. A receipt deletes its message until another
+/// receive
 /// replaces it, even after the visibility timeout; a replaced receipt is acknowledged and deletes nothing.
 /// </summary>
 internal static class UpstreamOperations
 {
     private const string Attributes = "Attributes", Count = "ApproximateReceiveCount";
     private const string FirstReceive = "ApproximateFirstReceiveTimestamp";
-    private const string Group = MessageOperations.Group, Body = MessageOperations.Body, DeduplicationId = "MessageDeduplicationId";
+    private const string Group = MessageOperations.Group, Body = MessageOperations.Body;
+    private const string DeduplicationId = "MessageDeduplicationId";
+
+    private static readonly string[] IgnoredInReceive =
+        ["AttributeNames", "MessageSystemAttributeNames", "MessageAttributeNames", "ReceiveRequestAttemptId"];
 
     public static Func<WriteView, JsonObject> Send(RequestMembers body)
     {
-        string queue = QueueOperations.Queue(body), text = body.Text(Body), group = body.Text(Group), id = body.Text(DeduplicationId);
+        string queue = QueueOperations.Queue(body);
+        string text = body.Text(Body), group = body.Text(Group), id = body.Text(DeduplicationId);
         return view =>
         {
             QueueOperations.Attributes(view.Read, queue);
@@ -47,18 +53,20 @@ internal static class UpstreamOperations
     public static Func<WriteView, JsonObject> Receive(RequestMembers body)
     {
         (string queue, int most, int? timeout) = MessageOperations.ReadReceive(body);
-        foreach (string ignored in (string[])["AttributeNames", "MessageSystemAttributeNames", "MessageAttributeNames", "ReceiveRequestAttemptId"])
+        foreach (string ignored in IgnoredInReceive)
             body.Node(ignored);
 
         return view =>
         {
             JsonObject attributes = QueueOperations.Attributes(view.Read, queue);
-            var flight = new Flight(view.NowMs + ((timeout ?? QueueOperations.TimeoutOf(attributes)) * 1000L), view.Store.CommitTimestamp);
+            var flight = new Flight(
+                view.NowMs + ((timeout ?? QueueOperations.TimeoutOf(attributes)) * 1000L), view.Store.CommitTimestamp);
             var heads = MessageOperations.Free(view.Read, queue)
                 .DistinctBy(one => one.Message[Group]!.GetValue<string>(), StringComparer.Ordinal).Take(most).ToList();
             return new JsonObject
             {
-                ["Messages"] = new JsonArray([.. heads.Select(head => Deliver(view, queue, head.Number, head.Message, flight))]),
+                ["Messages"] = new JsonArray(
+                    [.. heads.Select(head => Deliver(view, queue, head.Number, head.Message, flight))]),
             };
         };
     }
@@ -83,17 +91,20 @@ internal static class UpstreamOperations
     {
         string queue = QueueOperations.Queue(body);
         Receipt receipt = Receipt.Parse(body.Text("ReceiptHandle"));
-        int timeout = MessageOperations.TimeoutIn(body) ?? throw new AwsException("MissingParameter", "VisibilityTimeout is required");
+        int timeout = MessageOperations.TimeoutIn(body)
+            ?? throw new AwsException("MissingParameter", "VisibilityTimeout is required");
         return view =>
         {
-            Flight flight = FindFlight(view.Read, queue, receipt) ?? throw new AwsException("ReceiptHandleIsInvalid", "message not found");
+            Flight flight = FindFlight(view.Read, queue, receipt)
+                ?? throw new AwsException("ReceiptHandleIsInvalid", "message not found");
             if (flight.Receipt != receipt.Token)
                 throw new AwsException("InvalidReceiptHandle", "receipt handle token does not match");
 
             if (flight.IsOver(view.NowMs))
                 throw new AwsException("MessageNotInflight", "message is not currently in flight");
 
-            view.Put(QueueRows.Flight(queue, receipt.Message), (flight with { VisibleMs = view.NowMs + (timeout * 1000L) }).Encode());
+            Flight changed = flight with { VisibleMs = view.NowMs + (timeout * 1000L) };
+            view.Put(QueueRows.Flight(queue, receipt.Message), changed.Encode());
             return [];
         };
     }
@@ -130,7 +141,8 @@ internal static class UpstreamOperations
     {
         JsonNode attributes = message[Attributes] ??= new JsonObject();
         attributes[FirstReceive] ??= Text(view.NowMs);
-        attributes[Count] = Text(long.Parse(attributes[Count]?.GetValue<string>() ?? "0", CultureInfo.InvariantCulture) + 1);
+        attributes[Count] = Text(
+            long.Parse(attributes[Count]?.GetValue<string>() ?? "0", CultureInfo.InvariantCulture) + 1);
         view.Put(QueueRows.Message(queue, number), Json.Bytes(message).Span);
         view.Put(QueueRows.Flight(queue, number), flight.Encode());
 

@@ -2,14 +2,17 @@ using Elastickv.Node.AwsJson;
 
 namespace Elastickv.Node.Sqs;
 
-/// <summary>How the real elastickv words its SQS errors. What it does differently is in <see cref="UpstreamOperations"/>.</summary>
+/// <summary>
+/// How the real elastickv words its SQS errors. What it does differently is in <see cref="UpstreamOperations"/>.
+/// </summary>
 internal sealed class UpstreamSqsDialect() : UpstreamJsonDialect("ServiceUnavailable", "InternalFailure")
 {
     protected override (string Type, string Message) Reword(string type, string message) => type switch
     {
         "QueueDoesNotExist" => ("AWS.SimpleQueueService.NonExistentQueue", "queue does not exist"),
         "QueueNameExists" => (type, "queue already exists with different attributes"),
-        "ReceiptHandleIsInvalid" when message == SqsErrors.BadReceipt().Message => (type, "receipt handle is not parseable"),
+        "ReceiptHandleIsInvalid" when message == SqsErrors.BadReceipt().Message =>
+            (type, "receipt handle is not parseable"),
         "ValidationException" => ("InvalidAttributeValue", message),
         "SerializationException" => ("MalformedQueryString", message),
         _ => (type, message),

@@ -40,7 +40,8 @@ internal sealed class RawClient : IDisposable
 
     public Task SendAsync(string text) => SendAsync(Encoding.UTF8.GetBytes(text));
 
-    public async Task<string> ReceiveAsync() => Encoding.UTF8.GetString(await ReceiveBytesAsync()).TrimEnd().Replace("\r\n", " ");
+    public async Task<string> ReceiveAsync() =>
+        Encoding.UTF8.GetString(await ReceiveBytesAsync()).TrimEnd().Replace("\r\n", " ");
 
     public async Task<byte[]> ReceiveBytesAsync()
     {

@@ -43,7 +43,8 @@ internal sealed class ServerFixture : IAsyncDisposable
     public RedisServer Start(FakeConsensus member, RedisServerOptions? options = null)
     {
         options = (options ?? Options) with { Seams = Seams.Protocols };
-        var server = new RedisServer(options, member, member, member, Seams.AfterLostForward, Group.Store, Group, Metrics, TimeProvider.System, line =>
+        var server = new RedisServer(options, member, member, member, Seams.AfterLostForward, Group.Store, Group,
+            Metrics, TimeProvider.System, line =>
         {
             lock (Log)
                 Log.Add(line);

@@ -28,9 +28,11 @@ internal sealed class HttpReplay(UpstreamCluster cluster) : IDisposable
 
             Dictionary<string, string> recorded = Recorded(line), actual = Actual(line, response, body);
             string[] parts = [.. recorded.Keys.Union(actual.Keys, StringComparer.Ordinal)
-                .Where(part => !Varies(line, part) && recorded.GetValueOrDefault(part) != actual.GetValueOrDefault(part))];
+                .Where(
+                    part => !Varies(line, part) && recorded.GetValueOrDefault(part) != actual.GetValueOrDefault(part))];
             if (parts.Length > 0)
-                differences.Add(new Difference(line.Number, $"{request.Method} {request.RequestUri}", Show(recorded, parts), Show(actual, parts)));
+                differences.Add(new Difference(
+                    line.Number, $"{request.Method} {request.RequestUri}", Show(recorded, parts), Show(actual, parts)));
         }
 
         return differences;
@@ -45,7 +47,8 @@ internal sealed class HttpReplay(UpstreamCluster cluster) : IDisposable
         byte[] body = recorded["body_made"] is { } made
             ? MakeBody((int)made["size"]!, (int)made["seed"]!)
             : Encoding.UTF8.GetBytes(Fill((string?)recorded["body"] ?? ""));
-        var request = new HttpRequestMessage(new HttpMethod((string)recorded["method"]!), address) { Content = new ByteArrayContent(body) };
+        var request = new HttpRequestMessage(
+            new HttpMethod((string)recorded["method"]!), address) { Content = new ByteArrayContent(body) };
         foreach ((string name, JsonNode? value) in recorded["headers"]!.AsObject())
         {
             if (!request.Headers.TryAddWithoutValidation(name, (string?)value))
@@ -56,7 +59,8 @@ internal sealed class HttpReplay(UpstreamCluster cluster) : IDisposable
     }
 
     private string Fill(string text) =>
-        _captured.Aggregate(text, (filled, one) => filled.Replace($"${{{one.Key}}}", one.Value, StringComparison.Ordinal));
+        _captured.Aggregate(
+            text, (filled, one) => filled.Replace($"${{{one.Key}}}", one.Value, StringComparison.Ordinal));
 
     private void Capture(TranscriptLine line, string body)
     {
@@ -83,31 +87,41 @@ internal sealed class HttpReplay(UpstreamCluster cluster) : IDisposable
         return new Dictionary<string, string>(
             [
                 new("status", $"{reply["status"]}"),
-                .. reply["headers"]!.AsObject().Select(header => KeyValuePair.Create($"headers.{header.Key}", (string)header.Value!)),
-                .. reply["body_digest"] is { } digest ? [new("digest", (string)digest["sha256"]!)] : Parts((string)reply["body"]!),
+                .. reply["headers"]!.AsObject()
+                    .Select(header => KeyValuePair.Create($"headers.{header.Key}", (string)header.Value!)),
+                .. reply["body_digest"] is { } digest
+                    ? [new("digest", (string)digest["sha256"]!)]
+                    : Parts((string)reply["body"]!),
             ],
             StringComparer.Ordinal);
     }
 
-    private static Dictionary<string, string> Actual(TranscriptLine line, HttpResponseMessage response, byte[] body) => new(
-        [
-            new("status", $"{(int)response.StatusCode}"),
-            .. response.Headers.NonValidated.Concat(response.Content.Headers.NonValidated)
-                .Select(header => KeyValuePair.Create($"headers.{header.Key.ToLowerInvariant()}", header.Value.ToString())),
-            .. line.Json["reply"]!["body_digest"] is null
+    private static Dictionary<string, string> Actual(TranscriptLine line, HttpResponseMessage response, byte[] body)
+    {
+        var parts = new Dictionary<string, string>(
+            line.Json["reply"]!["body_digest"] is null
                 ? Parts(Encoding.UTF8.GetString(body))
                 : [new("digest", Convert.ToHexStringLower(SHA256.HashData(body)))],
-        ],
-        StringComparer.Ordinal);
+            StringComparer.Ordinal);
+        parts["status"] = $"{(int)response.StatusCode}";
+        foreach (var (name, value) in response.Headers.NonValidated.Concat(response.Content.Headers.NonValidated))
+            parts[$"headers.{name.ToLowerInvariant()}"] = value.ToString();
 
-    private static bool Varies(TranscriptLine line, string part) => part is "headers.content-length" or "headers.date"
-        || line.Varies.Any(name => part == name || (part.Contains('/', StringComparison.Ordinal) && part.EndsWith($"/{name[5..]}", StringComparison.Ordinal)));
+        return parts;
+    }
+
+    /// <summary>A recording names a JSON member by its path, and an XML element by its name alone.</summary>
+    private static bool Varies(TranscriptLine line, string part) =>
+        part is "headers.content-length" or "headers.date"
+        || line.Varies.Contains(part)
+        || line.Varies.Contains($"body.{part[(part.LastIndexOf('/') + 1)..]}");
 
     /// <summary>The leaves of a body, by their paths.</summary>
     private static IEnumerable<KeyValuePair<string, string>> Parts(string body) => body switch
     {
         ['{', ..] => Leaves("body", JsonNode.Parse(body)),
-        ['<', ..] => XElement.Parse(body).DescendantsAndSelf().Where(element => !element.HasElements && element.Value.Length > 0)
+        ['<', ..] =>
+            XElement.Parse(body).DescendantsAndSelf().Where(element => !element.HasElements && element.Value.Length > 0)
             .Select(element => KeyValuePair.Create($"{Path(element.Parent)}/{element.Name.LocalName}", element.Value)),
         _ => [new("body", body)],
     };

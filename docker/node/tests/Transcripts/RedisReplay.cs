@@ -10,7 +10,8 @@ internal sealed partial class RedisReplay(UpstreamCluster cluster) : IDisposable
     private readonly Dictionary<string, RawClient> _connections = new(StringComparer.Ordinal);
 
     /// <summary>The words of a line's request; none if the line only reads.</summary>
-    public static string[] Words(TranscriptLine line) => [.. line.Json["request"]?.AsArray().Select(word => (string)word!) ?? []];
+    public static string[] Words(TranscriptLine line) =>
+        [.. line.Json["request"]?.AsArray().Select(word => (string)word!) ?? []];
 
     public async Task<List<Difference>> RunAsync(IEnumerable<TranscriptLine> lines)
     {
@@ -24,7 +25,8 @@ internal sealed partial class RedisReplay(UpstreamCluster cluster) : IDisposable
             topic = line.Topic;
             await line.WaitAsync();
             if (await ExchangeAsync(line) is { } actual && !Matches(line, actual))
-                differences.Add(new Difference(line.Number, string.Join(' ', Words(line)), (string)line.Json["reply"]!, actual));
+                differences.Add(
+                    new Difference(line.Number, string.Join(' ', Words(line)), (string)line.Json["reply"]!, actual));
         }
 
         return differences;
@@ -48,7 +50,8 @@ internal sealed partial class RedisReplay(UpstreamCluster cluster) : IDisposable
         {
             if (Words(line) is { Length: > 0 } words)
             {
-                string request = $"*{words.Length}\r\n" + string.Concat(words.Select(word => $"${word.Length}\r\n{word}\r\n"));
+                string request = $"*{words.Length}\r\n" + string.Concat(
+                    words.Select(word => $"${word.Length}\r\n{word}\r\n"));
                 await client.SendAsync(Encoding.Latin1.GetBytes(request));
             }
 

@@ -22,7 +22,8 @@ internal sealed record TranscriptLine(JsonNode Json)
     {
         using var packed = new MemoryStream(UpstreamFiles.Bytes($"clients-{name}.jsonl.gz"));
         using var text = new StreamReader(new GZipStream(packed, CompressionMode.Decompress));
-        return [.. text.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => new TranscriptLine(JsonNode.Parse(line)!))];
+        return [.. text.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Select(line => new TranscriptLine(JsonNode.Parse(line)!))];
     }
 
     /// <summary>Waits as long as the recording did before it sent the request.</summary>

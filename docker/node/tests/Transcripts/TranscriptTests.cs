@@ -3,7 +3,8 @@ using System.Text.Json.Nodes;
 namespace Elastickv.Node.Tests.Transcripts;
 
 /// <summary>
-/// Holds the upstream profile to what the real elastickv answered. The recordings in <c>Upstream/Transcripts</c> are cut
+/// Holds the upstream profile to what the real elastickv answered. The recordings in <c>Upstream/Transcripts</c> are
+/// cut
 /// to the kinds of request that a workload or fault sends, and the lines around them that need nothing else. Each goes
 /// through its cases at the leader and again at a follower. U-14 is planted, because the follower's replies show it.
 /// </summary>
@@ -16,7 +17,8 @@ public sealed class TranscriptTests
     private static readonly (string Transcript, int[] Lines, string Reason)[] Exclusions =
     [
         ("redis", [106, 1308], "U-20: a name given twice is counted twice"),
-        ("redis", [344, 1546], "no U-number: an emptied list still exists, so DEL counts it; no workload reads that count"),
+        ("redis", [344, 1546],
+            "no U-number: an emptied list still exists, so DEL counts it; no workload reads that count"),
         ("sqs", [36, 165], "the message has attributes, which this node lacks and no workload sends"),
     ];
 
@@ -34,9 +36,9 @@ public sealed class TranscriptTests
 
     /// <summary>The Redis commands that workloads and faults send.</summary>
     private static readonly string[] Commands =
-        ("PING INFO HELLO GET SET INCR DEL EXISTS TYPE TTL PTTL EXPIRE PEXPIRE MULTI EXEC EVAL EVALSHA RPUSH LPUSH LPOP RPOP "
-        + "BLPOP LRANGE HSET HMGET SADD SREM SMEMBERS ZADD ZREM ZINCRBY ZRANGE ZRANGEBYSCORE BZPOPMIN XADD XLEN XRANGE "
-        + "XREAD SCAN PUBLISH").Split(' ');
+        ("PING INFO HELLO GET SET INCR DEL EXISTS TYPE TTL PTTL EXPIRE PEXPIRE MULTI EXEC EVAL EVALSHA RPUSH LPUSH "
+        + "LPOP RPOP BLPOP LRANGE HSET HMGET SADD SREM SMEMBERS ZADD ZREM ZINCRBY ZRANGE ZRANGEBYSCORE BZPOPMIN XADD "
+        + "XLEN XRANGE XREAD SCAN PUBLISH").Split(' ');
 
     private UpstreamCluster _cluster = null!;
     private UpstreamCluster _withoutMaps = null!;
@@ -111,7 +113,8 @@ public sealed class TranscriptTests
     {
         List<TranscriptLine> lines = TranscriptLine.Read(transcript);
         foreach ((_, int number, string request) in Substitutions.Where(one => one.Transcript == transcript))
-            lines.Single(line => line.Number == number).Json["request"] = new JsonArray([.. request.Split(' ').Select(word => (JsonNode)word)]);
+            lines.Single(line => line.Number == number).Json["request"] =
+                new JsonArray([.. request.Split(' ').Select(word => (JsonNode)word)]);
 
         return lines;
     }
@@ -123,6 +126,9 @@ public sealed class TranscriptTests
 
         Assert.That(lines, Is.Not.Empty);
         Assert.That(string.Join('\n', differences.Where(difference => !excluded.Contains(difference.Line))), Is.Empty);
-        Assert.That(excluded.Except(differences.Select(difference => difference.Line)), Is.Empty, "these match now; remove their exclusions");
+        Assert.That(
+            excluded.Except(differences.Select(difference => difference.Line)),
+            Is.Empty,
+            "these match now; remove their exclusions");
     }
 }

@@ -33,9 +33,12 @@ internal sealed class UpstreamCluster : IAsyncDisposable
                 SqsAddress = Address("sqs", node),
                 RedisByRaftAddress = Map("redis"),
             };
-            return hasHttpMaps
-                ? options with { DynamoByRaftAddress = Map("dynamodb"), S3ByRaftAddress = Map("s3"), SqsByRaftAddress = Map("sqs") }
-                : options;
+            return !hasHttpMaps ? options : options with
+            {
+                DynamoByRaftAddress = Map("dynamodb"),
+                S3ByRaftAddress = Map("s3"),
+                SqsByRaftAddress = Map("sqs"),
+            };
         };
     }
 
@@ -46,7 +49,8 @@ internal sealed class UpstreamCluster : IAsyncDisposable
         await cluster.StartAllAsync();
         started._leader = await cluster.LeaderAsync();
         await TestCluster.UntilAsync(
-            () => cluster.Running.All(node => cluster[node].Consensus.Status.LeaderId is not null), "leader on every node");
+            () => cluster.Running.All(node => cluster[node].Consensus.Status.LeaderId is not null),
+            "leader on every node");
         return started;
     }
 
@@ -57,7 +61,8 @@ internal sealed class UpstreamCluster : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
-    private string Address(string protocol, int node) => $"127.0.0.1:{_ports[(Array.IndexOf(Protocols, protocol) * Nodes) + node]}";
+    private string Address(string protocol, int node) =>
+        $"127.0.0.1:{_ports[(Array.IndexOf(Protocols, protocol) * Nodes) + node]}";
 
     private ImmutableDictionary<string, string> Map(string protocol) =>
         Enumerable.Range(0, Nodes).ToImmutableDictionary(_cluster.Address, node => Address(protocol, node));

@@ -15,7 +15,8 @@ internal sealed class BareErrors() : Defect("bare-errors", "H-10")
 
     public override Detector FoundBy => new("duplicate-forward", "error-codes");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Protocols = seams.Protocols with { ErrorText = Strip } };
+    public override NodeSeams Plant(NodeSeams seams) =>
+        seams with { Protocols = seams.Protocols with { ErrorText = Strip } };
 
     private static string Strip(string error)
     {

@@ -47,7 +47,9 @@ public sealed class CommandSpec
     /// <summary>For a command of another front end: names what it may change, so that writes can conflict.</summary>
     internal Func<Arguments, IEnumerable<string>>? WrittenKeys { get; init; }
 
-    /// <summary>For a command of another front end: how often it is tried if it conflicts; null for as often as Redis commands.</summary>
+    /// <summary>
+    /// For a command of another front end: how often it is tried if it conflicts; null for as often as Redis commands.
+    /// </summary>
     internal int? ConflictAttempts { get; init; }
 
     public bool Accepts(int words) => Arity >= 0 ? words == Arity : words >= -Arity;

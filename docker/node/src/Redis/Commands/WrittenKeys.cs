@@ -28,5 +28,7 @@ internal static class WrittenKeys
     }
 
     private static int CountScriptKeys(Arguments command) =>
-        RespInteger.TryParse(command[2], out long keys) ? (int)Math.Clamp(keys, 0, command.Count - FirstKeyOfScript) : 0;
+        RespInteger.TryParse(command[2], out long keys)
+            ? (int)Math.Clamp(keys, 0, command.Count - FirstKeyOfScript)
+            : 0;
 }

@@ -40,7 +40,9 @@ public sealed record RedisServerOptions
     /// <summary>Connections to one leader.</summary>
     public int ConnectionsPerPeer { get; init; } = 256;
 
-    /// <summary>Whose replies and errors the node gives. The upstream profile also replaces timeouts and limits.</summary>
+    /// <summary>
+    /// Whose replies and errors the node gives. The upstream profile also replaces timeouts and limits.
+    /// </summary>
     public NodeProfile Profile { get; init; }
 
     internal ClientSeams Seams { get; init; } = new();

@@ -23,7 +23,8 @@ internal sealed class UpstreamRedisDialect : RedisDialect
     private static readonly FrozenSet<string> Transactional =
         Names("set get del exists incr hset hmset rpush lrange zincrby expire pexpire");
 
-    private static readonly FrozenSet<string> Unkeyed = Names("ping info select command client hello publish subscribe");
+    private static readonly FrozenSet<string> Unkeyed = Names(
+        "ping info select command client hello publish subscribe");
 
     public override ReadOnlyMemory<byte> TimeoutReply { get; } = "$-1\r\n"u8.ToArray();
 
@@ -134,5 +135,6 @@ internal sealed class UpstreamRedisDialect : RedisDialect
     private static string Text(ReadOnlySpan<byte> name) =>
         Encoding.ASCII.GetString(name[..Math.Min(name.Length, LongestName)]);
 
-    private static FrozenSet<string> Names(string names) => names.Split(' ').ToFrozenSet(StringComparer.OrdinalIgnoreCase);
+    private static FrozenSet<string> Names(string names) =>
+        names.Split(' ').ToFrozenSet(StringComparer.OrdinalIgnoreCase);
 }

@@ -27,7 +27,9 @@ internal static class ErrorReplies
     /// <summary>An error reply without its first word.</summary>
     public static string WithoutCode(string error) => error[(error.IndexOf(' ', StringComparison.Ordinal) + 1)..];
 
-    /// <summary>Go's text for the failure of the connection to the leader that a reply reports; null if it reports none.</summary>
+    /// <summary>
+    /// Go's text for the failure of the connection to the leader that a reply reports; null if it reports none.
+    /// </summary>
     public static string? FindNetworkError(string error)
     {
         if (error.StartsWith("ERR dial tcp ", StringComparison.Ordinal))

@@ -15,7 +15,9 @@ internal sealed record RoutedRequest(IReadOnlyList<Arguments> Commands, bool IsM
     /// <summary>Whether it carries the request of another front end.</summary>
     public bool IsInner { get; private init; }
 
-    /// <summary>The connection that it came from, or null. A connection's writes never conflict with each other.</summary>
+    /// <summary>
+    /// The connection that it came from, or null. A connection's writes never conflict with each other.
+    /// </summary>
     public object? Client { get; init; }
 
     /// <summary>A command that changes nothing, sent by this node.</summary>

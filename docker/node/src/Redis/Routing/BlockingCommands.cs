@@ -76,7 +76,9 @@ internal sealed class BlockingCommands(CommandRouter router, RedisDialect dialec
             new RoutedRequest([command], IsMulti: false, Read: null, IsForwarded: false) { Client = client });
     }
 
-    /// <summary>Replaces each <c>$</c> by the id of its stream's last entry, so that later attempts agree on it.</summary>
+    /// <summary>
+    /// Replaces each <c>$</c> by the id of its stream's last entry, so that later attempts agree on it.
+    /// </summary>
     /// <returns>The error if that failed, otherwise null.</returns>
     private async Task<RouteOutcome?> ResolveLastIdsAsync(StreamRead read, ReadOnlyMemory<byte>[] words)
     {
@@ -86,7 +88,8 @@ internal sealed class BlockingCommands(CommandRouter router, RedisDialect dialec
             if (!words[key + read.Keys].Span.SequenceEqual("$"u8))
                 continue;
 
-            RouteOutcome last = await ReadAsync([Word("XREVRANGE"), words[key], Word("+"), Word("-"), Word("COUNT"), Word("1")]);
+            RouteOutcome last = await ReadAsync(
+                [Word("XREVRANGE"), words[key], Word("+"), Word("-"), Word("COUNT"), Word("1")]);
             if (last.IsError)
                 return last;
 

@@ -115,7 +115,8 @@ internal sealed class CommandRouter(
             : RouteOutcome.Failed(ErrorReplies.LeaderAddressUnknown(leader));
     }
 
-    private async Task<RouteOutcome> ForwardAsync(string address, RoutedRequest request, CancellationToken cancellationToken)
+    private async Task<RouteOutcome> ForwardAsync(
+        string address, RoutedRequest request, CancellationToken cancellationToken)
     {
         RouteOutcome outcome = await forwarder.AttemptAsync(address, request, cancellationToken);
         for (int retry = 0; outcome.IsOpen && retry < options.ForwardRetries; retry++)
@@ -124,6 +125,8 @@ internal sealed class CommandRouter(
             outcome = await forwarder.AttemptAsync(address, request, cancellationToken);
         }
 
-        return outcome.Error is null && !request.IsInner ? RouteOutcome.Done(dialect.Relay(request, outcome.Reply)) : outcome;
+        return outcome.Error is null && !request.IsInner
+            ? RouteOutcome.Done(dialect.Relay(request, outcome.Reply))
+            : outcome;
     }
 }

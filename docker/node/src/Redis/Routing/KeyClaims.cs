@@ -45,7 +45,8 @@ internal sealed class KeyClaims(TimeSpan window, TimeProvider time)
     }
 
     private bool Conflicts(Claim claim, object? client) =>
-        claim.IsInFlight || ((client is null || !client.Equals(claim.Client)) && time.GetElapsedTime(claim.Since) < window);
+        claim.IsInFlight
+            || ((client is null || !client.Equals(claim.Client)) && time.GetElapsedTime(claim.Since) < window);
 
     private void Prune()
     {

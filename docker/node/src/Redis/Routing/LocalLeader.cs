@@ -56,7 +56,8 @@ internal sealed class LocalLeader(
 
     /// <summary>The answer to a script at a node that neither leads nor forwards it.</summary>
     public RouteOutcome RefuseScript(Arguments command) =>
-        RouteOutcome.Failed(_scripts.Resolve(command).Is(0, "EVALSHA"u8) ? ScriptCache.Unknown : ErrorReplies.NotLeading);
+        RouteOutcome.Failed(
+            _scripts.Resolve(command).Is(0, "EVALSHA"u8) ? ScriptCache.Unknown : ErrorReplies.NotLeading);
 
     private async Task<RouteOutcome> ReadAsync(RoutedRequest request)
     {
@@ -79,10 +80,12 @@ internal sealed class LocalLeader(
     }
 
     /// <summary>
-    /// A write that conflicts learns it only from the log: each lost attempt is an entry that changes nothing, and takes
+    /// A write that conflicts learns it only from the log: each lost attempt is an entry that changes nothing, and
+    /// takes
     /// as long as a commit.
     /// </summary>
-    private async Task<RouteOutcome> ProposeOptimisticallyAsync(RoutedRequest request, CancellationToken cancellationToken)
+    private async Task<RouteOutcome> ProposeOptimisticallyAsync(
+        RoutedRequest request, CancellationToken cancellationToken)
     {
         string[] keys = [.. request.Commands.SelectMany(command => WrittenKeys.Of(command, options.Inner))];
         int attempts = options.Inner.Find(request.Commands[0][0])?.ConflictAttempts ?? ConflictAttempts;

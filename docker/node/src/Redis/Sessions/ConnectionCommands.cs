@@ -59,7 +59,8 @@ internal sealed class ConnectionCommands(NodeInfo info, RedisDialect dialect, lo
 
     private void Command(Arguments arguments, RespWriter reply)
     {
-        CommandSpec[] specs = [.. CommandTable.All.Where(spec => dialect.Find(Encoding.ASCII.GetBytes(spec.Name)) is not null)];
+        CommandSpec[] specs =
+            [.. CommandTable.All.Where(spec => dialect.Find(Encoding.ASCII.GetBytes(spec.Name)) is not null)];
         if (arguments.Count == 1)
             List(specs, reply);
         else if (arguments.Is(1, "COUNT"u8))

@@ -27,7 +27,8 @@ internal static class ListOperation
         ];
         KeyValuePair<byte[], byte[]>[] page = rows[..Math.Min(rows.Length, Math.Min(most, MostKeys))];
         bool isTruncated = page.Length > 0
-            && (rows.Length > page.Length || (request.Dialect.TruncatesFullPage && page.Length == Math.Min(most, MostKeys)));
+            && (rows.Length > page.Length
+                || (request.Dialect.TruncatesFullPage && page.Length == Math.Min(most, MostKeys)));
         return S3Answer.Of(S3Xml.Element(
             "ListBucketResult",
             S3Xml.Element("Name", request.Bucket),

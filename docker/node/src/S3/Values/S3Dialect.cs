@@ -41,5 +41,6 @@ internal class S3Dialect
 
     /// <summary>The cluster did not carry out the request, or may not have.</summary>
     public virtual S3Answer Failed(InnerAnswer answer, string[] path) =>
-        S3Answer.Of(answer.End == InnerEnd.NotDone ? S3Exception.NotDone(answer.Error) : S3Exception.Unknown(answer.Error));
+        S3Answer.Of(
+            answer.End == InnerEnd.NotDone ? S3Exception.NotDone(answer.Error) : S3Exception.Unknown(answer.Error));
 }

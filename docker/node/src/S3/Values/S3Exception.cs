@@ -39,7 +39,8 @@ internal sealed class S3Exception(int status, string code, string message) : Exc
         new(400, "InvalidPart", string.Create(CultureInfo.InvariantCulture, $"Part {number} could not be found, or its entity tag does not match the part's."));
 
     public static S3Exception PartTooSmall(int number, int bytes) =>
-        new(400, "EntityTooSmall", string.Create(CultureInfo.InvariantCulture, $"part {number} is too small ({bytes} bytes)"));
+        new(400, "EntityTooSmall", string.Create(
+            CultureInfo.InvariantCulture, $"part {number} is too small ({bytes} bytes)"));
 
     public static S3Exception BadPartOrder() => new(400, "InvalidPartOrder", "The list of parts was not in ascending order. Parts must be ordered by part number.");
 

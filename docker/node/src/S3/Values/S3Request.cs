@@ -25,7 +25,8 @@ internal sealed class S3Request(ReadOnlySpan<byte> parameters, ReadOnlyMemory<by
 
     /// <exception cref="S3Exception">It is too long.</exception>
     public string Key =>
-        (Dialect.AllowsEmptyKey ? Text("key") : Required("key")) is var key && Encoding.UTF8.GetByteCount(key) <= LongestKey
+        (Dialect.AllowsEmptyKey ? Text("key") : Required("key")) is var key
+            && Encoding.UTF8.GetByteCount(key) <= LongestKey
             ? key
             : throw new S3Exception(400, "KeyTooLongError", "Your key is too long");
 

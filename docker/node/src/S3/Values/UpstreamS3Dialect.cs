@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using System.Xml;
 using Elastickv.Node.Redis.Requests;
 
@@ -7,7 +6,7 @@ namespace Elastickv.Node.S3.Values;
 /// <summary>How the S3 of the real elastickv differs without being wrong.</summary>
 internal sealed class UpstreamS3Dialect : S3Dialect
 {
-    private static readonly FrozenDictionary<string, string> Messages = new Dictionary<string, string>(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> Messages = new(StringComparer.Ordinal)
     {
         ["NoSuchBucket"] = "bucket not found",
         ["NoSuchKey"] = "object not found",
@@ -18,7 +17,7 @@ internal sealed class UpstreamS3Dialect : S3Dialect
         ["InvalidRange"] = "range not satisfiable",
         ["MalformedXML"] = "request body is not valid XML",
         ["XAmzContentSHA256Mismatch"] = "payload SHA256 does not match x-amz-content-sha256",
-    }.ToFrozenDictionary(StringComparer.Ordinal);
+    };
 
     public static UpstreamS3Dialect Instance { get; } = new();
 
@@ -45,7 +44,8 @@ internal sealed class UpstreamS3Dialect : S3Dialect
 
     public override S3Answer Failed(InnerAnswer answer, string[] path) => answer.Error switch
     {
-        ErrorReplies.RetryLimit => Error(409, "OperationAborted", "conflicting conditional operation in progress", path),
+        ErrorReplies.RetryLimit =>
+            Error(409, "OperationAborted", "conflicting conditional operation in progress", path),
         ErrorReplies.LeaderNotFound => Error(503, "ServiceUnavailable", "leader not found", []),
         _ => Error(500, "InternalError", "internal error", []),
     };

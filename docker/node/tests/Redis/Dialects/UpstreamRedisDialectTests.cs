@@ -16,8 +16,10 @@ public sealed class UpstreamRedisDialectTests
         await using var fixture = new ServerFixture();
         FakeConsensus leader = fixture.Group.Member("n1");
         RedisServer server = fixture.Start(leader, ServerFixture.Upstream((Slots, "1")));
-        RedisServer follower = fixture.StartFollower(fixture.Group.Member("n2"), "n1", $"{server.LocalEndPoint}", ServerFixture.Upstream());
-        using RawClient slow = await ServerFixture.ConnectAsync(server), client = await ServerFixture.ConnectAsync(follower);
+        RedisServer follower = fixture.StartFollower(
+            fixture.Group.Member("n2"), "n1", $"{server.LocalEndPoint}", ServerFixture.Upstream());
+        using RawClient slow = await ServerFixture.ConnectAsync(server);
+        using RawClient client = await ServerFixture.ConnectAsync(follower);
         (Task<string> script, TaskCompletionSource release) = await HoldAsync(leader, slow, "EVAL", "return 1", "0");
 
         Assert.That(await client.CallAsync("LRANGE", "l", "0", "-1"), Is.EqualTo("-BUSY server overloaded"));
@@ -31,7 +33,9 @@ public sealed class UpstreamRedisDialectTests
     [TestCase("GOMAXPROCS", "3", 6)]
     [TestCase(Slots, "0", 0)]
     public void The_number_of_slots_follows_the_environment(string variable, string value, int slots) =>
-        Assert.That(new UpstreamRedisDialect().Configure(ServerFixture.Upstream((variable, value))).HeavyCommandSlots, Is.EqualTo(slots));
+        Assert.That(
+            new UpstreamRedisDialect().Configure(ServerFixture.Upstream((variable, value))).HeavyCommandSlots,
+            Is.EqualTo(slots));
 
     [Test]
     public async Task A_contended_write_retries_through_the_log_and_takes_effect_once()
@@ -39,7 +43,8 @@ public sealed class UpstreamRedisDialectTests
         await using var fixture = new ServerFixture();
         FakeConsensus leader = fixture.Group.Member("n1");
         RedisServer server = fixture.Start(leader, ServerFixture.Upstream());
-        using RawClient first = await ServerFixture.ConnectAsync(server), second = await ServerFixture.ConnectAsync(server);
+        using RawClient first = await ServerFixture.ConnectAsync(server);
+        using RawClient second = await ServerFixture.ConnectAsync(server);
         (Task<string> winner, TaskCompletionSource release) = await HoldAsync(leader, first, "INCR", "k");
 
         Task<string> loser = second.CallAsync("INCR", "k");
@@ -56,7 +61,8 @@ public sealed class UpstreamRedisDialectTests
         await using var fixture = new ServerFixture();
         FakeConsensus leader = fixture.Group.Member("n1");
         RedisServer server = fixture.Start(leader, ServerFixture.Upstream());
-        using RawClient first = await ServerFixture.ConnectAsync(server), second = await ServerFixture.ConnectAsync(server);
+        using RawClient first = await ServerFixture.ConnectAsync(server);
+        using RawClient second = await ServerFixture.ConnectAsync(server);
         (Task<string> winner, TaskCompletionSource release) = await HoldAsync(leader, first, "INCR", "k");
 
         Assert.That(await second.CallAsync("INCR", "k"), Does.StartWith("-ERR redis txn retry limit exceeded"));
@@ -65,7 +71,7 @@ public sealed class UpstreamRedisDialectTests
     }
 
     [Test]
-    public async Task A_write_during_the_cutover_fails_without_a_retry_and_fails_each_command_of_a_forwarded_transaction()
+    public async Task A_write_during_the_cutover_fails_at_once_and_so_does_each_command_of_a_transaction()
     {
         const string Error = "-ERR raft engine: envelope cutover in progress";
         await using var fixture = new ServerFixture();
@@ -86,7 +92,8 @@ public sealed class UpstreamRedisDialectTests
         await using var fixture = new ServerFixture();
         FakeConsensus leader = fixture.Group.Member("n1");
         RedisServer server = fixture.Start(leader, ServerFixture.Upstream());
-        using RawClient client = await ServerFixture.ConnectAsync(server), other = await ServerFixture.ConnectAsync(server);
+        using RawClient client = await ServerFixture.ConnectAsync(server);
+        using RawClient other = await ServerFixture.ConnectAsync(server);
 
         Task<string> waiting = client.CallAsync("XREAD", "STREAMS", "s", "0");
         await TestCluster.UntilAsync(() => leader.Fences >= 2, "second attempt");
@@ -105,7 +112,8 @@ public sealed class UpstreamRedisDialectTests
         await client.CallAsync("XADD", "s", "1-0", "f", "+OK\r\n");
 
         Assert.That(await client.CallAsync("SCAN", "0"), Is.EqualTo("*2 $1 0 *1 $1 s"));
-        Assert.That(await client.CallAsync("XREAD", "STREAMS", "s", "0"), Is.EqualTo("*1 *2 $1 s *1 *2 $3 1-0 *2 $1 f $5 +OK"));
+        Assert.That(
+            await client.CallAsync("XREAD", "STREAMS", "s", "0"), Is.EqualTo("*1 *2 $1 s *1 *2 $3 1-0 *2 $1 f $5 +OK"));
     }
 
     [Test]
@@ -114,7 +122,8 @@ public sealed class UpstreamRedisDialectTests
         await using var fixture = new ServerFixture();
         RedisServer server = fixture.Start(
             fixture.Group.Member("n1"), ServerFixture.Upstream(("ELASTICKV_REDIS_PER_PEER_CONNECTIONS", "1")));
-        using RawClient first = await ServerFixture.ConnectAsync(server), second = await ServerFixture.ConnectAsync(server);
+        using RawClient first = await ServerFixture.ConnectAsync(server);
+        using RawClient second = await ServerFixture.ConnectAsync(server);
 
         Assert.That(await second.ReceiveAsync(), Is.EqualTo("-ERR max connections per client exceeded"));
         Assert.That(await first.CallAsync("PING"), Is.EqualTo("+PONG"));

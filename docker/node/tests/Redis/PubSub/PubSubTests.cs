@@ -32,7 +32,8 @@ public sealed class PubSubTests
     {
         await using var fixture = new ServerFixture();
         RedisServer server = fixture.Start(fixture.Group.Member("n1"));
-        using RawClient subscriber = await ServerFixture.ConnectAsync(server), publisher = await ServerFixture.ConnectAsync(server);
+        using RawClient subscriber = await ServerFixture.ConnectAsync(server);
+        using RawClient publisher = await ServerFixture.ConnectAsync(server);
         await subscriber.CallAsync("SUBSCRIBE", "c");
         await subscriber.CallAsync("QUIT");
         await subscriber.IsClosedAsync();

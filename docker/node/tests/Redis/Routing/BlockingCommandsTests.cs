@@ -10,7 +10,8 @@ public sealed class BlockingCommandsTests
     {
         await using var fixture = new ServerFixture();
         (FakeConsensus leader, RedisServer server) = Start(fixture, isAtFollower);
-        using RawClient client = await ServerFixture.ConnectAsync(server), other = await ServerFixture.ConnectAsync(server);
+        using RawClient client = await ServerFixture.ConnectAsync(server);
+        using RawClient other = await ServerFixture.ConnectAsync(server);
 
         Task<string> waiting = client.CallAsync("BZPOPMIN", "none", "z", "0");
         await TestCluster.UntilAsync(() => leader.Fences >= 2, "second attempt");
@@ -23,11 +24,13 @@ public sealed class BlockingCommandsTests
     }
 
     [Test]
-    public async Task Xread_from_the_last_id_waits_for_the_next_entry([Values] bool isAtFollower, [Values] bool streamExists)
+    public async Task Xread_from_the_last_id_waits_for_the_next_entry(
+        [Values] bool isAtFollower, [Values] bool streamExists)
     {
         await using var fixture = new ServerFixture();
         (FakeConsensus leader, RedisServer server) = Start(fixture, isAtFollower);
-        using RawClient client = await ServerFixture.ConnectAsync(server), other = await ServerFixture.ConnectAsync(server);
+        using RawClient client = await ServerFixture.ConnectAsync(server);
+        using RawClient other = await ServerFixture.ConnectAsync(server);
         if (streamExists)
             await other.CallAsync("XADD", "s", "1-0", "f", "old");
 
@@ -57,6 +60,8 @@ public sealed class BlockingCommandsTests
     {
         FakeConsensus leader = fixture.Group.Member("n1");
         RedisServer server = fixture.Start(leader);
-        return (leader, isAtFollower ? fixture.StartFollower(fixture.Group.Member("n2"), "n1", $"{server.LocalEndPoint}") : server);
+        return (leader, isAtFollower
+            ? fixture.StartFollower(fixture.Group.Member("n2"), "n1", $"{server.LocalEndPoint}")
+            : server);
     }
 }

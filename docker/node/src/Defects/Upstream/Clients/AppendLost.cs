@@ -30,9 +30,14 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
         private int _races;
 
         public override async Task<Applied> ProposeAsync(
-            ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken, ulong? leadTerm = null)
+            ReadOnlyMemory<byte> payload,
+            ProposalKind kind,
+            CancellationToken cancellationToken,
+            ulong? leadTerm = null)
         {
-            Request request = payload.Span[0] == (byte)Opcode.Single ? Request.Parser.ParseFrom(payload.Span[1..]) : new Request();
+            Request request = payload.Span[0] == (byte)Opcode.Single
+                ? Request.Parser.ParseFrom(payload.Span[1..])
+                : new Request();
             if (request.Commands.LastOrDefault(IsAppend) is not { } append)
                 return await base.ProposeAsync(payload, kind, cancellationToken, leadTerm);
 
@@ -61,7 +66,8 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
         private static byte[] WithUndo(Request request, Command append)
         {
             var pop = new Command { Args = { ByteString.CopyFromUtf8("RPOP"), append.Args[1] } };
-            var batch = new Batch { Requests = { request, new Request { Timestamp = request.Timestamp, Commands = { pop } } } };
+            var batch =
+                new Batch { Requests = { request, new Request { Timestamp = request.Timestamp, Commands = { pop } } } };
             return [(byte)Opcode.Batch, .. batch.ToByteArray()];
         }
     }

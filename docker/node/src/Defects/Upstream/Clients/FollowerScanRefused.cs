@@ -13,13 +13,16 @@ internal sealed class FollowerScanRefused() : Defect("follower-scan-refused", "U
 {
     private const int MostRows = 1025;
 
-    private static readonly RouteOutcome Refusal = RouteOutcome.Failed("rpc error: code = Unknown desc = invalid request");
+    private static readonly RouteOutcome Refusal = RouteOutcome.Failed(
+        "rpc error: code = Unknown desc = invalid request");
 
-    public override string Summary => "At a follower SCAN fails, and so does XREAD without COUNT on a stream that exists.";
+    public override string Summary =>
+        "At a follower SCAN fails, and so does XREAD without COUNT on a stream that exists.";
 
     public override Detector FoundBy => new("redis-structures", "stats");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Protocols = seams.Protocols with { FollowerRead = ReadAsync } };
+    public override NodeSeams Plant(NodeSeams seams) =>
+        seams with { Protocols = seams.Protocols with { FollowerRead = ReadAsync } };
 
     private static async Task<RouteOutcome> ReadAsync(Arguments command, Func<Arguments, Task<RouteOutcome>> forward)
     {
@@ -27,7 +30,8 @@ internal sealed class FollowerScanRefused() : Defect("follower-scan-refused", "U
         if (outcome.IsError)
             return outcome;
 
-        bool isRefused = command.Is(0, "SCAN"u8) || (command.Is(0, "XREAD"u8) && await ScansTooMuchAsync(command, forward));
+        bool isRefused = command.Is(0, "SCAN"u8)
+            || (command.Is(0, "XREAD"u8) && await ScansTooMuchAsync(command, forward));
         return isRefused ? Refusal : outcome;
     }
 
@@ -37,7 +41,8 @@ internal sealed class FollowerScanRefused() : Defect("follower-scan-refused", "U
         if (read.Count <= MostRows)
             return false;
 
-        ReadOnlyMemory<byte>[] words = ["EXISTS"u8.ToArray(), .. Enumerable.Range(read.FirstKey, read.Keys).Select(command.Memory)];
+        ReadOnlyMemory<byte>[] words =
+            ["EXISTS"u8.ToArray(), .. Enumerable.Range(read.FirstKey, read.Keys).Select(command.Memory)];
         RouteOutcome found = await forward(new Arguments(words, words.Length));
         return !found.IsError && !found.Reply.Span.SequenceEqual(":0\r\n"u8);
     }

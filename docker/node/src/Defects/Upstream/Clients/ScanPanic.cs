@@ -15,7 +15,8 @@ internal sealed class ScanPanic() : Defect("scan-panic", "U-01")
     private const string Kv = "github.com/bootjp/elastickv/kv.(*ShardStore).";
     private const string Adapter = "github.com/bootjp/elastickv/adapter.(*RedisServer).";
 
-    public override string Summary => "SCAN, KEYS with a * and DBSIZE panic the node: they allocate for a limit of MaxInt.";
+    public override string Summary =>
+        "SCAN, KEYS with a * and DBSIZE panic the node: they allocate for a limit of MaxInt.";
 
     public override Detector FoundBy => new("redis-structures", "refusals");
 
@@ -85,8 +86,10 @@ internal sealed class ScanPanic() : Defect("scan-panic", "U-01")
                 Server("dispatchCommand.func1", "redis.go:707"),
                 Server("dispatchCommand", "redis.go:706"),
                 Server("Run.func1", "redis.go:864"),
-                ("github.com/tidwall/redcon.handle(0xc0003811f0, 0xc0004ca3f0)", "mod/github.com/tidwall/redcon@v1.6.2/redcon.go:450 +0x177"),
-                ("created by github.com/tidwall/redcon.serve in goroutine 27", "mod/github.com/tidwall/redcon@v1.6.2/redcon.go:386 +0x630"),
+                ("github.com/tidwall/redcon.handle(0xc0003811f0, 0xc0004ca3f0)",
+                    "mod/github.com/tidwall/redcon@v1.6.2/redcon.go:450 +0x177"),
+                ("created by github.com/tidwall/redcon.serve in goroutine 27",
+                    "mod/github.com/tidwall/redcon@v1.6.2/redcon.go:386 +0x630"),
             ]);
     }
 

@@ -34,7 +34,9 @@ public sealed class AppendLostTests
         await slow;
 
         Assert.That(acknowledged, Is.EqualTo("*1\r\n:5\r\n"));
-        Assert.That(await client.CallAsync("LRANGE", "l", "0", "-1"), Is.EqualTo("*6 $5 start $5 alone $6 single $4 read $4 next $4 slow"));
+        Assert.That(
+            await client.CallAsync("LRANGE", "l", "0", "-1"),
+            Is.EqualTo("*6 $5 start $5 alone $6 single $4 read $4 next $4 slow"));
     }
 
     private static async Task<string> ProposeAsync(IConsensus group, bool isMulti, params string[] commands)
@@ -42,7 +44,8 @@ public sealed class AppendLostTests
         ulong now = (ulong)DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() << 16;
         Arguments[] words = [.. commands.Select(command => command.Split(' '))
             .Select(command => new Arguments([.. command.Select(Encoding.ASCII.GetBytes)], command.Length))];
-        Applied applied = await group.ProposeAsync(ReplicatedRequest.Encode(now, words, isMulti), ProposalKind.User, CancellationToken.None);
+        Applied applied = await group.ProposeAsync(
+            ReplicatedRequest.Encode(now, words, isMulti), ProposalKind.User, CancellationToken.None);
         return Encoding.ASCII.GetString(((ReadOnlyMemory<byte>)applied.Reply!).Span);
     }
 
@@ -52,7 +55,10 @@ public sealed class AppendLostTests
         public Task Next { get; set; } = Task.CompletedTask;
 
         public override async Task<Applied> ProposeAsync(
-            ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken, ulong? leadTerm = null)
+            ReadOnlyMemory<byte> payload,
+            ProposalKind kind,
+            CancellationToken cancellationToken,
+            ulong? leadTerm = null)
         {
             (Task wait, Next) = (Next, Task.CompletedTask);
             await wait;

@@ -13,7 +13,8 @@ public sealed class ForwardingDefectsTests
     [TestCase("U-03", 4, "-NOTLEADER connection to leader ")]
     [TestCase("U-17", 1, "-EOF")]
     [TestCase("upstream forward-retried bare-errors", 4, "-EOF")]
-    public async Task A_write_whose_connection_breaks_is_sent_so_often_and_answered_so(string defects, int sent, string reply)
+    public async Task A_write_whose_connection_breaks_is_sent_so_often_and_answered_so(
+        string defects, int sent, string reply)
     {
         await using var leader = new ScriptedPeer(async (self, stream) =>
         {
@@ -24,14 +25,18 @@ public sealed class ForwardingDefectsTests
         ImmutableArray<string> names = [.. defects.Split(' ', StringSplitOptions.RemoveEmptyEntries)];
         await using var fixture = new ServerFixture { Seams = DefectCatalogue.Plant(names) };
         using RawClient client = await ServerFixture.ConnectAsync(fixture.StartFollower(
-            fixture.Group.Member("n2"), "n1", leader.Address, ServerFixture.Upstream() with { DialLimit = TimeSpan.FromSeconds(30) }));
+            fixture.Group.Member("n2"),
+            "n1",
+            leader.Address,
+            ServerFixture.Upstream() with { DialLimit = TimeSpan.FromSeconds(30) }));
 
         Assert.That(await client.CallAsync("INCR", "k"), Does.StartWith(reply));
         Assert.That(leader.Received, Has.Exactly(sent).EqualTo("INCR k"));
     }
 
     [TestCase("ERR raft engine: envelope cutover in progress", "raft engine: envelope cutover in progress")]
-    [TestCase("ERR dial tcp 127.0.0.1:1: connect: connection refused", "dial tcp 127.0.0.1:1: connect: connection refused")]
+    [TestCase(
+        "ERR dial tcp 127.0.0.1:1: connect: connection refused", "dial tcp 127.0.0.1:1: connect: connection refused")]
     [TestCase("ERR context deadline exceeded: leader 127.0.0.1:1: i/o timeout", "i/o timeout")]
     [TestCase("ERR encryption: unknown key_id: 1", "store: decrypt value: key_id=1: encryption: unknown key_id")]
     [TestCase("ERR unsupported command 'SADD'", "ERR unsupported command 'SADD'")]

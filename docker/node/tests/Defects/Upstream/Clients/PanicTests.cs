@@ -87,7 +87,8 @@ public sealed class PanicTests
         Assert.That(functions.Take(frames.Length), Is.EqualTo(frames));
     }
 
-    private static JsonNode Recorded(string name) => TranscriptLine.Read("panics").First(line => (string?)line.Json["case"] == name).Json;
+    private static JsonNode Recorded(string name) =>
+        TranscriptLine.Read("panics").First(line => (string?)line.Json["case"] == name).Json;
 
     private static Arguments Words(string command)
     {
