@@ -54,5 +54,7 @@ public static class ScenarioCatalogue
         new TornLog(),
         new WipedAfterRestart(),
         new CutoverInherited(),
+        new RogueClients(),
+        new LearnerCrashes(),
     ];
 }

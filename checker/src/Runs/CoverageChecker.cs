@@ -7,20 +7,29 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Says what a run did not do or see, so that nobody takes a verdict for more than it is. What a machine or a node cannot do, and faults that met nothing to hurt, are counted only. A disk that
-/// was there to be looked at and was not seen, or not whole, is a doubt: a value in the clear may have stood on it. So is a capture that is no longer there, and a run that a person
-/// stopped before its plan was done. Never answers
-/// <see cref="Verdict.Invalid"/>.
+/// Says what a run did not do or see, so that nobody takes a verdict for more than it is: faults without their witnesses,
+/// what was avoided, disks that were not captured whole or are no longer there, and a plan that ended early. Runs of
+/// versions without witnesses only have their skipped faults counted. Never answers <see cref="Verdict.Invalid"/>.
 /// </summary>
 public sealed class CoverageChecker : IChecker
 {
+    public const string Title = "coverage";
+
     private static readonly ImmutableArray<string> Counted = [RunNote.SnapshotInstalled, RunNote.WorkloadSkipped, RunNote.SidecarPutBack, RunNote.CaptureSkipped, RunNote.CaptureGivenUp, RunNote.CaptureIncomplete];
 
-    public string Name => "coverage";
+    public string Name => Title;
+
+    /// <summary>The key under which a result counts how often a planned fault was left out because of a known issue.</summary>
+    public static string AvoidedCount(string fault) => $"{fault}-avoided";
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
-        ImmutableArray<Finding> unseen = [.. run.Timeline.Where(IsUnseen).Select(Doubt), .. Lost(run), .. Dropped(run), .. run.Timeline.Select(Stopped).OfType<Finding>()];
+        var faults = PlanBegan.Find(run) is { } plan ? new FaultCoverage(plan, run) : null;
+        var stops = run.Timeline.Select(Stopped).OfType<Finding>().ToList();
+
+        // A plan that ended early has one finding, not one for each fault that was left.
+        var gaps = faults is null ? Dropped(run) : stops.Count == 0 ? faults.Findings : [];
+        ImmutableArray<Finding> unseen = [.. run.Timeline.Where(IsUnseen).Select(Doubt), .. Lost(run), .. gaps, .. stops];
         var notes = run.Timeline.Where(happened => happened.Kind == RunEventKind.Note).ToLookup(note => note.Name, StringComparer.Ordinal);
         var looked = ImmutableSortedDictionary.CreateBuilder<string, long>();
         looked["captures"] = run.Timeline.Count(happened => happened.Kind == RunEventKind.Capture);
@@ -32,9 +41,13 @@ public sealed class CoverageChecker : IChecker
         foreach (var name in Counted.Where(name => notes[name].Any()))
             looked[name] = notes[name].Count();
 
+        if (faults is not null)
+            looked["faults-witnessed"] = faults.Witnessed;
+        foreach (var (fault, count) in faults?.Avoided ?? [])
+            looked[AvoidedCount(fault)] = count;
         return new CheckResult(Name, unseen.IsEmpty ? Verdict.Valid : Verdict.Unknown, unseen, looked.ToImmutable())
         {
-            NotTested = [.. PlanBegan.Find(run)?.Avoided.Select(avoided => new Untested(UntestedReason.Avoided, avoided.Name, avoided.Reason)) ?? []],
+            NotTested = [.. faults?.NotTested ?? []],
         };
     }
 
@@ -50,6 +63,8 @@ public sealed class CoverageChecker : IChecker
             new Finding("cut-short", string.Create(CultureInfo.InvariantCulture, $"A person stopped the run after {happened.Time / 1e9:0.0} s, before its plan was done.")) { IsDoubt = true },
         { Kind: RunEventKind.Note, Name: RunNote.Abandoned } =>
             new Finding("abandoned", string.Create(CultureInfo.InvariantCulture, $"A person gave the run up after {happened.Time / 1e9:0.0} s, at its stage {happened.Detail}: its disks were not captured.")) { IsDoubt = true },
+        { Data: PlanStuck stuck } =>
+            new Finding(PlanStuck.Name, $"The rest of the plan was given up: {stuck.Describe()}.") { IsDoubt = true },
         _ => null,
     };
 
@@ -69,5 +84,5 @@ public sealed class CoverageChecker : IChecker
         .Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.FaultDropped })
         .Select(note => new Finding("fault-dropped", $"Planned and not done: {note.Detail}.") { Node = note.Nodes.FirstOrDefault(), IsDoubt = true });
 
-    private static string KindOf(RunEvent note) => note.Detail?.Split(' ', 2) is [_, var rest] ? rest.Split(':')[0] : "fault";
+    private static string KindOf(RunEvent note) => (note.Data as FaultSkipped)?.Fault ?? "fault";
 }

@@ -1,31 +1,71 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
 
-/// <summary>Asks whether the rollout came to its end: what a run did not reach, it cannot have tested. Never answers <see cref="Verdict.Invalid"/>.</summary>
+/// <summary>
+/// Asks whether the rollout came to its end: what a run did not reach, or the node does not support, it cannot have
+/// tested. It answers <see cref="Verdict.Invalid"/> only for an acknowledged rewrap that left keys under the old KEK.
+/// </summary>
 /// <param name="actions">The steps that must have been taken, by name.</param>
 public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
 {
-    public string Name => "rollout";
+    public const string Title = "rollout";
+
+    private const string Rewrap = "rewrap-keys";
+
+    public string Name => Title;
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var ends = run.Timeline.Where(happened => happened.Kind == RunEventKind.RolloutEnd).ToLookup(happened => happened.Name, StringComparer.Ordinal);
-        var findings = actions.Where(action => !ends[action].Any(IsSettled)).Select(action => Missing(action, ends[action].LastOrDefault())).ToImmutableArray();
+        var open = actions.Where(action => !ends[action].Any(end => Is(end, RolloutResult.Done))).ToList();
+        var unsupported = open.FindAll(action => ends[action].Any(end => Is(end, RolloutResult.Unsupported)));
+        var missing = open.Except(unsupported, StringComparer.Ordinal).Select(action => Missing(action, ends[action].LastOrDefault())).ToList();
+        var violations = IncompleteRewraps(run, ends[Rewrap].FirstOrDefault(end => Is(end, RolloutResult.Done))).ToList();
+
+        // Released versions did not owe a step that the node lacks, and their runs keep their verdicts.
+        var doubts = PlanBegan.Find(run) is null ? missing : [.. missing, .. unsupported.Select(Unsupported)];
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("steps", actions.Length)
-            .Add("done", actions.Count(action => ends[action].Any(end => Is(end, RolloutOutcome.Done))))
+            .Add("done", actions.Length - open.Count)
             .Add("attempts", run.Timeline.Count(happened => happened.Kind == RunEventKind.RolloutAttempt));
-        return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Unknown, findings, looked);
+        var verdict = violations.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
+        return new CheckResult(Name, verdict, [.. violations, .. doubts], looked)
+        {
+            NotTested = [.. open.Select(action => unsupported.Contains(action)
+                ? new Untested(UntestedReason.Unsupported, action, "the node answers its call with gRPC Unimplemented")
+                : new Untested(UntestedReason.NotReached, action, ends[action].LastOrDefault()?.Detail ?? "the plan ended before it"))],
+        };
     }
 
-    /// <summary>A step that the node has no call for is not owed.</summary>
-    private static bool IsSettled(RunEvent end) => Is(end, RolloutOutcome.Done) || Is(end, RolloutOutcome.Unavailable);
-
-    private static bool Is(RunEvent end, string outcome) => end.Detail?.StartsWith(outcome, StringComparison.Ordinal) == true;
+    private static bool Is(RunEvent end, RolloutResult result) => (end.Data as RolloutEnded)?.Result == result;
 
     private static Finding Missing(string action, RunEvent? end) =>
-        new("step-not-done", end is null ? $"The step {action} was not reached." : $"The step {action} was not done: {end.Detail}.");
+        new("step-not-done", end is null ? $"The step {action} was not reached." : $"The step {action} was not done: {end.Detail}.")
+        {
+            IsDoubt = true,
+            Subject = action,
+        };
+
+    private static Finding Unsupported(string action) =>
+        new("step-unsupported", $"Not tested: {action}: the node answers its call with gRPC Unimplemented.")
+        {
+            IsDoubt = true,
+            Subject = action,
+        };
+
+    private static IEnumerable<Finding> IncompleteRewraps(RunRecord run, RunEvent? rewrap)
+    {
+        foreach (var happened in run.Timeline.Where(happened => happened.Time >= rewrap?.Time))
+        {
+            if (happened is not { Data: KeysNotRewrapped { HasApplied: true } keys, Nodes: [var node] })
+                continue;
+            var message = $"{node} applied an acknowledged rewrap and still has data keys that only the old KEK opens: "
+                + $"{string.Join(", ", keys.UnderOldKek)}. It cannot start once that KEK is destroyed.";
+            yield return new Finding("rewrap-incomplete", message) { Node = node, Time = happened.Time };
+        }
+    }
 }

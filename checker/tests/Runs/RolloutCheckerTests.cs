@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
@@ -37,7 +38,7 @@ public class RolloutCheckerTests
         Assert.That(Check(End("one", "done: through n1")).Findings.Single().Message, Is.EqualTo("The step two was not reached."));
 
     [Test]
-    public void A_step_that_the_node_lacks_is_neither_owed_nor_done()
+    public void In_a_released_run_a_step_that_the_node_lacks_is_neither_owed_nor_done()
     {
         var attempt = new RunEvent(0, RunEventKind.RolloutAttempt, "two", [], "done");
 
@@ -47,6 +48,36 @@ public class RolloutCheckerTests
             step-not-done at no node of no key by : The step two was not done: no time.
 
             """));
+    }
+
+    [Test]
+    public void A_step_that_the_node_lacks_makes_the_run_unknown_and_can_be_waived()
+    {
+        var began = RunEvent.Of(0, PlanBegan.Kind, "began", [], new PlanBegan(IsScenario: true, [], []));
+
+        var result = Check(began, End("one", "done: through n1"), End("two", "unavailable"));
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
+            Assert.That(result.Findings.Select(finding => (finding.Kind, finding.Subject)), Is.EqualTo(new[] { ("step-unsupported", "two") }));
+            Assert.That(result.NotTested.Select(each => (each.Reason, each.Name)), Is.EqualTo(new[] { (UntestedReason.Unsupported, "two") }));
+        });
+    }
+
+    [TestCase("done: so", true, false, Verdict.Invalid)]
+    [TestCase("done: so", false, true, Verdict.Invalid)]
+    [TestCase("done: so", false, false, Verdict.Valid)]
+    [TestCase("not done after 2 attempts", false, true, Verdict.Valid)]
+    public void Keys_under_the_old_kek_are_a_violation_once_the_node_has_applied_an_acknowledged_rewrap(
+        string rewrap, bool hasRewrappedSome, bool hadCaughtUp, Verdict expected)
+    {
+        var keys = new KeysNotRewrapped([1, 2], hasRewrappedSome ? [3, 4] : [], hadCaughtUp);
+
+        var result = Check(
+            End("one", "done: so"), End("two", "done: so"), End("rewrap-keys", rewrap), RunEvent.Of(1, EffectObserved.Kind, "new-kek", ["n2"], keys));
+
+        Assert.That(result.Verdict, Is.EqualTo(expected));
     }
 
     private static CheckResult Check(params RunEvent[] timeline) =>

@@ -29,6 +29,8 @@ public abstract record AdminFault : Fault
             : throw new PlanException($"the step {value} is unknown; known are {string.Join(", ", RolloutAction.InOrder)}.");
     }
 
+    public override bool IsSporadic => true;
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, TimeSpan.Zero);
 
     public sealed override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
@@ -36,7 +38,7 @@ public abstract record AdminFault : Fault
         var leader = scene.Node(Nodes[0]);
         try
         {
-            var call = await scene.Rollout.PrepareAsync(Action, leader, Limit, cancellationToken);
+            var call = await scene.Rollout.PrepareAsync(Action, leader, Timeout(scene), cancellationToken);
             return $"{call.Detail}: {await MisuseAsync(scene, leader, call, cancellationToken)}";
         }
         catch (GrpcException exception)
@@ -63,4 +65,6 @@ public abstract record AdminFault : Fault
             return $"{exception.Status}: {exception.Message}";
         }
     }
+
+    private protected static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(Limit);
 }

@@ -1,7 +1,9 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Clocks;
 
@@ -19,6 +21,8 @@ public abstract record ClockFault : NodeFault
 
     public sealed override Obstacle? ObstacleOn(MachineAbilities machine) =>
         machine.ClockObstacle is { } reason ? new Obstacle(reason, "it needs root, and nodes on this machine, x86-64 or arm64") : null;
+
+    public override ImmutableArray<Witness> Witnesses() => [MachineWitness.ClockMoved];
 
     public sealed override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [chance.AnyNode()], Seconds = chance.Random.Pick(Usual) * (chance.Random.NextBoolean() ? 1 : -1) }, chance.Seconds(2, 4));

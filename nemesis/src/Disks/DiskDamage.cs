@@ -36,8 +36,10 @@ internal static class DiskDamage
         DiskFile Damage(DiskFile file)
         {
             var bytes = file.Read();
+            var isPebble = place == Place.Store && PebbleEnvelopes.IsPebbleFile(file);
             var offsets = place switch
             {
+                _ when isPebble => [.. PebbleEnvelopes.TagOffsets(file)],
                 Place.RaftLog => MiddleOf(image, file, bytes),
                 Place.Sidecar => Behind(WrappedKey, WithinWrappedKey, bytes),
                 _ => Behind(SealedValue, Ciphertext, bytes),
@@ -55,6 +57,9 @@ internal static class DiskDamage
                     bytes.AsSpan(offset, Math.Min(Zeros, bytes.Length - offset)).Clear();
             }
 
+            // Otherwise Pebble's own checksum would catch the damage before the envelope is opened.
+            if (isPebble)
+                PebbleEnvelopes.RepairChecksums(file, bytes);
             return file.With(bytes);
         }
     }

@@ -1,9 +1,13 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Admin;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -21,13 +25,19 @@ public sealed record AdminCutShort : AdminFault
     [JsonRequired]
     public TimeSpan Patience { get; init; }
 
+    public override ImmutableArray<Witness> Witnesses() =>
+        [EffectWitness.Of(Effect.CallCutShort, "the call was over before its caller gave up")];
+
     /// <summary>From 1 ms to 200 ms, as often below 14 ms as above.</summary>
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [FaultTarget.Leader], Patience = TimeSpan.FromMilliseconds(Math.Round(Math.Pow(200, chance.Random.NextDouble()))) }, TimeSpan.Zero);
 
     protected override async Task<string> MisuseAsync(FaultScene scene, INode leader, PreparedCall call, CancellationToken cancellationToken)
     {
-        var answer = await SendAsync(call, leader, Patience, cancellationToken);
+        var refusal = await Refusal.OfAsync(stop => call.Send(leader, Patience, stop), cancellationToken);
+        if (refusal?.Status == GrpcStatus.DeadlineExceeded)
+            EffectWitness.Record(scene, this, leader.Id, Effect.CallCutShort);
+        var answer = refusal is null ? "ok" : $"{refusal.Status}: {refusal.Message}";
         return string.Create(CultureInfo.InvariantCulture, $"with a patience of {Patience.TotalMilliseconds:0} ms: {answer}");
     }
 }

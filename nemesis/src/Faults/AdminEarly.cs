@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Admin;
 using Elastickv.Jepsen.Nemesis.Keys;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -41,6 +42,8 @@ public sealed record AdminEarly : Fault
         init => field = Variant.Check(value, Ways);
     } = Retirement;
 
+    public override ImmutableArray<Witness> Witnesses() => [AdminWitness.LeaderReplied];
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader], Way = chance.Random.Pick(Ways) }, TimeSpan.Zero);
 
     public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
@@ -58,5 +61,7 @@ public sealed record AdminEarly : Fault
 
     /// <summary>The first key is that of the first sealed values.</summary>
     private Task AskAsync(FaultScene scene, INode leader, uint first, CancellationToken cancellationToken) =>
-        Way == Rewrap ? scene.Control.RewrapAsync(leader, Limit, cancellationToken) : scene.Control.RetireAsync(leader, first, Limit, cancellationToken);
+        Way == Rewrap ? scene.Control.RewrapAsync(leader, Timeout(scene), cancellationToken) : scene.Control.RetireAsync(leader, first, Timeout(scene), cancellationToken);
+
+    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(Limit);
 }

@@ -1,7 +1,9 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Admin;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
@@ -19,6 +21,10 @@ public sealed record AdminForged : Fault
 
     public override string? After => RolloutAction.Bootstrap;
 
+    public override bool IsSporadic => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [AdminWitness.LeaderReplied];
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, TimeSpan.Zero);
 
     public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
@@ -26,12 +32,12 @@ public sealed record AdminForged : Fault
         var leader = scene.Node(Nodes[0]);
         try
         {
-            var state = await scene.Control.GetSidecarStateAsync(leader, Limit, cancellationToken);
+            var state = await scene.Control.GetSidecarStateAsync(leader, Timeout(scene), cancellationToken);
             if (state.ActiveStorageId == 0)
                 return "there are no keys yet, so nothing of this is forbidden";
-            var capability = await scene.Control.GetCapabilityAsync(leader, Limit, cancellationToken);
+            var capability = await scene.Control.GetCapabilityAsync(leader, Timeout(scene), cancellationToken);
             var epoch = state.WriterRegistryForCaller.TryGetValue(state.ActiveStorageId, out var registered) ? registered : capability.LocalEpoch;
-            var calls = new ForgedCalls(scene.Control, leader, scene.Cluster.Kek.ToArray(), state, new WriterRegistryEntry { FullNodeId = capability.FullNodeId, LocalEpoch = epoch }, Limit);
+            var calls = new ForgedCalls(scene.Control, leader, scene.Cluster.Kek.ToArray(), state, new WriterRegistryEntry { FullNodeId = capability.FullNodeId, LocalEpoch = epoch }, Timeout(scene));
             foreach (var (what, send) in calls.All)
                 scene.Evidence.Forbidden(leader, what, await Refusal.OfAsync(send, cancellationToken));
             return null;
@@ -43,4 +49,6 @@ public sealed record AdminForged : Fault
     }
 
     public override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
+
+    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(Limit);
 }

@@ -1,8 +1,10 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Admin;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -12,6 +14,8 @@ public sealed record AdminMisdirected : AdminFault
     public override string Name => "admin-misdirected";
 
     public override string Summary => "A rollout step is asked of every follower.";
+
+    public override ImmutableArray<Witness> Witnesses() => [AdminWitness.FollowerReplied];
 
     protected override async Task<string> MisuseAsync(FaultScene scene, INode leader, PreparedCall call, CancellationToken cancellationToken)
     {
@@ -25,7 +29,7 @@ public sealed record AdminMisdirected : AdminFault
         GrpcException? refusal = null;
         try
         {
-            await call.Send(node, Limit, cancellationToken);
+            await call.Send(node, Timeout(scene), cancellationToken);
         }
         catch (GrpcException exception)
         {
@@ -33,7 +37,7 @@ public sealed record AdminMisdirected : AdminFault
         }
 
         // Who has become the leader meanwhile may accept it.
-        if (refusal is not null || (await scene.Control.FindLeaderAsync(Limit, cancellationToken))?.Id != node.Id)
+        if (refusal is not null || (await scene.Control.FindLeaderAsync(Timeout(scene), cancellationToken))?.Id != node.Id)
             scene.Evidence.Forbidden(node, $"{call.Detail}, asked of a follower", refusal);
     }
 }

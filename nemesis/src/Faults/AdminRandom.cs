@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Nemesis.Admin;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -35,15 +37,19 @@ public sealed record AdminRandom : Fault
     /// <summary>What their fields are drawn from.</summary>
     public ulong Seed { get; init; }
 
+    public override bool IsSporadic => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [AdminWitness.LeaderReplied];
+
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [FaultTarget.Leader], Calls = 100 + chance.Random.Next(200), Seed = (ulong)chance.Random.Next(int.MaxValue) }, TimeSpan.Zero, TimeSpan.FromSeconds(0.5));
 
     public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         var leader = scene.Node(Nodes[0]);
-        var calls = new RandomCalls(scene.Control, leader, new SeededRandom(Seed), Limit);
+        var calls = new RandomCalls(scene.Control, leader, new SeededRandom(Seed), Timeout(scene));
         GrpcException? last = null;
-        for (var made = 0; made < Calls; made++)
+        for (var made = 0; made < Calls && !Refusal.IsSilence(last); made++)
         {
             var (what, send) = calls.Next();
             if (await Refusal.OfAsync(send, cancellationToken) is { } refusal)
@@ -58,4 +64,6 @@ public sealed record AdminRandom : Fault
     }
 
     public override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
+
+    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(Limit);
 }

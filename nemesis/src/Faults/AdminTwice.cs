@@ -1,8 +1,11 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Admin;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -16,15 +19,20 @@ public sealed record AdminTwice : AdminFault
 
     public override string Summary => "Two callers take the same rollout step at once, and again.";
 
+    public override ImmutableArray<Witness> Witnesses() =>
+        [EffectWitness.Of(Effect.CallAnswered, "neither call was answered")];
+
     protected override async Task<string> MisuseAsync(FaultScene scene, INode leader, PreparedCall call, CancellationToken cancellationToken)
     {
-        var other = call.BringsKeys ? await scene.Rollout.Another.PrepareAsync(call.Action, leader, Limit, cancellationToken) : call;
-        var refusals = await Task.WhenAll(AskAsync(call, leader, cancellationToken), AskAsync(other, leader, cancellationToken));
+        var timeout = scene.Profile.ScaleTimeout(Limit);
+        var other = call.BringsKeys ? await scene.Rollout.Another.PrepareAsync(call.Action, leader, timeout, cancellationToken) : call;
+        var refusals = await Task.WhenAll(AskAsync(call, leader, timeout, cancellationToken), AskAsync(other, leader, timeout, cancellationToken));
+        EffectWitness.Record(scene, this, leader.Id, Effect.CallAnswered, refusals.Count(refusal => !Refusal.IsSilence(refusal)));
         if (call.BringsKeys)
             scene.Evidence.Forbidden(leader, $"{call.Action} twice at once, with different keys", refusals.FirstOrDefault(refusal => refusal is not null));
-        return $"{string.Join("; ", refusals.Select(refusal => refusal is null ? "ok" : $"{refusal.Status}: {refusal.Message}"))}; again: {await SendAsync(call, leader, Limit, cancellationToken)}";
+        return $"{string.Join("; ", refusals.Select(refusal => refusal is null ? "ok" : $"{refusal.Status}: {refusal.Message}"))}; again: {await SendAsync(call, leader, timeout, cancellationToken)}";
     }
 
-    private static Task<GrpcException?> AskAsync(PreparedCall call, INode leader, CancellationToken cancellationToken) =>
-        Refusal.OfAsync(stop => call.Send(leader, Limit, stop), cancellationToken);
+    private static Task<GrpcException?> AskAsync(PreparedCall call, INode leader, TimeSpan timeout, CancellationToken cancellationToken) =>
+        Refusal.OfAsync(stop => call.Send(leader, timeout, stop), cancellationToken);
 }

@@ -1,7 +1,10 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -25,6 +28,9 @@ public sealed record CrashLoop : NodeFault
         get;
         init => field = value is >= 1 and <= Most ? value : throw new PlanException($"its times must be from 1 to {Most}.");
     }
+
+    public override ImmutableArray<Witness> Witnesses() =>
+        Times > 1 ? [ProcessWitness.Ended, ProcessWitness.Started(StartReason.Restart, WitnessMoment.Injected)] : [ProcessWitness.Ended];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()], Times = 3 + chance.Random.Next(3) }, TimeSpan.Zero, RestartTime * 3);
 

@@ -1,6 +1,8 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Disks;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -17,6 +19,8 @@ public sealed record DiskFull : DiskFault
     public override string Summary => "A node's disk is full for a while; then there is space again, and it is restarted.";
 
     public override bool RestartsNodes => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [MachineWitness.DiskFilled];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(2, 4), RestartTime);
 

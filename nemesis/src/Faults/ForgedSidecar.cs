@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -34,13 +35,15 @@ public sealed record ForgedSidecar : NodeFault
         init => field = Variant.Check(value, Ways);
     } = Ways[0];
 
+    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Misstarted(StartReason.ForgedSidecar)];
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()], Way = chance.Random.Pick(Ways) }, TimeSpan.Zero, RebuildTime);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         var victim = scene.Node(node);
         var forgery = SidecarForgeries.Get(Way);
-        var isSettled = await scene.Sidecars.SettleFirstAsync(victim, cancellationToken)
+        var isSettled = await SettledSidecars.WaitForFirstAsync(scene, victim, cancellationToken)
             && (!forgery.HasOnlyEarlierEpochs || await UsedEpochs.LeaveFirstAsync(scene, victim, cancellationToken));
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         if (!isSettled || await victim.ReadSidecarAsync(cancellationToken) is not { } original)

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -8,11 +10,18 @@ public sealed record Idle : Fault
 {
     private const int Resets = 4;
 
+    private long _heldBefore;
+
     public override string Name => "idle";
 
     public override string Group => "clients";
 
     public override string Summary => "The clients of a node ask nothing for a while.";
+
+    public override bool IsSporadic => true;
+
+    public override ImmutableArray<Witness> Witnesses() =>
+        [EffectWitness.Of(Effect.ClientsHeld, "no client had to wait", WitnessMoment.Healed)];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, chance.Seconds(1, 3));
 
@@ -28,12 +37,14 @@ public sealed record Idle : Fault
 
     public override Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {
+        _heldBefore = Nodes.Sum(scene.Clients.TimesHeld);
         scene.Clients.Hold(Nodes);
         return Task.FromResult<string?>(null);
     }
 
     public override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
     {
+        EffectWitness.Record(scene, this, Nodes[0], Effect.ClientsHeld, Nodes.Sum(scene.Clients.TimesHeld) - _heldBefore);
         scene.Clients.Release(Nodes);
         return Task.FromResult<string?>(null);
     }

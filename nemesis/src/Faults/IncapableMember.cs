@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Admin;
 using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -23,16 +24,18 @@ public sealed record IncapableMember : FlaglessFault
 
     protected override ImmutableArray<string> Without => EncryptionFlags.OfCapability;
 
+    public override ImmutableArray<Witness> Witnesses() => [.. base.Witnesses(), AdminWitness.LeaderReplied];
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, TimeSpan.Zero, RestartTime) with { Behind = RolloutAction.ConfirmCapability };
 
     protected override async Task<string?> TryAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
-        if (await scene.Control.FindLeaderAsync(Limit, cancellationToken) is not { } leader)
+        if (await scene.Control.FindLeaderAsync(Timeout(scene), cancellationToken) is not { } leader)
             return "nobody leads";
         try
         {
-            var bootstrap = await scene.Rollout.PrepareAsync(RolloutAction.Bootstrap, leader, Limit, cancellationToken);
-            var refusal = await Refusal.OfAsync(stop => bootstrap.Send(leader, Limit, stop), cancellationToken);
+            var bootstrap = await scene.Rollout.PrepareAsync(RolloutAction.Bootstrap, leader, Timeout(scene), cancellationToken);
+            var refusal = await Refusal.OfAsync(stop => bootstrap.Send(leader, Timeout(scene), stop), cancellationToken);
             scene.Evidence.Forbidden(leader, $"a bootstrap while {node} has no KEK", refusal);
             return null;
         }
@@ -41,4 +44,6 @@ public sealed record IncapableMember : FlaglessFault
             return $"{leader.Id} did not tell what the call needs: {exception.Status}: {exception.Message}";
         }
     }
+
+    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(Limit);
 }

@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Admin;
 using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -40,6 +41,8 @@ public sealed record IncapableNewcomer : MembershipFault
         init => field = Variant.Check(value, Ways);
     } = Keyless;
 
+    public override ImmutableArray<Witness> Witnesses() => [AdminWitness.LeaderReplied];
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()], Way = chance.Random.Pick(Ways) }, TimeSpan.Zero, RejoinTime);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
@@ -57,7 +60,7 @@ public sealed record IncapableNewcomer : MembershipFault
             await newcomer.StartAsync(StartLimit, cancellationToken);
         }
 
-        var answer = await JoinAsync(scene, member with { Id = id, IsLearner = true }, cancellationToken);
+        var answer = await JoinAsync(scene, new Member(id, newcomer.MembershipAddress ?? member.Address, IsLearner: true), cancellationToken);
         await scene.Keeper.TakeDownAsync(newcomer, grace: null, cancellationToken);
         await newcomer.WipeAsync(cancellationToken);
         await newcomer.ChangeStartAsync(new StartChange { Joins = true }, cancellationToken);
@@ -75,8 +78,8 @@ public sealed record IncapableNewcomer : MembershipFault
     {
         try
         {
-            return await scene.Control.FindLeaderAsync(Limit, cancellationToken) is { } leader
-                ? (await scene.Control.GetMembersAsync(leader, Limit, cancellationToken)).FirstOrDefault(member => member.Id == id)
+            return await scene.Control.FindLeaderAsync(Timeout(scene), cancellationToken) is { } leader
+                ? (await scene.Control.GetMembersAsync(leader, Timeout(scene), cancellationToken)).FirstOrDefault(member => member.Id == id)
                 : null;
         }
         catch (GrpcException)
@@ -88,12 +91,14 @@ public sealed record IncapableNewcomer : MembershipFault
     /// <summary>Asks once. Who was added all the same is removed again, so that the others can go on.</summary>
     private async Task<string?> JoinAsync(FaultScene scene, Member member, CancellationToken cancellationToken)
     {
-        if (await scene.Control.FindLeaderAsync(Limit, cancellationToken) is not { } leader)
+        if (await scene.Control.FindLeaderAsync(Timeout(scene), cancellationToken) is not { } leader)
             return "nobody leads";
-        var refusal = await Refusal.OfAsync(stop => scene.Control.AddMemberAsync(leader, member, Limit, stop), cancellationToken);
+        var refusal = await Refusal.OfAsync(stop => scene.Control.AddMemberAsync(leader, member, Timeout(scene), stop), cancellationToken);
         scene.Evidence.Forbidden(leader, $"{member.Id} as a member {Way}", refusal);
         if (refusal is null)
-            await Refusal.OfAsync(stop => scene.Control.RemoveMemberAsync(leader, member.Id, Limit, stop), cancellationToken);
+            await Refusal.OfAsync(stop => scene.Control.RemoveMemberAsync(leader, member.Id, Timeout(scene), stop), cancellationToken);
         return null;
     }
+
+    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(Limit);
 }

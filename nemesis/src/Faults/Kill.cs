@@ -1,5 +1,7 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -13,6 +15,8 @@ public sealed record Kill : NodeFault
     public override bool IsEssential => true;
 
     public override bool StopsNodes => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Ended];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(1.5, 3), RestartTime);
 

@@ -1,6 +1,8 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -12,6 +14,8 @@ public sealed record KillAll : NodeFault
     public override string Summary => "Every node is killed at once and started again.";
 
     public override bool StopsNodes => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Ended];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = NodeIds.All(chance.Nodes) }, chance.Seconds(0, 0.5), RestartTime * 2);
 

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -5,6 +6,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -36,6 +38,10 @@ public sealed record KillAtStep : NodeFault
         get;
         init => field = value is >= 1 and <= Most ? value : throw new PlanException($"its step must be from 1 to {Most}.");
     }
+
+    public override bool IsSporadic => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Ended, ProcessWitness.EndedItself];
 
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [chance.AnyNode()], Step = 1 + chance.Random.Next(Usual) }, chance.Seconds(1, 3), RestartTime);

@@ -1,8 +1,10 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -20,6 +22,10 @@ public sealed record NarrowLink : LinkFault
         get;
         init => field = value > 0 ? value : throw new PlanException("its bytes per second must be 1 or more.");
     }
+
+    public override bool IsSporadic => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Delayed];
 
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [chance.AnyNode()], BytesPerSecond = 2_000 + chance.Random.Next(30_000) }, chance.Seconds(2, 4));

@@ -1,10 +1,13 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -40,6 +43,11 @@ public sealed record NewKek : NodeFault
     /// <summary>Whether the node gets the next KEK alone, and no longer the first.</summary>
     public bool Alone { get; init; }
 
+    public override ImmutableArray<Witness> Witnesses() =>
+        [ProcessWitness.Ended, Alone
+            ? ProcessWitness.Misstarted(StartReason.WrongKek)
+            : ProcessWitness.Started(StartReason.Restart, WitnessMoment.Injected)];
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, TimeSpan.Zero, RestartTime);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
@@ -53,8 +61,10 @@ public sealed record NewKek : NodeFault
 
         if (!Alone)
             return await ChangedStart.RestartAsync(scene, victim, new StartChange { Keks = KekFiles.Both }, cancellationToken);
+        var committed = await CommittedAsync(scene, cancellationToken);
         if (!await Repeat.UntilAsync(stop => IsRewrappedAsync(scene, victim, stop), Pause, Patience, scene.Time, cancellationToken))
         {
+            await RecordOldKeysAsync(scene, victim, committed, cancellationToken);
             scene.Keeper.NothingToTamper(victim, Name, "its keys are not wrapped under the next KEK");
             return null;
         }
@@ -65,6 +75,22 @@ public sealed record NewKek : NodeFault
     }
 
     protected override Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
+
+    /// <summary>Records which keys the old KEK still opens. After an acknowledged rewrap, that is a violation.</summary>
+    private async Task RecordOldKeysAsync(FaultScene scene, INode node, ulong? committed, CancellationToken cancellationToken)
+    {
+        var position = await scene.Control.FindPositionAsync(node, Grace, cancellationToken);
+        if (await SidecarKeys.ReadAsync(node, cancellationToken) is { } sidecar && sidecar.OpenedBy(scene.Cluster.Kek) is { IsEmpty: false } old)
+        {
+            var keys = new KeysNotRewrapped(old, sidecar.OpenedBy(scene.Cluster.NextKek), position?.Applied >= committed);
+            scene.Evidence.Observed(Name, node, keys);
+        }
+    }
+
+    private static async Task<ulong?> CommittedAsync(FaultScene scene, CancellationToken cancellationToken) =>
+        await scene.Control.FindLeaderAsync(Grace, cancellationToken) is { } leader
+            ? (await scene.Control.FindPositionAsync(leader, Grace, cancellationToken))?.Committed
+            : null;
 
     private static async Task<bool> IsRewrappedAsync(FaultScene scene, INode node, CancellationToken cancellationToken) =>
         await SidecarKeys.ReadAsync(node, cancellationToken) is { Keys.Count: > 0 } sidecar && sidecar.IsForeignTo(scene.Cluster.Kek);

@@ -1,5 +1,8 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -10,6 +13,11 @@ public sealed record PacketDuplication : PacketFault
 
     public override string Summary => "A share of the packets between a node and the others arrives twice.";
 
+    public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Duplicated];
+
     protected override Task HurtAsync(INetwork network, string from, string to, CancellationToken cancellationToken) =>
         network.DuplicateAsync(from, to, Share, cancellationToken);
+
+    private protected override Obstacle? ObstacleToPackets(MachineAbilities machine) =>
+        machine.DuplicationObstacle is { } reason ? new Obstacle(reason, "modprobe xt_TEE on the Engine's machine") : null;
 }

@@ -1,5 +1,8 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -9,6 +12,8 @@ public sealed record PacketLoss : PacketFault
     public override string Name => "packet-loss";
 
     public override string Summary => "A share of the packets between a node and the others is lost.";
+
+    public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Lost];
 
     protected override Task HurtAsync(INetwork network, string from, string to, CancellationToken cancellationToken) =>
         network.LoseAsync(from, to, Share, cancellationToken);

@@ -1,5 +1,7 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -11,6 +13,8 @@ public sealed record PartitionLeader : PartitionFault
     public override string Summary => "The leader is cut off from the others until they have a new one.";
 
     public override bool IsEssential => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [RaftWitness.Outlasted, LinkWitness.Cut];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, chance.Seconds(4.8, 5.6));
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -14,6 +15,8 @@ public sealed record Pause : NodeFault
     public override bool RestartsNodes => false;
 
     public override bool StopsNodes => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Paused, RaftWitness.Outlasted];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(OfLeader(), chance.Seconds(4.6, 5.4));
 

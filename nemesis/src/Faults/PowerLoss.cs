@@ -1,6 +1,8 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Disks;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -17,6 +19,8 @@ public sealed record PowerLoss : DiskFault
     public override string Summary => "The power of a node, or of all at once, is cut: what was not flushed to the disk is lost.";
 
     public override bool StopsNodes => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Ended];
 
     /// <summary>A fuse for one node, or now and then for all.</summary>
     public override Episode PlanEpisode(Chance chance) => chance.Random.Next(AllOneIn) == 0

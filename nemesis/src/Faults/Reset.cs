@@ -1,5 +1,8 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -9,6 +12,13 @@ public sealed record Reset : LinkFault
     public override string Name => "reset";
 
     public override string Summary => "Every connection between a node and the others is reset.";
+
+    public override Obstacle? ObstacleOn(MachineAbilities machine) =>
+        machine.ResetObstacle is { } reason ? new Obstacle(reason, "use another kernel, or --driver process") : null;
+
+    public override bool IsSporadic => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Reset];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, TimeSpan.Zero);
 

@@ -1,9 +1,11 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>SIGTERM, as an operator restarts a node.</summary>
+/// <summary>SIGTERM, as an operator restarts a node. To a node without a handler for it, this is the same as a kill.</summary>
 public sealed record Restart : NodeFault
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
@@ -13,6 +15,8 @@ public sealed record Restart : NodeFault
     public override string Summary => "A node is asked to end (SIGTERM) and started again.";
 
     public override bool StopsNodes => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Terminated];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(0.2, 1), RestartTime);
 

@@ -1,8 +1,11 @@
+using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -34,12 +37,16 @@ public sealed record RogueClient : NodeFault
 
     public override string Summary => "Somebody sends the Redis port half commands, giant lengths, HTTP, and hangs up.";
 
+    public override ImmutableArray<Witness> Witnesses() =>
+        [EffectWitness.Of(Effect.RequestsTaken, "the node took none of the requests")];
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, TimeSpan.Zero);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         var abuses = Array.FindAll(Abuses, abuse => abuse.Command is null || !scene.AvoidedCommands.Contains(abuse.Command));
         var sent = await Task.WhenAll(abuses.Select(abuse => AbuseAsync(scene.Node(node).Redis, abuse.Bytes, scene.Time, cancellationToken)));
+        EffectWitness.Record(scene, this, node, Effect.RequestsTaken, sent.Count(wasTaken => wasTaken));
         var unsent = abuses.Where((_, number) => !sent[number]).Select(abuse => abuse.Name).ToList();
         return unsent.Count == 0 ? null : $"{node} did not take {string.Join(", ", unsent)}";
     }

@@ -1,8 +1,11 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -19,6 +22,8 @@ public sealed record RollbackSidecar : NodeFault
 
     public override string? After => RolloutAction.EnableStorageEnvelope;
 
+    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Misstarted(StartReason.OlderSidecar)];
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(0.2, 1), RebuildTime);
 
     public override Episode? PlanBehindStep(Chance chance) => Episode.Of(this with { Targets = [chance.Follower()] }, chance.Seconds(0.1, 0.4), FollowerRebuildTime);
@@ -26,7 +31,7 @@ public sealed record RollbackSidecar : NodeFault
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         var victim = scene.Node(node);
-        await scene.Sidecars.SettleAsync(victim, cancellationToken);
+        await SettledSidecars.WaitForOlderAsync(scene, victim, cancellationToken);
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         var original = await victim.ReadSidecarAsync(cancellationToken);
         if (original is null || scene.Sidecars.Older(node) is not { } older)

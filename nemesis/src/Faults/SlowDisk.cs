@@ -1,9 +1,12 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Disks;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -16,6 +19,7 @@ public sealed record SlowDisk : DiskFault
     private const double Most = 10;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
     private Repetitions? _stalls;
+    private int _stalled;
 
     public override string Name => "slow-disk";
 
@@ -29,12 +33,15 @@ public sealed record SlowDisk : DiskFault
         init => field = value is > 0 and <= Most ? value : throw new PlanException($"its seconds must be above 0 and at most {Most}.");
     }
 
+    public override ImmutableArray<Witness> Witnesses() =>
+        [EffectWitness.Of(Effect.DiskStalled, "the disk never stalled", WitnessMoment.Healed)];
+
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [chance.AnyNode()], Seconds = chance.Seconds(0.05, 1).TotalSeconds }, chance.Seconds(2, 5));
 
     protected override Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
-        (_stalls ??= new Repetitions()).Begin(node, _ => scene.Node(node).StallDiskAsync(TimeSpan.FromSeconds(Seconds), CancellationToken.None), Pause, scene.Time);
+        (_stalls ??= new Repetitions()).Begin(node, _ => StallAsync(scene, node), Pause, scene.Time);
         return Task.FromResult<string?>(string.Create(CultureInfo.InvariantCulture, $"{Seconds:0.###} s at a time"));
     }
 
@@ -42,6 +49,16 @@ public sealed record SlowDisk : DiskFault
     {
         if (_stalls is not null)
             await _stalls.EndAsync(node);
+        EffectWitness.Record(scene, this, node, Effect.DiskStalled, _stalled);
         return null;
+    }
+
+    /// <summary>A stall counts if it took at least half of its time.</summary>
+    private async Task StallAsync(FaultScene scene, string node)
+    {
+        var (start, duration) = (scene.Time.GetTimestamp(), TimeSpan.FromSeconds(Seconds));
+        await scene.Node(node).StallDiskAsync(duration, CancellationToken.None);
+        if (scene.Time.GetElapsedTime(start) > duration / 2)
+            Interlocked.Increment(ref _stalled);
     }
 }

@@ -1,8 +1,10 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -19,6 +21,10 @@ public sealed record SlowLink : LinkFault
 
     public override Obstacle? ObstacleOn(MachineAbilities machine) =>
         machine.Delays ? null : new Obstacle("the kernel has no netem, so packets cannot be made late", "modprobe sch_netem on the Engine's machine, or --driver process");
+
+    public override bool IsSporadic => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Delayed];
 
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [chance.AnyNode()], Delay = chance.Seconds(0.03, 0.15) }, chance.Seconds(1.5, 2.5));

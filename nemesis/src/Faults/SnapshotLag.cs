@@ -1,8 +1,10 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -22,7 +24,7 @@ public sealed record SnapshotLag : PartitionFault
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>How long a snapshot may take to be written, and another time to arrive.</summary>
-    private static readonly TimeSpan SnapshotLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan SnapshotLimit = TimeSpan.FromSeconds(10);
 
     public override string Name => "snapshot-lag";
 
@@ -30,13 +32,19 @@ public sealed record SnapshotLag : PartitionFault
 
     public override bool InEveryPlan => true;
 
+    public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Cut, RaftWitness.SnapshotInstalled];
+
+    public override bool IsSporadic => false;
+
     public override Episode PlanEpisode(Chance chance) =>
         new([new EpisodePart(this with { Targets = [FaultTarget.Follower(1)] }, TimeSpan.Zero, chance.Seconds(4, 5)) { Entries = Compacted }], TimeSpan.FromSeconds(1));
 
     public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         var behind = scene.Node(Nodes[0]);
-        var logged = (await PositionAsync(scene, behind, cancellationToken))?.Logged;
+        var position = await Repeat.UntilAsync(
+            stop => PositionAsync(scene, behind, stop), answer => answer is not null, Pause, SnapshotLimit, scene.Time, cancellationToken);
+        var logged = position?.Logged;
         var needed = logged + Held + 1;
         var isCompacted = logged is not null && await WaitAsync(async stop => await LeadersAsync(scene, stop) >= needed);
         foreach (var (inside, outside) in scene.Border(Nodes))

@@ -1,6 +1,10 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Disks;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -20,6 +24,13 @@ public sealed record TornWrite : NodeFault
 
     public override bool ForgesFiles => true;
 
+    public override ImmutableArray<Witness> Witnesses() =>
+    [
+        ProcessWitness.Ended,
+        EffectWitness.Of(Effect.FilesChanged, "its log was not changed"),
+        ProcessWitness.Started(StartReason.Restart, WitnessMoment.Healed),
+    ];
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(1.5, 3), RestartTime);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
@@ -27,9 +38,15 @@ public sealed record TornWrite : NodeFault
         var victim = scene.Node(node);
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         if (TornRecord.Append(await victim.CaptureAsync($"{Name}-{scene.Time.GetTimestamp()}", cancellationToken)) is { } torn)
+        {
             await victim.RestoreAsync(torn, cancellationToken);
+            EffectWitness.Record(scene, this, node, Effect.FilesChanged);
+        }
         else
+        {
             scene.Keeper.NothingToTamper(victim, Name, "its log has no whole entry at its end");
+        }
+
         return null;
     }
 }

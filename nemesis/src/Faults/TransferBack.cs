@@ -1,6 +1,8 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -12,6 +14,10 @@ public sealed record TransferBack : NodeFault
     public override string Summary => "The leader hands over to the next node, and gets it back: it leads twice.";
 
     public override bool TransfersLeadership => true;
+
+    public override bool IsSporadic => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [RaftWitness.HandedOver, RaftWitness.LeadsAgain];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, chance.Seconds(0.2, 0.6), TimeSpan.FromSeconds(0.3));
 

@@ -1,6 +1,9 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -15,13 +18,19 @@ public sealed record TransferLeader : NodeFault
 
     public override bool TransfersLeadership => true;
 
+    public override bool IsSporadic => true;
+
+    public override ImmutableArray<Witness> Witnesses() =>
+        [EffectWitness.Of(Effect.TransferAcknowledged, "the transfer was not acknowledged"), RaftWitness.HandedOver];
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, TimeSpan.Zero);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         try
         {
-            await scene.Control.TransferLeadershipAsync(scene.Node(node), Limit, cancellationToken);
+            await scene.Control.TransferLeadershipAsync(scene.Node(node), scene.Profile.ScaleTimeout(Limit), cancellationToken);
+            EffectWitness.Record(scene, this, node, Effect.TransferAcknowledged);
             return null;
         }
         catch (GrpcException exception)

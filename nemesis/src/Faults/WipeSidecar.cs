@@ -1,7 +1,10 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
@@ -18,6 +21,8 @@ public sealed record WipeSidecar : NodeFault
 
     public override string? After => RolloutAction.Bootstrap;
 
+    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Misstarted(StartReason.WipedSidecar)];
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(0.2, 1), RebuildTime);
 
     public override Episode? PlanBehindStep(Chance chance) => Episode.Of(this with { Targets = [chance.Follower()] }, chance.Seconds(0.1, 0.4), FollowerRebuildTime);
@@ -25,7 +30,7 @@ public sealed record WipeSidecar : NodeFault
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         var victim = scene.Node(node);
-        var isSettled = await scene.Sidecars.SettleFirstAsync(victim, cancellationToken);
+        var isSettled = await SettledSidecars.WaitForFirstAsync(scene, victim, cancellationToken);
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         if (!isSettled || await victim.ReadSidecarAsync(cancellationToken) is not { } original)
         {

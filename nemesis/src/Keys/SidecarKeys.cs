@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
@@ -15,5 +16,9 @@ internal static class SidecarKeys
             : null;
 
     /// <summary>Whether no key of it opens under a KEK.</summary>
-    public static bool IsForeignTo(this Sidecar sidecar, ReadOnlyMemory<byte> kek) => sidecar.Keys.Values.All(key => KeyWrap.Unwrap(kek.Span, key.Wrapped.Span) is null);
+    public static bool IsForeignTo(this Sidecar sidecar, ReadOnlyMemory<byte> kek) => sidecar.OpenedBy(kek).IsEmpty;
+
+    /// <summary>The ids of its keys that a KEK opens.</summary>
+    public static ImmutableArray<uint> OpenedBy(this Sidecar sidecar, ReadOnlyMemory<byte> kek) =>
+        [.. sidecar.Keys.Where(key => KeyWrap.Unwrap(kek.Span, key.Value.Wrapped.Span) is not null).Select(key => key.Key)];
 }

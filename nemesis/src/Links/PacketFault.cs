@@ -17,7 +17,10 @@ public abstract record PacketFault : LinkFault
         init => field = value is > 0 and < 1 ? value : throw new PlanException("its share must be above 0 and below 1.");
     }
 
-    public sealed override Obstacle? ObstacleOn(MachineAbilities machine) => machine.Packets ? null : new Obstacle("streams have no packets", "it needs --driver docker");
+    public sealed override Obstacle? ObstacleOn(MachineAbilities machine) =>
+        machine.Packets ? ObstacleToPackets(machine) : new Obstacle("streams have no packets", "it needs --driver docker");
+
+    public sealed override bool IsSporadic => true;
 
     /// <summary>From what a bad line loses to what TCP can hardly live with.</summary>
     public sealed override Episode PlanEpisode(Chance chance) =>
@@ -33,6 +36,9 @@ public abstract record PacketFault : LinkFault
 
         return string.Create(CultureInfo.InvariantCulture, $"{Share * 100:0.#} % of the packets");
     }
+
+    /// <summary>Why it cannot be done on a machine that has packets; null if it can.</summary>
+    private protected virtual Obstacle? ObstacleToPackets(MachineAbilities machine) => null;
 
     /// <summary>Does it to one directed link.</summary>
     protected abstract Task HurtAsync(INetwork network, string from, string to, CancellationToken cancellationToken);

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Links;
 
@@ -9,6 +11,12 @@ public abstract record PartitionFault : LinkFault
 
     /// <summary>Which bytes are lost, as the nodes see them; null for both ways.</summary>
     protected virtual LinkDirection? Lost => null;
+
+    public override bool IsSporadic => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Cut];
+
+    public override bool DisablesNodes => true;
 
     public sealed override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
@@ -19,6 +21,9 @@ public abstract record FlaglessFault : NodeFault
 
     /// <summary>What is left out, without dashes.</summary>
     protected abstract ImmutableArray<string> Without { get; }
+
+    public override ImmutableArray<Witness> Witnesses() =>
+        [ProcessWitness.Ended, ProcessWitness.Started(StartReason.Restart, WitnessMoment.Injected)];
 
     protected sealed override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {

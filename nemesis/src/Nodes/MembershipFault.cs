@@ -1,4 +1,7 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
@@ -16,6 +19,13 @@ public abstract record MembershipFault : NodeFault
     public override string Group => "membership";
 
     public sealed override bool WipesNodes => true;
+
+    public override ImmutableArray<Witness> Witnesses() =>
+    [
+        ProcessWitness.EndedMeanwhile,
+        ProcessWitness.Started(StartReason.Newcomer, WitnessMoment.Healed),
+        RaftWitness.Rejoined,
+    ];
 
     /// <summary>Removes the node, wipes it and adds it anew. Returns what is worth telling, or null.</summary>
     protected async Task<string?> ReplaceAsync(FaultScene scene, string node, bool asLearner, CancellationToken cancellationToken)

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
@@ -30,12 +31,14 @@ public abstract record MisstartFault : NodeFault
     /// <summary>One of <see cref="Checker.Evidence.StartReason"/>.</summary>
     protected abstract string Reason { get; }
 
+    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Misstarted(Reason)];
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()], Way = chance.Random.Pick(Ways) }, TimeSpan.Zero, RebuildTime);
 
     protected sealed override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         var victim = scene.Node(node);
-        var isSettled = await scene.Sidecars.SettleFirstAsync(victim, cancellationToken);
+        var isSettled = await SettledSidecars.WaitForFirstAsync(scene, victim, cancellationToken);
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         if (!isSettled || !await MustRefuseAsync(scene, victim, cancellationToken))
         {

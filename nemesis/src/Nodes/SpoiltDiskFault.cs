@@ -1,7 +1,9 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
@@ -15,6 +17,9 @@ public abstract record SpoiltDiskFault : MembershipFault
 
     /// <summary>A sound node need not survive it.</summary>
     public sealed override bool OnlyByName => true;
+
+    public override ImmutableArray<Witness> Witnesses() =>
+        [ProcessWitness.EndedMeanwhile, ProcessWitness.Started(StartReason.SpoiltDisk, WitnessMoment.Healed)];
 
     /// <summary>Gives the stopped node other files and starts it. Returns what is worth telling.</summary>
     protected async Task<string> StartWithAsync(FaultScene scene, INode node, DiskImage image, string what, CancellationToken cancellationToken)

@@ -26,7 +26,7 @@ public sealed class CompactionThenRestart : Scenario
 
     public override void Write(Script script)
     {
-        script.RollOut().Grow(200);
+        script.RollOut().Grow(200).WaitForSnapshot();
         foreach (var node in script.Everyone)
             script.Do(new Kill(), 0, node).Grow(100);
     }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -20,8 +21,8 @@ public sealed class DuplicateForward : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A write that was forwarded takes effect once at most: no replaced value comes back.", ["linearizable", "durable"]),
-        new("What went wrong between nodes is told with a code.", [ErrorCodeChecker.Title]),
+        new("A write that was forwarded takes effect once at most: no replaced value comes back.", ["linearizable", "durable"]) { Needs = PlanCoverage.Forwarding },
+        new("What went wrong between nodes is told with a code.", [ErrorCodeChecker.Title]) { Needs = PlanCoverage.Forwarding },
     ];
 
     public override void Write(Script script)

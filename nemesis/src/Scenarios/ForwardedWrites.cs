@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -14,6 +16,11 @@ public sealed class ForwardedWrites : Scenario
     public override string Summary => "After the raft cutover every request goes through a follower.";
 
     public override ImmutableArray<string> Ids => ["D-45", "D-48", "D-182"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("A forwarded write is sealed like any other.", ["envelopes", "canary-scan"]) { Needs = PlanCoverage.Forwarding },
+    ];
 
     public override void Write(Script script)
     {

@@ -31,7 +31,8 @@ public sealed class LeaderLeftAlone : Scenario
         for (var round = 0; round < 2; round++)
         {
             var late = script.Grow(40).Begin(new Kill(), FaultTarget.Follower(2));
-            script.Do(new Kill(), 0.8, FaultTarget.Follower(1)).Elect().Grow(20).End(late);
+            var first = script.Begin(new Kill(), FaultTarget.Follower(1));
+            script.WaitForStepDown().End(first, 0.3).Elect().Grow(20).End(late);
         }
     }
 }

@@ -21,8 +21,8 @@ internal static class MissedStep
     {
         var late = script.Begin(new SlowLink { Delay = Delay }, FaultTarget.Follower(1));
         script.RollOut(action);
-        var cut = script.Begin(new PartitionHalves(), FaultTarget.SameAs(late));
-        return script.Grow(Compacted).Do(new Reset(), 0, FaultTarget.SameAs(late)).End(late).End(cut).Grow(60).Do(new Kill(), 0, FaultTarget.SameAs(late));
+        var cut = script.Begin(new SnapshotLag(), FaultTarget.SameAs(late));
+        return script.Grow(Compacted).End(cut).End(late).Grow(60).Do(new Kill(), 0, FaultTarget.SameAs(late));
     }
 
     /// <summary>Nodes that compact their logs soon.</summary>

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The data keys stay, and only what protects them changes. A node that knows one KEK only is not blamed for it: then nothing of this is done.</summary>
+/// <summary>The data keys stay, and only what protects them changes. It is unsupported on a node that knows one KEK only.</summary>
 public sealed class RewrapKek : Scenario
 {
     public override string Name => "rewrap-kek";

@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Text;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
@@ -29,6 +30,27 @@ public class DiskDamageTests
             Assert.That(flipped, Is.EqualTo(2));
             Assert.That(Enumerable.Range(0, store.Length).Where(at => store[at] != after[at]), Is.EqualTo(new[] { Clear.Length + Ciphertext, (2 * Clear.Length) + Sealed.Length + Ciphertext }));
             Assert.That(Read(damaged.Files[1]), Is.EqualTo(store));
+        });
+    }
+
+    [Test]
+    public void In_a_pebble_log_the_tag_is_damaged_and_the_checksum_still_fits([Values(DamageKind.Flipped, DamageKind.Zeroed)] DamageKind kind)
+    {
+        byte[] key = [.. "key"u8, .. Enumerable.Repeat((byte)0xFE, 8)];
+        byte[] value = [.. Sealed, .. Enumerable.Range(1, 16).Select(part => (byte)part)];
+        byte[] batch = [1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 1, (byte)key.Length, .. key, (byte)value.Length, .. value];
+        byte[] typed = [1, .. batch];
+        var crc = ~typed.Aggregate(uint.MaxValue, BitOperations.Crc32C);
+        byte[] log = [.. BitConverter.GetBytes(BitOperations.RotateRight(crc, 15) + 0xA282EAD8), (byte)batch.Length, 0, .. typed];
+
+        var (damaged, places) = DiskDamage.Do(new DiskImage("n1", "x", [File("data/n1/fsm.db/000002.log", log)]), Place.Store, kind);
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(places, Is.EqualTo(1));
+            Assert.That(Read(damaged.Files[0])[4..^16], Is.EqualTo(log[4..^16]));
+            Assert.That(Read(damaged.Files[0])[^16..], Is.Not.EqualTo(log[^16..]));
+            Assert.That(PebbleEnvelopes.TagOffsets(damaged.Files[0]), Has.Count.EqualTo(1), "the row is still read");
         });
     }
 

@@ -7,6 +7,9 @@ namespace Elastickv.Jepsen.Harness.Plans.Expectations;
 /// <param name="Checkers">The names of the checkers that can refute it.</param>
 public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
 {
+    /// <summary>The name of something without which it is not reached, if a known issue avoids it; null for nothing.</summary>
+    public string? Needs { get; init; }
+
     /// <summary>What a sound node does whatever happens to it. A scenario's own expectations stand before these, and a checker speaks for the first that names it.</summary>
     public static ImmutableArray<Expectation> Always { get; } =
     [

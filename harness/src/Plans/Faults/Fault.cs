@@ -41,6 +41,12 @@ public abstract record Fault
     /// <summary>Whether it ends a node's process and starts it again.</summary>
     public virtual bool RestartsNodes => StopsNodes || WipesNodes;
 
+    /// <summary>Whether it keeps its nodes from taking part in the group while it lasts.</summary>
+    public virtual bool DisablesNodes => StopsNodes || RestartsNodes;
+
+    /// <summary>Whether its effect depends on timing, so that one witnessed injection stands for all of a plan.</summary>
+    public virtual bool IsSporadic => false;
+
     /// <summary>Whether it asks a leader to transfer its leadership.</summary>
     public virtual bool TransfersLeadership => false;
 
@@ -86,6 +92,9 @@ public abstract record Fault
     /// has wherever there is room.
     /// </summary>
     public virtual Episode? PlanBehindStep(Chance chance) => null;
+
+    /// <summary>What must be observed for it to count as tested: all of these. A fault without any never counts.</summary>
+    public virtual ImmutableArray<Witness> Witnesses() => [];
 
     /// <summary>Does the harm. Returns what is worth telling, or null.</summary>
     public abstract Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken);

@@ -9,4 +9,7 @@ public interface IClientGate
     void Hold(ImmutableArray<string> nodes);
 
     void Release(ImmutableArray<string> nodes);
+
+    /// <summary>How often a client of a node has had to wait so far.</summary>
+    long TimesHeld(string node) => 0;
 }

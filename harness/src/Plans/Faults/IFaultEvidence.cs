@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 
@@ -17,4 +18,12 @@ public interface IFaultEvidence
     /// <param name="logged">The last entry of its log before.</param>
     /// <param name="snapshot">The last entry that its snapshot covers now.</param>
     void SnapshotInstalled(INode node, ulong logged, ulong snapshot);
+
+    /// <summary>Records a measurement for a witness. The default records nothing, so the fault does not count.</summary>
+    /// <param name="fault">The name of the fault.</param>
+    /// <param name="node">The node that was measured.</param>
+    /// <param name="measurement">What was measured.</param>
+    void Observed(string fault, INode node, EventData measurement)
+    {
+    }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 
 namespace Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -42,12 +43,14 @@ public abstract class Scenario
             throw new PlanException($"the scenario {Name} tests encryption: choose another one, or run with encryption.");
         var script = new Script(settings.Nodes, seed) { SkipsRollout = settings.Unencrypted };
         Write(script);
+        var always = Expectation.Always.RemoveAll(
+            expectation => settings.Unencrypted && expectation.Checkers is [RolloutChecker.Title]);
         var plan = new Plan
         {
             Version = Plan.CurrentVersion,
             Seed = seed,
             Settings = settings with { Faults = script.Faults },
-            Scenario = new ScenarioCard(Name, Ids, [.. Expects, .. Expectation.Always]),
+            Scenario = new ScenarioCard(Name, Ids, [.. Expects, .. always]),
             Steps = script.Steps,
         };
         PlanValidator.Validate(plan, $"scenario {Name}");

@@ -1,28 +1,74 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>Whether the nodes did what a scenario expects of them.</summary>
-/// <param name="Expectation">What a sound node does.</param>
-/// <param name="Verdict">Invalid: it was refuted.</param>
+/// <param name="Expectation">What a correct node does.</param>
+/// <param name="Verdict">The worst answer of its checkers. <see cref="Status"/> also says whether it was tested.</param>
 /// <param name="Refuters">The checkers that did not answer valid.</param>
 public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict, ImmutableArray<string> Refuters)
 {
-    /// <summary>One for each expectation, in their order. A checker speaks for the first that names it.</summary>
+    /// <summary>What it depends on and the run did not test.</summary>
+    public ImmutableArray<Untested> NotTested { get; init; } = [];
+
+    public ExpectationStatus Status =>
+        Verdict == Verdict.Invalid ? ExpectationStatus.Violated
+        : NotTested.Any(untested => untested.Reason is UntestedReason.Unsupported or UntestedReason.Unavailable) ? ExpectationStatus.Unsupported
+        : Verdict == Verdict.Unknown || !NotTested.IsEmpty ? ExpectationStatus.NotReached
+        : ExpectationStatus.Held;
+
+    /// <summary>The status as reports spell it.</summary>
+    public string StatusName => Status switch
+    {
+        ExpectationStatus.Held => "held",
+        ExpectationStatus.Violated => "violated",
+        ExpectationStatus.Unsupported => "unsupported",
+        _ => "not reached",
+    };
+
+    /// <summary>The checkers that refuted it, or else what was not tested or could not be checked.</summary>
+    public ImmutableArray<string> Reasons => Verdict == Verdict.Invalid || NotTested.IsEmpty
+        ? Refuters
+        : [.. NotTested.Select(untested => untested.Name).Distinct(StringComparer.Ordinal)];
+
+    /// <summary>
+    /// One for each expectation, in their order. A checker speaks for the first that names it. A scenario's own
+    /// expectations also depend on all of its faults, steps and waits.
+    /// </summary>
     public static ImmutableArray<ExpectationOutcome> Of(ScenarioCard scenario, RunVerdict verdict)
     {
         var waiting = verdict.Results.ToList();
+        var ofPlan = waiting.Where(result => result.Checker is CoverageChecker.Title or RolloutChecker.Title).SelectMany(Gaps).ToList();
         var outcomes = ImmutableArray.CreateBuilder<ExpectationOutcome>();
         foreach (var expectation in scenario.Expectations)
         {
             var speakers = waiting.FindAll(result => expectation.Checkers.Contains(result.Checker));
             waiting.RemoveAll(speakers.Contains);
-            if (speakers.Count > 0)
-                outcomes.Add(new ExpectationOutcome(expectation, speakers.Max(result => result.Verdict), [.. speakers.Where(result => result.Verdict != Verdict.Valid).Select(result => result.Checker)]));
+            if (speakers.Count == 0)
+                continue;
+            var isOwn = Expectation.Always.All(always => always.Text != expectation.Text);
+            var gaps = speakers.SelectMany(Gaps)
+                .Concat(isOwn ? ofPlan : [])
+                .Concat(verdict.NotTested.Where(untested => untested.Name == expectation.Needs));
+            var refuters = speakers.Where(result => result.Verdict != Verdict.Valid).Select(result => result.Checker);
+            outcomes.Add(new ExpectationOutcome(expectation, speakers.Max(result => result.Verdict), [.. refuters])
+            {
+                NotTested = [.. gaps.Distinct()],
+            });
         }
 
         return outcomes.ToImmutable();
     }
+
+    /// <summary>The coverage checker lists all that is avoided; only a fault that was planned leaves a gap.</summary>
+    private static IEnumerable<Untested> Gaps(CheckResult result) => result.NotTested.Where(untested => untested.Reason switch
+    {
+        UntestedReason.NotApplicable => false,
+        UntestedReason.Avoided when result.Checker == CoverageChecker.Title =>
+            result.Looked.ContainsKey(CoverageChecker.AvoidedCount(untested.Name)),
+        _ => true,
+    });
 }

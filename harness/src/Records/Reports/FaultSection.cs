@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
@@ -27,8 +28,9 @@ internal static class FaultSection
 
     /// <summary>What the plan wanted and this cluster's links do not allow, or what met nothing to hurt, by kind.</summary>
     private static IEnumerable<string> NotDone(ImmutableArray<RunEvent> timeline) => timeline
-        .Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.FaultUnavailable or RunNote.FaultWithoutEffect, Detail: not null })
-        .GroupBy(happened => happened.Detail![(happened.Detail!.IndexOf(' ') + 1)..], StringComparer.Ordinal)
+        .Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.FaultUnavailable or RunNote.FaultWithoutEffect })
+        .Select(happened => happened.Data).OfType<FaultSkipped>()
+        .GroupBy(skipped => $"{skipped.Fault}: {skipped.Reason}", StringComparer.Ordinal)
         .Select(group => $"not done, {group.Count()} times: {group.Key}");
 
     private static IEnumerable<string> Lines(ImmutableArray<RunEvent> timeline, List<RunEvent> begins)
@@ -43,11 +45,20 @@ internal static class FaultSection
     private static string End(ImmutableArray<RunEvent> timeline, RunEvent begin) =>
         EndOf(timeline, begin) is { } end ? EventText.Time(end) : "not ended";
 
-    /// <summary>What was told at its end: how much a partition dropped, or a node that does not run.</summary>
-    private static string Outcome(ImmutableArray<RunEvent> timeline, RunEvent begin) =>
-        EndOf(timeline, begin)?.Detail?.Split(": ", 2) is [_, var outcome] ? outcome : "";
+    /// <summary>What its witnesses saw, and how healing went.</summary>
+    private static string Outcome(ImmutableArray<RunEvent> timeline, RunEvent begin)
+    {
+        var step = (begin.Data as FaultBegan)?.Step;
+        var witnessed = timeline.Where(happened => happened.Kind == FaultWitnessed.Kind)
+            .Select(happened => happened.Data).OfType<FaultWitnessed>().FirstOrDefault(result => result.Step == step);
+        var evidence = witnessed is null or { Outcome: FaultOutcome.Witnessed } ? witnessed?.Evidence : $"not witnessed: {witnessed.Evidence}";
+        var note = (EndOf(timeline, begin)?.Data as FaultEnded)?.Note;
+        return string.Join("; ", new[] { evidence, note }.OfType<string>());
+    }
 
-    /// <summary>The details of a fault's begin and end both start with the id that it has in the plan.</summary>
-    private static RunEvent? EndOf(ImmutableArray<RunEvent> timeline, RunEvent begin) => timeline.FirstOrDefault(happened =>
-        happened.Kind == RunEventKind.FaultEnd && happened.Time >= begin.Time && happened.Detail?.Split(':')[0] == begin.Detail);
+    /// <summary>The event with which a fault was healed; null if it was not.</summary>
+    internal static RunEvent? EndOf(ImmutableArray<RunEvent> timeline, RunEvent begin) => timeline.FirstOrDefault(happened =>
+        happened.Kind == RunEventKind.FaultEnd
+        && happened.Time >= begin.Time
+        && (happened.Data as FaultEnded)?.Step == (begin.Data as FaultBegan)?.Step);
 }

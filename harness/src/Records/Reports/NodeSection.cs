@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
@@ -14,7 +15,8 @@ internal static class NodeSection
 
     private static bool IsTelling(RunEvent happened) => happened.Kind switch
     {
-        RunEventKind.NodeStart => happened.Detail != StartOutcome.Ready || happened.Name is not (StartReason.First or StartReason.Restart),
+        RunEventKind.NodeStart => happened.Data is not NodeStarted { Result: StartResult.Ready }
+            || happened.Name is not (StartReason.First or StartReason.Restart),
         RunEventKind.NodeExit => true,
         RunEventKind.Note => happened.Name == RunNote.NotCaughtUp || happened.Name.Contains("sidecar", StringComparison.Ordinal),
         _ => false,

@@ -12,13 +12,9 @@ public static class ScenarioSection
             yield break;
         yield return $"{scenario.Name} ({string.Join(", ", scenario.Ids)})";
         foreach (var outcome in ExpectationOutcome.Of(scenario, verdict))
-            yield return $"{Word(outcome.Verdict),-7} {outcome.Expectation.Text}{(outcome.Refuters.IsEmpty ? "" : $" ({string.Join(", ", outcome.Refuters)})")}";
+        {
+            var reasons = outcome.Reasons.IsEmpty ? "" : $" ({string.Join(", ", outcome.Reasons)})";
+            yield return $"{outcome.StatusName,-11} {outcome.Expectation.Text}{reasons}";
+        }
     }
-
-    private static string Word(Verdict verdict) => verdict switch
-    {
-        Verdict.Valid => "held",
-        Verdict.Invalid => "FAILED",
-        _ => "unclear",
-    };
 }

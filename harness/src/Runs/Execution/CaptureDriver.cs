@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans.Steps;
@@ -62,7 +63,7 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
             var image = await node.CaptureAsync(label, givenUp);
             timeline.Record(RunEventKind.Capture, label, [node.Id], CaptureText.Of(image));
             foreach (var unseen in image.Unseen)
-                timeline.Record(RunEventKind.Note, RunNote.CaptureIncomplete, [node.Id], $"{label}: {unseen}");
+                timeline.RecordData(RunEventKind.Note, RunNote.CaptureIncomplete, [node.Id], new CaptureMissed(label, unseen));
         }
         catch (OperationCanceledException) when (givenUp.IsCancellationRequested)
         {
@@ -74,7 +75,9 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
         }
     }
 
-    private void Skip(string label, ImmutableArray<string> nodes, string reason) => timeline.Record(RunEventKind.Note, RunNote.CaptureSkipped, nodes, $"{label}: {reason}");
+    private void Skip(string label, ImmutableArray<string> nodes, string reason) =>
+        timeline.RecordData(RunEventKind.Note, RunNote.CaptureSkipped, nodes, new CaptureMissed(label, reason));
 
-    private void GiveUp(string label, INode node, string reason) => timeline.Record(RunEventKind.Note, RunNote.CaptureGivenUp, [node.Id], $"{label}: {reason}");
+    private void GiveUp(string label, INode node, string reason) =>
+        timeline.RecordData(RunEventKind.Note, RunNote.CaptureGivenUp, [node.Id], new CaptureMissed(label, reason));
 }

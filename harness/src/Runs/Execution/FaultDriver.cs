@@ -10,16 +10,18 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>Begins and ends the faults of a plan, and puts both on record.</summary>
+/// <summary>Injects and heals the faults of a plan, and records both, and whether each fault counts as tested.</summary>
 public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 {
     private readonly ConcurrentDictionary<string, Fault> _begun = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, Fault> _active = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, WitnessCheck> _active = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, string> _avoided = new(StringComparer.Ordinal);
+    private readonly MissingNodes _missing = new();
     private int _busy;
 
     /// <summary>The faults that have begun and not ended, for people.</summary>
-    public IEnumerable<string> Active => _active.Values.Select(fault => $"{fault.Name} {string.Join(',', fault.Nodes)}").Order(StringComparer.Ordinal);
+    public IEnumerable<string> Active => _active.Values
+        .Select(check => check.Fault).Select(fault => $"{fault.Name} {string.Join(',', fault.Nodes)}").Order(StringComparer.Ordinal);
 
     internal FaultScene Scene { get; private set; } = scene;
 
@@ -33,6 +35,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     /// <summary>Begins a fault. Calls <paramref name="begun"/> once it is clear whom it hurts, right before the harm.</summary>
     public async Task BeginAsync(FaultBeginStep step, Action begun, CancellationToken cancellationToken)
     {
+        var missing = step.Fault.DisablesNodes ? await WhileBusyAsync(() => _missing.FindAsync(Scene, IsHeldDown, cancellationToken)) : [];
         var nodes = await Targets.ResolveAsync(step.Fault, cancellationToken);
         begun();
         if (nodes.IsEmpty)
@@ -52,10 +55,18 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
             return;
         }
 
-        _active[step.Id] = fault;
+        if (missing.FirstOrDefault(node => !nodes.Contains(node)) is { } absent)
+        {
+            var reason = $"{absent} is not back, and a second node is not taken down";
+            Skip(step, nodes, RunNote.FaultWithoutEffect, FaultOutcome.NotReached, reason);
+            return;
+        }
+
+        var check = _active[step.Id] = new WitnessCheck(Scene, fault, timeline);
         timeline.RecordData(RunEventKind.FaultBegin, fault.Name, nodes, new FaultBegan(step.Id));
         if (await WhileBusyAsync(() => fault.BeginAsync(Scene, cancellationToken)) is { } detail)
             timeline.Record(RunEventKind.Note, fault.Name, nodes, detail);
+        await check.ObserveAsync(WitnessMoment.Injected, cancellationToken);
     }
 
     /// <summary>Puts on record that a fault will not be done, though it was planned.</summary>
@@ -65,7 +76,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     public Task EndAsync(string id, CancellationToken cancellationToken) => EndAsync(id, cancellationToken, cancellationToken);
 
     /// <summary>The nodes that a fault hurts at this moment; empty if it has not begun, met nobody, or has ended.</summary>
-    public ImmutableArray<string> HurtNow(string id) => _active.TryGetValue(id, out var fault) ? fault.Nodes : [];
+    public ImmutableArray<string> HurtNow(string id) => _active.TryGetValue(id, out var check) ? check.Fault.Nodes : [];
 
     /// <summary>Records what a plan sets out to test, and keeps faults from sending what it avoids.</summary>
     internal void Announce(Plan plan)
@@ -75,6 +86,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         var planned = plan.Steps.OfType<FaultBeginStep>().Select(step => new PlannedFault(step.Id, step.Fault.Name)
         {
             IsNamed = plan.Settings.Names(step.Fault.Name),
+            IsSporadic = step.Fault.IsSporadic,
         });
         var began = new PlanBegan(plan.Scenario is not null, [.. planned], [.. PlanCoverage.ListAvoided(plan.Settings)]);
         timeline.RecordData(PlanBegan.Kind, "began", [], began);
@@ -92,11 +104,19 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     /// <param name="abandon">Gives up.</param>
     internal async Task EndAsync(string id, CancellationToken hurry, CancellationToken abandon)
     {
-        if (!_active.TryRemove(id, out var fault))
+        if (!_active.TryGetValue(id, out var check))
             return;
+        var fault = check.Fault;
+        await check.ObserveAsync(WitnessMoment.BeforeHealing, hurry);
+        _active.TryRemove(id, out _);
         var detail = await WhileBusyAsync(() => fault.EndAsync(Scene, abandon));
         timeline.RecordData(RunEventKind.FaultEnd, fault.Name, fault.Nodes, new FaultEnded(id, detail));
+        await check.ObserveAsync(WitnessMoment.Healed, hurry);
+        Record(fault.Name, fault.Nodes, check.Finish(id));
     }
+
+    private bool IsHeldDown(string node) =>
+        _active.Values.Any(check => check.Fault.DisablesNodes && check.Fault.Nodes.Contains(node));
 
     private void SkipForWantOfTarget(FaultBeginStep step)
     {

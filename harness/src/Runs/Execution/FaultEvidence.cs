@@ -1,5 +1,5 @@
-using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -11,13 +11,17 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 public sealed class FaultEvidence(Timeline timeline) : IFaultEvidence
 {
     public void Forbidden(INode node, string call, GrpcException? refusal) =>
-        timeline.Record(RunEventKind.ForbiddenCall, call, [node.Id], refusal switch
+        timeline.RecordData(RunEventKind.ForbiddenCall, call, [node.Id], refusal switch
         {
-            null => AdminAnswer.Accepted,
-            { Status: GrpcStatus.DeadlineExceeded or GrpcStatus.Unavailable } => $"{AdminAnswer.Silent}{refusal.Message}",
-            _ => $"{AdminAnswer.Refused}{refusal.Status}: {refusal.Message}",
+            null => new AdminReplied(AdminResult.Accepted),
+            { Status: GrpcStatus.DeadlineExceeded or GrpcStatus.Unavailable } =>
+                new AdminReplied(AdminResult.Silent) { Message = refusal.Message },
+            _ => new AdminReplied(AdminResult.Refused) { Status = $"{refusal.Status}", Message = refusal.Message },
         });
 
     public void SnapshotInstalled(INode node, ulong logged, ulong snapshot) =>
-        timeline.Record(RunEventKind.Note, RunNote.SnapshotInstalled, [node.Id], string.Create(CultureInfo.InvariantCulture, $"up to {snapshot}, over a log that ended with {logged}"));
+        timeline.RecordData(RunEventKind.Note, RunNote.SnapshotInstalled, [node.Id], new SnapshotInstalled(snapshot, logged));
+
+    public void Observed(string fault, INode node, EventData measurement) =>
+        timeline.RecordData(EffectObserved.Kind, fault, [node.Id], measurement);
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -17,9 +18,42 @@ public class ExpectationOutcomeTests
     public void The_worst_of_several_answers_counts() =>
         Assert.That(Of(("refusals", Verdict.Valid), ("live", Verdict.Unknown), ("coverage", Verdict.Unknown)), Is.EqualTo(new[] { "Starts. Valid ", "Lives. Unknown live", "Is seen. Unknown coverage" }));
 
+    [TestCase(UntestedReason.NotReached, Verdict.Valid, "not reached")]
+    [TestCase(UntestedReason.Unsupported, Verdict.Valid, "unsupported")]
+    [TestCase(UntestedReason.Unavailable, Verdict.Valid, "unsupported")]
+    [TestCase(UntestedReason.NotApplicable, Verdict.Valid, "held")]
+    [TestCase(UntestedReason.NotApplicable, Verdict.Unknown, "not reached")]
+    [TestCase(UntestedReason.NotReached, Verdict.Invalid, "violated")]
+    public void A_scenarios_own_expectation_depends_on_its_faults(UntestedReason reason, Verdict refusals, string expected)
+    {
+        var card = new ScenarioCard("s", [], [new("Starts.", ["refusals"]), .. Expectation.Always]);
+        var coverage = Result("coverage", Verdict.Valid) with { NotTested = [new Untested(reason, "kill", "so")] };
+
+        var outcomes = ExpectationOutcome.Of(card, new RunVerdict([Result("refusals", refusals), Result("live", Verdict.Valid), coverage]));
+
+        Assert.That(outcomes.Take(2).Select(outcome => outcome.StatusName), Is.EqualTo(new[] { expected, "held" }));
+    }
+
+    [TestCase("SCAN", null, false, ExpectationStatus.Held)]
+    [TestCase("kill", null, true, ExpectationStatus.NotReached)]
+    [TestCase("forwarding", "forwarding", false, ExpectationStatus.NotReached)]
+    public void What_is_avoided_matters_only_if_the_scenario_needs_it(string name, string? needs, bool wasPlanned, ExpectationStatus expected)
+    {
+        var card = new ScenarioCard("s", [], [new("Starts.", ["refusals"]) { Needs = needs }]);
+        var coverage = Result("coverage", Verdict.Valid) with { NotTested = [new Untested(UntestedReason.Avoided, name, "so")] };
+        if (wasPlanned)
+            coverage = coverage with { Looked = coverage.Looked.Add(CoverageChecker.AvoidedCount(name), 1) };
+
+        var outcomes = ExpectationOutcome.Of(card, new RunVerdict([Result("refusals", Verdict.Valid), coverage]));
+
+        Assert.That(outcomes.Single().Status, Is.EqualTo(expected));
+    }
+
+    private static CheckResult Result(string checker, Verdict verdict) => new(checker, verdict, [], ImmutableSortedDictionary<string, long>.Empty);
+
     private static IEnumerable<string> Of(params (string Checker, Verdict Verdict)[] answers)
     {
-        var results = answers.Select(answer => new CheckResult(answer.Checker, answer.Verdict, [], ImmutableSortedDictionary<string, long>.Empty));
+        var results = answers.Select(answer => Result(answer.Checker, answer.Verdict));
         return ExpectationOutcome.Of(Card, new RunVerdict([.. results])).Select(outcome => $"{outcome.Expectation.Text} {outcome.Verdict} {string.Join(',', outcome.Refuters)}");
     }
 }

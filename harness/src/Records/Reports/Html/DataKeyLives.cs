@@ -1,14 +1,14 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 /// <summary>Which data key sealed what, and when: keys come with the bootstrap and with rotations, and seal from the cutover of their purpose on.</summary>
-internal static partial class DataKeyLives
+internal static class DataKeyLives
 {
     public static IEnumerable<DataKeyLife> Of(ImmutableArray<RunEvent> timeline, RunVerdict verdict) =>
     [
@@ -21,12 +21,12 @@ internal static partial class DataKeyLives
         var cutover = TimeOf(timeline.FirstOrDefault(happened => happened.Kind == RunEventKind.Phase && happened.Name == sealing));
         var made = timeline
             .Where(happened => happened.Kind == RunEventKind.RolloutEnd && (happened.Name == RolloutAction.Bootstrap || happened.Name == rotation))
-            .Select(happened => (At: PageContent.Seconds(happened.Time), Key: KeyNumber().Matches(happened.Detail ?? "").FirstOrDefault(key => key.Groups["purpose"].Value is "" || key.Groups["purpose"].Value == purpose)))
+            .Select(happened => (At: PageContent.Seconds(happened.Time), Key: KeyOf(happened.Data as RolloutEnded, purpose)))
             .Where(key => key.Key is not null)
             .ToList();
         for (var i = 0; i < made.Count; i++)
         {
-            var (id, until) = (made[i].Key!.Groups["id"].Value, i + 1 < made.Count ? made[i + 1].At : (double?)null);
+            var (id, until) = (made[i].Key!.Value.ToString(CultureInfo.InvariantCulture), i + 1 < made.Count ? made[i + 1].At : (double?)null);
             var from = cutover is null || until <= cutover ? null : (double?)Math.Max(made[i].At, cutover.Value);
             yield return new DataKeyLife(purpose, id, made[i].At, from, until, Opened(verdict, string.Create(CultureInfo.InvariantCulture, $"opened-{sealedThings}-key-{id}")));
         }
@@ -36,6 +36,5 @@ internal static partial class DataKeyLives
 
     private static double? TimeOf(RunEvent? happened) => happened is null ? null : PageContent.Seconds(happened.Time);
 
-    [GeneratedRegex(@"((?<purpose>storage|raft) )?key (?<id>\d+)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
-    private static partial Regex KeyNumber();
+    private static uint? KeyOf(RolloutEnded? end, string purpose) => purpose == "storage" ? end?.StorageKey : end?.RaftKey;
 }

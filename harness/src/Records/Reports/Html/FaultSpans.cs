@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 
@@ -13,8 +14,8 @@ internal static class FaultSpans
         var faults = plan.Steps.OfType<FaultBeginStep>().ToDictionary(step => step.Id, step => step.Fault, StringComparer.Ordinal);
         foreach (var begin in timeline.Where(happened => happened.Kind == RunEventKind.FaultBegin))
         {
-            var end = timeline.FirstOrDefault(happened => happened.Kind == RunEventKind.FaultEnd && happened.Time >= begin.Time && happened.Detail?.Split(':')[0] == begin.Detail);
-            var stops = faults.GetValueOrDefault(begin.Detail ?? "")?.StopsNodes is true;
+            var end = FaultSection.EndOf(timeline, begin);
+            var stops = begin.Data is FaultBegan began && faults.GetValueOrDefault(began.Step)?.StopsNodes is true;
             foreach (var node in begin.Nodes)
                 yield return stops ? Stopped(timeline, begin, end, node) : Span(node, NodeSpanState.Hindered, begin, end, begin.Name);
         }
@@ -39,7 +40,7 @@ internal static class FaultSpans
         timeline.SkipWhile(happened => happened != after).Skip(1).FirstOrDefault(happened => happened.Kind == RunEventKind.NodeStart && happened.Nodes.Contains(node));
 
     private static bool IsHalt(RunEvent happened) =>
-        happened.Kind == RunEventKind.NodeExit || (happened.Kind == RunEventKind.NodeStart && happened.Detail?.StartsWith(StartOutcome.Refused, StringComparison.Ordinal) is true);
+        happened.Kind == RunEventKind.NodeExit || happened.Data is NodeStarted { Result: StartResult.Refused };
 
     private static NodeSpan Span(string node, string state, RunEvent begin, RunEvent? end, string text) =>
         new(node, state, PageContent.Seconds(begin.Time), end is null ? null : PageContent.Seconds(end.Time), text);

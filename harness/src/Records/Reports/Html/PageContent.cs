@@ -53,6 +53,11 @@ internal sealed record PageContent
 
     public required IEnumerable<PageChecker> Checkers { get; init; }
 
+    /// <summary>Empty for a random plan.</summary>
+    public required IEnumerable<PageStatement> Expectations { get; init; }
+
+    public required IEnumerable<PageStatement> NotTested { get; init; }
+
     public required IEnumerable<PageCause> Causes { get; init; }
 
     public required IEnumerable<PageFinding> Findings { get; init; }
@@ -78,6 +83,8 @@ internal sealed record PageContent
             Spans = [.. troubles, .. LeaderSpans.Of(run, troubles)],
             DataKeys = DataKeyLives.Of(run.Timeline, verdict),
             Checkers = verdict.Results.Select(PageChecker.Of),
+            Expectations = run.Plan.Scenario is { } scenario ? ExpectationOutcome.Of(scenario, verdict).Select(PageStatement.Of) : [],
+            NotTested = UntestedSection.InOrder(verdict).Select(PageStatement.Of),
             Causes = verdict.Causes.Select(cause => PageCause.Of(cause, [.. verdict.Results.SelectMany(result => result.Findings.Take(PageFinding.MostPerChecker))])),
             Findings = verdict.Results.SelectMany(result => result.Findings.Take(PageFinding.MostPerChecker).Select(finding => PageFinding.Of(result.Checker, finding, calls, places))),
         };

@@ -1,4 +1,5 @@
 import { app } from "./app.js";
+import { coverageSections } from "./coverage.js";
 import { element } from "./element.js";
 import { openFinding } from "./open.js";
 import { checkerTable } from "./run.js";
@@ -10,11 +11,11 @@ const ShownAtOnce = 12;
 export function findingList() {
   const { findings, checkers } = app.content;
   if (findings.length === 0)
-    return [element("section", { class: "group" }, element("h2", null, "Nothing was found")), checkerTable()];
+    return [element("section", { class: "group" }, element("h2", null, "Nothing was found")), ...coverageSections(), checkerTable()];
   const groups = Map.groupBy(findings.map((finding, number) => ({ finding, number })), ({ finding }) => `${finding.checker} ${finding.kind} ${finding.doubt}`);
   const inOrder = [...groups.values()].toSorted(([one], [other]) => isDoubt(one.finding) - isDoubt(other.finding));
   const cut = checkers.filter(checker => checker.found > findings.filter(finding => finding.checker === checker.name).length);
-  return [causeList(), ...inOrder.map(group), ...cut.map(checker => element("p", { class: "soft" }, `${checker.name}: all ${plural(checker.found, "finding")} stand in verdict.json`))];
+  return [causeList(), ...inOrder.map(group), ...cut.map(checker => element("p", { class: "soft" }, `${checker.name}: all ${plural(checker.found, "finding")} stand in verdict.json`)), ...coverageSections()];
 }
 
 /** What stands behind them all: that is what an engineer wants to know first. */

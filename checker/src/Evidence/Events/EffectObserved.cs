@@ -1,0 +1,22 @@
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>A measurement that a fault's witness needs. The event's name is the name of the fault.</summary>
+/// <param name="Effect">What was measured.</param>
+/// <param name="Count">How many times.</param>
+[EventType("effect-observed")]
+public sealed record EffectObserved(Effect Effect, long Count) : EventData
+{
+    public const string Kind = "fault-effect";
+
+    public override string Describe() => Effect switch
+    {
+        Effect.CallAnswered => $"admin calls answered: {Count}",
+        Effect.CallCutShort => $"admin calls given up before their reply: {Count}",
+        Effect.TransferAcknowledged => "the transfer was acknowledged",
+        Effect.RequestsTaken => $"malformed requests taken: {Count}",
+        Effect.ClientsHeld => $"clients held back: {Count}",
+        Effect.DiskStalled => $"disk stalls: {Count}",
+        Effect.FilesChanged => "its files were changed",
+        _ => "it was killed after its first snapshot",
+    };
+}

@@ -1,0 +1,87 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Runs;
+
+/// <summary>
+/// Compares the faults that a run planned with those that were witnessed. In a scenario every gap is inconclusive. In a
+/// random plan a gap is only listed, unless a fault that the user named, or every fault, was never witnessed.
+/// </summary>
+internal sealed class FaultCoverage
+{
+    /// <summary>The name under which expired waits are listed, and can be waived.</summary>
+    private const string Waits = "waits";
+
+    private readonly PlanBegan _plan;
+    private readonly ILookup<string, (PlannedFault Planned, FaultWitnessed Result)> _faults;
+    private readonly List<Finding> _findings = [];
+    private readonly List<Untested> _notTested = [];
+
+    public FaultCoverage(PlanBegan plan, RunRecord run)
+    {
+        _plan = plan;
+        var results = run.Timeline.Select(happened => happened.Data).OfType<FaultWitnessed>()
+            .ToLookup(result => result.Step, StringComparer.Ordinal);
+        _faults = plan.Faults.ToLookup(
+            fault => fault.Fault,
+            fault => (fault, results[fault.Step].LastOrDefault() ?? Unseen(fault)),
+            StringComparer.Ordinal);
+        foreach (var fault in _faults)
+            Add(fault.Key, [.. fault]);
+        foreach (var wait in run.Timeline.Select(happened => happened.Data).OfType<WaitExpired>().Take(1))
+            Add(new Untested(UntestedReason.NotReached, Waits, $"step {wait.Describe()}"), WaitExpired.Name, plan.IsScenario);
+        _notTested.AddRange(plan.Avoided.Select(avoided => new Untested(UntestedReason.Avoided, avoided.Name, avoided.Reason)));
+    }
+
+    public IReadOnlyList<Finding> Findings => _findings;
+
+    public IReadOnlyList<Untested> NotTested => _notTested;
+
+    public int Witnessed => _faults.Sum(fault => fault.Count(each => each.Result.Outcome == FaultOutcome.Witnessed));
+
+    /// <summary>How often each fault was left out because of a known issue.</summary>
+    public IEnumerable<KeyValuePair<string, int>> Avoided => _faults.SelectMany(fault => fault)
+        .Where(each => each.Result.Outcome == FaultOutcome.Avoided)
+        .CountBy(each => each.Planned.Fault, StringComparer.Ordinal);
+
+    private static FaultWitnessed Unseen(PlannedFault fault) =>
+        new(fault.Step, FaultOutcome.NotReached, "the plan ended before it");
+
+    private void Add(string name, List<(PlannedFault Planned, FaultWitnessed Result)> injections)
+    {
+        var planned = injections[0].Planned;
+        var byOutcome = injections.Select(each => each.Result).ToLookup(result => result.Outcome);
+        var isWitnessed = byOutcome.Contains(FaultOutcome.Witnessed);
+        var isRequired = _plan.IsScenario || (!isWitnessed && (planned.IsNamed || Witnessed == 0));
+        foreach (var results in byOutcome)
+        {
+            var why = $"{results.First().Evidence} ({results.Count()} of {injections.Count} planned)";
+            switch (results.Key)
+            {
+                case FaultOutcome.Witnessed when results.Select(result => result.Caveat).OfType<string>().FirstOrDefault() is { } caveat:
+                    _notTested.Add(new Untested(UntestedReason.NotApplicable, name, caveat));
+                    break;
+                case FaultOutcome.Avoided:
+                    _notTested.Add(new Untested(UntestedReason.Avoided, name, why));
+                    break;
+                case FaultOutcome.Unsupported:
+                    Add(new Untested(UntestedReason.Unsupported, name, why), "fault-unsupported", isRequired);
+                    break;
+                case FaultOutcome.Unavailable:
+                    Add(new Untested(UntestedReason.Unavailable, name, why), "fault-unavailable", isRequired);
+                    break;
+                case FaultOutcome.NotReached when !(isWitnessed && planned.IsSporadic):
+                    Add(new Untested(UntestedReason.NotReached, name, why), "fault-not-reached", isRequired);
+                    break;
+            }
+        }
+    }
+
+    private void Add(Untested untested, string kind, bool isRequired)
+    {
+        _notTested.Add(untested);
+        if (isRequired)
+            _findings.Add(new Finding(kind, $"Not tested: {untested.Name}: {untested.Why}.") { IsDoubt = true, Subject = untested.Name });
+    }
+}

@@ -1,0 +1,21 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.Reports;
+
+/// <summary>What the run did not test, and why.</summary>
+public static class UntestedSection
+{
+    public static IEnumerable<string> Lines(RunVerdict verdict) =>
+        InOrder(verdict).Select(untested => $"{Word(untested.Reason),-14} {untested.Name}: {untested.Why.ReplaceLineEndings(" ")}");
+
+    internal static IEnumerable<Untested> InOrder(RunVerdict verdict) => verdict.NotTested.OrderBy(untested => untested.Reason);
+
+    internal static string Word(UntestedReason reason) => reason switch
+    {
+        UntestedReason.NotReached => "not reached",
+        UntestedReason.Unsupported => "unsupported",
+        UntestedReason.Unavailable => "unavailable",
+        UntestedReason.Avoided => "avoided",
+        _ => "not applicable",
+    };
+}

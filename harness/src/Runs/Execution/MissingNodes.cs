@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+
+namespace Elastickv.Jepsen.Harness.Runs.Execution;
+
+/// <summary>Finds the nodes that are not back from an earlier fault or crash, so that no second one is taken down.</summary>
+internal sealed class MissingNodes
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
+
+    /// <summary>For a node that was waited for in vain before.</summary>
+    private static readonly TimeSpan RetryTimeout = TimeSpan.FromSeconds(1);
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+
+    private ImmutableHashSet<string> _known = [];
+
+    /// <summary>Gives them some time to come back, and returns those that did not. Does not wait if all are there.</summary>
+    /// <param name="scene">The cluster.</param>
+    /// <param name="isHeldDown">Whether a fault that still goes on explains a node's absence.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public async Task<ImmutableArray<string>> FindAsync(
+        FaultScene scene, Func<string, bool> isHeldDown, CancellationToken cancellationToken)
+    {
+        var missing = List();
+        if (!missing.IsEmpty)
+        {
+            var timeout = missing.All(_known.Contains) ? RetryTimeout : Timeout;
+            await scene.Keeper.RecoverMissingAsync(timeout, cancellationToken);
+            missing = await Repeat.UntilAsync(
+                _ => Task.FromResult(List()), ids => ids.All(_known.Contains), PollInterval, timeout, scene.Time, cancellationToken);
+        }
+
+        _known = [.. missing];
+        return missing;
+
+        ImmutableArray<string> List() =>
+            [.. scene.Cluster.Nodes.Where(node => !isHeldDown(node.Id) && !scene.Keeper.IsBack(node)).Select(node => node.Id)];
+    }
+}

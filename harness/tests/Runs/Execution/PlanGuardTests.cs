@@ -1,0 +1,209 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Runs.Execution;
+using Elastickv.Jepsen.Harness.Runs.Logs;
+using Elastickv.Jepsen.Harness.Runs.Recovery;
+using Elastickv.Jepsen.Harness.Runs.Rollouts;
+using Elastickv.Jepsen.Harness.Runs.Workers;
+using Elastickv.Jepsen.Harness.Tests.Fakes;
+using Elastickv.Jepsen.Harness.Tests.Plans;
+
+namespace Elastickv.Jepsen.Harness.Tests.Runs.Execution;
+
+/// <summary>What the executor keeps a plan from: avoided moments, endless waits, and a second node down.</summary>
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+[Parallelizable(ParallelScope.All)]
+public sealed class PlanGuardTests
+{
+    private static readonly AvoidedFault AfterBootstrap =
+        new(AvoidedFault.Restarts) { From = RolloutAction.Bootstrap, Until = RolloutAction.Bootstrap };
+
+    private readonly EventList _events = new(new FastTime(40));
+    private readonly MemoryCluster _cluster = new();
+    private readonly MemoryControl _control;
+
+    public PlanGuardTests() => _control = new MemoryControl(_cluster);
+
+    /// <summary>Faults and steps in the order in which they began and ended.</summary>
+    private string Order => string.Join(' ', _events.All
+        .Where(happened => happened.Kind is RunEventKind.FaultBegin or RunEventKind.FaultEnd or RunEventKind.RolloutBegin or RunEventKind.RolloutEnd)
+        .Select(happened => happened.Kind));
+
+    private IEnumerable<FaultOutcome> Outcomes => Data<FaultWitnessed>().Select(result => result.Outcome);
+
+    [SetUp]
+    public Task StartCluster() => _cluster.StartAsync(CancellationToken.None);
+
+    [Test]
+    public async Task A_fault_that_is_always_avoided_is_left_out_with_those_that_share_its_target()
+    {
+        await RunAsync(
+            new AvoidedFault("nodes"),
+            PlanSample.Kill("f1", "n2"),
+            PlanSample.Begin("f2", new FakeDelay(), FaultTarget.SameAs("f1"), After("f1")),
+            PlanSample.End("f1", 1_000),
+            PlanSample.End("f2", 1_000));
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(Order, Is.Empty);
+            Assert.That(Outcomes, Is.EqualTo(new[] { FaultOutcome.Avoided, FaultOutcome.Avoided }));
+            Assert.That(Data<PlanBegan>().Single().Avoided.Single().Name, Is.EqualTo("nodes"));
+        });
+    }
+
+    [Test]
+    public async Task A_restart_during_a_step_is_postponed_until_every_node_is_registered()
+    {
+        var asked = 0;
+        var isRegistered = false;
+        _control.IsRegistered = _ => isRegistered = Interlocked.Increment(ref asked) > 6;
+        var wasRegistered = false;
+        _events.Timeline.Recorded += happened => wasRegistered |= happened.Kind == RunEventKind.FaultBegin && isRegistered;
+
+        await RunAsync(
+            AfterBootstrap with { Registered = true },
+            PlanSample.Rollout(RolloutAction.Bootstrap),
+            PlanSample.Kill("f1", "n2", new Trigger { During = RolloutAction.Bootstrap }),
+            PlanSample.End("f1"));
+
+        Assert.That((Order, wasRegistered), Is.EqualTo(("rollout-begin rollout-end fault-begin fault-end", true)));
+    }
+
+    [Test]
+    public async Task A_restart_is_left_out_if_the_entries_never_come()
+    {
+        await RunAsync(
+            AfterBootstrap with { Entries = 5 },
+            PlanSample.Rollout(RolloutAction.Bootstrap),
+            PlanSample.Kill("f1", "n2", After(RolloutAction.Bootstrap)),
+            PlanSample.End("f1"));
+
+        Assert.That(Order, Is.EqualTo("rollout-begin rollout-end"));
+    }
+
+    [Test]
+    public async Task A_step_that_opens_a_window_waits_until_the_fault_is_healed()
+    {
+        await RunAsync(
+            AfterBootstrap,
+            PlanSample.Kill("f1", "n2"),
+            PlanSample.End("f1", 2),
+            PlanSample.Rollout(RolloutAction.Bootstrap, new Trigger { During = "f1" }));
+
+        Assert.That(Order, Is.EqualTo("fault-begin fault-end rollout-begin rollout-end"));
+    }
+
+    [Test]
+    public async Task A_fault_that_must_last_through_such_a_step_is_left_out()
+    {
+        await RunAsync(
+            AfterBootstrap,
+            PlanSample.Kill("f1", "n2"),
+            PlanSample.Rollout(RolloutAction.Bootstrap, After("f1")),
+            PlanSample.End("f1") with { When = After(RolloutAction.Bootstrap) });
+
+        Assert.That((Order, Outcomes.Single()), Is.EqualTo(("rollout-begin rollout-end", FaultOutcome.Avoided)));
+    }
+
+    [Test]
+    public async Task A_window_that_only_a_later_step_closes_leaves_the_fault_out()
+    {
+        await RunAsync(
+            new AvoidedFault("kill") { Until = RolloutAction.Bootstrap },
+            PlanSample.Kill("f1", "n2"),
+            PlanSample.End("f1"),
+            PlanSample.Rollout(RolloutAction.Bootstrap, After("f1-end")),
+            PlanSample.Kill("f2", "n2", After(RolloutAction.Bootstrap)),
+            PlanSample.End("f2"));
+
+        Assert.That(Order, Is.EqualTo("rollout-begin rollout-end fault-begin fault-end"));
+    }
+
+    [Test]
+    public async Task On_a_stuck_cluster_a_wait_expires_and_then_the_plan_is_given_up()
+    {
+        var waits = Enumerable.Range(1, 50).Select(number => new WaitStep
+        {
+            Id = $"w{number}",
+            When = new Trigger { After = number == 1 ? [] : [$"w{number - 1}"], Entries = 50 },
+        });
+
+        await RunAsync(null, [.. waits, PlanSample.Rollout(RolloutAction.Bootstrap, After("w50"))]);
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(Data<WaitExpired>().First(), Is.EqualTo(new WaitExpired("w1", "50 more log entries (0 so far)")));
+            Assert.That(Data<PlanStuck>().Count(), Is.EqualTo(1));
+            Assert.That(Order, Is.Empty);
+        });
+    }
+
+    [Test]
+    public async Task A_long_wait_goes_on_while_the_log_grows()
+    {
+        var committed = 0UL;
+        _control.Position = _ => new LogPosition(Interlocked.Add(ref committed, 20), 0);
+
+        await RunAsync(null, PlanSample.Rollout(RolloutAction.Bootstrap, new Trigger { Entries = 20_000 }));
+
+        Assert.That((Order, Data<WaitExpired>().Count()), Is.EqualTo(("rollout-begin rollout-end", 0)));
+    }
+
+    [Test]
+    public async Task No_second_node_is_taken_down_while_the_first_is_not_back()
+    {
+        _cluster.MemoryNodes[2].Die("panic");
+
+        await RunAsync(null, PlanSample.Kill("f1", "n2"), PlanSample.End("f1"));
+
+        Assert.That(_cluster.MemoryNodes[1].Calls, Does.Not.Contain("kill"));
+        Assert.That(Outcomes, Is.EqualTo(new[] { FaultOutcome.NotReached }));
+    }
+
+    [Test]
+    public async Task A_plan_may_take_down_two_nodes_on_purpose()
+    {
+        await RunAsync(
+            null,
+            PlanSample.Kill("f1", "n2"),
+            PlanSample.Kill("f2", "n3", After("f1")),
+            PlanSample.End("f2"),
+            PlanSample.End("f1") with { When = After("f2-end") });
+
+        Assert.That(Order, Is.EqualTo("fault-begin fault-begin fault-end fault-end"));
+    }
+
+    private static Trigger After(string step) => new() { After = [step] };
+
+    private IEnumerable<T> Data<T>() => _events.All.Select(happened => happened.Data).OfType<T>();
+
+    private async Task RunAsync(AvoidedFault? rule, params Step[] steps)
+    {
+        var (time, timeline) = (_events.Clock.Time, _events.Timeline);
+        var calls = RolloutCalls.Create(_cluster, _control);
+        var scene = new FaultScene(
+            _cluster,
+            new NodeKeeper(_cluster, _control, timeline, time),
+            new SidecarArchive(_control, _events.Clock),
+            _control,
+            new RolloutCaller(_cluster, _control, calls),
+            new ClientGate(),
+            new FaultEvidence(timeline),
+            time);
+        var faults = new FaultDriver(scene, timeline);
+        using var captures = new CaptureDriver(faults, _cluster, timeline, time);
+        var plan = PlanSample.Of(steps) with
+        {
+            Settings = PlanSample.Settings with { Avoid = rule is null ? [] : [new Avoidance { Faults = [rule] }] },
+        };
+        var rollout = new RolloutDriver(_control, calls, timeline, new PhaseLog(timeline), time);
+        await new PlanExecutor(plan, faults, captures, rollout, new EventWatch(_cluster, _control, time), time)
+            .RunAsync(Interruption.None, CancellationToken.None);
+    }
+}

@@ -1,0 +1,34 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>
+/// A snapshot must be durable, and the log must know of it, before the node reports it. This happens before the
+/// bootstrap, so that a newcomer's lack of keys does not hide it.
+/// </summary>
+public sealed class LearnerCrashes : Scenario
+{
+    public override string Name => "learner-crashes";
+
+    public override string Summary => "A learner is killed right after its first snapshot, before any entry follows, and is started again.";
+
+    public override bool NeedsEncryption => false;
+
+    public override ImmutableArray<string> Ids => ["D-61", "D-81"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("A node whose log ends with a received snapshot starts, catches up and can be promoted.", ["refusals", "live", "replicas"]),
+    ];
+
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();
+
+    public override void Write(Script script) => script
+        .Grow(90).Do(new Learner { KilledAfterSnapshot = true }, 0, FaultTarget.Follower(1))
+        .Grow(30).RollOut();
+}

@@ -1,0 +1,29 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>A client that hangs up in the middle of a request or a subscription must not take the node with it.</summary>
+public sealed class RogueClients : Scenario
+{
+    public override string Name => "rogue-client";
+
+    public override string Summary => "A follower and the leader get malformed requests and a SUBSCRIBE from clients that hang up.";
+
+    public override bool NeedsEncryption => false;
+
+    public override ImmutableArray<string> Ids => ["H-10"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("A node survives whatever a client sends, and goes on serving others.", ["refusals", "live"]),
+    ];
+
+    public override void Write(Script script) => script
+        .Do(new RogueClient(), 0, FaultTarget.Follower(1)).Grow(30)
+        .Do(new RogueClient(), 0, FaultTarget.Leader).Grow(30)
+        .RollOut();
+}

@@ -1,0 +1,29 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Witnesses;
+
+/// <summary>Witnesses of admin calls that must be refused. A call counts once the node has accepted or refused it.</summary>
+internal static class AdminWitness
+{
+    /// <summary>A node that has lost its leadership refuses every call, so that refusal does not count.</summary>
+    public static Witness LeaderReplied { get; } = Witness.Of(
+        WitnessMoment.Injected,
+        trace => Observe(trace, reply => reply.Message?.Contains("not leader", StringComparison.OrdinalIgnoreCase) != true));
+
+    public static Witness FollowerReplied { get; } = Witness.Of(WitnessMoment.Injected, trace => Observe(trace, _ => true));
+
+    private static Observation Observe(FaultTrace trace, Func<AdminReplied, bool> isToThePoint)
+    {
+        var replies = trace.Events.Select(happened => happened.Data).OfType<AdminReplied>().ToList();
+        var decided = replies.Count(reply => reply.Result != AdminResult.Silent && !IsUnimplemented(reply) && isToThePoint(reply));
+        if (decided > 0)
+            return Observation.Seen($"forbidden calls answered: {decided}");
+        if (replies.Exists(IsUnimplemented))
+            return new Observation(FaultOutcome.Unsupported, "the node answers the call with gRPC Unimplemented");
+        return Observation.Missing(replies is [.., var last] ? $"the call was not decided ({last.Describe()})" : "no call was sent");
+    }
+
+    private static bool IsUnimplemented(AdminReplied reply) => reply.Status == nameof(GrpcStatus.Unimplemented);
+}

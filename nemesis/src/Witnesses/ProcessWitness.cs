@@ -1,0 +1,85 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Witnesses;
+
+/// <summary>Witnesses of what happens to a node's process.</summary>
+internal static class ProcessWitness
+{
+    public static Witness Ended { get; } = Witness.Of(WitnessMoment.Injected, ObserveEnd);
+
+    /// <summary>The process ended at some time before the fault was healed.</summary>
+    public static Witness EndedMeanwhile { get; } = Witness.Of(WitnessMoment.Healed, ObserveEnd);
+
+    /// <summary>The process ended on SIGTERM. Whether it shut down in order is reported, and not demanded.</summary>
+    public static Witness Terminated { get; } = Witness.Of(WitnessMoment.Injected, trace => ObserveEnd(trace) with
+    {
+        Caveat = trace.Nodes.Select(node => node.LastExit).FirstOrDefault(exit => exit is { IsOrderly: false }) is { } exit
+            ? $"orderly shutdown: the node ended on SIGTERM with status {exit.ExitCode}, so this tested the same as kill"
+            : null,
+    });
+
+    public static Witness Paused { get; } = Witness.Of(
+        WitnessMoment.Injected,
+        trace => OnEveryNode(trace, node => node.State == NodeState.Paused, "the process was suspended", "was not suspended"));
+
+    /// <summary>The process ended by itself before the fault was healed, with the signal of its kill switch.</summary>
+    public static Witness EndedItself { get; } = Witness.Of(WitnessMoment.Healed, trace => OnEveryNode(
+        trace,
+        node => trace.Events.Any(happened => happened.Nodes.Contains(node.Id) && happened is
+            { Name: StartReason.KillSwitch, Data: NodeStarted { Result: StartResult.Refused } }
+            or { Name: ExitReason.Excused, Data: NodeExited }),
+        "it ended itself at its step",
+        "did not come to that step"));
+
+    /// <summary>The node was started for a reason, whatever it then did.</summary>
+    /// <param name="reason">One of <see cref="StartReason"/>.</param>
+    /// <param name="moment">By when.</param>
+    public static Witness Started(string reason, WitnessMoment moment) => Witness.Of(moment, trace => OnEveryNode(
+        trace, node => Starts(trace, node).Any(start => start.Reason == reason), $"it was started ({reason})", $"was not started ({reason})"));
+
+    /// <summary>
+    /// The node was started in a way that it must refuse. A refusal counts only if the node does not also refuse once
+    /// that is put right, for then it may have refused for another reason.
+    /// </summary>
+    /// <param name="reason">One of <see cref="StartReason"/>.</param>
+    public static Witness Misstarted(string reason) => Witness.Of(WitnessMoment.Healed, trace =>
+    {
+        var observations = trace.Nodes.Select(node => ObserveMisstart(trace, node, reason)).ToList();
+        return observations.Find(observation => observation.Outcome != FaultOutcome.Witnessed) ?? observations[0];
+    });
+
+    /// <summary>Seen if something holds for every target.</summary>
+    /// <param name="trace">The fault.</param>
+    /// <param name="holds">Whether it holds for one.</param>
+    /// <param name="seen">The evidence if so.</param>
+    /// <param name="missing">What follows the name of a node for which it does not hold.</param>
+    public static Observation OnEveryNode(FaultTrace trace, Func<INode, bool> holds, string seen, string missing) =>
+        trace.Nodes.FirstOrDefault(node => !holds(node)) is { } node
+            ? Observation.Missing($"{node.Id} {missing}")
+            : Observation.Seen(seen);
+
+    private static Observation ObserveEnd(FaultTrace trace) =>
+        OnEveryNode(trace, trace.HasEnded, "the process ended", "had no process that ended");
+
+    private static Observation ObserveMisstart(FaultTrace trace, INode node, string reason)
+    {
+        var starts = Starts(trace, node).SkipWhile(start => start.Reason != reason).ToList();
+        if (starts.Count == 0)
+            return Observation.Missing($"{node.Id} was not started ({reason})");
+        if (starts[0].Result != StartResult.Refused)
+            return Observation.Seen($"it was started ({reason}) and did not refuse");
+        return starts.Find(start => start.Reason != reason) is { Reason: not null, Result: StartResult.Refused }
+            ? Observation.Missing($"{node.Id} also refused to start once it was put right, so its refusal proves nothing")
+            : Observation.Seen($"it refused to start ({reason})");
+    }
+
+    private static IEnumerable<(string Reason, StartResult Result)> Starts(FaultTrace trace, INode node) =>
+        from happened in trace.Events
+        where happened.Nodes.Contains(node.Id)
+        let start = happened.Data as NodeStarted
+        where start is not null
+        select (happened.Name, start.Result);
+}
