@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -7,17 +8,21 @@ namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
 /// Counts what came of the operations, by function and by node: <c>write.ok</c>, <c>read.info</c>, <c>n1.fail</c>, …
-/// Unknown when no read or no write was completed at all: then the other checkers had nothing to look at.
+/// Unknown when no read or no write was completed, or only a handful out of very many: then the other checkers had
+/// next to nothing to look at. Each workload checks for itself that every kind of its operations succeeded.
 /// </summary>
 public sealed class StatsChecker : IChecker
 {
+    /// <summary>Fewer successes than this are too few if they are also less than one in so many attempts.</summary>
+    private const int Enough = 20, AttemptsPerSuccess = 20;
+
     public string Name => "stats";
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var counts = ImmutableSortedDictionary.CreateBuilder<string, long>(StringComparer.Ordinal);
         counts["operations"] = 0;
-        long reads = 0, writes = 0;
+        long reads = 0, writes = 0, readAttempts = 0, writeAttempts = 0;
         foreach (var operation in run.History)
         {
             if (operation.Type == OperationType.Invoke)
@@ -27,14 +32,22 @@ public sealed class StatsChecker : IChecker
             }
 
             Count(counts, operation);
-            if (operation.Type != OperationType.Ok)
-                continue;
-            reads += ReadingCalls.Shows(operation.Function, operation.Value) ? 1 : 0;
-            writes += ReadingCalls.OnlyReads(operation.Function, operation.Value) ? 0 : 1;
+            var read = ReadingCalls.Shows(operation.Function, operation.Value) ? 1 : 0;
+            var write = ReadingCalls.OnlyReads(operation.Function, operation.Value) ? 0 : 1;
+            (readAttempts, writeAttempts) = (readAttempts + read, writeAttempts + write);
+            if (operation.Type == OperationType.Ok)
+                (reads, writes) = (reads + read, writes + write);
         }
 
-        var findings = Missing("read", reads).Concat(Missing("write", writes)).ToImmutableArray();
-        return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Unknown, findings, counts.ToImmutable());
+        var findings = Missing("read", reads, readAttempts).Concat(Missing("write", writes, writeAttempts)).ToImmutableArray();
+        return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Unknown, findings, counts.ToImmutable())
+        {
+            NotTested =
+            [
+                .. run.Timeline.Select(happened => happened.Data).OfType<RequestDropped>()
+                    .Select(drop => new Untested(UntestedReason.Avoided, drop.Command, "it crashed a node twice and was dropped")),
+            ],
+        };
     }
 
     private static void Count(ImmutableSortedDictionary<string, long>.Builder counts, Operation operation)
@@ -55,9 +68,11 @@ public sealed class StatsChecker : IChecker
     private static void Increment(ImmutableSortedDictionary<string, long>.Builder counts, string name) =>
         counts[name] = counts.GetValueOrDefault(name) + 1;
 
-    private static IEnumerable<Finding> Missing(string what, long count)
+    private static IEnumerable<Finding> Missing(string what, long count, long attempts)
     {
         if (count == 0)
             yield return new Finding($"no-{what}s", $"No {what} was completed in the whole run.");
+        else if (count < Enough && count * AttemptsPerSuccess < attempts)
+            yield return new Finding($"few-{what}s", $"Only {count} of {attempts} {what}s succeeded.") { IsDoubt = true };
     }
 }

@@ -26,6 +26,19 @@ public sealed class StatsCheckerTests
     [Test]
     public void Without_a_completed_read_it_is_unknown() => Expect("no-reads", new HistoryBuilder().Write(1, 0, 1));
 
+    [TestCase(1, 19, Verdict.Valid)]
+    [TestCase(1, 20, Verdict.Unknown)]
+    [TestCase(19, 1000, Verdict.Unknown)]
+    [TestCase(20, 1000, Verdict.Valid)]
+    public void A_handful_of_successes_among_very_many_failures_is_unknown(int ok, int failed, Verdict expected)
+    {
+        var builder = new HistoryBuilder().Read(1, 0, 1);
+        for (var i = 1; i <= ok + failed; i++)
+            builder = i <= ok ? builder.Write(i, 2 * i, (2 * i) + 1) : builder.FailedWrite(i, 2 * i, (2 * i) + 1);
+
+        Assert.That(Check(builder).Verdict, Is.EqualTo(expected));
+    }
+
     [Test]
     public void An_empty_history_lacks_both() =>
         Assert.That(VerifiedText.Told(Check(new HistoryBuilder())).ToString(), Is.EqualTo("""

@@ -1,4 +1,6 @@
+using System.Net;
 using Amazon.Runtime;
+using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.Aws;
 
@@ -37,6 +39,14 @@ internal static class AwsCall
         return false;
     }
 
-    /// <summary>The error's code, or the exception's name, and what it says.</summary>
-    public static string Describe(Exception error) => $"{(error is AmazonServiceException { ErrorCode: { Length: > 0 } code } ? code : error.GetType().Name)}: {error.Message}";
+    /// <summary>The node's error code and message, or the suite's own words if no reply came.</summary>
+    public static string Describe(Exception error) => error switch
+    {
+        AmazonServiceException { ErrorCode: { Length: > 0 } code } => $"{code}: {error.Message}",
+        AmazonServiceException { StatusCode: >= HttpStatusCode.Continue and var status } => $"{status}: {error.Message}",
+        HttpRequestException { StatusCode: { } status } => $"{status}: {error.Message}",
+        _ when IsNotSent(error) => $"{OwnWords.NotSent}{error.Message}",
+        OperationCanceledException or TimeoutException => $"{OwnWords.NoAnswer}timeout",
+        _ => $"{OwnWords.NoAnswer}{error.GetBaseException().Message}",
+    };
 }

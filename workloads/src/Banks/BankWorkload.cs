@@ -33,9 +33,13 @@ public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
 
     private readonly string _bank = $"{Kind.Letter}";
 
-    public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "bank-balances")];
+    public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "bank-balances") { Initial = OpeningBalance }];
+
+    public override ImmutableArray<Witness> Witnesses { get; } = [Witness.Succeeded("EVAL"), Witness.Succeeded("EXEC", "MULTI", "GET")];
 
     public override ImmutableArray<RespCommand> Needs => [RespCommand.Of("EVAL", "return 1", "0")];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => OnlyReads(invocation) ? ["EXEC", "MULTI", "GET"] : ["EVAL"];
 
     public override Invocation Next(OperationSlot slot) => tools.Random.NextBoolean() ? Probe(slot) : Read();
 

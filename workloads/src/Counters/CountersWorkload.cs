@@ -18,6 +18,10 @@ public sealed class CountersWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "counter")];
 
+    public override ImmutableArray<Witness> Witnesses { get; } = [Witness.Succeeded("INCR"), Witness.Succeeded("GET")];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => [OnlyReads(invocation) ? "GET" : "INCR"];
+
     public override Invocation Next(OperationSlot slot) => tools.Random.NextBoolean() ? Probe(slot) : Read(_keys.Next());
 
     public override Invocation Probe(OperationSlot slot) => new(FunctionName.Incr, tools.Keys.Name(_keys.Next()), OperationValue.Nil);

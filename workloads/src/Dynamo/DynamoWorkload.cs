@@ -31,6 +31,24 @@ public sealed class DynamoWorkload(WorkloadTools tools) : SeparateWorkload
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new TransactionChecker(TransactionModel.ListAppend) { Name = Kind.Name }];
 
+    public override ImmutableArray<Witness> Witnesses { get; } =
+    [
+        Witness.Succeeded("UpdateItem"),
+        Witness.Succeeded("GetItem"),
+        Witness.Optional("TransactWriteItems"),
+        Witness.Optional("TransactGetItems"),
+    ];
+
+    public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateTable");
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => (OnlyReads(invocation), invocation.Value.Count) switch
+    {
+        (true, 1) => ["GetItem"],
+        (true, _) => ["TransactGetItems"],
+        (false, 1) => ["UpdateItem"],
+        (false, _) => ["TransactWriteItems"],
+    };
+
     public override Invocation Next(OperationSlot slot)
     {
         var reads = tools.Random.NextBoolean();
@@ -53,7 +71,7 @@ public sealed class DynamoWorkload(WorkloadTools tools) : SeparateWorkload
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken)
     {
         await using var table = new DynamoTable(node.Dynamo, PrepareLimit);
-        return await RepeatAsync(async () => (await table.CreateAsync(cancellationToken)).Error, cancellationToken);
+        return (await table.CreateAsync(cancellationToken)).Error;
     }
 
     public override IClient Open(INode node, TimeSpan limit) => new ItemClient(new DynamoTable(node.Dynamo, limit));

@@ -24,6 +24,10 @@ public sealed class ExpiryWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "expiry")];
 
+    public override ImmutableArray<Witness> Witnesses { get; } = [Witness.Succeeded("SET"), Witness.Succeeded("GET")];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => [OnlyReads(invocation) ? "GET" : "SET"];
+
     public override Invocation Next(OperationSlot slot) => tools.Random.Next(4) == 0 ? Probe(slot) : Read(Recent(tools.Random.NextBoolean() ? NewKeys : OldKeys));
 
     public override Invocation Probe(OperationSlot slot)

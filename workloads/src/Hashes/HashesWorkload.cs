@@ -26,6 +26,10 @@ public sealed class HashesWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new TransactionChecker(TransactionModel.RwRegister) { Name = Kind.Name }];
 
+    public override ImmutableArray<Witness> Witnesses { get; } = [Witness.Succeeded("HSET"), Witness.Succeeded("HMGET")];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => [OnlyReads(invocation) ? "HMGET" : "HSET"];
+
     public override Invocation Next(OperationSlot slot) => tools.Random.NextBoolean() ? Probe(slot) : Transaction(Some(_hashes.Next()).Select(Read));
 
     public override Invocation Probe(OperationSlot slot) => Transaction(Some(_hashes.Next()).Select(field => Write(slot, field)));

@@ -29,6 +29,19 @@ public sealed class ListAppendWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new TransactionChecker(TransactionModel.ListAppend)];
 
+    public override ImmutableArray<Witness> Witnesses { get; } =
+    [
+        Witness.Succeeded("RPUSH"),
+        Witness.Succeeded("LRANGE"),
+        Witness.Optional("EXEC", "MULTI") with { Applies = invocation => !OnlyReads(invocation) },
+    ];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) =>
+    [
+        .. invocation.Value.Count > 1 ? ["EXEC", "MULTI"] : ImmutableArray<string>.Empty,
+        .. invocation.Value.Items!.Value.Select(step => ReadingCalls.IsRead(step) ? "LRANGE" : "RPUSH").Distinct(),
+    ];
+
     public override Invocation Next(OperationSlot slot)
     {
         var steps = new OperationValue[1 + tools.Random.Next(MostSteps)];

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -23,19 +24,15 @@ public sealed class Mix : IWorkload
     private static readonly TimeSpan LimitStep = TimeSpan.FromMilliseconds(90);
     private const int LimitSteps = 12;
 
-    private const int MostDraws = 50;
-
-    /// <summary>How long a node may take to say whether it knows a command.</summary>
-    private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(10);
-
     private readonly CanaryCodec _codec;
     private readonly SeededRandom _random;
     private readonly ImmutableArray<MixPart> _parts;
-    private ImmutableArray<MixPart> _spoken;
-    private ImmutableArray<MixPart> _turns;
+    private readonly MixPart _spare;
     private readonly Func<INode, IRedisClient> _connect;
     private readonly ValueForm? _form;
-    private bool _hasPlainReads;
+    private ImmutableArray<MixPart> _ready;
+    private OperationChooser _chooser;
+    private WitnessHunt _hunt = new([]);
     private int _clients;
 
     /// <param name="kinds">The workloads, at least one.</param>
@@ -48,65 +45,89 @@ public sealed class Mix : IWorkload
         _codec = new CanaryCodec(seed);
         _random = new SeededRandom(seed);
         _parts = [.. kinds.Select(kind => new MixPart(kind, kind.Create(new WorkloadTools(kind, _random.Fork(), _codec) { ShortLengths = form?.ShortLengths ?? [] })))];
+        _spare = new MixPart(SpareWorkload.Kind, SpareWorkload.Kind.Create(new WorkloadTools(SpareWorkload.Kind, new SeededRandom(seed), _codec)));
         _connect = connect;
         _form = form;
-        Take(_parts);
-        Checkers = [.. _parts.SelectMany(part => part.Workload.Checkers.Select(checker => new PartChecker(part.Kind, checker))), new StatsChecker()];
+        _ready = _parts;
+        _chooser = new OperationChooser(_parts, _random);
     }
 
-    public ImmutableArray<IChecker> Checkers { get; }
+    /// <summary>Whether the workloads were asked for by name or by a scenario. An unsupported one then makes the run unknown.</summary>
+    public bool IsRequested { get; init; } = true;
 
-    public async Task<ImmutableArray<string>> PrepareAsync(INode node, CancellationToken cancellationToken)
+    public ImmutableArray<IChecker> Checkers =>
+    [
+        .. _parts.SelectMany(part => part.Workload.Checkers.Select(checker => new PartChecker(part, checker, IsRequested))),
+        new StatsChecker(),
+    ];
+
+    public ImmutableArray<RequestKind> MissingWitnesses => _hunt.Missing;
+
+    public async Task<ImmutableSortedDictionary<string, SetupResult>> SetUpAsync(SetupContext context, CancellationToken cancellationToken)
     {
-        await using var connection = _connect(node);
-        var missing = ImmutableArray.CreateBuilder<string>();
-        var spoken = new List<MixPart>();
-        foreach (var part in _parts)
-        {
-            if (await FindMissingAsync(node, connection, part.Workload, cancellationToken) is { } reason)
-                missing.Add($"{part.Kind.Name}: {reason}");
-            else
-                spoken.Add(part);
-        }
-
-        if (spoken.Count == 0)
-            throw new PlanException($"the nodes speak none of the workloads: {string.Join("; ", missing)}. Choose others by --workload.");
-        Take([.. spoken]);
-        return missing.DrainToImmutable();
+        var setup = new WorkloadSetup(context, _connect);
+        var results = _parts.Zip(await Task.WhenAll(_parts.Select(part => setup.SetUpAsync(part, cancellationToken)))).ToList();
+        var byName = results.ToImmutableSortedDictionary(one => one.First.Kind.Name, one => one.Second, StringComparer.Ordinal);
+        if (results.TrueForAll(one => one.Second.Status == SetupStatus.Unsupported))
+            throw new PlanException($"the nodes speak none of the workloads: {string.Join("; ", ListSkipped(byName))}. Choose others by --workload.");
+        var ready = results.FindAll(one => one.Second.Status == SetupStatus.Ready);
+        _ready = ready.Count > 0 ? [.. ready.Select(one => one.First)] : [_spare];
+        _chooser = new OperationChooser(_ready, _random);
+        _hunt = new WitnessHunt(ready.SelectMany(one => one.First.Workload.Witnesses
+            .Where(witness => !witness.Needs([.. one.Second.MissingCommands, .. one.Second.AvoidedCommands]))
+            .Select(witness => (one.First.Workload, witness))));
+        return byName;
     }
 
-    /// <summary>
-    /// Of three clients of a node one does both, one only reads, one only writes. At a leader that is cut off one of the two hangs; a client
-    /// that does both soon hangs with it, and nobody would be left to see what the other one is served.
-    /// </summary>
-    public Invocation Next(OperationSlot slot) => (slot.Lane % 3) switch
+    public async Task<ImmutableArray<string>> PrepareAsync(INode node, CancellationToken cancellationToken) =>
+        ListSkipped(await SetUpAsync(new SetupContext(node), cancellationToken));
+
+    public Invocation Next(OperationSlot slot) => TryNext(slot, _ => true)!;
+
+    public Invocation? TryNext(OperationSlot slot, Func<RequestKind, bool> admits)
     {
-        1 when _hasPlainReads => DrawPlainRead(slot),
-        2 => Draw(slot, (_, invocation) => !ReadingCalls.OnlyReads(invocation.Function, invocation.Value)),
-        _ => Draw(slot, (_, _) => true),
-    };
+        var mayHunt = slot.IsCoolDown || slot.Lane % OperationChooser.Lanes == 0;
+        return Announce((mayHunt ? _hunt.TryNext(slot, admits) : null) ?? _chooser.TryNext(slot, admits), slot);
+    }
 
-    public Invocation Probe(OperationSlot slot) => _spoken[0].Workload.Probe(slot);
+    public Invocation Probe(OperationSlot slot) => TryProbe(slot, _ => true)!;
 
-    public void Completed(Invocation invocation, Completion completion) => WorkloadOf(invocation).Completed(invocation, completion);
+    public Invocation? TryProbe(OperationSlot slot, Func<RequestKind, bool> admits)
+    {
+        var candidates = _ready.Append(_spare)
+            .Select(part => part.Workload.Probe(slot))
+            .Append(SpareWorkload.FirstRead);
+        return Announce(candidates.FirstOrDefault(invocation => admits(KindOf(invocation))), slot);
+    }
 
-    public ImmutableArray<Invocation> ReadEverything() => [.. _spoken.SelectMany(part => part.Workload.ReadEverything())];
+    public RequestKind KindOf(Invocation invocation) => WorkloadOf(invocation).KindOf(invocation);
 
-    public IClient Open(INode node) => Over(_connect(node), (workload, limit) => workload.Open(node, limit));
+    public void Completed(Invocation invocation, Completion completion)
+    {
+        var workload = WorkloadOf(invocation);
+        workload.Completed(invocation, completion);
+        _hunt.Completed(workload, invocation, completion);
+    }
+
+    public ImmutableArray<Invocation> ReadEverything() => [.. _ready.SelectMany(part => part.Workload.ReadEverything())];
+
+    public IClient Open(INode node) => Open(node, timeoutFactor: 1);
+
+    public IClient Open(INode node, double timeoutFactor) =>
+        CreateClient(_connect(node), (workload, limit) => workload.Open(node, limit), timeoutFactor);
 
     /// <summary>A client of one process.</summary>
     /// <param name="connection">Its connection, which is its own from then on.</param>
     /// <param name="open">Makes its client for a workload that does not go over Redis.</param>
-    public IClient Over(IRedisClient connection, Func<SeparateWorkload, TimeSpan, IClient> open)
-    {
-        var limit = ShortestLimit + (LimitStep * (Interlocked.Increment(ref _clients) % LimitSteps));
-        return new MixClient(_form is null or { IsPlain: true } ? connection : new FormedClient(connection, _form), limit, WorkloadOf, open);
-    }
+    public IClient Over(IRedisClient connection, Func<SeparateWorkload, TimeSpan, IClient> open) =>
+        CreateClient(connection, open, timeoutFactor: 1);
 
     public ImmutableArray<Canary> Canaries(History history) => new CanaryList(_codec, operation => PartOf(operation.Key, operation.Value)).Of(history);
 
     public ImmutableArray<KeyValuePair<string, History>> Split(History history) =>
-        _parts.Length == 1 ? [] : [.. _parts.Select(part => KeyValuePair.Create(part.Kind.Name, OwnHistory.Of(history, part.Kind.Letter)))];
+        _parts.Length == 1 && !history.Any(operation => operation.Key?.StartsWith(SpareWorkload.Kind.Letter) == true)
+            ? []
+            : [.. _parts.Select(part => KeyValuePair.Create(part.Kind.Name, OwnHistory.Of(history, part.Kind.Letter)))];
 
     public void Dispose()
     {
@@ -115,45 +136,20 @@ public sealed class Mix : IWorkload
         _codec.Dispose();
     }
 
-    /// <summary>Why a node does not speak what a workload needs; null if it does.</summary>
-    private static async Task<string?> FindMissingAsync(INode node, IRedisClient connection, MixedWorkload workload, CancellationToken cancellationToken)
-    {
-        if (workload is SeparateWorkload separate)
-            return await separate.PrepareAsync(node, cancellationToken);
-        foreach (var command in ((RedisWorkload)workload).Needs)
-        {
-            if (await connection.ExchangeAsync(command, ProbeLimit, cancellationToken) is RespExchange.Answered { Reply: { IsError: true, Text: { } error } } && RedisErrorTable.IsUnknownCommand(error))
-                return error;
-        }
+    private static ImmutableArray<string> ListSkipped(ImmutableSortedDictionary<string, SetupResult> results) =>
+        [.. results.Where(one => one.Value.Status != SetupStatus.Ready).Select(one => $"{one.Key}: {one.Value.Reason}")];
 
-        return null;
+    private MixClient CreateClient(IRedisClient connection, Func<SeparateWorkload, TimeSpan, IClient> open, double timeoutFactor)
+    {
+        var limit = (ShortestLimit + (LimitStep * (Interlocked.Increment(ref _clients) % LimitSteps))) * timeoutFactor;
+        return new MixClient(_form is null or { IsPlain: true } ? connection : new FormedClient(connection, _form), limit, WorkloadOf, open);
     }
 
-    /// <summary>Where none was found once, none is looked for again: what is drawn in vain counts as a use of its key.</summary>
-    private Invocation DrawPlainRead(OperationSlot slot)
+    private Invocation? Announce(Invocation? invocation, OperationSlot slot)
     {
-        var drawn = Draw(slot, (workload, invocation) => workload.IsPlainRead(invocation));
-        _hasPlainReads = WorkloadOf(drawn).IsPlainRead(drawn);
-        return drawn;
-    }
-
-    /// <summary>Draws until an operation suits, or until it is likely that no workload has one that does.</summary>
-    private Invocation Draw(OperationSlot slot, Func<MixedWorkload, Invocation, bool> suits)
-    {
-        for (var draw = 1; ; draw++)
-        {
-            var workload = _random.Pick(_turns).Workload;
-            var invocation = workload.Next(slot);
-            if (draw == MostDraws || suits(workload, invocation))
-                return invocation;
-        }
-    }
-
-    private void Take(ImmutableArray<MixPart> parts)
-    {
-        _spoken = parts;
-        _hasPlainReads = true;
-        _turns = [.. parts.SelectMany(part => Enumerable.Repeat(part, part.Kind.Weight))];
+        if (invocation is not null)
+            WorkloadOf(invocation).Invoked(invocation, slot);
+        return invocation;
     }
 
     private MixedWorkload WorkloadOf(Invocation invocation) =>
@@ -162,6 +158,6 @@ public sealed class Mix : IWorkload
     private MixPart? PartOf(string? key, OperationValue value)
     {
         var letter = OperationKey.Of(key, value)?[0];
-        return _parts.FirstOrDefault(part => part.Kind.Letter == letter);
+        return _parts.Append(_spare).FirstOrDefault(part => part.Kind.Letter == letter);
     }
 }

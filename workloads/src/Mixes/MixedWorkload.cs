@@ -14,6 +14,26 @@ public abstract class MixedWorkload
     /// <summary>The checkers that judge its operations. They see no others, and are named after the workload.</summary>
     public abstract ImmutableArray<IChecker> Checkers { get; }
 
+    /// <summary>What a history must hold for the workload to count as tested: at least one for each kind of operation.</summary>
+    public virtual ImmutableArray<Witness> Witnesses => [];
+
+    /// <summary>The commands without which it cannot run.</summary>
+    public virtual ImmutableArray<string> RequiredCommands =>
+        [.. Witnesses.Where(witness => !witness.IsOptional).SelectMany(witness => witness.Commands).Distinct()];
+
+    /// <summary>Every command or API call that an operation sends, the main one first.</summary>
+    public virtual ImmutableArray<string> CommandsOf(Invocation invocation) => [invocation.Function];
+
+    /// <summary>Told before the first operation that an optional command is avoided or unsupported.</summary>
+    public virtual void Omit(string command)
+    {
+    }
+
+    /// <summary>Told that an operation is sent. Not everything that <see cref="Next"/> returns is.</summary>
+    public virtual void Invoked(Invocation invocation, OperationSlot slot)
+    {
+    }
+
     /// <summary>The next operation while the cluster is under load.</summary>
     public abstract Invocation Next(OperationSlot slot);
 
@@ -35,6 +55,12 @@ public abstract class MixedWorkload
     public virtual IEnumerable<(string? Key, OperationValue Value)> Written(string? key, string function, OperationValue value) => function == FunctionName.Txn
         ? Enumerable.Range(0, Math.Max(0, value.Count)).Select(step => value[step]).Where(step => step.Count > 2 && !ReadingCalls.IsRead(step)).Select(step => (step[1].Text, step[2]))
         : [(key, value)];
+
+    /// <summary>Followers of the real node do not forward scripts.</summary>
+    internal static RequestKind KindOf(ImmutableArray<string> commands, bool writes) =>
+        new(commands) { Writes = writes, NeedsLeader = commands[0] is "EVAL" or "EVALSHA" };
+
+    internal RequestKind KindOf(Invocation invocation) => KindOf(CommandsOf(invocation), !OnlyReads(invocation));
 
     /// <summary>For operations that the workload does not have.</summary>
     protected static ArgumentException Unknown(Invocation invocation) => new($"the workload has no operation {invocation.Function}", nameof(invocation));

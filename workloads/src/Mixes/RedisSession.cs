@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Redis;
@@ -9,6 +10,8 @@ namespace Elastickv.Jepsen.Workloads.Mixes;
 /// <param name="limit">How long it waits for an answer.</param>
 public sealed class RedisSession(IRedisClient client, TimeSpan limit)
 {
+    private static readonly TimeSpan FirstBusyPause = TimeSpan.FromMilliseconds(10);
+
     /// <summary>Sends one command. A reply without an error is for <paramref name="result"/> to understand; one that it does not leaves open what happened.</summary>
     /// <param name="invocation">What the process is doing.</param>
     /// <param name="access">Whether the command can change anything.</param>
@@ -16,23 +19,49 @@ public sealed class RedisSession(IRedisClient client, TimeSpan limit)
     /// <param name="result">The operation's value by the reply, null if it is none that the command can have.</param>
     /// <param name="cancellationToken">Ends the wait, and not what was sent.</param>
     public async Task<Completion> SendAsync(Invocation invocation, RedisAccess access, RespCommand command, Func<RespReply, OperationValue?> result, CancellationToken cancellationToken) =>
-        Complete(invocation, access, await client.ExchangeAsync(command, limit, cancellationToken), command.Name, result);
+        Complete(
+            invocation,
+            access,
+            await RetryWhileBusyAsync(timeout => client.ExchangeAsync(command, timeout, cancellationToken), cancellationToken),
+            command.Name,
+            result);
 
     /// <summary>The same for several commands between MULTI and EXEC, whose reply is an array.</summary>
     public async Task<Completion> TransactAsync(
         Invocation invocation, RedisAccess access, IReadOnlyList<RespCommand> commands, Func<RespReply, OperationValue?> result, CancellationToken cancellationToken)
     {
-        var exchange = await client.TransactAsync(commands, limit, cancellationToken);
+        var exchange = await RetryWhileBusyAsync(timeout => client.TransactAsync(commands, timeout, cancellationToken), cancellationToken);
+
+        // A follower reports a failed EXEC as an error for each command. Others of them may have been executed.
+        if (exchange is RespExchange.Answered answered && answered.Reply.Items.FirstOrDefault(item => item.IsError) is { } error)
+            return new Completion(access == RedisAccess.Read ? OperationType.Fail : OperationType.Info, invocation.Value, error.Text);
         return exchange is RespExchange.Answered { Reply: { Kind: RespKind.Array, IsNil: true } }
             ? new Completion(OperationType.Fail, invocation.Value, "EXEC did nothing")
             : Complete(invocation, access, exchange, "EXEC", reply => reply.Kind == RespKind.Array && reply.Items.Length == commands.Count ? result(reply) : null);
+    }
+
+    /// <summary>A node that sheds load has not executed the command. The last attempt still has half the timeout.</summary>
+    private async Task<RespExchange> RetryWhileBusyAsync(Func<TimeSpan, Task<RespExchange>> send, CancellationToken cancellationToken)
+    {
+        var start = Stopwatch.GetTimestamp();
+        var exchange = await send(limit);
+        for (var pause = FirstBusyPause; RedisOutcome.IsBusy(exchange); pause *= 2)
+        {
+            var left = limit - Stopwatch.GetElapsedTime(start) - pause;
+            if (left < limit / 2)
+                break;
+            await Task.Delay(pause, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            exchange = await send(left);
+        }
+
+        return exchange;
     }
 
     private static Completion Complete(Invocation invocation, RedisAccess access, RespExchange exchange, string command, Func<RespReply, OperationValue?> result)
     {
         var outcome = RedisOutcome.Of(exchange, access);
         if (outcome.Type != OperationType.Ok)
-            return new Completion(outcome.Type, invocation.Value, outcome.Error);
+            return new Completion(outcome.Type, invocation.Value, outcome.Error) { FailsOnlyAtLeader = outcome.FailsOnlyAtLeader };
         var reply = ((RespExchange.Answered)exchange).Reply;
         return result(reply) is { } value
             ? new Completion(OperationType.Ok, value)

@@ -11,8 +11,8 @@ public abstract class SeparateWorkload : MixedWorkload
     private static readonly TimeSpan PreparePause = TimeSpan.FromMilliseconds(100);
     private const int Attempts = 10;
 
-    /// <summary>Asks a node that serves whether it speaks the protocol, and makes there what the workload needs.</summary>
-    /// <returns>Why it does not; null if it does.</returns>
+    /// <summary>Makes what the workload needs on a node that serves. The mix calls it again until its setup times out.</summary>
+    /// <returns>The error, which does not show that the node lacks the protocol; null on success.</returns>
     public abstract Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken);
 
     /// <summary>A client of one process. It connects when it is first used.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -11,27 +12,71 @@ namespace Elastickv.Jepsen.Workloads.Queues;
 
 /// <summary>
 /// Queues: what goes in at one end comes out at the other, once, and in order. In the end each is emptied. Every other one runs the other way round, and there whoever finds nothing waits
-/// a little; where the node does not know how, nobody does.
+/// a little, if the node has BLPOP. Others are sorted sets, on which the real node can block; see <see cref="SortedQueue"/>.
 /// </summary>
 public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("queues", 'q', "Queues (LPUSH and RPOP, RPUSH and BLPOP), emptied in the end.", tools => new QueuesWorkload(tools))
+    public static readonly WorkloadKind Kind = new("queues", 'q', "Queues (LPUSH and RPOP, RPUSH and BLPOP, ZADD and BZPOPMIN), emptied in the end.", tools => new QueuesWorkload(tools))
     {
         Stores = CanaryType.ListItem,
     };
 
     private const int UsesOfKey = 60;
+    private const int OperationsPerSortedOne = 4;
 
-    /// <summary>Seconds; far less than a client has for an answer.</summary>
-    private const string Wait = "0.2";
+    /// <summary>A queue that is never written. The number is odd, so that its pops block.</summary>
+    private const int IdleQueue = 1_000_001;
+
+    /// <summary>Far less than a client's timeout.</summary>
+    private static readonly TimeSpan Wait = TimeSpan.FromSeconds(0.2);
+    private static readonly string WaitSeconds = Wait.TotalSeconds.ToString(CultureInfo.InvariantCulture);
+    private static readonly ImmutableArray<string> DrainCommands = ["EXEC", "MULTI", "LRANGE", "DEL"];
 
     private readonly HotKeys _keys = new(tools.Random.Fork()) { MaxUses = UsesOfKey };
-
-    private volatile bool _isWaitingKnown = true;
+    private readonly HotKeys _sortedKeys = new(tools.Random.Fork()) { MaxUses = UsesOfKey };
+    private bool _hasBlockingPop = true;
+    private bool _hasSortedQueues = true;
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "queue")];
 
-    public override Invocation Next(OperationSlot slot) => tools.Random.NextBoolean() ? Probe(slot) : Of(FunctionName.Dequeue, _keys.Next());
+    public override ImmutableArray<Witness> Witnesses =>
+    [
+        Witness.Succeeded("LPUSH"),
+        Witness.Succeeded("RPOP"),
+        Witness.Optional("RPUSH"),
+        Witness.Succeeded(DrainCommands) with { IsFinal = true },
+        Witness.Blocked(["BLPOP"], Wait, Of(FunctionName.Dequeue, IdleQueue), value => value.IsNil) with { HasAlternative = true },
+        Witness.Blocked(SortedQueue.Commands, Wait, Sorted(FunctionName.Dequeue, IdleQueue), value => value.IsNil),
+        Witness.Optional("ZADD", "BZPOPMIN", "ZPOPMIN") with { IsAbsentFromEarlyRuns = true },
+        Witness.Optional("ZPOPMIN", "BZPOPMIN", "ZADD") with { IsAbsentFromEarlyRuns = true, IsFinal = true },
+    ];
+
+    public override ImmutableArray<string> OptionalCommands => ["BLPOP", "BZPOPMIN", "ZPOPMIN"];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => invocation.Function switch
+    {
+        _ when SortedQueue.Has(invocation) => [SortedQueue.CommandOf(invocation)],
+        FunctionName.Enqueue => [IsTurned(invocation) ? "RPUSH" : "LPUSH"],
+        FunctionName.Dequeue when IsTurned(invocation) => [_hasBlockingPop ? "BLPOP" : "LPOP"],
+        FunctionName.Dequeue => ["RPOP"],
+        _ => DrainCommands,
+    };
+
+    public override void Omit(string command)
+    {
+        _hasBlockingPop &= command != "BLPOP";
+        _hasSortedQueues &= !SortedQueue.Commands.Contains(command);
+    }
+
+    public override Invocation Next(OperationSlot slot)
+    {
+        var enqueues = tools.Random.NextBoolean();
+        if (!_hasSortedQueues || tools.Random.Next(OperationsPerSortedOne) > 0)
+            return enqueues ? Probe(slot) : Of(FunctionName.Dequeue, _keys.Next());
+        return enqueues
+            ? Sorted(FunctionName.Enqueue, _sortedKeys.Next()) with { Value = OperationValue.Of(slot.Index) }
+            : Sorted(FunctionName.Dequeue, _sortedKeys.Next());
+    }
 
     public override Invocation Probe(OperationSlot slot)
     {
@@ -42,22 +87,25 @@ public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
     public override void Completed(Invocation invocation, Completion completion)
     {
         if (completion.Type == OperationType.Info)
-            _keys.AddUnknown(KeySpace.Number(invocation.Key!));
-        if (completion is { Type: OperationType.Fail, Error: { } error } && RedisErrorTable.IsUnknownCommand(error))
-            _isWaitingKnown = false;
+            (SortedQueue.Has(invocation) ? _sortedKeys : _keys).AddUnknown(KeySpace.Number(invocation.Key!));
     }
 
-    public override ImmutableArray<Invocation> ReadEverything() => [.. Enumerable.Range(0, _keys.Count).Select(key => Of(FunctionName.Drain, key))];
+    public override ImmutableArray<Invocation> ReadEverything() =>
+    [
+        .. Enumerable.Range(0, _keys.Count).Select(key => Of(FunctionName.Drain, key)),
+        .. Enumerable.Range(0, _hasSortedQueues ? _sortedKeys.Count : 0).Select(key => Sorted(FunctionName.Drain, key)),
+    ];
 
     public override Task<Completion> InvokeAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken) => invocation.Function switch
     {
+        _ when SortedQueue.Has(invocation) => SortedQueue.InvokeAsync(session, invocation, WaitSeconds, cancellationToken),
         FunctionName.Enqueue => session.SendAsync(
             invocation,
             RedisAccess.Write,
             RespCommand.Of(IsTurned(invocation) ? "RPUSH" : "LPUSH", invocation.Key!, invocation.Value.Text!),
             reply => reply.Kind == RespKind.Integer ? invocation.Value : null,
             cancellationToken),
-        FunctionName.Dequeue when IsTurned(invocation) && _isWaitingKnown => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("BLPOP", invocation.Key!, Wait), Popped, cancellationToken),
+        FunctionName.Dequeue when IsTurned(invocation) && _hasBlockingPop => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("BLPOP", invocation.Key!, WaitSeconds), Popped, cancellationToken),
         FunctionName.Dequeue when IsTurned(invocation) => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("LPOP", invocation.Key!), Replies.Text, cancellationToken),
         FunctionName.Dequeue => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("RPOP", invocation.Key!), Replies.Text, cancellationToken),
         FunctionName.Drain => session.TransactAsync(
@@ -82,6 +130,8 @@ public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
         { Kind: RespKind.Array, Items: [_, var item] } => Replies.Text(item),
         _ => null,
     };
+
+    private Invocation Sorted(string function, int key) => new(function, tools.Keys.Name(key) + SortedQueue.Suffix, OperationValue.Nil);
 
     private Invocation Of(string function, int key) => new(function, tools.Keys.Name(key), OperationValue.Nil);
 }

@@ -9,6 +9,12 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// <param name="Read">What it means for a read.</param>
 public sealed record RedisErrorRule(string Text, bool AtStart, OperationType Write, OperationType Read)
 {
+    /// <summary>
+    /// Whether the refusal depends on the moment. A follower retries what it forwards and reports only the last attempt,
+    /// so such an error proves nothing about earlier ones.
+    /// </summary>
+    public bool CoversOneAttempt { get; init; }
+
     public bool Matches(string error) =>
         AtStart ? error.StartsWith(Text, StringComparison.Ordinal) : error.Contains(Text, StringComparison.Ordinal);
 }

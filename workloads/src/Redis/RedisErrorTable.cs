@@ -9,6 +9,9 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// </summary>
 public static class RedisErrorTable
 {
+    /// <summary>The node sheds load, and has not executed the command.</summary>
+    internal static RedisErrorRule Busy { get; } = Transient("BUSY ", atStart: true);
+
     public static ImmutableArray<RedisErrorRule> Rules { get; } =
     [
         // Only the last of several attempts is told; an earlier one may have gone through. Must stand before the definite rows.
@@ -19,10 +22,10 @@ public static class RedisErrorTable
         Indeterminate("no cipher configured"),
 
         // Refused before the proposal.
-        Definite("raft engine: envelope cutover in progress"),
-        Definite("writer not yet registered"),
-        Definite("blocked on pending §4.1 writer registration"),
-        Definite("writer registration not committ"),
+        Transient("raft engine: envelope cutover in progress"),
+        Transient("writer not yet registered"),
+        Transient("blocked on pending §4.1 writer registration"),
+        Transient("writer registration not committ"),
 
         // The proposal may have been appended before leadership was lost.
         Indeterminate("NOTLEADER", atStart: true),
@@ -39,14 +42,25 @@ public static class RedisErrorTable
         Indeterminate("connection refused"),
         Indeterminate("connection reset"),
 
-        // Refused for what it is.
-        Definite("redis txn retry limit exceeded"),
-        Definite("ERR leader redis address unknown for", atStart: true),
+        // Refused for now.
+        Busy,
+        Transient("ERR max connections per client exceeded", atStart: true),
+        Transient("redis txn retry limit exceeded"),
+        Transient("ERR leader redis address unknown for", atStart: true),
+
+        // Refused for what it is. The code ERR alone proves nothing: nodes also use it after an ambiguous dispatch.
         Definite("EXECABORT", atStart: true),
         Definite("WRONGTYPE", atStart: true),
         Definite("NOPROTO", atStart: true),
         Definite("NOSCRIPT", atStart: true),
-        Definite("ERR ", atStart: true),
+        Definite("ERR unsupported command", atStart: true),
+        Definite("ERR unknown command", atStart: true),
+        Definite("ERR wrong number of arguments", atStart: true),
+        Definite("ERR syntax error", atStart: true),
+        Definite("ERR value is not", atStart: true),
+        Definite("ERR invalid expire time", atStart: true),
+        Definite("ERR EXEC without MULTI", atStart: true),
+        Transient("ERR EXEC read fence spans multiple shard leaders", atStart: true),
     ];
 
     /// <summary>What a text that no rule knows means.</summary>
@@ -59,6 +73,8 @@ public static class RedisErrorTable
         error.StartsWith("ERR unsupported command", StringComparison.Ordinal) || error.StartsWith("ERR unknown command", StringComparison.Ordinal);
 
     private static RedisErrorRule Definite(string text, bool atStart = false) => new(text, atStart, OperationType.Fail, OperationType.Fail);
+
+    private static RedisErrorRule Transient(string text, bool atStart = false) => Definite(text, atStart) with { CoversOneAttempt = true };
 
     private static RedisErrorRule Indeterminate(string text, bool atStart = false) => new(text, atStart, OperationType.Info, OperationType.Fail);
 }

@@ -21,6 +21,10 @@ public sealed class RegistersWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new LinearizabilityChecker(), new DurabilityChecker()];
 
+    public override ImmutableArray<Witness> Witnesses { get; } = [Witness.Succeeded("SET"), Witness.Succeeded("GET")];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => [OnlyReads(invocation) ? "GET" : "SET"];
+
     public override Invocation Next(OperationSlot slot) => tools.Random.NextBoolean() ? Write(slot, _keys.Next()) : Read(_keys.NextToRead());
 
     public override Invocation Probe(OperationSlot slot) => Write(slot, _keys.Next());

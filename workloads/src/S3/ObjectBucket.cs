@@ -4,6 +4,7 @@ using System.Text;
 using Amazon.S3;
 using Amazon.S3.Model;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Workloads.Aws;
 
 namespace Elastickv.Jepsen.Workloads.S3;
@@ -14,6 +15,8 @@ namespace Elastickv.Jepsen.Workloads.S3;
 public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectStore
 {
     private const string Bucket = "jepsen";
+    private const int TriesOnConflict = 8;
+    private static readonly TimeSpan ConflictPause = TimeSpan.FromMilliseconds(50);
 
     private readonly AmazonS3Client _client =
         AwsClients.Create((credentials, config) => new AmazonS3Client(credentials, config), new AmazonS3Config { ForcePathStyle = true }, server, limit);
@@ -21,11 +24,10 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
     /// <summary>Every request finds a connection for itself.</summary>
     public bool IsUsable => true;
 
-    /// <summary>Makes the bucket, unless it is there. Not by the SDK: it asks for <c>/jepsen/</c>, which the real node takes for an object without a name.</summary>
+    /// <summary>Makes the bucket, unless it is there.</summary>
     public Task<ObjectAnswer> CreateAsync(CancellationToken cancellationToken) => AskAsync(isRead: false, async stop =>
     {
-        using var http = new HttpClient();
-        using var answer = await http.PutAsync(new Uri($"http://{server}/{Bucket}"), content: null, stop);
+        using var answer = await DirectHttp.Client.PutAsync(new Uri($"http://{server}/{Bucket}"), content: null, stop);
         // An attempt whose answer was lost may have made it.
         if (answer.StatusCode != HttpStatusCode.Conflict)
             answer.EnsureSuccessStatusCode();
@@ -45,11 +47,21 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
         var sent = await AskAsync(isRead: true, stop => SendPartsAsync(complete, parts, stop), cancellationToken);
         if (sent.Type != OperationType.Ok)
             return sent with { Type = OperationType.Fail };
-        return await AskAsync(isRead: false, async stop =>
+        var tries = 0;
+        var completed = await AskAsync(isRead: false, async stop =>
         {
-            await _client.CompleteMultipartUploadAsync(complete, stop);
+            await RetryOnConflictAsync(
+                () =>
+                {
+                    tries++;
+                    return _client.CompleteMultipartUploadAsync(complete, stop);
+                },
+                stop);
             return null;
         }, cancellationToken);
+
+        // A conflict leaves open whether that attempt completed the upload, so a later refusal proves nothing.
+        return completed.Type == OperationType.Fail && tries > 1 ? completed with { Type = OperationType.Info } : completed;
     }
 
     public Task<ObjectAnswer> GetAsync(string key, CancellationToken cancellationToken) => AskAsync(isRead: true, async stop =>
@@ -81,21 +93,32 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
         return ValueTask.CompletedTask;
     }
 
+    /// <summary>No step of an upload can write the object twice, so each may be repeated after a write conflict.</summary>
+    private static Task<T> RetryOnConflictAsync<T>(Func<Task<T>> step, CancellationToken cancellationToken) =>
+        Repeat.TryAsync(_ => step(), S3Outcome.IsConflict, TriesOnConflict, ConflictPause, TimeProvider.System, cancellationToken);
+
     private async Task<string?> SendPartsAsync(CompleteMultipartUploadRequest complete, ImmutableArray<string> parts, CancellationToken cancellationToken)
     {
-        var upload = await _client.InitiateMultipartUploadAsync(new InitiateMultipartUploadRequest { BucketName = Bucket, Key = complete.Key }, cancellationToken);
+        var begin = new InitiateMultipartUploadRequest { BucketName = Bucket, Key = complete.Key };
+        var upload = await RetryOnConflictAsync(() => _client.InitiateMultipartUploadAsync(begin, cancellationToken), cancellationToken);
         complete.UploadId = upload.UploadId;
         complete.PartETags = [];
         foreach (var part in parts)
         {
-            using var body = new MemoryStream(Encoding.ASCII.GetBytes(part));
-            var answer = await _client.UploadPartAsync(
-                new UploadPartRequest { BucketName = Bucket, Key = complete.Key, UploadId = upload.UploadId, PartNumber = complete.PartETags.Count + 1, InputStream = body, UseChunkEncoding = false },
-                cancellationToken);
-            complete.PartETags.Add(new PartETag(complete.PartETags.Count + 1, answer.ETag));
+            var number = complete.PartETags.Count + 1;
+            var answer = await RetryOnConflictAsync(() => SendPartAsync(part, number), cancellationToken);
+            complete.PartETags.Add(new PartETag(number, answer.ETag));
         }
 
         return null;
+
+        async Task<UploadPartResponse> SendPartAsync(string part, int number)
+        {
+            using var body = new MemoryStream(Encoding.ASCII.GetBytes(part));
+            return await _client.UploadPartAsync(
+                new UploadPartRequest { BucketName = Bucket, Key = complete.Key, UploadId = upload.UploadId, PartNumber = number, InputStream = body, UseChunkEncoding = false },
+                cancellationToken);
+        }
     }
 
     private Task<ObjectAnswer> AskAsync(bool isRead, Func<CancellationToken, Task<string?>> ask, CancellationToken cancellationToken) =>

@@ -1,35 +1,62 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.S3;
 
-/// <summary>Reads and writes objects as registers. Every fourth read asks the listing: its entity tag tells which body it is.</summary>
+/// <summary>Reads and writes objects as registers. A listing is a read too: its entity tag tells which body it is.</summary>
 /// <param name="store">The bucket as the process reaches it.</param>
 /// <param name="bodies">Every body that any process ever sent, by its entity tag.</param>
 internal sealed class ObjectClient(IObjectStore store, ConcurrentDictionary<string, string> bodies) : IClient
 {
-    private const int ReadsForOneListing = 4;
-
-    private int _reads;
+    /// <summary>The invocation value of a read that asks the listing.</summary>
+    public static readonly OperationValue Listing = OperationValue.Of("list");
 
     public bool IsUsable => store.IsUsable;
 
+    /// <summary>The objects whose bodies are filled up on their way to the node.</summary>
+    public ImmutableArray<LargeObject> LargeObjects { get; init; } = [];
+
+    /// <summary>The bucket with a timeout that suits them, if that is another.</summary>
+    public IObjectStore? LargeStore { get; init; }
+
     public async Task<Completion> InvokeAsync(Invocation invocation, CancellationToken cancellationToken)
     {
-        if (invocation.Function == FunctionName.Write)
+        var (key, isWrite) = (invocation.Key!, invocation.Function == FunctionName.Write);
+        var answer = LargeObjects.FirstOrDefault(large => large.Key == key) switch
         {
-            var written = await WriteAsync(invocation.Key!, invocation.Value.Text!, cancellationToken);
-            return new Completion(written.Type, invocation.Value, written.Error);
-        }
-
-        var read = ++_reads % ReadsForOneListing == 0 ? Known(await store.FindTagAsync(invocation.Key!, cancellationToken)) : await store.GetAsync(invocation.Key!, cancellationToken);
-        return read.Type != OperationType.Ok
-            ? new Completion(read.Type, invocation.Value, read.Error)
-            : new Completion(OperationType.Ok, read.Text is { } body ? OperationValue.Of(body) : OperationValue.Nil);
+            { } large when isWrite => await WriteLargeAsync(large, invocation.Value.Text!, cancellationToken),
+            { } large => await ReadLargeAsync(large, cancellationToken),
+            null when isWrite => await WriteAsync(key, invocation.Value.Text!, cancellationToken),
+            null when invocation.Value == Listing => Known(await store.FindTagAsync(key, cancellationToken)),
+            null => await store.GetAsync(key, cancellationToken),
+        };
+        return isWrite || answer.Type != OperationType.Ok
+            ? new Completion(answer.Type, invocation.Value, answer.Error)
+            : new Completion(OperationType.Ok, answer.Text is { } body ? OperationValue.Of(body) : OperationValue.Nil);
     }
 
-    public ValueTask DisposeAsync() => store.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await store.DisposeAsync();
+        if (LargeStore is not null)
+            await LargeStore.DisposeAsync();
+    }
+
+    private Task<ObjectAnswer> WriteLargeAsync(LargeObject large, string canaries, CancellationToken cancellationToken)
+    {
+        var parts = large.Body.Expand(canaries);
+        return large.IsMultipart
+            ? (LargeStore ?? store).UploadAsync(large.Key, parts, cancellationToken)
+            : (LargeStore ?? store).PutAsync(large.Key, string.Concat(parts), cancellationToken);
+    }
+
+    private async Task<ObjectAnswer> ReadLargeAsync(LargeObject large, CancellationToken cancellationToken)
+    {
+        var answer = await (LargeStore ?? store).GetAsync(large.Key, cancellationToken);
+        return answer.Text is { } body ? answer with { Text = large.Body.Shorten(body) } : answer;
+    }
 
     private Task<ObjectAnswer> WriteAsync(string key, string body, CancellationToken cancellationToken)
     {
@@ -42,6 +69,6 @@ internal sealed class ObjectClient(IObjectStore store, ConcurrentDictionary<stri
     {
         if (listed.Text is not { } tag)
             return listed;
-        return bodies.TryGetValue(tag, out var body) ? listed with { Text = body } : new ObjectAnswer(OperationType.Fail, $"nobody wrote a body with the entity tag {tag}", null);
+        return bodies.TryGetValue(tag, out var body) ? listed with { Text = body } : new ObjectAnswer(OperationType.Fail, $"LIST showed the entity tag {tag}, which no written body has", null);
     }
 }

@@ -26,6 +26,8 @@ internal static class S3Outcome
         return new ObjectAnswer(type, AwsCall.Describe(error), null);
     }
 
+    public static bool IsConflict(Exception error) => error is AmazonServiceException { ErrorCode: Conflict };
+
     private static bool IsRefusal(AmazonServiceException answered) =>
         (answered.StatusCode is >= HttpStatusCode.BadRequest and < HttpStatusCode.InternalServerError or HttpStatusCode.NotImplemented && answered.ErrorCode != Conflict)
         || answered.Message.StartsWith("nothing was done", StringComparison.Ordinal);

@@ -6,13 +6,15 @@ using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Canaries;
 using Elastickv.Jepsen.Workloads.Mixes;
 
 namespace Elastickv.Jepsen.Workloads.S3;
 
 /// <summary>
 /// Objects of a bucket, each a register. What is written is one canary, put as a whole, or several, uploaded in a part each. The parts of <c>o8</c> say of themselves that they are of
-/// <c>o8</c>, <c>o9</c>, … – names that no other object has.
+/// <c>o8</c>, <c>o9</c>, … – names that no other object has. Small parts are used only where the node takes them; every node gets two
+/// <see cref="LargeObject"/>s, one of them with a part of the 5 MiB that S3 demands.
 /// </summary>
 public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
 {
@@ -26,6 +28,20 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
 
     /// <summary>One write of so many is an upload in parts.</summary>
     private const int WritesForOneUpload = 4;
+    private const int ReadsForOneListing = 4;
+    private const int MiB = 1 << 20;
+
+    /// <summary>The numbers of the large objects' keys lie beyond all others.</summary>
+    private const int FirstLargeKey = 1_000_000;
+    private const int LargeTimeoutFactor = 8;
+
+    private static readonly ImmutableArray<string> UploadCommands = ["CompleteMultipartUpload", "CreateMultipartUpload", "UploadPart"];
+
+    private readonly ImmutableArray<LargeObject> _large =
+    [
+        new(tools, FirstLargeKey, 5 * MiB, isMultipart: true),
+        new(tools, FirstLargeKey + MostParts, MiB + 4096, isMultipart: false),
+    ];
 
     private readonly HotKeys _objects = new(tools.Random.Fork());
     private readonly ConcurrentDictionary<string, string> _bodies = new(StringComparer.Ordinal);
@@ -33,10 +49,61 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "register")];
 
+    public override ImmutableArray<Witness> Witnesses =>
+    [
+        Witness.Succeeded("PutObject"),
+        Witness.Succeeded("GetObject"),
+        Witness.Optional("ListObjectsV2") with { Absence = "no listing was answered", IsAbsentFromEarlyRuns = true },
+        Witness.Optional(UploadCommands) with
+        {
+            Absence = "no multipart upload completed",
+            Generate = Uploaded.TryGenerate,
+        },
+        Witness.Optional(["GetObject", .. UploadCommands]) with
+        {
+            Absence = "no object with a 5 MiB part was read back",
+            Applies = invocation => invocation.Key == Uploaded.Key,
+            Holds = completion => !completion.Value.IsNil,
+            Generate = Uploaded.TryGenerate,
+            IsAbsentFromEarlyRuns = true,
+        },
+        Witness.Succeeded("PutObject") with
+        {
+            Absence = "no object of more than 1 MiB was put",
+            Applies = invocation => invocation.Key == Put.Key,
+            Generate = Put.TryGenerate,
+            IsAbsentFromEarlyRuns = true,
+        },
+    ];
+
+    public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateBucket");
+
+    private LargeObject Uploaded => _large[0];
+
+    private LargeObject Put => _large[1];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => invocation switch
+    {
+        { Function: FunctionName.Read } => [invocation.Value == ObjectClient.Listing ? "ListObjectsV2" : "GetObject"],
+        { Value.Text: { } body } when body.Length > CanaryCodec.TextLength && invocation.Key != Put.Key => UploadCommands,
+        _ => ["PutObject"],
+    };
+
+    public override void Omit(string command)
+    {
+        if (UploadCommands.Contains(command))
+            (_takesSmallParts, Uploaded.IsOmitted) = (false, true);
+    }
+
+    public override void Invoked(Invocation invocation, OperationSlot slot) => FindLarge(invocation)?.Invoked(invocation, slot);
+
     public override Invocation Next(OperationSlot slot)
     {
+        // Only now and then, so that a client that may not send it still finds something else.
+        if (_large.Select(large => large.TryNext(slot)).FirstOrDefault(next => next is not null) is { } due && tools.Random.NextBoolean())
+            return due;
         if (tools.Random.NextBoolean())
-            return Read(_objects.Next());
+            return Read(_objects.Next()) with { Value = tools.Random.Next(ReadsForOneListing) == 0 ? ObjectClient.Listing : OperationValue.Nil };
         return Write(slot, _takesSmallParts && tools.Random.Next(WritesForOneUpload) == 0 ? 2 + tools.Random.Next(MostParts - 1) : 1);
     }
 
@@ -46,11 +113,12 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
     {
         if (completion.Type == OperationType.Info && !OnlyReads(invocation))
             _objects.AddUnknown(KeySpace.Number(invocation.Key!) / MostParts);
-        if (completion.Error?.StartsWith("EntityTooSmall", StringComparison.Ordinal) == true)
-            _takesSmallParts = false;
+        FindLarge(invocation)?.Completed(invocation, completion);
+        _takesSmallParts &= !IsTooSmall(completion.Error);
     }
 
-    public override ImmutableArray<Invocation> ReadEverything() => [.. Enumerable.Range(0, _objects.Count).Select(Read)];
+    public override ImmutableArray<Invocation> ReadEverything() =>
+        [.. Enumerable.Range(0, _objects.Count).Select(Read), .. _large.Where(large => large.WasAttempted).Select(large => large.Read)];
 
     public override IEnumerable<(string? Key, OperationValue Value)> Written(string? key, string function, OperationValue value) =>
         value.Text is { } body ? ObjectBody.Parts(body).Select(part => (key, OperationValue.Of(part))) : [];
@@ -58,14 +126,25 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken)
     {
         await using var bucket = new ObjectBucket(node.S3, PrepareLimit);
-        return await RepeatAsync(async () => (await bucket.CreateAsync(cancellationToken)).Error, cancellationToken);
+        var error = (await bucket.CreateAsync(cancellationToken)).Error;
+        if (error is null && _takesSmallParts)
+            _takesSmallParts = !IsTooSmall((await bucket.UploadAsync("small-parts", ["a", "b"], cancellationToken)).Error);
+        return error;
     }
 
-    public override IClient Open(INode node, TimeSpan limit) => Over(new ObjectBucket(node.S3, limit));
+    public override IClient Open(INode node, TimeSpan limit) => new ObjectClient(new ObjectBucket(node.S3, limit), _bodies)
+    {
+        LargeObjects = _large,
+        LargeStore = new ObjectBucket(node.S3, limit * LargeTimeoutFactor),
+    };
 
     /// <summary>A client of one process.</summary>
     /// <param name="store">The bucket as it reaches it; its own from then on.</param>
-    public IClient Over(IObjectStore store) => new ObjectClient(store, _bodies);
+    public IClient Over(IObjectStore store) => new ObjectClient(store, _bodies) { LargeObjects = _large };
+
+    private static bool IsTooSmall(string? error) => error?.StartsWith("EntityTooSmall", StringComparison.Ordinal) == true;
+
+    private LargeObject? FindLarge(Invocation invocation) => _large.FirstOrDefault(large => large.Key == invocation.Key);
 
     private Invocation Read(int number) => new(FunctionName.Read, Name(number), OperationValue.Nil);
 

@@ -33,7 +33,12 @@ public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "set-full", "eventual")];
 
-    public override ImmutableArray<RespCommand> Needs => [Scan("0")];
+    public override ImmutableArray<Witness> Witnesses { get; } = [Witness.Succeeded("SET"), Witness.Succeeded("SCAN")];
+
+    /// <summary>Without arguments: a real SCAN has crashed nodes, and the run must be under way to see past that.</summary>
+    public override ImmutableArray<RespCommand> Needs => [RespCommand.Of("SCAN")];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => [OnlyReads(invocation) ? "SCAN" : "SET"];
 
     public override Invocation Next(OperationSlot slot) => tools.Random.NextBoolean() ? Read() : Probe(slot);
 

@@ -26,6 +26,16 @@ public sealed class SetsWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "set")];
 
+    public override ImmutableArray<Witness> Witnesses { get; } =
+        [Witness.Succeeded("SADD"), Witness.Succeeded("SMEMBERS"), Witness.Optional("SREM")];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => invocation.Function switch
+    {
+        FunctionName.Read => ["SMEMBERS"],
+        FunctionName.Add => ["SADD"],
+        _ => ["SREM"],
+    };
+
     public override Invocation Next(OperationSlot slot)
     {
         var key = _keys.Next();

@@ -26,6 +26,23 @@ public sealed class SortedSetsWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "sorted-set")];
 
+    public override ImmutableArray<Witness> Witnesses { get; } =
+    [
+        Witness.Succeeded("ZADD"),
+        Witness.Succeeded("ZRANGE"),
+        Witness.Optional("ZRANGEBYSCORE"),
+        Witness.Optional("ZINCRBY"),
+        Witness.Optional("ZREM"),
+    ];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => invocation.Function switch
+    {
+        FunctionName.Read => [invocation.Value.IsNil ? "ZRANGE" : "ZRANGEBYSCORE"],
+        FunctionName.Add => ["ZADD"],
+        FunctionName.Remove => ["ZREM"],
+        _ => ["ZINCRBY"],
+    };
+
     public override Invocation Next(OperationSlot slot) => tools.Random.Next(20) switch
     {
         < 6 => Read(_keys.Next(), OperationValue.Nil),

@@ -18,15 +18,15 @@ internal sealed class MessageClient(IMessageQueues queues, SharedQueues shared) 
             case FunctionName.Send:
                 return Done(invocation, await queues.SendAsync(queue, value[0].Text!, value[1].Text!, cancellationToken));
             case FunctionName.Receive:
-                var answer = await queues.ReceiveAsync(queue, cancellationToken);
+                var answer = await shared.ReceiptsOf(queue).ReceiveAsync(queues, cancellationToken);
                 if (answer is not { IsOk: true, Text: { } message, Receipt: { } receipt })
                     return Done(invocation, answer);
                 shared.Receipts[message] = receipt;
                 return new Completion(OperationType.Ok, OperationValue.Of(message));
             case FunctionName.Delete:
-                return Done(invocation, await queues.DeleteAsync(queue, shared.Receipts[value.Text!], cancellationToken));
+                return Done(invocation, await shared.ReceiptsOf(queue).DeleteAsync(queues, value.Text!, cancellationToken));
             case FunctionName.Drain:
-                return await shared.Drains.GetOrAdd(queue, _ => new QueueDrain()).RunAsync(queues, queue, cancellationToken);
+                return await shared.Drains.GetOrAdd(queue, name => new QueueDrain(shared.ReceiptsOf(name))).RunAsync(queues, queue, cancellationToken);
             default:
                 throw new ArgumentException($"queues have no operation {invocation.Function}", nameof(invocation));
         }

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Workloads.Sqs;
 /// <summary>
 /// Empties a queue, for one process at a time: whoever finds it empty names everything that was deleted since the last one did. So it looks as if all had been taken at once.
 /// </summary>
-internal sealed class QueueDrain : IDisposable
+internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
 {
     /// <summary>How long to wait for a message that somebody has and does not delete.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
@@ -31,8 +31,8 @@ internal sealed class QueueDrain : IDisposable
         {
             for (var pause = 0; pause < MostPauses; pause++)
             {
-                while (await queues.ReceiveAsync(queue, cancellationToken) is { IsOk: true, Text: { } message, Receipt: { } receipt })
-                    await TakeAsync(queues, queue, message, receipt, cancellationToken);
+                while (await receipts.ReceiveAsync(queues, cancellationToken) is { IsOk: true, Text: { } message, Receipt: not null })
+                    await TakeAsync(queues, message, cancellationToken);
                 if (await queues.CountAsync(queue, cancellationToken) is { IsOk: true, Text: null })
                     return new Completion(OperationType.Ok, TakeAll());
                 if (!queues.IsUsable)
@@ -50,11 +50,11 @@ internal sealed class QueueDrain : IDisposable
 
     public void Dispose() => _turn.Dispose();
 
-    private async Task TakeAsync(IMessageQueues queues, string queue, string message, string receipt, CancellationToken cancellationToken)
+    private async Task TakeAsync(IMessageQueues queues, string message, CancellationToken cancellationToken)
     {
         if (_open.Add(message))
             _taken.Add(message);
-        if ((await queues.DeleteAsync(queue, receipt, cancellationToken)).IsOk)
+        if ((await receipts.DeleteAsync(queues, message, cancellationToken)).IsOk)
             _open.Remove(message);
     }
 

@@ -5,6 +5,8 @@ namespace Elastickv.Jepsen.Workloads.Sqs;
 /// <summary>What the clients of a run tell each other about its queues.</summary>
 public sealed class SharedQueues : IDisposable
 {
+    private readonly ConcurrentDictionary<string, QueueReceipts> _receipts = new(StringComparer.Ordinal);
+
     /// <summary>The addresses of queues that somebody has made already, by name.</summary>
     public ConcurrentDictionary<string, string> Addresses { get; } = new(StringComparer.Ordinal);
 
@@ -19,4 +21,6 @@ public sealed class SharedQueues : IDisposable
         foreach (var drain in Drains.Values)
             drain.Dispose();
     }
+
+    internal QueueReceipts ReceiptsOf(string queue) => _receipts.GetOrAdd(queue, name => new QueueReceipts(name, TimeProvider.System));
 }

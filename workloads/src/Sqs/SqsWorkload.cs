@@ -32,6 +32,29 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "message-queue"), new ModelChecker("visibility", "visibility")];
 
+    public override ImmutableArray<Witness> Witnesses { get; } =
+    [
+        Witness.Succeeded("SendMessage"),
+        Witness.Succeeded("ReceiveMessage") with
+        {
+            Absence = "no message was received",
+            Applies = invocation => invocation.Function == FunctionName.Receive,
+            Holds = completion => !completion.Value.IsNil,
+        },
+        Witness.Succeeded("DeleteMessage") with { Applies = invocation => invocation.Function == FunctionName.Delete },
+        Witness.Succeeded("GetQueueAttributes") with { Absence = "no queue was emptied", IsFinal = true },
+    ];
+
+    public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateQueue");
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => invocation.Function switch
+    {
+        FunctionName.Send => ["SendMessage"],
+        FunctionName.Receive => ["ReceiveMessage"],
+        FunctionName.Delete => ["DeleteMessage"],
+        _ => ["GetQueueAttributes", "ReceiveMessage", "DeleteMessage"],
+    };
+
     public override Invocation Next(OperationSlot slot)
     {
         if (_deletions.Count > 0 && tools.Random.NextBoolean())
@@ -64,7 +87,7 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken)
     {
         await using var queues = new MessageQueues(node.Sqs, PrepareLimit, _shared.Addresses);
-        return await RepeatAsync(async () => (await queues.CreateAsync(tools.Keys.Name(0), cancellationToken)).Error, cancellationToken);
+        return (await queues.CreateAsync(tools.Keys.Name(0), cancellationToken)).Error;
     }
 
     public override IClient Open(INode node, TimeSpan limit) => Over(new MessageQueues(node.Sqs, limit, _shared.Addresses));

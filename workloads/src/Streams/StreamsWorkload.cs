@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -11,25 +12,53 @@ namespace Elastickv.Jepsen.Workloads.Streams;
 
 /// <summary>
 /// Streams that entries are added to, read as a whole: lists, whose order is that of the ids that the node gives. An id that is not greater than all before shows as an entry that
-/// was inserted before others.
+/// was inserted before others. Some reads go on to wait for the next entry; they are invoked as <c>[r x3 "wait"]</c>.
 /// </summary>
 public sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("streams", 'x', "Streams that entries are added to (XADD), read as a whole (XRANGE).", tools => new StreamsWorkload(tools))
+    public static readonly WorkloadKind Kind = new("streams", 'x', "Streams that entries are added to (XADD), read as a whole (XRANGE) and waited on (XREAD BLOCK).", tools => new StreamsWorkload(tools))
     {
         Stores = CanaryType.StreamEntry,
     };
 
     private const int UsesOfKey = 60;
     private const string Field = "v";
+    private const string WaitMark = "wait";
+    private const int ReadsPerBlockingRead = 2;
+
+    /// <summary>A stream that is never written.</summary>
+    private const int IdleStream = 1_000_000;
+
+    /// <summary>Far less than a client's timeout.</summary>
+    private static readonly TimeSpan Wait = TimeSpan.FromMilliseconds(200);
 
     private readonly HotKeys _keys = new(tools.Random.Fork()) { MaxUses = UsesOfKey };
+    private bool _hasBlockingReads = true;
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new TransactionChecker(TransactionModel.ListAppend) { Name = Kind.Name }];
 
+    public override ImmutableArray<Witness> Witnesses =>
+    [
+        Witness.Succeeded("XADD"),
+        Witness.Succeeded("XRANGE"),
+        Witness.Blocked(["XREAD"], Wait, Tail(IdleStream), value => value.Count == 1 && value[0][2].Count <= 0),
+    ];
+
+    public override ImmutableArray<string> OptionalCommands => ["XREAD"];
+
     public override ImmutableArray<RespCommand> Needs => [RespCommand.Of("XLEN", tools.Keys.Name(0))];
 
-    public override Invocation Next(OperationSlot slot) => tools.Random.NextBoolean() ? Probe(slot) : Read(_keys.Next());
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) =>
+        IsTail(invocation) ? ["XREAD", "XRANGE"] : [OnlyReads(invocation) ? "XRANGE" : "XADD"];
+
+    public override void Omit(string command) => _hasBlockingReads &= command != "XREAD";
+
+    public override Invocation Next(OperationSlot slot)
+    {
+        if (tools.Random.NextBoolean())
+            return Probe(slot);
+        return _hasBlockingReads && tools.Random.Next(ReadsPerBlockingRead) == 0 ? Tail(_keys.Next()) : Read(_keys.Next());
+    }
 
     public override Invocation Probe(OperationSlot slot)
     {
@@ -48,6 +77,8 @@ public sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
     public override Task<Completion> InvokeAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken)
     {
         var step = invocation.Value[0];
+        if (IsTail(invocation))
+            return TailAsync(session, invocation, cancellationToken);
         return ReadingCalls.IsRead(step)
             ? session.SendAsync(
                 invocation,
@@ -61,6 +92,46 @@ public sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
                 RespCommand.Of("XADD", step[1].Text!, "*", Field, step[2].Text!),
                 reply => reply is { Kind: RespKind.Bulk, IsNil: false } ? invocation.Value : null,
                 cancellationToken);
+    }
+
+    private static bool IsTail(Invocation invocation) => invocation.Value[0][2].Text == WaitMark;
+
+    /// <summary>
+    /// Reads a stream and then waits for entries after its last one. Both together are the stream at one moment. Like
+    /// most applications it sends no COUNT.
+    /// </summary>
+    private static async Task<Completion> TailAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken)
+    {
+        var step = invocation.Value[0];
+        var lastId = "0-0";
+        var known = await session.SendAsync(
+            invocation, RedisAccess.Read, RespCommand.Of("XRANGE", step[1].Text!, "-", "+"), KnownEntries, cancellationToken);
+        if (known.Type != OperationType.Ok)
+            return known;
+        var wait = Wait.TotalMilliseconds.ToString(CultureInfo.InvariantCulture);
+        var read = RespCommand.Of("XREAD", "BLOCK", wait, "STREAMS", step[1].Text!, lastId);
+        return await session.SendAsync(invocation, RedisAccess.Read, read, AllEntries, cancellationToken);
+
+        OperationValue? KnownEntries(RespReply reply)
+        {
+            if (reply.Items is [.., { Items: [{ Text: { } id }, _] }])
+                lastId = id;
+            return Entries(reply);
+        }
+
+        OperationValue? AllEntries(RespReply reply)
+        {
+            var added = reply switch
+            {
+                { IsNil: true } => RespReply.Array([]),
+                { Items: [{ Items: [_, var entries] }] } => entries,
+                _ => null,
+            };
+            if (added is null || Entries(added) is not { } later)
+                return null;
+            var all = OperationValue.Of([.. known.Value.Items!.Value, .. later.Items!.Value]);
+            return OperationValue.Of([OperationValue.Of(step[0], step[1], all)]);
+        }
     }
 
     /// <summary>What the entries hold, each <c>[id [field value]]</c>.</summary>
@@ -80,6 +151,8 @@ public sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
     }
 
     private Invocation Read(int key) => Of("r", key, OperationValue.Nil);
+
+    private Invocation Tail(int key) => Of("r", key, OperationValue.Of(WaitMark));
 
     private Invocation Of(string step, int key, OperationValue value) =>
         new(FunctionName.Txn, Key: null, OperationValue.Of([OperationValue.Of(OperationValue.Of(step), OperationValue.Of(tools.Keys.Name(key)), value)]));

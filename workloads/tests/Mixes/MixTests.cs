@@ -56,7 +56,7 @@ public class MixTests
     [Test]
     public void Every_letter_and_name_is_taken_once()
     {
-        Assert.That(WorkloadCatalogue.All.Select(kind => kind.Letter), Is.Unique);
+        Assert.That(WorkloadCatalogue.All.Append(SpareWorkload.Kind).Select(kind => kind.Letter), Is.Unique);
         Assert.That(WorkloadCatalogue.All.Select(kind => kind.Name), Is.Unique);
     }
 

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Workloads.S3;
 namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
 /// <summary>A bucket over a store in memory, which keeps objects as strings of Redis.</summary>
-internal sealed class MemoryBucket(MemoryConnection connection) : IObjectStore
+internal sealed class MemoryBucket(IRedisClient connection) : IObjectStore
 {
     public bool IsUsable => !connection.IsLost;
 

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Workloads.Sqs;
 namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
 /// <summary>Queues over a store in memory.</summary>
-internal sealed class MemoryQueues(MemoryConnection connection) : IMessageQueues
+internal sealed class MemoryQueues(IRedisClient connection) : IMessageQueues
 {
     public bool IsUsable => !connection.IsLost;
 

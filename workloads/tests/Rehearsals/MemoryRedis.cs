@@ -43,6 +43,11 @@ internal class MemoryRedis
             ["ZRANGEBYSCORE", var key, var from, var to, "WITHSCORES"] => Scores(key, Number(from), Number(to)),
             ["XADD", var key, "*", "v", var value] => Bulk($"{Push(Get<List<string>>(key), value, Get<List<string>>(key).Count).Integer}-0"),
             ["XRANGE", var key, "-", "+"] => RespReply.Array([.. Get<List<string>>(key).Select((value, i) => RespReply.Array([Bulk($"{i + 1}-0"), Array(["v", value])]))]),
+            ["XREAD", "BLOCK", _, "STREAMS", var key, var id] => ReadAfter(key, (int)Number(id.Split('-')[0])),
+            ["BZPOPMIN", var key, _] => PopLowest(key, 1) is [_, ..] popped ? Array([key, .. popped]) : RespReply.Nil(RespKind.Bulk),
+            ["ZPOPMIN", var key, var count] => Array(PopLowest(key, (int)Number(count))),
+            ["SCAN" or "XREAD" or "BLPOP" or "BZPOPMIN" or "ZPOPMIN"] => RespReply.Error("ERR wrong number of arguments"u8),
+            ["XLEN", _] or ["EVAL", _, "0"] => RespReply.Number(0),
             ["EVAL", _, "2", var from, var to, var amount, var opening, var one, var other] => Move((from, one), (to, other), Number(amount), opening),
             ["HSET", var key, .. var pairs] => Put(Get<Dictionary<string, string>>(key), pairs),
             ["HMGET", var key, .. var fields] => RespReply.Array([.. fields.Select(field => Bulk(Get<Dictionary<string, string>>(key).GetValueOrDefault(field)))]),
@@ -101,6 +106,20 @@ internal class MemoryRedis
         foreach (var pair in pairs.Chunk(2))
             hash[pair[0]] = pair[1];
         return RespReply.Number(hash.Count - before);
+    }
+
+    private RespReply ReadAfter(string key, int known)
+    {
+        var entries = Get<List<string>>(key).Select((value, i) => RespReply.Array([Bulk($"{i + 1}-0"), Array(["v", value])])).Skip(known).ToList();
+        return entries.Count == 0 ? RespReply.Nil(RespKind.Bulk) : RespReply.Array([RespReply.Array([Bulk(key), RespReply.Array([.. entries])])]);
+    }
+
+    private List<string> PopLowest(string key, int count)
+    {
+        var scores = Get<Dictionary<string, long>>(key);
+        var lowest = scores.OrderBy(pair => pair.Value).Take(count).ToList();
+        lowest.ForEach(pair => scores.Remove(pair.Key));
+        return [.. lowest.SelectMany(pair => new[] { pair.Key, Text(pair.Value) })];
     }
 
     private RespReply Score(string key, string member, long score)

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
 /// <summary>A table of items over a store in memory, which keeps their lists as those of Redis: one by itself, several in a transaction.</summary>
-internal sealed class MemoryTable(MemoryConnection connection) : IItemTable
+internal sealed class MemoryTable(IRedisClient connection) : IItemTable
 {
     public bool IsUsable => !connection.IsLost;
 

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Canaries;
 using Elastickv.Jepsen.Workloads.Dynamo;
 using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.S3;
 using Elastickv.Jepsen.Workloads.Sqs;
 
@@ -79,6 +80,14 @@ internal sealed class Rehearsal
             await rehearsal.RunAsync(operations);
     }
 
+    /// <summary>The client of a workload that does not go over Redis, on a store in memory.</summary>
+    public static IClient Open(SeparateWorkload workload, Func<IRedisClient> connect) => workload switch
+    {
+        S3Workload objects => objects.Over(new MemoryBucket(connect())),
+        SqsWorkload messages => messages.Over(new MemoryQueues(connect())),
+        _ => new ItemClient(new MemoryTable(connect())),
+    };
+
     /// <returns>When the reads in the end began, in milliseconds.</returns>
     private async Task<long> RunAsync(int operations)
     {
@@ -106,19 +115,12 @@ internal sealed class Rehearsal
         await EndAsync(worker);
         _server.Now += MillisecondsPerOperation;
         _late.RunOne();
-        var client = _clients[worker] ??= _mix.Over(Connect(), (workload, _) => Open(workload));
+        var client = _clients[worker] ??= _mix.Over(Connect(), (workload, _) => Open(workload, Connect));
         var invocation = choose(new OperationSlot(_events, _processes[worker], 0) { Lane = worker / Nodes.Length });
         Record(worker, OperationType.Invoke, invocation, invocation.Value, error: null);
         var completion = _random.NextBoolean() ? await client.InvokeAsync(invocation, CancellationToken.None) : null;
         _open[worker] = (invocation, () => completion is null ? client.InvokeAsync(invocation, CancellationToken.None) : Task.FromResult(completion));
     }
-
-    private IClient Open(SeparateWorkload workload) => workload switch
-    {
-        S3Workload objects => objects.Over(new MemoryBucket(Connect())),
-        SqsWorkload messages => messages.Over(new MemoryQueues(Connect())),
-        _ => new ItemClient(new MemoryTable(Connect())),
-    };
 
     private MemoryConnection Connect() => new(_server, _late, _random);
 

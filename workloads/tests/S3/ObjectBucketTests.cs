@@ -76,6 +76,19 @@ public class ObjectBucketTests
         Assert.That(answer.Type, Is.EqualTo(OperationType.Fail), answer.Error);
     }
 
+    [Test]
+    public async Task A_listing_names_the_bucket_without_a_trailing_slash()
+    {
+        const string Page = "<ListBucketResult><Name>jepsen</Name><Contents><Key>o1</Key><ETag>\"tag\"</ETag></Contents></ListBucketResult>";
+        using var node = new CutHttpNode(isReset: false, Page);
+        await using var bucket = new ObjectBucket(node.Address, Limit);
+
+        var answer = await bucket.FindTagAsync("o1", CancellationToken.None);
+
+        Assert.That(answer.Text, Is.EqualTo("tag"), answer.Error);
+        Assert.That(node.Last, Does.StartWith("GET /jepsen?").And.Contain("list-type=2"));
+    }
+
     [TestCase(400, "EntityTooSmall", "too small", OperationType.Fail)]
     [TestCase(404, "NoSuchBucket", "no bucket", OperationType.Fail)]
     [TestCase(409, "OperationAborted", "conflict", OperationType.Info)]

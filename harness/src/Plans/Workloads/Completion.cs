@@ -6,4 +6,14 @@ namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
 /// <param name="Value">The result; for a write, what was written.</param>
 /// <param name="Error">Why it is not ok.</param>
-public sealed record Completion(OperationType Type, OperationValue Value, string? Error = null);
+public sealed record Completion(OperationType Type, OperationValue Value, string? Error = null)
+{
+    /// <summary>
+    /// Whether a failure is certain only if the node was the leader. A follower may forward a write several times and
+    /// report the last attempt alone; the harness then records the outcome as unknown.
+    /// </summary>
+    public bool FailsOnlyAtLeader { get; init; }
+
+    /// <summary>How long the operation took. The harness sets it.</summary>
+    public TimeSpan Latency { get; init; }
+}

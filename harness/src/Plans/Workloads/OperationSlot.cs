@@ -8,4 +8,7 @@ public readonly record struct OperationSlot(long Index, int Process, int Phase)
 {
     /// <summary>Which of its node's clients asks: 0 for the first of each node, so that a workload can give the clients of a node different parts.</summary>
     public int Lane { get; init; }
+
+    /// <summary>Whether the plan is done and the run only waits for missing witnesses.</summary>
+    public bool IsCoolDown { get; init; }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
@@ -8,6 +9,7 @@ public sealed class ClientGate : IClientGate
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, int> _holds = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, long> _timesHeld = new(StringComparer.Ordinal);
     private TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public void Hold(ImmutableArray<string> nodes)
@@ -30,11 +32,17 @@ public sealed class ClientGate : IClientGate
         }
     }
 
+    /// <summary>How often a worker of this node found the gate closed and had to wait.</summary>
+    public long TimesHeld(string node) => _timesHeld.GetValueOrDefault(node);
+
     /// <summary>Waits as long as the clients of this node are held.</summary>
     public async Task PassAsync(string node, CancellationToken cancellationToken)
     {
         while (IsHeld(node, out var released))
+        {
+            _timesHeld.AddOrUpdate(node, 1, (_, times) => times + 1);
             await released.WaitAsync(cancellationToken);
+        }
     }
 
     /// <param name="node">Whose clients.</param>

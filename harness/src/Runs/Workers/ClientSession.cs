@@ -11,18 +11,52 @@ namespace Elastickv.Jepsen.Harness.Runs.Workers;
 /// </summary>
 public sealed class ClientSession(INode node, IWorkload workload, HistoryLog history, ProcessNumbers numbers) : IAsyncDisposable
 {
+    /// <summary>Every second timeout in a row lengthens the next one, up to this factor: the node may be slow.</summary>
+    private const int MaxTimeoutGrowth = 3;
+
+    /// <summary>An unsuccessful operation that took so long has timed out.</summary>
+    private static readonly TimeSpan ShortestTimeout = TimeSpan.FromSeconds(0.9);
+
     private int _process = numbers.Take();
     private IClient? _client;
+    private int _timeouts;
 
     public INode Node => node;
 
+    /// <summary>Null for a session outside a run, which sends whatever it is given.</summary>
+    internal RequestPolicy? Policy { get; init; }
+
+    /// <summary>How long to wait after the last operation because the cluster has a backlog.</summary>
+    internal TimeSpan Backoff { get; private set; }
+
+    private double TimeoutFactor =>
+        Math.Max(Policy?.Backpressure.TimeoutFactor ?? 1, Math.Min(1 + (_timeouts / 2), MaxTimeoutGrowth));
+
     /// <summary>Does one operation, and records its invocation before and its completion after.</summary>
-    public async Task<Completion> InvokeAsync(Func<OperationSlot, Invocation> choose, CancellationToken cancellationToken)
+    public async Task<Completion> InvokeAsync(Func<OperationSlot, Invocation> choose, CancellationToken cancellationToken) =>
+        (await TryInvokeAsync(choose, cancellationToken))!;
+
+    /// <summary>The same, but returns null and records nothing if <paramref name="choose"/> has no operation.</summary>
+    internal async Task<Completion?> TryInvokeAsync(
+        Func<OperationSlot, Invocation?> choose, CancellationToken cancellationToken)
     {
-        _client ??= workload.Open(node);
-        var invocation = history.Invoke(_process, node.Id, choose);
-        var completion = await _client.InvokeAsync(invocation, cancellationToken);
+        _client ??= workload.Open(node, TimeoutFactor);
+        SentRequest? request = null;
+        var invocation = history.TryInvoke(_process, node.Id, slot =>
+        {
+            // Inside the history's lock, so that two clients never both begin the one trial that is admitted.
+            var chosen = choose(slot);
+            request = chosen is null ? null : Policy?.Begin(workload.KindOf(chosen), node);
+            return chosen;
+        });
+        if (invocation is null)
+            return null;
+        var completion = await SendAsync(_client, invocation, cancellationToken);
         history.Complete(_process, node.Id, invocation, completion);
+        var kind = workload.KindOf(invocation);
+        Policy?.End(request!, kind, completion);
+        Backoff = kind.Writes && Policy is not null ? Policy.Backpressure.PauseAfterWrite : TimeSpan.Zero;
+        _timeouts = completion.Type != OperationType.Ok && completion.Latency >= ShortestTimeout ? _timeouts + 1 : 0;
         if (completion.Type == OperationType.Info)
             _process = numbers.Take();
         if (completion.Type == OperationType.Info || !_client.IsUsable)
@@ -35,5 +69,29 @@ public sealed class ClientSession(INode node, IWorkload workload, HistoryLog his
         if (_client is not null)
             await _client.DisposeAsync();
         _client = null;
+    }
+
+    private async Task<Completion> SendAsync(IClient client, Invocation invocation, CancellationToken cancellationToken)
+    {
+        var time = Policy?.Time ?? TimeProvider.System;
+        var leaderBefore = Policy?.Leader.LastKnown;
+        var start = time.GetTimestamp();
+        Completion completion;
+        try
+        {
+            completion = await client.InvokeAsync(invocation, cancellationToken);
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            completion = new Completion(OperationType.Info, invocation.Value, $"{OwnWords.NoAnswer}timeout");
+        }
+
+        completion = completion with { Latency = time.GetElapsedTime(start) };
+        if (completion is not { Type: OperationType.Fail, FailsOnlyAtLeader: true })
+            return completion;
+        var hasLed = Policy is not null && leaderBefore == node && await Policy.Leader.RefreshAsync() == node;
+        if (!hasLed)
+            _ = Policy?.Leader.RefreshAsync();
+        return hasLed ? completion : completion with { Type = OperationType.Info };
     }
 }

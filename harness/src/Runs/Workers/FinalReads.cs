@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -11,70 +12,95 @@ namespace Elastickv.Jepsen.Harness.Runs.Workers;
 public sealed class FinalReads(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, Timeline timeline, TimeProvider time)
 {
     private const int ClientsPerNode = 4;
-    private const int TriesPerKey = 20;
 
-    /// <summary>A node that does not answer must not hold up the end of a run for longer.</summary>
+    /// <summary>Where writes fail, a read that also writes must not use up the time of the others.</summary>
+    private const int TriesPerKey = 20, TriesWithoutWrites = 2;
+
+    /// <summary>A node that does not answer must not hold up the end of a run for longer, unless the cluster is slow.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
-    /// <summary>The same for a cluster that takes no writes, if it has not answered a single read by then.</summary>
-    private static readonly TimeSpan Silence = TimeSpan.FromSeconds(5);
+    /// <summary>The same for a node that failed the liveness probe, and so has had its time already.</summary>
+    private static readonly TimeSpan LimitWithoutWrites = TimeSpan.FromSeconds(4.5);
 
     /// <summary>The same where too few run to agree on a read: one try shows that they keep to it.</summary>
-    private static readonly TimeSpan SilenceOfFew = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LimitOfFew = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
-    private volatile bool _isAnswered;
+    internal RequestPolicy? Policy { get; init; }
+
+    /// <summary>The nodes that failed the liveness probe.</summary>
+    internal ImmutableArray<INode> Unresponsive { get; init; } = [];
 
     /// <param name="isServing">Whether the cluster takes writes.</param>
     /// <param name="isOutside">Whether a node is no member of the group: nothing can be read from it.</param>
     /// <param name="cancellationToken">Gives up.</param>
     public async Task RunAsync(bool isServing, Func<INode, bool> isOutside, CancellationToken cancellationToken)
     {
-        var reads = workload.ReadEverything();
-        timeline.Record(RunEventKind.FinalReads, "final-reads", $"{reads.Length} keys from {cluster.Nodes.Count} nodes");
-        using var limit = new CancellationTokenSource(Limit, time);
-        var running = cluster.Nodes.Count(node => node.State == NodeState.Running);
-        var patience = running == 0 ? TimeSpan.Zero : running <= cluster.Nodes.Count / 2 ? SilenceOfFew : Silence;
-        await using var silence = time.CreateTimer(_ => EndIfSilent(limit), null, isServing ? Timeout.InfiniteTimeSpan : patience, Timeout.InfiniteTimeSpan);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
-        var readers = new List<Task>();
-        foreach (var node in cluster.Nodes.Where(node => !isOutside(node)))
-        {
-            var waiting = new ConcurrentQueue<Invocation>(reads);
-            for (var i = 0; i < ClientsPerNode; i++)
-                readers.Add(ReadAsync(node, waiting, either.Token));
-        }
-
-        await Task.WhenAll(readers);
+        var reads = workload.ReadEverything().Where(IsAllowed).ToList();
+        timeline.Record(RunEventKind.FinalReads, "final-reads", $"{reads.Count} keys from {cluster.Nodes.Count} nodes");
+        var byRoute = reads.ToLookup(read => Policy?.NeedsLeader(workload.KindOf(read)) == true);
+        var readers = cluster.Nodes
+            .Where(node => !isOutside(node))
+            .Select(node => ReadAllAsync(node, byRoute[false], isServing && !Unresponsive.Contains(node), cancellationToken))
+            .Append(ReadAllAsync(node: null, byRoute[true], isServing, cancellationToken));
+        await Task.WhenAll(readers.ToList());
     }
 
-    private async Task ReadAsync(INode node, ConcurrentQueue<Invocation> waiting, CancellationToken cancellationToken)
+    /// <summary>Sends the reads through one node or, if that is null, through the leader.</summary>
+    private async Task ReadAllAsync(
+        INode? node, IEnumerable<Invocation> reads, bool takesWrites, CancellationToken cancellationToken)
     {
-        await using var session = new ClientSession(node, workload, history, numbers);
+        using var limit = new CancellationTokenSource(ChooseLimit(takesWrites), time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
+        var waiting = new ConcurrentQueue<Invocation>(reads);
+        var tries = takesWrites ? TriesPerKey : TriesWithoutWrites;
+        await Task.WhenAll(Enumerable.Range(0, Math.Min(ClientsPerNode, waiting.Count)).Select(_ => RunClientAsync()).ToList());
+
+        async Task RunClientAsync()
+        {
+            if (node is null)
+            {
+                await using var sessions = new LeaderSessions(Policy!, workload, history, numbers);
+                await ReadAsync(sessions.FindAsync, waiting, tries, either.Token);
+                return;
+            }
+
+            await using var session = new ClientSession(node, workload, history, numbers) { Policy = Policy };
+            await ReadAsync(() => Task.FromResult<ClientSession?>(session), waiting, tries, either.Token);
+        }
+    }
+
+    private TimeSpan ChooseLimit(bool takesWrites) => cluster.Nodes.Count(node => node.State == NodeState.Running) switch
+    {
+        _ when takesWrites => Limit * (Policy?.Backpressure.TimeoutFactor ?? 1),
+        0 => TimeSpan.Zero,
+        var running => running <= cluster.Nodes.Count / 2 ? LimitOfFew : LimitWithoutWrites,
+    };
+
+    private async Task ReadAsync(
+        Func<Task<ClientSession?>> findSession, ConcurrentQueue<Invocation> waiting, int maxTries, CancellationToken cancellationToken)
+    {
         try
         {
             while (waiting.TryDequeue(out var read))
             {
                 var tries = 0;
-                await Repeat.UntilAsync(async _ => await TryAsync(session, read) || ++tries == TriesPerKey, Pause, Timeout.InfiniteTimeSpan, time, cancellationToken);
+                await Repeat.UntilAsync(
+                    async _ => !IsAllowed(read) || await TryAsync(read) || ++tries == maxTries,
+                    Pause,
+                    Timeout.InfiniteTimeSpan,
+                    time,
+                    cancellationToken);
             }
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
             // What was not read by now stays unread.
         }
+
+        async Task<bool> TryAsync(Invocation read) => await findSession() is { } session
+            && (await session.InvokeAsync(_ => read, cancellationToken)).Type == OperationType.Ok;
     }
 
-    private async Task<bool> TryAsync(ClientSession session, Invocation read)
-    {
-        var isRead = (await session.InvokeAsync(_ => read, CancellationToken.None)).Type == OperationType.Ok;
-        _isAnswered |= isRead;
-        return isRead;
-    }
-
-    private void EndIfSilent(CancellationTokenSource reading)
-    {
-        if (!_isAnswered)
-            reading.Cancel();
-    }
+    private bool IsAllowed(Invocation read) => Policy?.Allows(workload.KindOf(read)) != false;
 }

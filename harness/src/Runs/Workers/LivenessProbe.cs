@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -16,6 +17,14 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
     private static readonly TimeSpan LimitOfFew = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>A try that is still open so long after the limit is given up.</summary>
+    private static readonly TimeSpan Overrun = TimeSpan.FromMilliseconds(250);
+
+    internal RequestPolicy? Policy { get; init; }
+
+    /// <summary>After the probe: the nodes through which nothing was acknowledged.</summary>
+    internal ImmutableArray<INode> Unresponsive { get; private set; } = [];
+
     /// <returns>Whether a write through any node was acknowledged.</returns>
     public async Task<bool> RunAsync(CancellationToken cancellationToken)
     {
@@ -24,13 +33,36 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
         if (areFew)
             timeline.Record(RunEventKind.Note, RunNote.NoMajority, $"of {cluster.Nodes.Count} nodes {running} ran");
         var limit = running == 0 ? TimeSpan.Zero : areFew ? LimitOfFew : Limit;
-        return (await Task.WhenAll(cluster.Nodes.Select(node => ProbeAsync(node, limit, cancellationToken)))).Contains(true);
+        using var overrun = new CancellationTokenSource(limit + Overrun, time);
+        using var abort = CancellationTokenSource.CreateLinkedTokenSource(overrun.Token, cancellationToken);
+
+        // Where no follower may forward a write, each node shows with a read that it serves.
+        var leaderWrite = Policy is { WritesGoToLeader: true } ? WriteAtLeaderAsync(Policy, limit, abort.Token, cancellationToken) : null;
+        var served = await Task.WhenAll(cluster.Nodes.Select(node => ProbeAsync(node, limit, abort.Token, cancellationToken)));
+        Unresponsive = [.. cluster.Nodes.Where((_, index) => !served[index])];
+        return leaderWrite is null ? served.Contains(true) : await leaderWrite;
     }
 
-    private async Task<bool> ProbeAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
+    private async Task<bool> ProbeAsync(INode node, TimeSpan limit, CancellationToken abort, CancellationToken cancellationToken)
     {
-        await using var session = new ClientSession(node, workload, history, numbers);
-        var answer = await Repeat.UntilAsync(_ => session.InvokeAsync(workload.Probe, CancellationToken.None), answer => answer.Type == OperationType.Ok, Pause, limit, time, cancellationToken);
-        return answer.Type == OperationType.Ok;
+        await using var session = new ClientSession(node, workload, history, numbers) { Policy = Policy };
+        return await Repeat.UntilAsync(_ => TryAsync(session, SuitsEveryNode, abort), Pause, limit, time, cancellationToken);
     }
+
+    private async Task<bool> WriteAtLeaderAsync(
+        RequestPolicy policy, TimeSpan limit, CancellationToken abort, CancellationToken cancellationToken)
+    {
+        await using var sessions = new LeaderSessions(policy, workload, history, numbers);
+        return await Repeat.UntilAsync(WriteAsync, Pause, limit, time, cancellationToken);
+
+        // Without a leader nothing can be forwarded, and the history must show that a write was tried.
+        async Task<bool> WriteAsync(CancellationToken _) => await TryAsync(
+            await sessions.FindAsync() ?? sessions.At(cluster.Nodes[0]), kind => kind.Writes && policy.Allows(kind), abort);
+    }
+
+    private bool SuitsEveryNode(RequestKind kind) =>
+        Policy is null ? !kind.NeedsLeader : Policy.Allows(kind) && !Policy.NeedsLeader(kind);
+
+    private async Task<bool> TryAsync(ClientSession session, Func<RequestKind, bool> admits, CancellationToken abort) =>
+        await session.TryInvokeAsync(slot => workload.TryProbe(slot, admits), abort) is { Type: OperationType.Ok };
 }

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
@@ -19,38 +21,81 @@ internal sealed class RunClients(
     Timeline timeline,
     TimeProvider time)
 {
+    /// <summary>So many operations succeed after the plan is done, so that the last phase has values too.</summary>
     private const int LastOperations = 150;
     private static readonly TimeSpan CoolDown = TimeSpan.FromSeconds(1.5);
+
+    /// <summary>How long missing witnesses are waited for after that, if the cluster serves at all.</summary>
+    private static readonly TimeSpan WitnessTimeout = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan SetupTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly ProcessNumbers _processes = new();
+    private readonly RequestPolicy _policy = new(settings.Avoid, control, timeline, time);
+    private WorkerPool? _pool;
+    private ImmutableArray<INode> _unresponsive = [];
 
     /// <summary>Sets the workloads up and records the result.</summary>
+    /// <exception cref="PlanException">The node supports none of them.</exception>
     public async Task SetUpAsync(NodeProfile profile, CancellationToken cancellationToken)
     {
-        var node = await control.FindLeaderAsync(profile.ElectionTime, cancellationToken)
-            ?? cluster.Nodes.First(node => node.State == NodeState.Running);
-        foreach (var skipped in await workload.PrepareAsync(node, cancellationToken))
-            timeline.Record(RunEventKind.Note, RunNote.WorkloadSkipped, [], skipped);
+        _policy.Backpressure = new Backpressure(profile);
+        var node = await _policy.Leader.RefreshAsync()
+            ?? cluster.Nodes.FirstOrDefault(node => node.State == NodeState.Running)
+            ?? cluster.Nodes[0];
+        var context = new SetupContext(node)
+        {
+            MissingProtocols = cluster.Abilities.MissingProtocols,
+            AvoidedCommands = _policy.AvoidedCommands,
+            Timeout = SetupTimeout * _policy.Backpressure.TimeoutFactor,
+        };
+        var results = await workload.SetUpAsync(context, cancellationToken);
+        var setUp = new ClientsSetUp(results) { WritesGoToLeader = _policy.WritesGoToLeader };
+        timeline.RecordData(RunEventKind.Note, ClientsSetUp.Note, [], setUp);
+        foreach (var (name, result) in results.Where(result => result.Value.Status != SetupStatus.Ready))
+            timeline.RecordData(RunEventKind.Note, RunNote.WorkloadSkipped, [], new WorkloadSkipped(name, result.Reason ?? ""));
     }
 
     /// <summary>Runs the workers until <paramref name="stop"/>.</summary>
-    public Task WorkAsync(SeededRandom random, CancellationToken stop) =>
-        new WorkerPool(cluster, workload, history, _processes, gate, time).RunAsync(settings, random, stop);
+    public Task WorkAsync(SeededRandom random, CancellationToken stop)
+    {
+        _pool = new WorkerPool(cluster, workload, history, _processes, gate, time) { Policy = _policy };
+        return _pool.RunAsync(settings, random, stop);
+    }
 
     /// <summary>Lets the workers go on briefly after the plan is done. Cancellation ends the wait without an exception.</summary>
     public async Task CoolDownAsync(CancellationToken stop)
     {
         var done = history.Counts.Ok;
-        Task enough = Repeat.UntilAsync(
-            _ => Task.FromResult(history.Counts.Ok - done >= LastOperations), PollInterval, CoolDown, time, stop);
-        await enough.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _pool?.BeginCoolDown();
+        await WaitAsync(() => history.Counts.Ok - done >= LastOperations, CoolDown, stop);
+        if (history.Counts.Ok > done)
+            await WaitAsync(() => !workload.MissingWitnesses.Any(_policy.Allows), WitnessTimeout, stop);
     }
 
     /// <returns>Whether a write through any node was acknowledged.</returns>
-    public Task<bool> ProbeAsync(CancellationToken cancellationToken) =>
-        new LivenessProbe(cluster, workload, history, _processes, timeline, time).RunAsync(cancellationToken);
+    public async Task<bool> ProbeAsync(CancellationToken cancellationToken)
+    {
+        var probe = new LivenessProbe(cluster, workload, history, _processes, timeline, time) { Policy = _policy };
+        var isServing = await probe.RunAsync(cancellationToken);
+        _unresponsive = probe.Unresponsive;
+        return isServing;
+    }
 
-    public Task ReadEverythingAsync(bool isServing, Func<INode, bool> isOutside, CancellationToken cancellationToken) =>
-        new FinalReads(cluster, workload, history, _processes, timeline, time).RunAsync(isServing, isOutside, cancellationToken);
+    public async Task ReadEverythingAsync(bool isServing, Func<INode, bool> isOutside, CancellationToken cancellationToken)
+    {
+        var reads = new FinalReads(cluster, workload, history, _processes, timeline, time)
+        {
+            Policy = _policy,
+            Unresponsive = _unresponsive,
+        };
+        await reads.RunAsync(isServing, isOutside, cancellationToken);
+        _policy.RecordDrops();
+    }
+
+    private async Task WaitAsync(Func<bool> isDone, TimeSpan timeout, CancellationToken stop)
+    {
+        Task wait = Repeat.UntilAsync(_ => Task.FromResult(isDone()), PollInterval, timeout, time, stop);
+        await wait.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
 }

@@ -3,23 +3,33 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
-/// <summary>Does operations at its pace until it is told to stop; then it finishes the one it is at.</summary>
-public sealed class Worker(ClientSession session, Func<OperationSlot, Invocation> choose, Pace pace, ClientGate gate, TimeProvider time)
+/// <summary>
+/// Does operations at its pace until it is told to stop; then it finishes the one it is at. It skips a turn for which
+/// <paramref name="choose"/> has no operation.
+/// </summary>
+public sealed class Worker(ClientSession session, Func<OperationSlot, Invocation?> choose, Pace pace, ClientGate gate, TimeProvider time)
 {
     /// <summary>A node that refuses quickly must not be asked as quickly again.</summary>
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>How long the last operation may go on after the stop.</summary>
+    private static readonly TimeSpan StopGrace = TimeSpan.FromSeconds(4);
+
     public async Task RunAsync(CancellationToken stop)
     {
+        using var abort = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
+        await using var stopping = stop.Register(() => abort.CancelAfter(StopGrace));
         try
         {
             while (true)
             {
                 await pace.WaitAsync(stop);
                 await gate.PassAsync(session.Node.Id, stop);
-                var completion = await session.InvokeAsync(choose, CancellationToken.None);
-                if (completion.Type != OperationType.Ok)
-                    await Task.Delay(PauseAfterFailure, time, stop);
+                if (await session.TryInvokeAsync(choose, abort.Token) is not { } completion)
+                    continue;
+                var pause = session.Backoff + (completion.Type == OperationType.Ok ? TimeSpan.Zero : PauseAfterFailure);
+                if (pause > TimeSpan.Zero)
+                    await Task.Delay(pause, time, stop);
             }
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)

@@ -9,10 +9,16 @@ namespace Elastickv.Jepsen.Harness.Runs.Workers;
 /// <summary>The workers of a run, bound to the nodes in turn.</summary>
 public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, ClientGate gate, TimeProvider time)
 {
+    private volatile bool _isCoolDown;
+
+    internal RequestPolicy? Policy { get; init; }
+
     /// <summary>Runs them all until <paramref name="stop"/>, and until each has finished the operation it is at.</summary>
     public Task RunAsync(PlanSettings settings, SeededRandom random, CancellationToken stop)
     {
         var distance = TimeSpan.FromSeconds((double)settings.Concurrency / settings.Rate);
+        if (Policy?.Backpressure.MinInterval is { } least && least > distance)
+            distance = least;
         var workers = Enumerable.Range(0, settings.Concurrency).Select(number =>
         {
             var node = cluster.Nodes[number % cluster.Nodes.Count];
@@ -21,9 +27,15 @@ public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog 
         return Task.WhenAll(workers.ToList());
     }
 
+    /// <summary>From now on workers prefer the operations whose witnesses are missing.</summary>
+    internal void BeginCoolDown() => _isCoolDown = true;
+
     private async Task RunAsync(INode node, int lane, Pace pace, CancellationToken stop)
     {
-        await using var session = new ClientSession(node, workload, history, numbers);
-        await new Worker(session, slot => workload.Next(slot with { Lane = lane }), pace, gate, time).RunAsync(stop);
+        await using var session = new ClientSession(node, workload, history, numbers) { Policy = Policy };
+        await new Worker(session, Choose, pace, gate, time).RunAsync(stop);
+
+        Invocation? Choose(OperationSlot slot) =>
+            workload.TryNext(slot with { Lane = lane, IsCoolDown = _isCoolDown }, kind => Policy?.Admits(kind, node) != false);
     }
 }

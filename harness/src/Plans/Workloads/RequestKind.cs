@@ -1,0 +1,16 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Harness.Plans.Workloads;
+
+/// <summary>What an operation sends to a node.</summary>
+/// <param name="Commands">Its commands or API calls, such as <c>SCAN</c> or <c>PutObject</c>; the main one first.</param>
+public sealed record RequestKind(ImmutableArray<string> Commands)
+{
+    public string Name => Commands[0];
+
+    /// <summary>Whether it may change anything.</summary>
+    public bool Writes { get; init; }
+
+    /// <summary>Whether a follower may refuse it instead of forwarding it.</summary>
+    public bool NeedsLeader { get; init; }
+}

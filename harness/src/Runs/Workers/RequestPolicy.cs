@@ -1,0 +1,89 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Harness.Runs.Logs;
+
+namespace Elastickv.Jepsen.Harness.Runs.Workers;
+
+/// <summary>Decides which requests clients may send, and to which node. Shared by all clients of a run.</summary>
+internal sealed class RequestPolicy
+{
+    private static readonly TimeSpan LeaderPollInterval = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Where forwarding is avoided, a stale view sends a write to a node that forwards it.</summary>
+    private static readonly TimeSpan ShortLeaderPollInterval = TimeSpan.FromMilliseconds(50);
+
+    private readonly ImmutableHashSet<string> _leaderCommands;
+    private readonly CrashSuspects _suspects;
+    private readonly ConcurrentQueue<(string Kind, string Node)> _unrecordedDrops = new();
+    private readonly Timeline _timeline;
+
+    public RequestPolicy(ImmutableArray<Avoidance> avoid, IClusterControl control, Timeline timeline, TimeProvider time)
+    {
+        var ignoreCase = StringComparer.OrdinalIgnoreCase;
+        AvoidedCommands = avoid.SelectMany(avoided => avoided.Commands).ToImmutableHashSet(ignoreCase);
+        _leaderCommands = avoid.SelectMany(avoided => avoided.ForwardedCommands).ToImmutableHashSet(ignoreCase);
+        WritesGoToLeader = avoid.Any(avoided => avoided.Forwarding);
+        Leader = new LeaderView(control, WritesGoToLeader ? ShortLeaderPollInterval : LeaderPollInterval, time);
+        Time = time;
+        _suspects = new CrashSuspects(time);
+        _timeline = timeline;
+        timeline.Recorded += NoteCrash;
+    }
+
+    public ImmutableHashSet<string> AvoidedCommands { get; }
+
+    public bool WritesGoToLeader { get; }
+
+    public LeaderView Leader { get; }
+
+    public TimeProvider Time { get; }
+
+    /// <summary>Replaced once the node is measured, before any client starts.</summary>
+    public Backpressure Backpressure { get; set; } = new(NodeProfile.Assumed);
+
+    /// <summary>Whether none of its commands is avoided or was dropped.</summary>
+    public bool Allows(RequestKind kind) =>
+        !kind.Commands.Any(command => AvoidedCommands.Contains(command) || _suspects.IsConvicted(command));
+
+    public bool NeedsLeader(RequestKind kind) =>
+        kind.NeedsLeader || (kind.Writes && WritesGoToLeader) || kind.Commands.Any(_leaderCommands.Contains);
+
+    /// <summary>Whether a worker of this node may send it now.</summary>
+    public bool Admits(RequestKind kind, INode node) =>
+        Allows(kind) && _suspects.MayBegin(kind.Name) && (!NeedsLeader(kind) || Leader.Leads(node));
+
+    public SentRequest Begin(RequestKind kind, INode node) => _suspects.Begin(kind.Name, node.Id);
+
+    public void End(SentRequest request, RequestKind kind, Completion completion)
+    {
+        _suspects.End(request, completion);
+        if (completion.Type == OperationType.Ok && kind.Writes)
+            Backpressure.AddAcknowledgedWrite(completion.Latency);
+        if (completion.Type == OperationType.Info && NeedsLeader(kind))
+            Leader.Forget();
+        RecordDrops();
+    }
+
+    /// <summary>Records the kinds that were dropped since the last call. The timeline's own callback must not.</summary>
+    public void RecordDrops()
+    {
+        while (_unrecordedDrops.TryDequeue(out var drop))
+            _timeline.RecordData(RunEventKind.Note, RequestDropped.Note, [drop.Node], new RequestDropped(drop.Kind));
+    }
+
+    private void NoteCrash(RunEvent happened)
+    {
+        if (happened is { Kind: RunEventKind.NodeExit, Name: ExitReason.Itself, Nodes: [var node] }
+            && _suspects.AddCrash(node) is { } kind)
+        {
+            _unrecordedDrops.Enqueue((kind, node));
+        }
+    }
+}

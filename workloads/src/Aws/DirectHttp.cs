@@ -1,0 +1,39 @@
+using Amazon.Runtime;
+
+namespace Elastickv.Jepsen.Workloads.Aws;
+
+/// <summary>The HTTP client under all AWS clients. It uses no proxy and follows no redirect; callers set timeouts.</summary>
+internal sealed class DirectHttp : HttpClientFactory
+{
+    private DirectHttp()
+    {
+    }
+
+    public static DirectHttp Instance { get; } = new();
+
+    public static HttpClient Client { get; } =
+        new(new BucketPathHandler(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false, UseCookies = false }))
+        {
+            Timeout = Timeout.InfiniteTimeSpan,
+        };
+
+    public override HttpClient CreateHttpClient(IClientConfig clientConfig) => Client;
+
+    public override bool UseSDKHttpClientCaching(IClientConfig clientConfig) => false;
+
+    public override bool DisposeHttpClientsAfterUse(IClientConfig clientConfig) => false;
+
+    /// <summary>
+    /// The SDK addresses a bucket as <c>/bucket/</c>, which the real node takes for an object with an empty name. This
+    /// sends <c>/bucket</c>. The signature no longer fits, but the suite's nodes have no credentials to check it with.
+    /// </summary>
+    private sealed class BucketPathHandler(HttpMessageHandler inner) : DelegatingHandler(inner)
+    {
+        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            if (request.RequestUri is { } uri && uri.AbsolutePath.Split('/') is ["", { Length: > 0 } bucket, ""])
+                request.RequestUri = new Uri($"{uri.Scheme}://{uri.Authority}/{bucket}{uri.Query}");
+            return base.SendAsync(request, cancellationToken);
+        }
+    }
+}

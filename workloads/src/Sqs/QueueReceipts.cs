@@ -1,0 +1,77 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Workloads.Sqs;
+
+/// <summary>
+/// Receives and deletes the messages of one queue for all clients. SQS acknowledges a deletion with a receipt that a
+/// later receive has replaced, and keeps the message. So a deletion counts as done only if no receive can have replaced
+/// its receipt; otherwise its outcome is unknown. Thread-safe.
+/// </summary>
+internal sealed class QueueReceipts(string queue, TimeProvider time)
+{
+    private readonly Lock _lock = new();
+    private readonly Dictionary<string, Receipt> _receipts = new(StringComparer.Ordinal);
+    private readonly HashSet<Task> _openReceives = [];
+
+    /// <summary>When a receive last ended that may have taken a message unnoticed, or may still do so.</summary>
+    private long? _lostAt;
+
+    public async Task<MessageAnswer> ReceiveAsync(IMessageQueues queues, CancellationToken cancellationToken)
+    {
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var start = time.GetTimestamp();
+        lock (_lock)
+            _openReceives.Add(done.Task);
+        try
+        {
+            var answer = await queues.ReceiveAsync(queue, cancellationToken);
+            Record(answer, start);
+            return answer;
+        }
+        finally
+        {
+            lock (_lock)
+                _openReceives.Remove(done.Task);
+            done.SetResult();
+        }
+    }
+
+    /// <summary>Deletes a message that was received, by its latest receipt.</summary>
+    public async Task<MessageAnswer> DeleteAsync(IMessageQueues queues, string message, CancellationToken cancellationToken)
+    {
+        Receipt receipt;
+        lock (_lock)
+            receipt = _receipts[message];
+        var answer = await queues.DeleteAsync(queue, receipt.Handle, cancellationToken);
+        if (!answer.IsOk)
+            return answer;
+        var wasHidden = time.GetElapsedTime(receipt.Start) < MessageVisibility.Promised;
+        Task[] rivals;
+        lock (_lock)
+            rivals = [.. _openReceives];
+        await Task.WhenAll(rivals).WaitAsync(cancellationToken);
+        lock (_lock)
+        {
+            var noneWasLost = _lostAt is null || (_lostAt < receipt.Start && wasHidden);
+            return receipt.IsLatest && noneWasLost && ReferenceEquals(_receipts[message], receipt)
+                ? answer
+                : new MessageAnswer(OperationType.Info, "DELETE was acknowledged, but its receipt may have been replaced", null);
+        }
+    }
+
+    private void Record(MessageAnswer answer, long start)
+    {
+        lock (_lock)
+        {
+            var end = time.GetTimestamp();
+            if (answer is { IsOk: true, Text: { } message, Receipt: { } handle })
+                _receipts[message] = new Receipt(handle, start, end, !_receipts.TryGetValue(message, out var other) || other.End <= start);
+            else if (!answer.IsOk && answer.Error?.StartsWith(OwnWords.NotSent, StringComparison.Ordinal) != true)
+                _lostAt = end;
+        }
+    }
+
+    /// <summary>A receipt is not known to be the latest if its receive overlapped another that got the same message.</summary>
+    private sealed record Receipt(string Handle, long Start, long End, bool IsLatest);
+}
