@@ -38,7 +38,7 @@ public sealed class TranscriptTests
     private static readonly string[] Commands =
         ("PING INFO HELLO GET SET INCR DEL EXISTS TYPE TTL PTTL EXPIRE PEXPIRE MULTI EXEC EVAL EVALSHA RPUSH LPUSH "
         + "LPOP RPOP BLPOP LRANGE HSET HMGET SADD SREM SMEMBERS ZADD ZREM ZINCRBY ZRANGE ZRANGEBYSCORE BZPOPMIN XADD "
-        + "XLEN XRANGE XREAD SCAN PUBLISH").Split(' ');
+        + "XLEN XRANGE XREAD ZPOPMIN SCAN PUBLISH").Split(' ');
 
     private UpstreamCluster _cluster = null!;
     private UpstreamCluster _withoutMaps = null!;
