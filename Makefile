@@ -10,12 +10,32 @@ BIN := artifacts/bin
 SOLUTION := Elastickv.Jepsen.sln
 JEPSEN := $(BIN)/elastickv-jepsen
 
-# Options of a run; an empty one is not passed on.
-options = $(if $(SEED),--seed $(SEED)) $(if $(TIME_LIMIT),--time-limit $(TIME_LIMIT)) $(if $(RATE),--rate $(RATE)) \
-  $(if $(CONCURRENCY),--concurrency $(CONCURRENCY)) $(if $(WORKLOAD),--workload $(WORKLOAD)) $(if $(NODES),--nodes $(NODES)) $(if $(FAULTS),--faults $(FAULTS)) \
-  $(if $(CAPTURES),--captures $(CAPTURES)) $(if $(DEFECT),--defect $(DEFECT)) $(if $(PLAN),--plan $(PLAN)) $(if $(NODE_BINARY),--node-binary $(NODE_BINARY)) \
-  $(if $(DRIVER),--driver $(DRIVER)) $(if $(IMAGE),--image $(IMAGE)) $(if $(KEEP),--keep) $(if $(CLIENT),--client $(CLIENT)) $(if $(STORE),--store $(STORE)) \
-  $(if $(ARCHIVE),--archive '$(ARCHIVE)')
+# Variables reach the suite as they were typed: make does not expand them, and the shell gets them quoted. Only a leading ~/ is expanded.
+quote = '$(subst ','\'',$1)'
+text = $(if $(filter ~/%,$(firstword $(value $1))),"$$HOME"/$(call quote,$(subst ^~/,,^$(value $1))),$(call quote,$(value $1)))
+# $(call option,--seed,SEED); an empty variable is not passed on.
+option = $(if $(value $2),$1 $(call text,$2))
+# One option for each word of the variable.
+each = $(foreach word,$2,$(call quote,$1=$(word)))
+no := 0 false False FALSE no No NO off Off OFF n N
+switch = $(if $(filter-out $(no),$(value $2)),$1)
+
+# Other programs set NAME and NODE_ENV=production in the environment.
+run_name = $(if $(filter command line,$(origin NAME)),$(call option,--name,NAME))
+node_env = $(if $(filter command line,$(origin NODE_ENV))$(findstring =,$(value NODE_ENV)),$(value NODE_ENV))
+
+# What is tested, and where its runs are kept.
+subject = $(call option,--defect,DEFECT) $(call option,--node-binary,NODE_BINARY) $(call option,--driver,DRIVER) $(call option,--image,IMAGE) \
+  $(call option,--commit,COMMIT) $(call each,--node-arg,$(value NODE_ARG)) $(call each,--node-env,$(node_env)) $(call switch,--no-encryption,NO_ENCRYPTION) \
+  $(call option,--known-issues,KNOWN_ISSUES) $(call switch,--accept-known,ACCEPT_KNOWN) $(call option,--store,STORE) $(call option,--archive,ARCHIVE)
+
+# Options of a single run.
+run = $(call option,--seed,SEED) $(call each,--engine,$(value ENGINE)) $(call option,--base-port,BASE_PORT) $(call option,--client,CLIENT) \
+  $(call switch,--keep,KEEP) $(call switch,--discard-disks,DISCARD_DISKS) $(subject)
+
+options = $(call option,--time-limit,TIME_LIMIT) $(call option,--rate,RATE) $(call option,--concurrency,CONCURRENCY) $(call option,--workload,WORKLOAD) \
+  $(call option,--value-size,VALUE_SIZE) $(call option,--value-shape,VALUE_SHAPE) $(call option,--nodes,NODES) $(call option,--faults,FAULTS) \
+  $(call option,--captures,CAPTURES) $(call option,--plan,PLAN) $(run_name) $(run)
 
 .PHONY: help build images doctor rollout repro defects sensitivity mutants soak test test-one format format-check bench clean
 
@@ -50,20 +70,17 @@ repro: build ## List what make repro-NAME can show: scenarios and planted defect
 	@$(JEPSEN) defects
 
 repro-%: build ## Show one kind of mistake: a scenario, or a planted defect in its scenario; with NODE_BINARY or IMAGE, whether that node has it
-	@$(JEPSEN) scenario $* $(if $(SEED),--seed $(SEED)) $(if $(REPEAT),--repeat $(REPEAT)) $(if $(DEFECT),--defect $(DEFECT)) \
-	  $(if $(NODE_BINARY),--node-binary $(NODE_BINARY)) $(if $(DRIVER),--driver $(DRIVER)) $(if $(IMAGE),--image $(IMAGE)) $(if $(STORE),--store $(STORE))
+	@$(JEPSEN) scenario $* $(call option,--repeat,REPEAT) $(run)
 
 # Options of a campaign: SEED is for nightly only.
-campaign = $(if $(BUDGET),--budget $(BUDGET)) $(if $(SHARD),--shard $(SHARD)) $(if $(DEFECT),--defect $(DEFECT)) $(if $(NODE_BINARY),--node-binary $(NODE_BINARY)) \
-  $(if $(DRIVER),--driver $(DRIVER)) $(if $(IMAGE),--image $(IMAGE)) $(if $(STORE),--store $(STORE)) $(if $(KNOWN_ISSUES),--known-issues $(KNOWN_ISSUES)) $(if $(ACCEPT_KNOWN),--accept-known) \
-  $(if $(ARCHIVE),--archive '$(ARCHIVE)')
+campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) $(subject)
 
 .PHONY: nightly gate
 
 nightly: build ## Scenarios and random plans, new ones every day, for as long as BUDGET=1h lasts; SHARD=2/4 is one machine's part
-	@$(JEPSEN) campaign nightly $(if $(SEED),--seed $(SEED)) $(campaign)
+	@$(JEPSEN) campaign nightly $(call option,--seed,SEED) $(campaign)
 
-gate: build ## The proof that a release needs: every scenario, workload and fault; unknown if BUDGET did not suffice
+gate: build ## The proof that a release needs: every scenario, workload and fault; unknown if BUDGET did not suffice, or if anything is skipped that ALLOW_SKIP does not name
 	@$(JEPSEN) campaign gate $(campaign)
 
 DEFECTS := stale-read ack-before-commit storage-envelope-skipped
@@ -71,20 +88,20 @@ SEEDS ?= 1 2 3 4 5 6 7 8 9 10
 
 defects: build ## Three planted defects in the main job's random plans, over SEEDS: each must be found in nine of ten
 	@scripts=0; for defect in $(DEFECTS); do found=0; total=0; for seed in $(SEEDS); do total=$$((total+1)); \
-	  code=0; $(JEPSEN) rollout --defect $$defect --workload $(or $(WORKLOAD),registers) --seed $$seed --name defect-$$defect $(if $(DRIVER),--driver $(DRIVER)) $(if $(STORE),--store $(STORE)) >/dev/null 2>&1 || code=$$?; \
+	  code=0; $(JEPSEN) rollout --defect $$defect --workload $(or $(WORKLOAD),registers) --seed $$seed --name defect-$$defect $(call option,--driver,DRIVER) $(call option,--store,STORE) >/dev/null 2>&1 || code=$$?; \
 	  [ $$code -eq 1 ] && found=$$((found+1)) || echo "  $$defect seed $$seed: exit $$code"; done; \
 	  echo "$$defect: found in $$found of $$total runs"; [ $$((found*10)) -ge $$((total*9)) ] || scripts=1; done; exit $$scripts
 
 sensitivity: build ## Each planted defect over SEEDS, and a sound node beside it: who found what; SHARD=1/4, ONLY="H-01 stale-read", RESULTS=FILE to go on, REPORT=docs/sensitivity.md
-	@$(JEPSEN) sensitivity --seeds "$(SEEDS)" $(if $(SHARD),--shard $(SHARD)) $(if $(ONLY),--only "$(ONLY)") $(if $(RESULTS),--results $(RESULTS)) $(if $(REPORT),--report $(REPORT)) \
-	  $(if $(DRIVER),--driver $(DRIVER)) $(if $(STORE),--store $(STORE))
+	@$(JEPSEN) sensitivity --seeds "$(SEEDS)" $(call option,--shard,SHARD) $(call option,--only,ONLY) $(call option,--results,RESULTS) $(call option,--report,REPORT) \
+	  $(call option,--driver,DRIVER) $(call option,--store,STORE)
 
 mutants: ## Plant small mistakes in the checker, one at a time, and see whether its tests notice; AREA=Disks/Nonces, SAMPLE=600, SURVIVORS=1; leaves artifacts/mutants/report.html
-	@.ci/mutants artifacts/mutants $(if $(AREA),--area $(AREA)) $(if $(SAMPLE),--sample $(SAMPLE)) $(if $(SEED),--seed $(SEED)) $(if $(PATIENCE),--patience $(PATIENCE)) \
-	  $(if $(TESTS),--filter '$(TESTS)') $(if $(SURVIVORS),--survivors)
+	@.ci/mutants artifacts/mutants $(call option,--area,AREA) $(call option,--sample,SAMPLE) $(call option,--seed,SEED) $(call option,--patience,PATIENCE) \
+	  $(call option,--filter,TESTS) $(call switch,--survivors,SURVIVORS)
 
 soak: build ## Clean runs over SEEDS; every one must be judged valid
-	@bad=0; for seed in $(SEEDS); do code=0; $(JEPSEN) rollout --seed $$seed --name soak $(if $(DRIVER),--driver $(DRIVER)) $(if $(STORE),--store $(STORE)) >/dev/null 2>&1 || code=$$?; \
+	@bad=0; for seed in $(SEEDS); do code=0; $(JEPSEN) rollout --seed $$seed --name soak $(call option,--driver,DRIVER) $(call option,--store,STORE) >/dev/null 2>&1 || code=$$?; \
 	  echo "seed $$seed: exit $$code"; [ $$code -eq 0 ] || bad=1; done; exit $$bad
 
 test: ## Build and run every test; the last line is N passed, N failed, N skipped

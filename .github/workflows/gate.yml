@@ -21,6 +21,18 @@ on:
         description: How long each shard may take; if it does not suffice, the gate stays closed
         type: string
         default: 60m
+      known-issues:
+        description: A file of known issues in this repository, or elastickv for the list that ships with the suite
+        type: string
+        default: ""
+      accept-known:
+        description: Whether the gate opens although known issues still show
+        type: boolean
+        default: false
+      allow-skip:
+        description: What may stay untested, with commas between the names; the gate prints this value before its first run
+        type: string
+        default: ""
 permissions:
   contents: read
 jobs:
@@ -34,6 +46,9 @@ jobs:
     env:
       BUDGET: ${{ inputs.budget }}
       IMAGE: ${{ inputs.image }}
+      KNOWN_ISSUES: ${{ inputs.known-issues }}
+      ACCEPT_KNOWN: ${{ inputs.accept-known }}
+      ALLOW_SKIP: ${{ inputs.allow-skip }}
       SHARD: ${{ matrix.shard }}/2
     steps:
       - uses: actions/checkout@v4
@@ -44,7 +59,10 @@ jobs:
           global-json-file: global.json
       - run: docker pull "$IMAGE"
       - run: make images BASE_IMAGE=debian:bookworm-slim
-      - run: make gate
+      # As root: disk faults need loop devices, and a gate that skips them stays closed.
+      - run: sudo --preserve-env env "PATH=$PATH" make gate
+      - if: always()
+        run: sudo chown -R "$USER" .
       - if: always()
         uses: actions/upload-artifact@v4
         with:

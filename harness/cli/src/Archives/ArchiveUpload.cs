@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Archives;
@@ -39,7 +40,8 @@ internal static class ArchiveUpload
         catch (Exception e)
         {
             var reason = e is OperationCanceledException ? "it was cancelled" : ErrorLine.Of(e.Message);
-            await output.WriteLineAsync($"not archived: {reason}. The run is in its folder; this sends it later: {Executable.Name} archive {run.Folder.Target}{(archive is null ? "" : $" --to '{archive.Address}'")}");
+            var command = ShellWords.Join([Executable.Name, "archive", run.Folder.Target, .. archive is null ? [] : (string[])["--to", archive.Address]]);
+            await output.WriteLineAsync($"not archived: {reason}. The run is in its folder; this sends it later: {command}");
         }
     }
 }

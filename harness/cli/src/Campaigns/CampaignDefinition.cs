@@ -9,6 +9,9 @@ internal sealed record CampaignDefinition(ImmutableArray<CampaignPart> Parts)
     /// <summary>Whether its verdict speaks for all of it: if the budget did not suffice, it is unknown.</summary>
     public bool Complete { get; init; }
 
+    /// <summary>The names of what may stay untested, as <c>--allow-skip</c> takes them.</summary>
+    public ImmutableArray<string> AllowSkip { get; init; } = [];
+
     /// <summary>Whether there is more than can be done, of which as much is chosen as the budget has room for.</summary>
     public bool OffersChoice { get; init; }
 }

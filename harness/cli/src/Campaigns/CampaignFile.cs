@@ -24,9 +24,11 @@ internal static class CampaignFile
         try
         {
             var definition = JsonSerializer.Deserialize<CampaignDefinition>(File.ReadAllText(path), Options);
-            return definition is { Parts.IsDefaultOrEmpty: false } && definition.Parts.All(part => part is { Scenarios.IsDefaultOrEmpty: false, Seeds.IsDefaultOrEmpty: false, Workloads.IsDefault: false })
-                ? definition
-                : throw new BadInputException($"{path} is no campaign: it needs parts, each with scenarios and seeds; for example {Example}");
+            if (definition is not { Parts.IsDefaultOrEmpty: false, AllowSkip.IsDefault: false } || definition.AllowSkip.Any(string.IsNullOrEmpty) || !definition.Parts.All(IsWhole))
+                throw new BadInputException($"{path} is no campaign: it needs parts, each with scenarios and seeds; for example {Example}");
+            return definition.Parts.Select(FindIgnoredKey).FirstOrDefault(key => key is not null) is { } ignored
+                ? throw new BadInputException($"{path}: \"{ignored}\" applies only to random plans: add \"{CampaignPart.Random}\" to the scenarios of that part, or remove the key.")
+                : definition;
         }
         catch (JsonException exception)
         {
@@ -37,4 +39,17 @@ internal static class CampaignFile
             throw new BadInputException($"there is no campaign {path}: use nightly, gate or a file that can be read ({exception.Message})", exception);
         }
     }
+
+    private static bool IsWhole(CampaignPart? part) =>
+        part is { Scenarios.IsDefaultOrEmpty: false, Seeds.IsDefaultOrEmpty: false, Workloads.IsDefault: false }
+        && !part.Scenarios.Concat(part.Workloads).Any(string.IsNullOrEmpty);
+
+    private static string? FindIgnoredKey(CampaignPart part) => part switch
+    {
+        _ when part.Scenarios.Contains(CampaignPart.Random) => null,
+        { Workloads.IsEmpty: false } => "workloads",
+        { TimeLimit: not null } => "time-limit",
+        { Faults: not null } => "faults",
+        _ => null,
+    };
 }

@@ -2,9 +2,6 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Harness.Clusters.Containers;
-using Elastickv.Jepsen.Harness.Clusters.Engine;
-using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
@@ -12,7 +9,7 @@ using Elastickv.Jepsen.Workloads;
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
 /// <summary>
-/// Everything that decides what a run is worth: what is run, on which node, judged by which suite. A campaign that was cut off goes on only where all of it is the same; the budget may differ.
+/// Everything that decides what a run is worth: what is run, on which node, judged by which suite. A campaign that was cut off goes on only where all of it is the same; the budget and the waivers may differ.
 /// </summary>
 internal static class CampaignIdentity
 {
@@ -20,6 +17,7 @@ internal static class CampaignIdentity
     {
         var identity = new SortedDictionary<string, string>(StringComparer.Ordinal)
         {
+            ["version"] = $"{CampaignFolder.CurrentVersion}",
             ["campaign"] = order.Campaign.Name,
             ["shard"] = $"{order.Shard}",
             ["runs"] = Digest(JsonSerializer.SerializeToUtf8Bytes(order.Campaign.Runs.Select(run => run.Command))),
@@ -27,16 +25,8 @@ internal static class CampaignIdentity
             ["suite"] = string.Join(' ', new[] { typeof(CampaignIdentity), typeof(Campaign), typeof(Verdict), typeof(FaultCatalogue), typeof(WorkloadCatalogue) }.Select(type => type.Module.ModuleVersionId)),
         };
         foreach (var subject in order.Subjects)
-            identity[$"node {subject.DriverName}"] = subject.Driver.Driver == Driver.Docker ? await ImageAsync(subject.Image, stop) : Binary(subject.NodeBinary);
+            identity[$"node {subject.DriverName}"] = await Subjects.DigestAsync(subject.Node, engine: null, stop) ?? "";
         return identity;
-    }
-
-    private static string Binary(string? path) => path is null ? NodeBinary.Digest() ?? "" : Digest(File.ReadAllBytes(path));
-
-    private static async Task<string> ImageAsync(string? image, CancellationToken stop)
-    {
-        using var engine = await EngineClient.ConnectAsync(EngineAddress.FromEnvironment(), TimeProvider.System, stop);
-        return (await engine.Things.FindImageAsync(image ?? DockerClusterOptions.DefaultImage, stop))?.Id ?? "";
     }
 
     private static string Digest(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));

@@ -1,9 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
-using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -14,7 +12,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
 /// <summary>Carries out a plan as <c>rollout</c> does, without a word, for those who have many.</summary>
-internal sealed class CampaignLauncher(string store, KnownIssueChoice known, IArchive? archive, ImmutableArray<Fault> faults)
+internal sealed class CampaignLauncher(string store, IArchive? archive, ImmutableArray<Fault> faults)
 {
     /// <param name="subject">What is tested.</param>
     /// <param name="plan">What is done.</param>
@@ -33,15 +31,13 @@ internal sealed class CampaignLauncher(string store, KnownIssueChoice known, IAr
         return new JudgedRun(folder, VerdictFile.Read(stream, folder.Verdict));
     }
 
-    private RolloutRequest Request(CampaignSubject subject, Plan plan, string name, RunFolder folder) => new()
+    public RolloutRequest Request(CampaignSubject subject, Plan plan, string name, RunFolder folder) => new()
     {
         Plan = plan,
         Driver = subject.Driver,
         Engines = ImmutableSortedDictionary<string, EngineAddress>.Empty,
-        Image = subject.Image ?? DockerClusterOptions.DefaultImage,
-        NodeBinary = subject.NodeBinary ?? NodeBinary.Default,
-        Commit = subject.Driver.Driver == Driver.Process ? NodeCommit.OfBinary(subject.NodeBinary ?? NodeBinary.Default) : NodeCommit.OfImage(subject.Image ?? DockerClusterOptions.DefaultImage),
-        KnownIssues = known,
+        Subject = subject.Recorded,
+        KnownIssues = subject.Known,
         Archive = archive,
         Store = store,
         Name = name,

@@ -3,6 +3,7 @@ using System.CommandLine;
 using System.Globalization;
 using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -22,13 +23,19 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly Option<ulong?> _seed = new("--seed") { Description = "The first seed of nightly. [default: the day]" };
     private readonly Option<string?> _defect = new("--defect") { Description = "Plants a defect in the reference node, to show that it is found." };
     private readonly Option<string> _store = new("--store") { Description = "Folder of all runs and campaigns.", DefaultValueFactory = _ => "store" };
+    private readonly Option<string[]> _allowSkip = new("--allow-skip")
+    {
+        Description = "Faults, workloads or rollout steps that may stay untested, with commas between them. Without it, a gate that skips anything is unknown.",
+    };
+
+    private readonly NodeSetupOptions _setup = new();
     private readonly SubjectOptions _subject = new();
     private readonly KnownIssueOptions _known = new();
     private readonly ArchiveOption _archive = new();
 
     public Argument<string> Argument => _campaign;
 
-    public IEnumerable<Option> All => [_budget, _shard, _seed, .. _subject.All, _defect, .. _known.All, _archive, _store];
+    public IEnumerable<Option> All => [_budget, _shard, _seed, .. _subject.All, _defect, .. _setup.All, _allowSkip, .. _known.All, _archive, _store];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     public async Task<CampaignOrder> ReadAsync(ParseResult parsed, CancellationToken stop)
@@ -36,21 +43,24 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         var source = Source(parsed);
         var shard = ReadShard(parsed.GetRequiredValue(_shard));
         var known = _known.Read(parsed);
-        var subjects = await _subject.ReadAsync(parsed, parsed.GetValue(_defect), stop);
-        var planners = subjects.Select(subject => new CampaignPlanner(subject, faults)).ToList();
+        var (defect, setup) = (parsed.GetValue(_defect), _setup.Read(parsed));
+        var named = await _subject.ReadAsync(parsed, recorded: null, stop);
+        ImmutableArray<CampaignSubject> subjects = [.. named.Select(subject => subject with { Defect = defect, Setup = setup, Known = known })];
         var budget = Budget(parsed);
-        var parts = planners.Select(planner => (Planner: planner, Definition: source.For(planner, budget * shard.Count / subjects.Length))).ToList();
-        ImmutableArray<CampaignRun> runs = [.. parts.SelectMany(part => part.Definition.Parts.SelectMany(part.Planner.Plan)).DistinctBy(run => run.Id)];
-        if (parts[0].Definition.OffersChoice)
-            runs = Choose(runs, budget, shard);
+        var share = budget * shard.Count / subjects.Length;
+        var planners = subjects.Select(subject => new CampaignPlanner(subject, faults)).Select(planner => (Planner: planner, Definition: source.For(planner, share))).ToList();
+        var definition = planners[0].Definition;
+        var (runs, skipped) = CampaignSchedule.Plan(planners, budget, shard.Count);
         return new CampaignOrder
         {
-            Campaign = new Campaign(source.Name, parts[0].Definition.Complete, shard.Of(runs))
+            Campaign = new Campaign(source.Name, definition.Complete, shard.Of(runs))
             {
-                Impossible = [.. planners.SelectMany(planner => planner.Impossible)],
+                Skipped = skipped,
+                Waivers = ReadWaivers([.. parsed.GetValue(_allowSkip) ?? [], .. definition.AllowSkip]),
                 KnownIssues = [.. known.Issues.Where(issue => subjects.Any(subject => issue.IsExpectedOf(subject.Node)))],
                 AcceptsKnown = known.Accepts,
             },
+            AllRuns = runs,
             Budget = budget,
             Shard = shard,
             Subjects = subjects,
@@ -60,10 +70,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         };
     }
 
-    private static ImmutableArray<CampaignRun> Choose(ImmutableArray<CampaignRun> runs, TimeSpan budget, Shard shard) =>
-        NightChoice.Of(runs, budget, shard.Count) is { IsEmpty: false } chosen
-            ? chosen
-            : throw new BadInputException(string.Create(CultureInfo.InvariantCulture, $"--budget {budget.TotalSeconds:0}s has no room for any run: give at least {NightChoice.LeastFor(runs).TotalSeconds:0}s."));
+    private static Waivers ReadWaivers(IEnumerable<string> lists) =>
+        new([.. lists.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))]);
 
     private CampaignSource Source(ParseResult parsed)
     {

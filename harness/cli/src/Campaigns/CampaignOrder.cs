@@ -10,6 +10,9 @@ internal sealed record CampaignOrder
 {
     public required Campaign Campaign { get; init; }
 
+    /// <summary>The runs of all shards together.</summary>
+    public required ImmutableArray<CampaignRun> AllRuns { get; init; }
+
     /// <summary>How long it may take; <see cref="Timeout.InfiniteTimeSpan"/> for until all is done.</summary>
     public required TimeSpan Budget { get; init; }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
@@ -19,6 +20,7 @@ internal sealed record CampaignPart
     /// <summary>Seconds that things go wrong for in a random plan; null for the usual time.</summary>
     public int? TimeLimit { get; init; }
 
-    /// <summary>What goes wrong in a random plan, as <c>--faults</c> takes it.</summary>
-    public string Faults { get; init; } = Rollouts.FaultNames.Everything;
+    /// <summary>What goes wrong in a random plan, as <c>--faults</c> takes it or as a list; null for everything.</summary>
+    [JsonConverter(typeof(FaultListConverter))]
+    public string? Faults { get; init; }
 }

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
-using System.CommandLine;
-using System.Globalization;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -8,6 +7,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
 
@@ -16,71 +16,91 @@ namespace Elastickv.Jepsen.Cli.Campaigns;
 /// <summary>Turns the parts of a campaign into runs on one subject.</summary>
 internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fault> faults)
 {
-    private static readonly ImmutableArray<string> Scenarios = [.. ScenarioCatalogue.All.Select(scenario => scenario.Name)];
+    private static readonly ImmutableArray<string> AllScenarios = [.. ScenarioCatalogue.All.Select(scenario => scenario.Name)];
     private static readonly ImmutableArray<string> Workloads = [.. WorkloadCatalogue.All.Select(workload => workload.Name)];
-
-    /// <summary>What clients do where nobody says.</summary>
-    private readonly Lazy<string> _usualWorkload = new(() => Rollout("--faults none", subject, faults).Settings.Workload);
 
     /// <summary>Everything that can go wrong here, and does so unless it is left out.</summary>
     public ImmutableArray<string> Faults => FaultNames.Parse(FaultNames.Everything, subject.Driver.Driver, faults);
 
-    /// <summary>What was asked for and cannot be done to this subject, each with the reason.</summary>
-    public SortedSet<string> Impossible { get; } = new(StringComparer.Ordinal);
+    /// <summary>The scenarios that make sense on this subject: without encryption, those that do not test it.</summary>
+    private ImmutableArray<string> Scenarios =>
+        [.. ScenarioCatalogue.All.Where(scenario => !(subject.Setup.Unencrypted && scenario.NeedsEncryption)).Select(scenario => scenario.Name)];
 
+    /// <summary>The runs of a part that can be attempted on this subject.</summary>
     /// <exception cref="BadInputException">A name is unknown.</exception>
     /// <exception cref="PlanException">A random plan cannot be made.</exception>
-    public IEnumerable<CampaignRun> Plan(CampaignPart part)
+    public IEnumerable<CampaignRun> Plan(CampaignPart part) => Runs(part).Where(run => FindObstacle(run) is null);
+
+    /// <summary>The scenarios of a part that need a fault which this machine cannot inject.</summary>
+    public IEnumerable<SkippedRun> Skipped(CampaignPart part) =>
+        from run in Runs(part)
+        let obstacle = FindObstacle(run)
+        where obstacle is not null
+        select new SkippedRun(run, obstacle);
+
+    /// <summary>
+    /// One run of the scenario of each known issue that is avoided, to learn whether it is fixed. A scenario never
+    /// avoids its own issues, so these take the place of all other runs of the same scenarios.
+    /// </summary>
+    /// <param name="runs">The runs that are planned anyway; the first of a scenario gives the seed.</param>
+    public ImmutableArray<CampaignRun> Reproductions(ImmutableArray<CampaignRun> runs) =>
+    [
+        .. subject.Known.Issues
+            .Where(issue => issue.Avoid is not null && issue.IsExpectedOf(subject.Node))
+            .Select(issue => issue.Scenario ?? "")
+            .Distinct(StringComparer.Ordinal)
+            .Where(Scenarios.Contains)
+            .Select(name => runs.FirstOrDefault(run => run.Name == name) ?? Scenario(name, runs.FirstOrDefault()?.Plan.Seed ?? 1))
+            .Where(run => FindObstacle(run) is null),
+    ];
+
+    private IEnumerable<CampaignRun> Runs(CampaignPart part)
     {
         var random = part.Scenarios.Contains(CampaignPart.Random);
-        var scenarios = random && part.Scenarios.Length == 1 ? [] : NameChoice.Read("scenario", part.Scenarios.Remove(CampaignPart.Random), Scenarios);
+        var scenarios = random && part.Scenarios.Length == 1 ? [] : NameChoice.Read("scenario", part.Scenarios.Remove(CampaignPart.Random), AllScenarios);
         ImmutableArray<string?> workloads = part.Workloads.IsEmpty ? [null] : [.. NameChoice.Read("workload", part.Workloads, Workloads)];
         foreach (var seed in part.Seeds)
         {
-            foreach (var scenario in scenarios)
-            {
-                if (Scenario(scenario, seed) is { } run)
-                    yield return run;
-            }
-
+            // A scenario that is asked for by name is planned in any case, and refused if it makes no sense.
+            foreach (var scenario in scenarios.Where(name => Scenarios.Contains(name) || part.Scenarios.Contains(name)))
+                yield return Scenario(scenario, seed);
             foreach (var workload in random ? workloads : [])
                 yield return RandomRun(part, workload, seed);
         }
     }
 
-    private CampaignRun? Scenario(string name, ulong seed)
-    {
-        var plan = ScenarioCatalogue.All[Scenarios.IndexOf(name)].PlanOf(seed, ScenarioOptions.Usual with { Defect = subject.Defect });
-        if (plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.ObstacleOn(subject.Machine)).FirstOrDefault(obstacle => obstacle is not null) is { } obstacle)
-        {
-            Impossible.Add($"{name} with {subject.DriverName}: {obstacle}");
-            return null;
-        }
+    private Untested? FindObstacle(CampaignRun run) => run.Plan.Scenario is null ? null : run.Plan.Steps
+        .OfType<FaultBeginStep>()
+        .Select(step => step.Fault.ObstacleOn(subject.Machine) is { } obstacle ? new Untested(UntestedReason.Unavailable, step.Fault.Name, $"{obstacle}") : null)
+        .FirstOrDefault(obstacle => obstacle is not null);
 
-        return New(name, plan, string.Create(CultureInfo.InvariantCulture, $"scenario {name} --seed {seed}"));
+    private CampaignRun Scenario(string name, ulong seed)
+    {
+        var plan = ScenarioCatalogue.All[AllScenarios.IndexOf(name)].PlanOf(seed, subject.ApplyTo(ScenarioOptions.Usual, name));
+        return New(name, plan, ["scenario", name, "--seed", $"{seed}"]);
     }
 
     private CampaignRun RandomRun(CampaignPart part, string? workload, ulong seed)
     {
-        var time = part.TimeLimit is { } limit ? string.Create(CultureInfo.InvariantCulture, $" --time-limit {limit}") : "";
-        var clients = workload is null || workload == _usualWorkload.Value ? "" : $" --workload {workload}";
-        var options = string.Create(CultureInfo.InvariantCulture, $"--seed {seed}{time} --faults {part.Faults}{clients}");
-        var name = part.TimeLimit is { } seconds ? string.Create(CultureInfo.InvariantCulture, $"{CampaignPart.Random}-{seconds}s") : CampaignPart.Random;
-        return New(name, Rollout(subject.Defect is { } defect ? $"{options} --defect {defect}" : options, subject, faults), $"rollout {options}");
+        var settings = subject.ApplyTo(RandomPlans.Defaults, scenario: null);
+        var (name, words) = (CampaignPart.Random, new List<string> { "rollout", "--seed", $"{seed}" });
+        if (part.TimeLimit is { } seconds)
+        {
+            (name, settings) = ($"{name}-{seconds}s", settings with { TimeLimit = TimeSpan.FromSeconds(seconds) });
+            words.AddRange(["--time-limit", $"{seconds}"]);
+        }
+
+        var wanted = part.Faults ?? FaultNames.Everything;
+        words.AddRange(["--faults", wanted]);
+        if (workload is not null)
+        {
+            settings = settings with { Workload = workload };
+            words.AddRange(["--workload", workload]);
+        }
+
+        return New(name, RandomPlans.Generate(seed, settings, wanted, subject.Driver.Driver, faults), words);
     }
 
-    /// <summary>What <c>rollout</c> makes of the options that are told: there is no other way to the same plan.</summary>
-    private static Plan Rollout(string options, CampaignSubject subject, ImmutableArray<Fault> faults)
-    {
-        var known = new RolloutOptions(faults);
-        var command = new Command("rollout");
-        foreach (var option in known.All)
-            command.Add(option);
-        var parsed = command.Parse(options);
-        return parsed.Errors.Count == 0
-            ? known.NewPlan(parsed, subject.Driver.Driver)
-            : throw new BadInputException($"no random plan can be made with {options}: {ErrorLine.Of(parsed.Errors[0].Message)}");
-    }
-
-    private CampaignRun New(string name, Plan plan, string command) => new(name, subject.DriverName, plan, $"{Executable.Name} {command}{subject.Options}");
+    private CampaignRun New(string name, Plan plan, IEnumerable<string> words) =>
+        new(name, subject.DriverName, plan, ShellWords.Join([Executable.Name, .. words, .. subject.Words]));
 }

@@ -23,8 +23,11 @@ internal static class CampaignSession
             await ArchiveUpload.SendAsync(order.Archive, judged, faults, output, signals.Stop);
         using var journal = new Journal<CampaignEntry>(folder.Journal);
         await AnnounceAsync(order, folder, journal, output);
+        if (order.Campaign.IsComplete)
+            order = order with { Campaign = order.Campaign with { Unsupported = await CampaignPreflight.FindSkippedAsync(order, output, signals.Stop) } };
+        await AnnounceGapsAsync(order.Campaign, output);
         signals.Answer = again => output.WriteLine(again ? "Giving up." : "\nStopping: the run under way is given up and removed, in a few seconds. What is recorded stays, and the same command goes on from there.");
-        var launcher = new CampaignLauncher(order.Store, order.KnownIssues, order.Archive, faults);
+        var launcher = new CampaignLauncher(order.Store, order.Archive, faults);
         var runner = new CampaignRunner(
             (run, end) => launcher.RunAsync(order.Subjects.First(subject => subject.DriverName == run.Driver), run.Plan, run.Name, end, made => underWay.Begin(run.Id, made)),
             journal,
@@ -48,17 +51,28 @@ internal static class CampaignSession
         await output.WriteLineAsync(folder.IsResumed ? $"going on with {folder.Root}: {journal.Entries.Count} runs are recorded" : $"folder {folder.Root}");
     }
 
+    private static async Task AnnounceGapsAsync(Campaign campaign, TextWriter output)
+    {
+        var gaps = CampaignGap.Of(campaign, []);
+        foreach (var gap in gaps)
+            await output.WriteLineAsync($"will not be tested: {GapText.Describe(gap)}");
+        if (GapText.Remedy(campaign, gaps) is { } remedy)
+            await output.WriteLineAsync(remedy);
+    }
+
     private static async Task ReportAsync(CampaignResult result, CampaignFolder folder, TextWriter output)
     {
         var (summary, markdown) = (CampaignSummary.Of(result), MarkdownSummary.Of(result));
         await File.WriteAllTextAsync(folder.Summary, summary);
         await File.WriteAllTextAsync(folder.Markdown, markdown);
+        await using (var verdict = File.Create(folder.Verdict))
+            CampaignVerdictFile.Write(result, verdict);
         await using (var junit = File.Create(folder.JUnit))
             JUnitReport.Write(result, junit);
         if (Environment.GetEnvironmentVariable(StepSummary) is { Length: > 0 } page)
             await File.AppendAllTextAsync(page, markdown);
         await output.WriteLineAsync();
         await output.WriteAsync(summary);
-        await output.WriteLineAsync($"\n{folder.Root} has junit.xml and summary.md");
+        await output.WriteLineAsync($"\n{folder.Root} has verdict.json, junit.xml and summary.md");
     }
 }

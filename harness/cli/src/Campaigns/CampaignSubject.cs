@@ -1,27 +1,36 @@
-using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Clusters.Containers;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
 /// <summary>What a campaign is about: the node under test and how it is started.</summary>
 /// <param name="Driver">Processes or containers.</param>
 /// <param name="Machine">What can be done to the nodes.</param>
-/// <param name="NodeBinary">The program; null for that of this build.</param>
-/// <param name="Image">The image; null for that of this build.</param>
-/// <param name="Defect">What is planted in the reference node; null for nothing.</param>
-internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Machine, string? NodeBinary, string? Image, string? Defect)
+/// <param name="Node">The binary or image.</param>
+internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Machine, RunSubject Node)
 {
-    /// <summary>As options of a command line, with a space before each.</summary>
-    public string Options => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{(NodeBinary is null && Image is null ? $" --driver {DriverName}" : "")}{Option("--node-binary", NodeBinary)}{Option("--image", Image)}{Option("--defect", Defect)}");
+    /// <summary>What is planted in the reference node; null for nothing.</summary>
+    public string? Defect { get; init; }
 
-    /// <summary>The node, as known issues name it.</summary>
-    public string Node => $"{Driver}\n{(Driver.Driver == Rollouts.Driver.Docker ? Image ?? DockerClusterOptions.DefaultImage : NodeBinary ?? Rollouts.NodeBinary.Default)}";
+    public NodeSetup Setup { get; init; } = NodeSetup.Plain;
 
-    public string DriverName => Driver.Driver == Rollouts.Driver.Docker ? DriverRequest.Docker : DriverRequest.Process;
+    public KnownIssueChoice Known { get; init; } = KnownIssueChoice.Nothing;
 
-    private static string Option(string name, string? value) => value is null ? "" : $" {name} {value}";
+    public string DriverName => Node.Driver;
+
+    /// <summary>The node with the known issues that its runs are given.</summary>
+    public RunSubject Recorded => Node with { KnownIssues = Known.Source, AcceptsKnown = Known.Accepts };
+
+    /// <summary>The options with which <c>rollout</c> and <c>scenario</c> test the same.</summary>
+    public IEnumerable<string> Words =>
+        [.. ReplayCommand.Options(Recorded), .. Defect is null ? [] : (string[])["--defect", Defect], .. Setup.Words];
+
+    /// <param name="scenario">The scenario whose own known issues are not avoided; null to avoid all.</param>
+    public PlanSettings ApplyTo(PlanSettings settings, string? scenario) =>
+        Setup.ApplyTo(settings) with { Defect = Defect, Avoid = KnownCauses.Avoidances(Known.Issues, Node, scenario) };
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.CommandLine;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -19,25 +20,31 @@ internal sealed class SubjectOptions
     };
 
     private readonly Option<string?> _nodeBinary = new("--node-binary") { Description = "The node under test, as a program. [default: elastickv-node beside this executable]" };
-    private readonly Option<string?> _image = new("--image") { Description = "The node under test, as an image whose entry point takes the node's flags." };
+    private readonly Option<string?> _image = new("--image") { Description = "The node under test, as an image whose entry point or command is the node." };
+    private readonly Option<string?> _commit = ClusterOptions.Commit();
 
-    public IEnumerable<Option> All => [_driver, _nodeBinary, _image];
+    public IEnumerable<Option> All => [_driver, _nodeBinary, _image, _commit];
 
     /// <summary>One for each driver.</summary>
     /// <param name="parsed">The command line.</param>
-    /// <param name="defect">What is planted in the nodes; null for nothing.</param>
+    /// <param name="recorded">What is tested if the options name no node; null for this build's node.</param>
     /// <param name="stop">Ends the search for an Engine.</param>
     /// <exception cref="BadInputException">What was said contradicts itself, or there is no such program.</exception>
-    public async Task<ImmutableArray<CampaignSubject>> ReadAsync(ParseResult parsed, string? defect, CancellationToken stop)
+    public async Task<ImmutableArray<CampaignSubject>> ReadAsync(ParseResult parsed, RunSubject? recorded, CancellationToken stop)
     {
-        var (binary, image) = (parsed.GetValue(_nodeBinary), parsed.GetValue(_image));
+        var (drivers, binary, image) = (parsed.GetValue(_driver), parsed.GetValue(_nodeBinary), parsed.GetValue(_image));
+        if (recorded is { IsNamed: true } && binary is null && image is null && (drivers ?? recorded.Driver) == recorded.Driver)
+            (binary, image) = recorded.Driver == RunSubject.DockerDriver ? ((string?)null, recorded.Node) : (recorded.Node, (string?)null);
         if (binary is not null && !File.Exists(binary))
             throw new BadInputException($"--node-binary {binary}: there is no such file.");
         var subjects = ImmutableArray.CreateBuilder<CampaignSubject>();
-        foreach (var driver in parsed.GetValue(_driver)?.Split(',').Distinct(StringComparer.Ordinal) ?? [null])
+        if (binary is null && image is null)
+            drivers ??= recorded?.Driver;
+        foreach (var driver in drivers?.Split(',').Distinct(StringComparer.Ordinal) ?? [null])
         {
             var choice = await DriverFinder.FindAsync(new DriverRequest(driver, binary, image), stop);
-            subjects.Add(new CampaignSubject(choice, await AskMachineAsync(choice.Driver, stop), binary, image, defect));
+            var node = Subjects.Name(choice.Driver, binary, image, parsed.GetValue(_commit));
+            subjects.Add(new CampaignSubject(choice, await AskMachineAsync(choice.Driver, stop), node));
         }
 
         return subjects.ToImmutable();

@@ -27,7 +27,7 @@ internal static class ArchiveCommand
     private static async Task<int> ArchiveAsync(string[] folders, IArchive? named, ImmutableArray<Fault> faults, TextWriter output, CancellationToken stop)
     {
         var (added, known, refused) = (0, 0, 0);
-        foreach (var archive in folders.SelectMany(Runs).GroupBy(run => named?.Address ?? StoreOf(run).Archive, StringComparer.Ordinal))
+        foreach (var archive in folders.SelectMany(Runs).GroupBy(found => named?.Address ?? (found.Store ?? StoreOf(found.Run)).Archive, found => found.Run, StringComparer.Ordinal))
         {
             var target = named ?? new SqliteArchive(archive.Key);
             var there = await target.ReadIdentitiesAsync(stop);
@@ -53,11 +53,13 @@ internal static class ArchiveCommand
         return refused > 0 && added + known == 0 ? ExitCode.BadInput : ExitCode.Valid;
     }
 
-    private static List<RunFolder> Runs(string folder)
+    /// <summary>The runs in a folder, each with its store if the folder is one.</summary>
+    private static List<(RunFolder Run, RunStore? Store)> Runs(string folder)
     {
         if (File.Exists(new RunFolder(folder).Plan))
-            return [new RunFolder(Path.GetFullPath(folder))];
-        var runs = new RunStore(folder).Runs.ToList();
+            return [(new RunFolder(Path.GetFullPath(folder)), null)];
+        var store = new RunStore(Path.GetFullPath(folder));
+        var runs = store.Runs.Select(run => (run, (RunStore?)store)).ToList();
         return runs.Count > 0 ? runs : throw new BadInputException($"{folder} holds no run: name the folder of a run, for example store/latest, or of a store.");
     }
 

@@ -12,6 +12,8 @@ internal static class CampaignCommand
 
     private const string Details = $"""
         Nightly has new plans every day. Gate is always the same and complete: every scenario, every workload, every fault; if the budget does not suffice, it is unknown.
+        A complete campaign is also unknown while anything is untested, unless --allow-skip or "allow-skip" in its file names it. An undecided run is repeated once.
+        With known issues, each issue's own scenario runs once, and all other runs avoid the issue.
         Ends with 0 valid, 1 invalid, 2 unknown; 255 if no run at all could be carried out. Of valid runs the disks are not kept.
 
         A file names its parts, each of scenarios (or "random" for random plans), workloads and seeds:

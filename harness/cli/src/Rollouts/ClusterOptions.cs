@@ -1,9 +1,12 @@
+using System.Collections.Immutable;
 using System.CommandLine;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
 
@@ -18,7 +21,7 @@ internal sealed class ClusterOptions
     private readonly Option<string?> _nodeBinary = new("--node-binary") { Description = "The node under test, as a program. [default: elastickv-node beside this executable]" };
     private readonly Option<string?> _image = new("--image")
     {
-        Description = $"The node under test, as an image whose entry point takes the node's flags. [default: {DockerClusterOptions.DefaultImage}]",
+        Description = $"The node under test, as an image whose entry point or command is the node. [default: {DockerClusterOptions.DefaultImage}]",
     };
 
     private readonly Option<string[]> _engines = new("--engine")
@@ -34,7 +37,7 @@ internal sealed class ClusterOptions
         DefaultValueFactory = _ => ClientNames.Strict,
     };
 
-    private readonly Option<string?> _commit = new("--commit") { Description = "Commit of the node under test, which trends tells apart. [default: where the node is this build's or says it in its binary, that]" };
+    private readonly Option<string?> _commit = Commit();
     private readonly ArchiveOption _archive = new();
     private readonly KnownIssueOptions _known = new();
     private readonly Option<bool> _keep = new("--keep") { Description = "Leaves the cluster running after the verdict, for a look around, until Ctrl-C." };
@@ -49,6 +52,11 @@ internal sealed class ClusterOptions
         Description = "Removes the disks of killed runs from the Docker Engine without saving them to the folders of those runs, where judge looks for them.",
     };
 
+    public static Option<string?> Commit() => new("--commit")
+    {
+        Description = "Commit of the node under test, which trends tells apart. [default: where the node is this build's or says it in its binary, that]",
+    };
+
     /// <summary>How many Engines are named: each has one node; 0 for one Engine or none.</summary>
     public int EngineCount(ParseResult parsed) => parsed.GetRequiredValue(_engines).Length;
 
@@ -60,6 +68,10 @@ internal sealed class ClusterOptions
     public Task<DriverChoice> FindDriverAsync(ParseResult parsed, CancellationToken stop) =>
         DriverFinder.FindAsync(new DriverRequest(parsed.GetValue(_driver), parsed.GetValue(_nodeBinary), parsed.GetValue(_image)) { Engines = EngineList.Parse(parsed.GetRequiredValue(_engines)) }, stop);
 
+    /// <summary>What a new plan leaves out because of known issues. A scenario does not avoid the issues that it shows.</summary>
+    public ImmutableArray<Avoidance> Avoidances(ParseResult parsed, DriverChoice driver, string? scenario) =>
+        KnownCauses.Avoidances(_known.Read(parsed).Issues, Name(parsed, driver), scenario);
+
     /// <summary>A run of a plan, stored under a name.</summary>
     /// <exception cref="BadInputException">The plan has more or fewer nodes than Engines are named.</exception>
     public RolloutRequest Read(ParseResult parsed, DriverChoice driver, Plan plan, string name)
@@ -67,23 +79,29 @@ internal sealed class ClusterOptions
         var engines = EngineList.Parse(parsed.GetRequiredValue(_engines));
         if (engines.Count > 0 && engines.Count != plan.Settings.Nodes)
             throw new BadInputException($"the plan has {plan.Settings.Nodes} nodes, and --engine names {engines.Count}: name one for each.");
-        var (binary, image) = (parsed.GetValue(_nodeBinary) ?? NodeBinary.Default, parsed.GetValue(_image) ?? DockerClusterOptions.DefaultImage);
+        var (known, client) = (_known.Read(parsed), parsed.GetRequiredValue(_client));
         return new RolloutRequest
         {
             Plan = plan,
             Driver = driver,
             Engines = engines,
-            Image = image,
-            NodeBinary = binary,
-            Commit = parsed.GetValue(_commit) ?? (driver.Driver == Driver.Process ? NodeCommit.OfBinary(binary) : NodeCommit.OfImage(image)),
+            Subject = Name(parsed, driver) with
+            {
+                Client = client == ClientNames.Strict ? null : client,
+                KnownIssues = known.Source,
+                AcceptsKnown = known.Accepts,
+            },
             Archive = _archive.Read(parsed),
-            Client = ClientNames.Parse(parsed.GetRequiredValue(_client)),
+            Client = ClientNames.Parse(client),
             BasePort = parsed.GetValue(_basePort),
             Keep = parsed.GetValue(_keep),
             DiscardsDisks = parsed.GetValue(_discardDisks),
-            KnownIssues = _known.Read(parsed),
+            KnownIssues = known,
             Store = parsed.GetRequiredValue(_store),
             Name = name,
         };
     }
+
+    private RunSubject Name(ParseResult parsed, DriverChoice driver) =>
+        Subjects.Name(driver.Driver, parsed.GetValue(_nodeBinary), parsed.GetValue(_image), parsed.GetValue(_commit));
 }

@@ -19,6 +19,9 @@ internal static class FaultNames
     public static bool LeavesChoice(string value, ImmutableArray<Fault> faults) =>
         Split(value).Any(name => name == Everything || name[0] == Without || faults.Any(fault => fault.Group == name));
 
+    /// <summary>The chosen faults that a value names one by one, and not only by their group.</summary>
+    public static ImmutableArray<string> NamedIn(string value, ImmutableArray<string> chosen) => [.. chosen.Where(Split(value).Contains)];
+
     /// <exception cref="BadInputException">A name is unknown, or nothing is left.</exception>
     public static ImmutableArray<string> Parse(string value, Driver driver, ImmutableArray<Fault> faults)
     {

@@ -5,8 +5,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
-using Elastickv.Jepsen.Harness.Plans.Generation;
-using Elastickv.Jepsen.Workloads;
+using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
 
@@ -14,20 +13,15 @@ namespace Elastickv.Jepsen.Cli.Rollouts;
 /// <param name="faults">Everything that can go wrong.</param>
 internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
 {
-    private const int DefaultSnapshotCount = 500;
-
-    /// <summary>A node that is away for some seconds gets a snapshot.</summary>
-    private const int DefaultCatchUpEntries = 100;
-
-    /// <summary>One for each phase from bootstrap on, and one more.</summary>
-    private const int DefaultCaptures = 6;
+    private static readonly PlanSettings Defaults = RandomPlans.Defaults;
 
     private readonly ClusterOptions _cluster = new();
-    private readonly Option<int> _nodes = new("--nodes") { Description = "Nodes of the cluster, 1 to 9.", DefaultValueFactory = _ => 3 };
+    private readonly Option<int> _nodes = new("--nodes") { Description = "Nodes of the cluster, 1 to 9.", DefaultValueFactory = _ => Defaults.Nodes };
     private readonly Option<ulong?> _seed = new("--seed") { Description = "What the plan is made from; the same seed gives the same plan. [default: random]" };
-    private readonly Option<int> _timeLimit = new("--time-limit") { Description = "How many seconds things go wrong for.", DefaultValueFactory = _ => 70 };
-    private readonly Option<int> _rate = new("--rate") { Description = "Operations per second of all clients together.", DefaultValueFactory = _ => 300 };
-    private readonly Option<int> _concurrency = new("--concurrency") { Description = "Clients; they are bound to the nodes in turn.", DefaultValueFactory = _ => 15 };
+    private readonly Option<int> _timeLimit = new("--time-limit") { Description = "How many seconds things go wrong for.", DefaultValueFactory = _ => (int)Defaults.TimeLimit.TotalSeconds };
+    private readonly Option<int> _rate = new("--rate") { Description = "Operations per second of all clients together.", DefaultValueFactory = _ => Defaults.Rate };
+    private readonly Option<int> _concurrency = new("--concurrency") { Description = "Clients; they are bound to the nodes in turn.", DefaultValueFactory = _ => Defaults.Concurrency };
+    private readonly NodeSetupOptions _setup = new();
     private readonly WorkloadOptions _workload = new();
     private readonly Option<string> _faults = new("--faults")
     {
@@ -38,7 +32,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
     private readonly Option<int> _captures = new("--captures")
     {
         Description = "How many times, at most, the disk of a stopped or paused node is captured while the run goes on; all disks are captured at the end.",
-        DefaultValueFactory = _ => DefaultCaptures,
+        DefaultValueFactory = _ => Defaults.Captures,
     };
 
     private readonly Option<string?> _defect = new("--defect") { Description = "Plants a defect in the reference node, to show that it is found; elastickv-node --help lists them." };
@@ -46,23 +40,22 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
     private readonly Option<string> _name = new("--name") { Description = "Name of the run's folder in the store.", DefaultValueFactory = _ => "rollout" };
 
     public IEnumerable<Option> All =>
-        [_nodes, _seed, _timeLimit, _rate, _concurrency, .. _workload.All, _faults, _captures, _defect, _plan, _name, .. _cluster.All];
+        [_nodes, _seed, _timeLimit, _rate, _concurrency, .. _workload.All, _faults, _captures, _defect, .. _setup.All, _plan, _name, .. _cluster.All];
 
     /// <summary>What a recorded plan settles, and therefore nobody may give beside it.</summary>
-    private IEnumerable<Option> SettledByPlan => [_nodes, _seed, _timeLimit, _rate, _concurrency, .. _workload.All, _faults, _captures, _defect];
+    private IEnumerable<Option> SettledByPlan => [_nodes, _seed, _timeLimit, _rate, _concurrency, .. _workload.All, _faults, _captures, _defect, .. _setup.All];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     /// <exception cref="PlanException">The plan cannot be read or made.</exception>
     public async Task<RolloutRequest> ReadAsync(ParseResult parsed, CancellationToken stop)
     {
         var driver = await _cluster.FindDriverAsync(parsed, stop);
-        var plan = parsed.GetValue(_plan) is { } file ? ReadPlan(parsed, file) : MakePlan(parsed, driver.Driver);
-        return _cluster.Read(parsed, driver, plan, parsed.GetRequiredValue(_name));
+        var name = parsed.GetRequiredValue(_name);
+        if (parsed.GetValue(_plan) is not { } file)
+            return _cluster.Read(parsed, driver, MakePlan(parsed, driver), name);
+        var request = _cluster.Read(parsed, driver, ReadPlan(parsed, file), name);
+        return request with { Recorded = new RunFolder(Path.GetDirectoryName(Path.GetFullPath(file))!).ReadSubject() };
     }
-
-    /// <summary>The plan that is made where none is given.</summary>
-    /// <exception cref="PlanException">It cannot be made.</exception>
-    public Plan NewPlan(ParseResult parsed, Driver driver) => MakePlan(parsed, driver);
 
     private Plan ReadPlan(ParseResult parsed, string file)
     {
@@ -75,24 +68,19 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         return PlanFile.Read(file, faults);
     }
 
-    private Plan MakePlan(ParseResult parsed, Driver driver)
+    private Plan MakePlan(ParseResult parsed, DriverChoice driver)
     {
-        var settings = _workload.Read(parsed, new PlanSettings
+        var settings = _workload.Read(parsed, _setup.Read(parsed).ApplyTo(Defaults) with
         {
             Nodes = _cluster.EngineCount(parsed) is > 0 and var engines ? engines : parsed.GetValue(_nodes),
             TimeLimit = TimeSpan.FromSeconds(parsed.GetValue(_timeLimit)),
             Rate = parsed.GetValue(_rate),
             Concurrency = parsed.GetValue(_concurrency),
-            Workload = WorkloadCatalogue.Usual,
-            Faults = FaultNames.Parse(parsed.GetRequiredValue(_faults), driver, faults),
             Captures = parsed.GetValue(_captures),
             Defect = parsed.GetValue(_defect),
-            SnapshotCount = DefaultSnapshotCount,
-            CatchUpEntries = DefaultCatchUpEntries,
+            Avoid = _cluster.Avoidances(parsed, driver, scenario: null),
         });
         var seed = parsed.GetValue(_seed) ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
-        if (FaultNames.LeavesChoice(parsed.GetRequiredValue(_faults), faults))
-            settings = FaultChoice.Choose(seed, settings, faults);
-        return PlanGenerator.Generate(seed, settings, faults);
+        return RandomPlans.Generate(seed, settings, parsed.GetRequiredValue(_faults), driver.Driver, faults);
     }
 }

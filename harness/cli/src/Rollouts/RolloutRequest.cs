@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans;
@@ -15,11 +16,17 @@ internal sealed record RolloutRequest
 
     public required DriverChoice Driver { get; init; }
 
+    /// <summary>The node under test, by name.</summary>
+    public required RunSubject Subject { get; init; }
+
+    /// <summary>What the run whose plan is replayed tested; null for a new plan.</summary>
+    public RunSubject? Recorded { get; init; }
+
     /// <summary>What processes run.</summary>
-    public required string NodeBinary { get; init; }
+    public string NodeBinary => Subject.Node;
 
     /// <summary>What containers run.</summary>
-    public required string Image { get; init; }
+    public string Image => Subject.Node;
 
     /// <summary>What clients use. It is not part of the plan, so that the same plan can be run with another.</summary>
     public ClientKind Client { get; init; }
@@ -35,9 +42,6 @@ internal sealed record RolloutRequest
 
     /// <summary>Whether the disks of dead runs are removed without being saved to their folders.</summary>
     public bool DiscardsDisks { get; init; }
-
-    /// <summary>The commit of the node under test; null where nobody knows.</summary>
-    public string? Commit { get; init; }
 
     /// <summary>Where the run is kept besides its folder; null for the archive of the store.</summary>
     public IArchive? Archive { get; init; }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories;
@@ -14,6 +15,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Runs;
@@ -34,6 +36,7 @@ internal static class RolloutRun
         await output.WriteLineAsync(PlanText.Of(request.Plan));
         var display = new ProgressDisplay(output);
         signals.Answer = again => display.Say(StopText.Of(RunStage.Starting, again));
+        var subject = await Subjects.DescribeAsync(request, signals.Stop);
         var store = new RunStore(request.Store);
         var folder = request.Folder ?? store.Create(request.Name, DateTimeOffset.UtcNow);
         var clock = new RunClock(TimeProvider.System);
@@ -44,7 +47,9 @@ internal static class RolloutRun
             if (request.Folder is null)
                 store.MarkLatest(folder);
             await output.WriteLineAsync($"run  {folder.Root}");
-            await RunAsync(request, cluster, clock, folder, display, signals);
+            if (request.Recorded is { } recorded && SubjectText.Change(recorded, subject) is { } change)
+                await output.WriteLineAsync(change);
+            await RunAsync(request with { Subject = subject }, cluster, clock, folder, display, signals);
             if (request.Keep)
             {
                 var code = await JudgeAsync();
@@ -68,17 +73,30 @@ internal static class RolloutRun
     {
         var clock = new RunClock(TimeProvider.System);
         var stored = Load(folder, faults) with { KnownIssues = known.Issues };
+        if (stored.IsPruned)
+            return await ShowKeptAsync(folder, known, output);
         await output.WriteLineAsync("judging");
         using var workload = WorkloadCatalogue.Create(stored.Plan, TimeProvider.System);
         var verdict = await Task.Run(() => RunJudge.Judge(stored, workload, cancellationToken), CancellationToken.None);
         await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"judged in {clock.Elapsed.TotalSeconds:0.0} s"));
         await output.WriteLineAsync();
-        await output.WriteAsync(await File.ReadAllTextAsync(folder.Summary, cancellationToken));
+        await output.WriteAsync(PrintableText.OfLines(await File.ReadAllTextAsync(folder.Summary, cancellationToken)));
         if (known.Of(verdict) != verdict.Verdict)
             await output.WriteLineAsync($"known issues are accepted, and there is nothing else: {VerdictName.Of(known.Of(verdict))}");
         await ArchiveUpload.SendAsync(archive, stored, verdict, output, cancellationToken);
         await output.WriteLineAsync(lastLine);
         return ExitCode.Of(known.Of(verdict));
+    }
+
+    /// <summary>Without its disks a run would be judged unknown, so its stored verdict stands.</summary>
+    private static async Task<int> ShowKeptAsync(RunFolder folder, KnownIssueChoice known, TextWriter output)
+    {
+        await using var stream = File.OpenRead(folder.Verdict);
+        var verdict = known.Of(VerdictFile.Read(stream, folder.Verdict));
+        await output.WriteLineAsync(
+            $"The disks of this run were removed after it was judged, so it cannot be judged again. It keeps its verdict: {VerdictName.Of(verdict)}.");
+        await output.WriteLineAsync($"To test it again: {ReplayCommand.Rollout(folder.Plan, folder.ReadSubject())}");
+        return ExitCode.Of(verdict);
     }
 
     private static StoredRun Load(RunFolder folder, ImmutableArray<Fault> faults)
@@ -103,9 +121,9 @@ internal static class RolloutRun
         using var workload = WorkloadCatalogue.Create(request.Plan, TimeProvider.System, request.Client);
         var early = new EarlyFindings();
         timeline.Append(new RunEvent(0, RunEventKind.Note, RunSection.DriverNote, [], $"{request.Driver}"));
-        timeline.Append(new RunEvent(0, RunEventKind.Note, RunNote.Node, [], request.Driver.Driver == Driver.Docker ? request.Image : request.NodeBinary));
+        timeline.Append(RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], request.Subject));
         timeline.Append(new RunEvent(0, RunEventKind.Note, RunSection.ClientNote, [], ClientNames.Describe(request.Client)));
-        if (request.Commit is { } commit)
+        if (request.Subject.Commit is { } commit)
             timeline.Append(new RunEvent(0, RunEventKind.Note, RunNote.Commit, [], commit));
         var runner = new Runner(new RunSetup
         {
@@ -114,6 +132,7 @@ internal static class RolloutRun
             Control = new ClusterControl(cluster, TimeProvider.System),
             Workload = workload,
             Clock = clock,
+            StoreFolder = folder.Root,
             WriteHistory = history.Append,
             WriteTimeline = Write,
             StageBegan = stage => display.Say(StageText.Of(stage)),
@@ -125,7 +144,7 @@ internal static class RolloutRun
         {
             timeline.Append(happened);
             foreach (var finding in early.Add(happened))
-                display.Say($"FOUND: {finding}");
+                display.Say($"FOUND: {PrintableText.Of(finding)}");
         }
     }
 }

@@ -20,13 +20,14 @@ internal sealed class ScenarioOptions
 
     private readonly Argument<string> _scenario = new("name") { Description = $"One of {Names}; or a planted defect, whose scenario is run with it." };
     private readonly ClusterOptions _cluster = new();
+    private readonly NodeSetupOptions _setup = new();
     private readonly Option<ulong?> _seed = new("--seed") { Description = "What clients and script choose by. [default: random]" };
     private readonly Option<int> _repeat = new("--repeat") { Description = "How many times it is run, each with the next seed; the worst verdict counts.", DefaultValueFactory = _ => 1 };
     private readonly Option<string?> _defect = new("--defect") { Description = "Plants a defect in the reference node, to show that it is found; elastickv-node --help lists them." };
 
     public Argument<string> Argument => _scenario;
 
-    public IEnumerable<Option> All => [_seed, _repeat, _defect, .. _cluster.All];
+    public IEnumerable<Option> All => [_seed, _repeat, _defect, .. _setup.All, .. _cluster.All];
 
     private static string Names => string.Join(", ", ScenarioCatalogue.All.Select(scenario => scenario.Name));
 
@@ -53,7 +54,11 @@ internal sealed class ScenarioOptions
             throw new BadInputException($"--repeat {repeat} is out of range: give 1 to {MaxRepeats}.");
         var driver = await _cluster.FindDriverAsync(parsed, stop);
         var first = parsed.GetValue(_seed) ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
-        var settings = Usual with { Defect = parsed.GetValue(_defect) ?? (_cluster.NamesNode(parsed) ? null : defect) };
+        var settings = _setup.Read(parsed).ApplyTo(Usual) with
+        {
+            Defect = parsed.GetValue(_defect) ?? (_cluster.NamesNode(parsed) ? null : defect),
+            Avoid = _cluster.Avoidances(parsed, driver, scenario.Name),
+        };
         return [.. Enumerable.Range(0, repeat).Select(run => _cluster.Read(parsed, driver, scenario.PlanOf(unchecked(first + (ulong)run), settings), scenario.Name))];
     }
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Reflection;
 using Elastickv.Jepsen.Cli.Defects;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -38,7 +37,7 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
             if (signals.Stop.IsCancellationRequested)
                 break;
             outcomes.Add(outcome);
-            records[(trial.Row, trial.Seed)] = TrialRecord.Of(outcome, Build);
+            records[(trial.Row, trial.Seed)] = TrialRecord.Of(outcome, Subjects.SuiteVersion);
             results?.Append(records[(trial.Row, trial.Seed)]);
             await output.WriteLineAsync($"{outcome}");
         }
@@ -75,7 +74,4 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
     }
 
     private static string CommitOf(string build) => build.Split('+') is [_, { Length: > 7 } commit] ? commit[..7] : build;
-
-    /// <summary>Version and commit, as the build notes them.</summary>
-    private static string Build => typeof(SensitivityRun).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "an unknown build";
 }

@@ -15,7 +15,7 @@ internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
 {
     private readonly Argument<string> _directory = new("directory") { Description = "Folder of an invalid run, for example store/latest." };
     private readonly Option<string> _budget = new("--budget") { Description = "How long it may take.", DefaultValueFactory = _ => "20m" };
-    private readonly Option<string?> _cause = new("--cause") { Description = "The mechanism that smaller plans must show, as verdict.json has it. [default: that of the first cause]" };
+    private readonly Option<string?> _cause = new("--cause") { Description = "The signature or mechanism that smaller plans must show, as verdict.json has it. [default: that of the first cause]" };
     private readonly SubjectOptions _subject = new();
 
     public Argument<string> Argument => _directory;
@@ -33,7 +33,7 @@ internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
         var plan = PlanFile.Read(folder.Plan, faults);
         var cause = Find(folder, directory, parsed.GetValue(_cause));
         var budget = Budget.Parse(parsed.GetRequiredValue(_budget));
-        return await _subject.ReadAsync(parsed, plan.Settings.Defect, stop) is [var subject]
+        return await _subject.ReadAsync(parsed, folder.ReadSubject(), stop) is [var subject]
             ? new ShrinkOrder(folder, plan, cause, subject, budget)
             : throw new BadInputException("a plan is shrunk with one driver: name only one.");
     }
@@ -46,7 +46,7 @@ internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
             throw new BadInputException($"{directory} is {VerdictName.Of(verdict.Verdict)} and shows no cause that could be looked for: name an invalid run.");
         return mechanism is null
             ? verdict.Causes[0]
-            : verdict.Causes.FirstOrDefault(cause => cause.Mechanism == mechanism)
+            : verdict.Causes.FirstOrDefault(cause => cause.Signature == mechanism || cause.Mechanism == mechanism)
                 ?? throw new BadInputException($"--cause {mechanism}: the run shows only {string.Join(", ", verdict.Causes.Select(cause => cause.Mechanism).Distinct(StringComparer.Ordinal))}.");
     }
 }

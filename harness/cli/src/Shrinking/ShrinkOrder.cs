@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Harness.Plans;
@@ -17,5 +18,12 @@ internal sealed record ShrinkOrder(RunFolder Folder, Plan Plan, Cause Cause, Cam
     public string Smallest => Path.Combine(Folder.Root, "plan.min.json");
 
     /// <summary>What runs showed: on another node they may show something else.</summary>
-    public string Journal => Path.Combine(Folder.Root, $"shrink-{Cause.Mechanism}-{Subject.DriverName}{Path.GetFileName(Subject.NodeBinary ?? Subject.Image?.Replace('/', '-').Replace(':', '-'))}.jsonl");
+    public string Journal => Path.Combine(Folder.Root, $"shrink-{Cause.Mechanism}-{Subject.DriverName}{NodeName}.jsonl");
+
+    private string NodeName => Subject.Node switch
+    {
+        { IsNamed: false } => "",
+        { Driver: RunSubject.DockerDriver } image => image.Node.Replace('/', '-').Replace(':', '-'),
+        var binary => Path.GetFileName(binary.Node),
+    };
 }

@@ -3,11 +3,12 @@ using System.Globalization;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.Campaigns;
-using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Shrinking;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -20,29 +21,36 @@ internal static class ShrinkSession
     {
         await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"looking for a smaller plan that shows {order.Cause.Mechanism}: {order.Cause.What}; at most {order.Budget.TotalMinutes:0.#} min"));
         await output.WriteLineAsync($"{order.Subject.Driver}\nthe plan has {PlanSize.Of(order.Plan)}");
+        var node = order.Subject.Node with { Digest = await Subjects.DigestAsync(order.Subject.Node, engine: null, signals.Stop) };
+        if (order.Folder.ReadSubject() is { } recorded && SubjectText.Change(recorded, node) is { } change)
+            await output.WriteLineAsync(change);
         signals.Answer = _ => output.WriteLine("\nStopping: the run under way is removed, in a few seconds. The same command goes on from there.");
         using var journal = new Journal<Showing>(order.Journal);
         if (journal.Entries.Count > 0)
             await output.WriteLineAsync($"going on: {journal.Entries.Count} runs are recorded in {order.Journal}");
         var store = Path.GetFullPath(Path.Combine(order.Folder.Root, "..", ".."));
         Tries.RemoveOf(order.Journal, store);
-        var launcher = new CampaignLauncher(store, KnownIssueChoice.Nothing, new NoArchive(), faults);
+        var launcher = new CampaignLauncher(store, new NoArchive(), faults);
         var shrinker = new Shrinker(TryAsync, journal, new ShrinkProgress(order.Smallest, output), TimeProvider.System);
         var result = await shrinker.RunAsync(order.Plan, Moment(order.Cause), order.Budget, signals.Stop);
         PlanFile.Write(result.Plan, order.Smallest);
         await output.WriteLineAsync($"\n{order.Smallest}: {PlanSize.Of(result.Plan)}");
         await output.WriteLineAsync(result.Runs == 0 ? "not measured: there was no time left" : $"reproduced in {result.Shown} of {result.Runs} runs");
-        await output.WriteLineAsync($"again: {Executable.Name} rollout --plan {order.Smallest}{(order.Subject with { Defect = null }).Options}");
+        await output.WriteLineAsync($"again: {ReplayCommand.Rollout(order.Smallest, order.Subject.Node)}");
         return result.Shown > 0 ? ExitCode.Valid : ExitCode.Unknown;
 
         async Task<Showing> TryAsync(Plan plan, CancellationToken end)
         {
             var judged = await launcher.RunAsync(order.Subject, plan, Tries.Name, end, run => Tries.Mark(run, order.Journal));
-            var cause = judged.Verdict.Verdict == Verdict.Invalid ? judged.Verdict.Causes.FirstOrDefault(found => found.Mechanism == order.Cause.Mechanism) : null;
+            var cause = judged.Verdict.Verdict == Verdict.Invalid ? judged.Verdict.Causes.FirstOrDefault(found => IsSame(found, order.Cause)) : null;
             RunStore.Discard(judged.Folder);
             return new Showing("", cause is not null, cause is null ? null : Moment(cause)?.TotalSeconds);
         }
     }
+
+    /// <summary>Old verdicts have no signatures, and there the mechanism must do.</summary>
+    private static bool IsSame(Cause found, Cause wanted) =>
+        wanted.Signature is null ? found.Mechanism == wanted.Mechanism : found.Signature == wanted.Signature;
 
     private static TimeSpan? Moment(Cause cause) => cause.Time is { } nanoseconds ? TimeSpan.FromMicroseconds(nanoseconds / 1e3) : null;
 }

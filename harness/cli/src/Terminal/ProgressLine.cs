@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Runs;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>One line about how a run stands: time, phase, operations ok/fail/info per second, and the faults that go on.</summary>
+/// <summary>One line about how a run stands: time, phase, operations ok/fail/info per second, the faults that go on, and what the run waits for.</summary>
 internal static class ProgressLine
 {
     public static string Of(RunSnapshot before, RunSnapshot now)
@@ -11,9 +11,10 @@ internal static class ProgressLine
         var seconds = Math.Max(0.001, (now.Elapsed - before.Elapsed).TotalSeconds);
         var done = now.Counts - before.Counts;
         var faults = now.Faults.IsEmpty ? "" : $"  [{string.Join("; ", now.Faults)}]";
+        var awaited = now.Awaiting.IsEmpty ? "" : $"  waiting for {string.Join("; ", now.Awaiting)}";
         var stage = now.Stage == RunStage.Running ? now.Phase : now.Stage.ToString();
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"{now.Elapsed.TotalSeconds,5:0} s  {stage,-16} ok {done.Ok / seconds,5:0}/s  fail {done.Fail / seconds,4:0}/s  info {done.Info / seconds,4:0}/s{faults}");
+            $"{now.Elapsed.TotalSeconds,5:0} s  {stage,-16} ok {done.Ok / seconds,5:0}/s  fail {done.Fail / seconds,4:0}/s  info {done.Info / seconds,4:0}/s{faults}{awaited}");
     }
 }

@@ -1,13 +1,17 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
 
@@ -27,7 +31,7 @@ internal sealed class CampaignPlannerTests
 
         Assert.Multiple(() =>
         {
-            Assert.That(runs.Select(run => run.Name).Concat(impossible.Select(reason => reason.Split(' ')[0])), Is.SupersetOf(ScenarioCatalogue.All.Select(scenario => scenario.Name)));
+            Assert.That(runs.Select(run => run.Name).Concat(impossible.Select(skipped => skipped.Run.Name)), Is.SupersetOf(ScenarioCatalogue.All.Select(scenario => scenario.Name)));
             Assert.That(runs.SelectMany(run => run.Plan.Settings.Workload.Split(',')), Is.SupersetOf(WorkloadCatalogue.All.Select(workload => workload.Name)));
             Assert.That(
                 runs.SelectMany(run => run.Plan.Steps).OfType<FaultBeginStep>().Select(step => step.Fault.Name),
@@ -45,8 +49,48 @@ internal sealed class CampaignPlannerTests
         Assert.Multiple(() =>
         {
             Assert.That(runs.Select(run => run.Name), Is.EqualTo(["rollout-quiet"]));
-            Assert.That(impossible.Single(), Does.StartWith("power-loss-each-step").And.Contains("no loop devices"));
+            Assert.That(impossible.Single().Run.Name, Is.EqualTo("power-loss-each-step"));
+            Assert.That(impossible.Single().Reason, Has.Property("Name").EqualTo("power-loss").And.Property("Why").Contains("no loop devices"));
         });
+    }
+
+    [Test]
+    public void Every_shard_of_a_gate_knows_what_the_machine_cannot_do()
+    {
+        var planner = new CampaignPlanner(Subject(Able with { PowerObstacle = "not root" }), FaultCatalogue.All);
+
+        var (runs, skipped) = CampaignSchedule.Plan([(planner, CampaignCatalogue.GateOf(planner))], Timeout.InfiniteTimeSpan, 40);
+        var gaps = CampaignGap.Of(new Campaign("gate", IsComplete: true, new Shard(40, 40).Of(runs)) { Skipped = skipped }, []);
+
+        Assert.That(gaps.Where(gap => !gap.IsWaived).Select(gap => gap.Item.Name), Does.Contain("power-loss"));
+    }
+
+    [Test]
+    public void A_gate_without_encryption_has_no_rollout_step()
+    {
+        var planner = new CampaignPlanner(Subject(Able) with { Setup = new NodeSetup { Unencrypted = true } }, FaultCatalogue.All);
+
+        var runs = CampaignCatalogue.GateOf(planner).Parts.SelectMany(planner.Plan).ToList();
+
+        Assert.That(runs.Select(run => run.Name), Does.Contain("stale-leader").And.Not.Contain("wiped-sidecar"));
+        Assert.That(runs.SelectMany(run => run.Plan.Steps).OfType<RolloutStep>(), Is.Empty);
+    }
+
+    [Test]
+    public void A_known_issue_is_reproduced_once_and_avoided_in_every_other_run()
+    {
+        var issue = new KnownIssue("U-04", "link") { Scenario = "compaction-then-restart", Avoid = new Avoidance { Commands = ["SCAN"] } };
+        var planner = new CampaignPlanner(Subject(Able) with { Known = new KnownIssueChoice([issue], Accepts: true) }, FaultCatalogue.All);
+        CampaignPart[] named = [new() { Scenarios = ["compaction-then-restart", "stale-leader", CampaignPart.Random], Seeds = [1, 2] }];
+        CampaignPart[] unnamed = [new() { Scenarios = ["stale-leader"] }];
+
+        foreach (var parts in (CampaignPart[][])[named, unnamed])
+        {
+            var (runs, _) = CampaignSchedule.Plan([(planner, new CampaignDefinition([.. parts]))], Timeout.InfiniteTimeSpan, 1);
+
+            Assert.That(runs.Where(run => run.Plan.Settings.Avoid.IsEmpty).Select(run => run.Name), Is.EqualTo(["compaction-then-restart"]));
+            Assert.That(runs.Count(run => run.Plan.Settings.Avoid is [{ Issue: "U-04" }]), Is.EqualTo(parts == named ? 4 : 1));
+        }
     }
 
     [Test]
@@ -83,7 +127,9 @@ internal sealed class CampaignPlannerTests
     [Test]
     public async Task The_command_that_is_told_makes_the_same_plan()
     {
-        var runs = Plan(new CampaignDefinition([new CampaignPart { Scenarios = ["older-sidecar", CampaignPart.Random], Seeds = [7] }]), out _);
+        var setup = new NodeSetup { Arguments = ["--seed", "a b's"], Variables = NodeSetup.Plain.Variables.Add("A", "x=$y") };
+        var part = new CampaignPart { Scenarios = ["older-sidecar", CampaignPart.Random], Seeds = [7], Faults = "kill, pause" };
+        var runs = new CampaignPlanner(Subject(Able) with { Setup = setup }, FaultCatalogue.All).Plan(part).ToArray();
         var (rollout, scenario) = (new RolloutOptions(FaultCatalogue.All), new ScenarioOptions());
 
         Assert.Multiple(async () =>
@@ -91,7 +137,7 @@ internal sealed class CampaignPlannerTests
             Assert.That(runs, Has.Length.EqualTo(2));
             foreach (var run in runs)
             {
-                var words = run.Command.Split(' ');
+                var words = await Checkout.SplitAsync(run.Command);
                 var isScenario = words[1] == "scenario";
                 var command = new Command(words[1]);
                 if (isScenario)
@@ -106,13 +152,13 @@ internal sealed class CampaignPlannerTests
         });
     }
 
-    private static ImmutableArray<CampaignRun> Plan(CampaignDefinition definition, out SortedSet<string> impossible, MachineAbilities? machine = null)
+    private static ImmutableArray<CampaignRun> Plan(CampaignDefinition definition, out List<SkippedRun> impossible, MachineAbilities? machine = null)
     {
         var planner = new CampaignPlanner(Subject(machine ?? Able), FaultCatalogue.All);
         ImmutableArray<CampaignRun> runs = [.. definition.Parts.SelectMany(planner.Plan)];
-        impossible = planner.Impossible;
+        impossible = [.. definition.Parts.SelectMany(planner.Skipped)];
         return runs;
     }
 
-    private static CampaignSubject Subject(MachineAbilities machine) => new(new DriverChoice(Driver.Process, "as asked for"), machine, NodeBinary: null, Image: null, Defect: null);
+    private static CampaignSubject Subject(MachineAbilities machine) => new(new DriverChoice(Driver.Process, "as asked for"), machine, Subjects.Name(Driver.Process, binary: null, image: null, commit: null));
 }

@@ -1,3 +1,7 @@
+using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Nemesis;
+
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
@@ -13,12 +17,19 @@ public sealed class CampaignCommandTests : IDisposable
     [TestCase("--seed is for nightly only", "gate", "--seed", "7")]
     [TestCase("--node-binary", "gate", "--node-binary", "/no/such/node")]
     [TestCase("--driver carrier-pigeon", "gate", "--driver", "carrier-pigeon")]
+    [TestCase("--node-env GOGC sets no variable", "gate", "--node-env", "GOGC")]
     [TestCase("--accept-known needs a list", "gate", "--accept-known")]
     public async Task What_cannot_be_run_is_bad_input(string reason, params string[] args) => (await RunAsync(args)).IsBadInput(reason);
 
     [TestCase("""{"parts": []}""", "it needs parts")]
     [TestCase("""{"parts": [{"scenarios": ["earthquake"]}]}""", "the scenario earthquake is unknown")]
     [TestCase("""{"parts": [{"seed": 1}]}""", "seed")]
+    [TestCase("""{"parts": [{"scenarios": ["rollout-quiet"], "workloads": ["s3"]}]}""", "\"workloads\" applies only to random plans")]
+    [TestCase("""{"parts": [{"scenarios": ["rollout-quiet"], "time-limit": 600}]}""", "\"time-limit\" applies only to random plans")]
+    [TestCase("""{"parts": [{"scenarios": ["rollout-quiet"], "faults": "kill"}]}""", "\"faults\" applies only to random plans")]
+    [TestCase("""{"parts": [{"scenarios": ["random"], "faults": ["kill", "kil"]}]}""", "kil is unknown")]
+    [TestCase("""{"parts": [{"scenarios": [""]}]}""", "it needs parts")]
+    [TestCase("""{"parts": [null]}""", "it needs parts")]
     [TestCase("nonsense", "is no campaign")]
     public async Task A_file_that_is_no_campaign_is_bad_input(string text, string reason)
     {
@@ -26,6 +37,19 @@ public sealed class CampaignCommandTests : IDisposable
         await File.WriteAllTextAsync(file, text);
 
         (await RunAsync(file)).IsBadInput(reason);
+    }
+
+    [TestCase("\"kill, pause\"")]
+    [TestCase("""["kill", "pause"]""")]
+    public async Task Faults_are_read_from_a_string_or_a_list(string faults)
+    {
+        var file = Path.Combine(_folder, "mine.json");
+        await File.WriteAllTextAsync(file, $$"""{"allow-skip": ["power-loss"], "parts": [{"scenarios": ["random"], "faults": {{faults}}}]}""");
+
+        var definition = CampaignFile.Read(file);
+
+        Assert.That(FaultNames.Parse(definition.Parts.Single().Faults!, Driver.Process, FaultCatalogue.All), Is.EqualTo(["kill", "pause"]));
+        Assert.That(definition.AllowSkip, Is.EqualTo(["power-loss"]));
     }
 
     /// <summary>Nothing listens in such a node, so that no run comes about: what is told then must be whole all the same.</summary>
@@ -42,7 +66,7 @@ public sealed class CampaignCommandTests : IDisposable
         {
             Assert.That(run.Code, Is.EqualTo(255), run.Error);
             Assert.That(run.Output, Does.Contain("\nUNKNOWN: of 1 run").And.Contains("again: elastickv-jepsen scenario rollout-quiet --seed 1 --node-binary /bin/false"));
-            Assert.That(Directory.GetFiles(folder).Select(Path.GetFileName), Is.SupersetOf((string[])["junit.xml", "summary.md", "summary.txt"]));
+            Assert.That(Directory.GetFiles(folder).Select(Path.GetFileName), Is.SupersetOf((string[])["verdict.json", "junit.xml", "summary.md", "summary.txt"]));
         });
     }
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Cli.Tests.Repository;
@@ -8,7 +7,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Repository;
 [TestFixture]
 internal sealed class WorkflowsTests
 {
-    private static readonly string Root = FindRoot();
+    private static readonly string Root = Checkout.Root;
 
     private static readonly string[] Workflows = Directory.GetFiles(Path.Combine(Root, ".github", "workflows"));
 
@@ -16,7 +15,7 @@ internal sealed class WorkflowsTests
     public void What_they_make_can_be_made()
     {
         var targets = Find(Path.Combine(Root, "Makefile"), "(?m)^(?<found>[a-z-]+):");
-        var made = Workflows.SelectMany(file => Find(file, "run: make (?<found>[a-z-]+)")).ToHashSet(StringComparer.Ordinal);
+        var made = Workflows.SelectMany(file => Find(file, "run: (sudo .*? )?make (?<found>[a-z-]+)")).ToHashSet(StringComparer.Ordinal);
 
         Assert.That(made, Is.SupersetOf((string[])["nightly", "gate"]).And.SubsetOf(targets));
     }
@@ -29,7 +28,7 @@ internal sealed class WorkflowsTests
         var variables = Workflows.SelectMany(file => Find(file, "(?m)^ +(?<found>[A-Z_]+): ")).ToHashSet(StringComparer.Ordinal);
 
         Assert.That(variables, Is.SupersetOf((string[])["BUDGET", "SHARD"]));
-        Assert.That(variables.Where(variable => !makefile.Contains($"$({variable})", StringComparison.Ordinal)), Is.Empty);
+        Assert.That(variables.Where(variable => !makefile.Contains($",{variable})", StringComparison.Ordinal)), Is.Empty);
     }
 
     /// <summary>Actionlint leaves scripts to shellcheck, which is not there.</summary>
@@ -102,6 +101,4 @@ internal sealed class WorkflowsTests
         await process.WaitForExitAsync();
         return (process.ExitCode, await output + await error);
     }
-
-    private static string FindRoot([CallerFilePath] string thisFile = "") => Path.GetFullPath(Path.Combine(Path.GetDirectoryName(thisFile)!, "../../../.."));
 }

@@ -17,6 +17,10 @@ public class ProgressLineTests
     }
 
     [Test]
+    public void It_shows_what_the_run_waits_for() =>
+        Assert.That(ProgressLine.Of(Before, Before with { Awaiting = ["a leader"] }), Does.EndWith("waiting for a leader"));
+
+    [Test]
     public void Outside_the_load_it_shows_the_stage() =>
         Assert.That(ProgressLine.Of(Before, Before with { Stage = RunStage.Healing }), Does.Contain("Healing").And.Not.Contain("phase0"));
 }

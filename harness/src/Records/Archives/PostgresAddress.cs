@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Npgsql;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
 /// <summary>
 /// Understands how people name a PostgreSQL: libpq's URI, <c>postgres://user:password@host:port,host/database?sslmode=require</c>, or a connection string of Npgsql,
-/// <c>Host=…;Username=…</c>. What it leaves out comes from <c>PGPASSWORD</c>, <c>PGPASSFILE</c> and <c>~/.pgpass</c>.
+/// <c>Host=…;Username=…</c>. What it leaves out comes from libpq's variables, such as <c>PGHOST</c> and <c>PGPASSWORD</c>, and from <c>~/.pgpass</c>.
 /// </summary>
 public static class PostgresAddress
 {
@@ -32,14 +33,31 @@ public static class PostgresAddress
         ["target_session_attrs"] = "Target Session Attributes",
     }.ToImmutableDictionary();
 
+    /// <summary>The variables that libpq reads and Npgsql does not, by parameter.</summary>
+    private static readonly ImmutableArray<(string Parameter, string Variable)> Variables =
+    [
+        ("host", "PGHOST"), ("port", "PGPORT"), ("dbname", "PGDATABASE"), ("sslmode", "PGSSLMODE"),
+        ("connect_timeout", "PGCONNECT_TIMEOUT"), ("channel_binding", "PGCHANNELBINDING"),
+        ("target_session_attrs", "PGTARGETSESSIONATTRS"),
+    ];
+
+    /// <summary>The parameters that a printed address has in its query. Passwords are not among them.</summary>
+    private static readonly ImmutableArray<string> Printed =
+        ["sslmode", "sslrootcert", "sslcert", "sslkey", "channel_binding", "target_session_attrs", "passfile", "connect_timeout", "options"];
+
     /// <exception cref="ArchiveException">It is neither.</exception>
-    public static NpgsqlConnectionStringBuilder Parse(string text)
+    public static NpgsqlConnectionStringBuilder Parse(string text) => Parse(text, Environment.GetEnvironmentVariable);
+
+    internal static NpgsqlConnectionStringBuilder Parse(string text, Func<string, string?> environment)
     {
         try
         {
             var scheme = Schemes.FirstOrDefault(known => text.StartsWith(known, StringComparison.OrdinalIgnoreCase));
             var builder = scheme is null ? new NpgsqlConnectionStringBuilder(text) : ParseUri(text[scheme.Length..]);
-            return string.IsNullOrEmpty(builder.Host) ? throw new FormatException("it names no host") : builder;
+            if (scheme is null && builder.Count == 0)
+                throw new FormatException("it is empty");
+            ApplyDefaults(builder, environment);
+            return builder;
         }
         catch (Exception e) when (e is ArgumentException or FormatException or OverflowException or InvalidCastException)
         {
@@ -55,9 +73,41 @@ public static class PostgresAddress
         var user = connection.Username is { Length: > 0 } name ? $"{Uri.EscapeDataString(name)}@" : "";
         var database = connection.Database is { Length: > 0 } given ? $"/{Uri.EscapeDataString(given)}" : "";
         // A host that is a folder holds the server's socket.
-        return connection.Host!.StartsWith('/')
-            ? $"postgres://{user}{database}?host={Uri.EscapeDataString(connection.Host)}&port={connection.Port}"
-            : $"postgres://{user}{Hosts(connection.Host, connection.Port)}{database}";
+        var isSocket = connection.Host!.StartsWith('/');
+        var parameters = Printed.Where(name => IsSet(connection, name)).Select(name => $"{name}={Format(connection, name)}");
+        var query = string.Join('&', isSocket ? [$"host={Uri.EscapeDataString(connection.Host)}", $"port={connection.Port}", .. parameters] : parameters);
+        return $"postgres://{user}{(isSocket ? "" : Hosts(connection.Host, connection.Port))}{database}{(query.Length > 0 ? "?" : "")}{query}";
+    }
+
+    private static bool IsSet(NpgsqlConnectionStringBuilder connection, string parameter) => connection.ShouldSerialize(Names[parameter]);
+
+    /// <summary>Spells a value as libpq does: <c>verify-full</c> for Npgsql's <c>VerifyFull</c>.</summary>
+    private static string Format(NpgsqlConnectionStringBuilder connection, string parameter) => connection[Names[parameter]] switch
+    {
+        Enum choice => JsonNamingPolicy.KebabCaseLower.ConvertName($"{choice}"),
+        var value => Uri.EscapeDataString($"{value}"),
+    };
+
+    /// <summary>Fills in what the address leaves out. Without a host, libpq uses the local server's socket.</summary>
+    private static void ApplyDefaults(NpgsqlConnectionStringBuilder builder, Func<string, string?> environment)
+    {
+        foreach (var (parameter, variable) in Variables)
+        {
+            if (IsSet(builder, parameter) || environment(variable) is not { Length: > 0 } value)
+                continue;
+            try
+            {
+                Set(builder, parameter, Uri.EscapeDataString(value));
+            }
+            catch (Exception e) when (e is ArgumentException or FormatException or OverflowException or InvalidCastException)
+            {
+                throw new ArchiveException($"the variable {variable} is no valid {parameter}: correct it or unset it.", e);
+            }
+        }
+
+        const string Sockets = "/var/run/postgresql";
+        if (string.IsNullOrEmpty(builder.Host))
+            builder.Host = Directory.Exists(Sockets) ? Sockets : "/tmp";
     }
 
     /// <summary>Several hosts have their ports with them.</summary>

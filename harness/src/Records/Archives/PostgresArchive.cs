@@ -27,7 +27,11 @@ public sealed class PostgresArchive : SqlArchive
 
     private protected override async Task<DbConnection> ConnectAsync(CancellationToken cancellationToken)
     {
-        var connection = new NpgsqlConnection(_connection.ConnectionString);
+        var settings = new NpgsqlConnectionStringBuilder(_connection.ConnectionString);
+        // Npgsql checks target_session_attrs only for a list of hosts, and throws for one. Listed twice, one host is a list.
+        if (settings.TargetSessionAttributes is not null && settings.Host?.Contains(',') == false)
+            settings.Host = $"{settings.Host},{settings.Host}";
+        var connection = new NpgsqlConnection(settings.ConnectionString);
         await connection.OpenAsync(cancellationToken);
         return connection;
     }

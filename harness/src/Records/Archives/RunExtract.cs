@@ -1,6 +1,5 @@
-using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
@@ -21,6 +20,7 @@ public static class RunExtract
     private static RunOutline Outline(StoredRun run, RunVerdict verdict)
     {
         var settings = run.Plan.Settings;
+        var subject = RunSubject.In(run.Timeline);
         return new RunOutline
         {
             Folder = run.Folder.Label,
@@ -30,13 +30,11 @@ public static class RunExtract
             Workload = settings.Workload,
             Scenario = run.Plan.Scenario?.Name,
             Defect = settings.Defect,
-            Driver = Note(run, RunSection.DriverNote)?.Split(' ', ':') is [_, var driver, ..] ? driver : null,
-            Commit = Note(run, RunNote.Commit),
+            Driver = subject?.Driver,
+            Commit = subject?.Commit,
             Nodes = settings.Nodes,
             Verdict = verdict.Verdict,
             Causes = [.. verdict.Causes.Select(cause => new CauseOutline(cause.Mechanism, cause.What, cause.Findings))],
         };
     }
-
-    private static string? Note(StoredRun run, string name) => run.Timeline.FirstOrDefault(happened => happened.Kind == RunEventKind.Note && happened.Name == name)?.Detail;
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -11,6 +12,15 @@ public sealed record Campaign(string Name, bool IsComplete, ImmutableArray<Campa
 {
     /// <summary>What belongs to it and cannot be done on this machine, each with the reason.</summary>
     public ImmutableArray<string> Impossible { get; init; } = [];
+
+    /// <summary>The runs that belong to it and are not attempted.</summary>
+    public ImmutableArray<SkippedRun> Skipped { get; init; } = [];
+
+    /// <summary>What its runs will not be able to test, as far as that is known before the first.</summary>
+    public ImmutableArray<Untested> Unsupported { get; init; } = [];
+
+    /// <summary>What may stay untested without making the verdict unknown.</summary>
+    public Waivers Waivers { get; init; } = Waivers.None;
 
     /// <summary>What is known to be wrong with the nodes.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];

@@ -5,17 +5,23 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>
 /// Where a campaign keeps what it knows, <c>store/campaigns/&lt;time&gt;</c>: <c>order.json</c>, what it was asked for; <c>runs.jsonl</c>, its journal;
-/// <c>under-way.json</c>, the run begun last; and once it is over <c>junit.xml</c>, <c>summary.md</c> and <c>summary.txt</c>.
+/// <c>under-way.json</c>, the run begun last; and once it is over <c>verdict.json</c>, <c>junit.xml</c>, <c>summary.md</c> and <c>summary.txt</c>.
 /// </summary>
 /// <param name="Root">The folder.</param>
 /// <param name="IsResumed">Whether it was begun before, and not finished.</param>
 public sealed record CampaignFolder(string Root, bool IsResumed)
 {
+    /// <summary>The format version in <c>order.json</c> and <c>verdict.json</c>. A folder that names none has version 1.</summary>
+    public const int CurrentVersion = 2;
+
     private const string Name = "campaigns";
 
     public string Journal => Path.Combine(Root, "runs.jsonl");
 
     public string JUnit => Path.Combine(Root, "junit.xml");
+
+    /// <summary>The campaign's verdict as JSON, with its causes, gaps and waivers.</summary>
+    public string Verdict => Path.Combine(Root, "verdict.json");
 
     public string Markdown => Path.Combine(Root, "summary.md");
 

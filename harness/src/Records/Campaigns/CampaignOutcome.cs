@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
@@ -12,5 +13,52 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
     /// <summary>See <see cref="Campaign.AcceptsKnown"/>.</summary>
     public bool AcceptsKnown { get; init; }
 
-    public Verdict Verdict => Judgement is null ? Verdict.Unknown : AcceptsKnown ? KnownCauses.Accept(Judgement) : Judgement.Verdict;
+    /// <summary>See <see cref="Campaign.Waivers"/>.</summary>
+    public Waivers Waivers { get; init; } = Waivers.None;
+
+    /// <summary>See <see cref="Campaign.KnownIssues"/>.</summary>
+    public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
+
+    public Verdict Verdict => Counted switch
+    {
+        null => Verdict.Unknown,
+        _ when IsAcceptedReproduction => Verdict.Valid,
+        var counted => AcceptsKnown ? KnownCauses.Accept(counted) : counted.Verdict,
+    };
+
+    /// <summary>
+    /// Whether this run is the scenario of an accepted known issue and shows that issue, and nothing new. It has then
+    /// served its purpose, even if the bug stopped the cluster before the other checkers saw enough.
+    /// </summary>
+    internal bool IsAcceptedReproduction =>
+        AcceptsKnown && Judgement is not null && KnownCauses.ShowsOnlyKnown(Judgement)
+        && KnownIssues.Any(issue => issue.Scenario == Run.Name && Judgement.Causes.Any(cause => cause.Known == issue.ToString()));
+
+    /// <summary>What the run did not test. What an accepted bug kept it from reaching counts as avoided.</summary>
+    internal IEnumerable<Untested> NotTested => (Judgement?.NotTested ?? []).Select(item =>
+        item.Reason == UntestedReason.NotReached && IsAcceptedReproduction
+            ? item with { Reason = UntestedReason.Avoided, Why = $"a known issue cut {Run.Name} short" }
+            : item);
+
+    /// <summary>The judgement without the findings that only report something waived.</summary>
+    internal RunVerdict? Counted
+    {
+        get
+        {
+            if (Judgement is null)
+                return null;
+            var avoided = Judgement.NotTested.Where(item => AcceptsKnown && item.Reason == UntestedReason.Avoided);
+            return new Waivers(Waivers.Names.Union(avoided.Select(item => item.Name))).Apply(Judgement);
+        }
+    }
+
+    /// <summary>Whether another attempt could decide more. It cannot where the node or the machine lacks a feature.</summary>
+    internal bool IsWorthRepeating
+    {
+        get
+        {
+            var lasting = Judgement?.NotTested.Where(item => item.Reason != UntestedReason.NotReached).Select(item => item.Name) ?? [];
+            return (this with { Waivers = new Waivers(Waivers.Names.Union(lasting)) }).Verdict == Verdict.Unknown;
+        }
+    }
 }

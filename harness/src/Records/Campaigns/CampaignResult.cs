@@ -20,13 +20,26 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     public ImmutableArray<KnownIssue> Mended =>
     [
         .. Campaign.KnownIssues
-            .Where(issue => issue.Scenario is { } scenario ? Final.Any(outcome => outcome.Run.Name == scenario && outcome.Verdict != Verdict.Unknown) : Campaign.IsComplete && Left.IsEmpty)
+            .Where(issue => issue.Scenario is { } scenario ? Final.Any(outcome => Tries(outcome, issue, scenario)) : Campaign.IsComplete && Left.IsEmpty)
             .Where(issue => !Final.Any(outcome => outcome.Judgement?.Causes.Any(cause => cause.Known == issue.ToString()) == true)),
     ];
 
     /// <summary>Whether not one run could be judged, because the suite failed each time.</summary>
     public bool IsFailure => !Final.IsEmpty && Final.All(outcome => outcome.Judgement is null);
 
-    /// <summary>The worst of all; what is missing from a complete campaign counts as unknown, as does a campaign without any run.</summary>
-    public Verdict Verdict => Final.Select(outcome => outcome.Verdict).Append(Final.IsEmpty || (Campaign.IsComplete && !Left.IsEmpty) ? Verdict.Unknown : Verdict.Valid).Max();
+    /// <summary>What no run tested.</summary>
+    public ImmutableArray<CampaignGap> Gaps => CampaignGap.Of(Campaign, Outcomes);
+
+    /// <summary>
+    /// The worst verdict of all runs. A campaign without any run is unknown. So is a complete campaign that did not
+    /// reach a run, or left something untested without a waiver.
+    /// </summary>
+    public Verdict Verdict => Final.Select(outcome => outcome.Verdict).Append(Final.IsEmpty || LacksSomething ? Verdict.Unknown : Verdict.Valid).Max();
+
+    private bool LacksSomething =>
+        Campaign.IsComplete && !(Left.IsEmpty && Campaign.Impossible.IsEmpty && Gaps.All(gap => gap.IsWaived));
+
+    private static bool Tries(CampaignOutcome outcome, KnownIssue issue, string scenario) =>
+        outcome.Run.Name == scenario && outcome.Judgement is { Verdict: not Verdict.Unknown }
+        && !outcome.Run.Plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id);
 }

@@ -40,24 +40,35 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
             if (await TryAsync(run, end.Token) is not { } outcome)
                 break;
             journal.Append(outcome.Entry);
-            outcomes.Add(outcome with { AcceptsKnown = campaign.AcceptsKnown });
+            outcomes.Add(Within(campaign, outcome));
             observer.Ended(outcomes[^1]);
         }
 
         return new CampaignResult(campaign, [.. outcomes]);
     }
 
+    private static CampaignOutcome Within(Campaign campaign, CampaignOutcome outcome) =>
+        outcome with { AcceptsKnown = campaign.AcceptsKnown, KnownIssues = campaign.KnownIssues, Waivers = campaign.Waivers };
+
     private static bool IsHopeless(List<CampaignOutcome> outcomes) => outcomes.Count >= MaxFailures && outcomes.TrueForAll(outcome => outcome.Judgement is null);
 
     private CampaignRun? Next(Campaign campaign, List<CampaignOutcome> outcomes, TimeSpan left)
     {
         var attempts = outcomes.ToLookup(outcome => outcome.Run.Id, StringComparer.Ordinal);
+        var missed = CampaignGap.Of(campaign, outcomes)
+            .Where(gap => campaign.IsComplete && gap is { IsWaived: false, Item.Reason: UntestedReason.NotReached })
+            .Select(gap => gap.Item.Name)
+            .ToHashSet(StringComparer.Ordinal);
         return campaign.Runs
-            .Where(run => attempts[run.Id].Count() < MaxAttempts && attempts[run.Id].All(attempt => attempt.Verdict == Verdict.Unknown))
+            .Where(run => attempts[run.Id].Count() < MaxAttempts && attempts[run.Id].All(attempt => attempt.IsWorthRepeating || Missed(attempt)))
             .Where(run => _times.Expect(run.Plan) <= left)
             .OrderBy(run => attempts[run.Id].Count())
             .ThenByDescending(run => _times.Expect(run.Plan))
             .FirstOrDefault();
+
+        // A valid random plan may have failed to reach a fault that no other run has.
+        bool Missed(CampaignOutcome attempt) =>
+            attempt.Verdict == Verdict.Valid && attempt.NotTested.Any(item => item.Reason == UntestedReason.NotReached && missed.Contains(item.Name));
     }
 
     /// <summary>Null if it was cut off: then there is nothing to record.</summary>
@@ -90,7 +101,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         foreach (var entry in journal.Entries)
         {
             if (campaign.Runs.FirstOrDefault(run => run.Id == entry.Id) is { } run && entry.Folder is { } folder && File.Exists(new RunFolder(folder).Verdict))
-                outcomes.Add(new CampaignOutcome(run, entry, Read(new RunFolder(folder).Verdict)) { AcceptsKnown = campaign.AcceptsKnown });
+                outcomes.Add(Within(campaign, new CampaignOutcome(run, entry, Read(new RunFolder(folder).Verdict))));
         }
 
         return outcomes;

@@ -1,4 +1,5 @@
-using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
@@ -6,9 +7,13 @@ namespace Elastickv.Jepsen.Harness.Records.Reports;
 /// <summary>How to do it again.</summary>
 internal static class ReplaySection
 {
-    public static IEnumerable<string> Lines(StoredRun run) =>
-    [
-        $"the same plan:       {OwnCommand.Name} rollout --plan {run.Folder.Plan}",
-        $"judge what is there: {OwnCommand.Name} judge {run.Folder.Root}",
-    ];
+    public static IEnumerable<string> Lines(StoredRun run)
+    {
+        var subject = RunSubject.In(run.Timeline);
+        return
+        [
+            $"the same plan:       {ReplayCommand.Rollout(run.Folder.Plan, subject)}",
+            $"judge what is there: {ReplayCommand.Judge(run.Folder.Root, subject)}",
+        ];
+    }
 }

@@ -1,6 +1,8 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
@@ -23,8 +25,10 @@ public static class RunSection
             yield return $"not spoken by these nodes, and left out: {skipped.Detail}";
         if (Note(run, DriverNote) is { } driver)
             yield return driver;
-        if (Note(run, RunNote.Commit) is { } commit)
-            yield return $"commit {commit}";
+        foreach (var line in Subject(RunSubject.In(run.Timeline)))
+            yield return line;
+        if (settings.Unencrypted)
+            yield return "encryption is off";
         if (Note(run, ClientNote) is { } client)
             yield return $"{client}; {Effect(run)}";
         foreach (var line in TimeSection.Lines(run))
@@ -37,6 +41,19 @@ public static class RunSection
             yield return $"somebody set the clock of this machine {set.Detail} after {EventText.Time(set).TrimStart()}: from then on nothing that hangs on clocks is judged";
         if (run.TornHistory)
             yield return "the last line of the history broke off and was left out";
+    }
+
+    private static IEnumerable<string> Subject(RunSubject? subject)
+    {
+        if (subject is null)
+            yield break;
+        yield return $"tested {SubjectText.Node(subject)}";
+        if (!subject.Arguments.IsEmpty)
+            yield return $"extra node arguments: {ShellWords.Join(subject.Arguments)}";
+        if (!subject.Variables.IsEmpty)
+            yield return $"extra node environment: {ShellWords.Join(subject.Variables)}";
+        if (subject.Suite is { } suite)
+            yield return $"suite {suite}";
     }
 
     private static string? Note(StoredRun run, string name) => run.Timeline.FirstOrDefault(happened => happened.Kind == RunEventKind.Note && happened.Name == name)?.Detail;

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -30,6 +31,7 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
         application.MapGet("/api/campaigns", () => CampaignCards.Read(folder, _cards.Read()));
         application.MapGet("/api/trends", TrendsAsync);
         application.MapGet("/api/speeds/{name}/{time}", Speeds);
+        application.MapGet("/api/subject/{name}/{time}", Subject);
         application.MapGet("/api/files/{**path}", (string? path) => _files.List(path ?? "") is { } entries ? Results.Json(entries) : Results.NotFound());
         application.MapGet("/runs/{**path}", Send);
     }
@@ -53,6 +55,21 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
         {
             return Results.Json(new { trouble = e.Message });
         }
+    }
+
+    /// <summary>What a run tested, and the commands that repeat it on the same node.</summary>
+    private IResult Subject(string name, string time)
+    {
+        if (_files.Find($"{name}/{time}") is not DirectoryInfo found)
+            return Results.NotFound();
+        var run = new RunFolder(found.FullName);
+        var subject = run.ReadSubject();
+        return Results.Json(new
+        {
+            node = subject is null ? null : SubjectText.Node(subject),
+            replay = ReplayCommand.Rollout(run.Plan, subject),
+            judge = ReplayCommand.Judge(run.Root, subject),
+        });
     }
 
     /// <summary>Measured anew, so that runs can be compared that are in no archive.</summary>

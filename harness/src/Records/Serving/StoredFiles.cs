@@ -22,7 +22,7 @@ internal sealed class StoredFiles(string root)
                 return null;
             var next = Path.Combine(found.FullName, name);
             found = Directory.Exists(next) ? new DirectoryInfo(next) : new FileInfo(next);
-            if (!found.Exists || found.LinkTarget is not null)
+            if (!found.Exists || !IsServed(found))
                 return null;
         }
 
@@ -33,9 +33,13 @@ internal sealed class StoredFiles(string root)
     public ImmutableArray<FileEntry>? List(string path) => Find(path) is DirectoryInfo folder
         ? [.. folder.EnumerateFileSystemInfos()
             .Take(MostEntries)
-            .Where(entry => entry.LinkTarget is null)
+            .Where(IsServed)
             .Select(entry => new FileEntry(entry.Name, (entry as FileInfo)?.Length))
             .OrderBy(entry => entry.Size is not null)
             .ThenBy(entry => entry.Name, StringComparer.Ordinal)]
         : null;
+
+    /// <summary>Links are not served, and neither are key-encryption keys: with one, every disk of the run can be read.</summary>
+    private static bool IsServed(FileSystemInfo entry) =>
+        entry.LinkTarget is null && !(entry is FileInfo && entry.Name.Split('-', '.').Contains("kek", StringComparer.OrdinalIgnoreCase));
 }

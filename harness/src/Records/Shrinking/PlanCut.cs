@@ -50,6 +50,8 @@ internal static class PlanCut
             During = moment.When.During,
             Entries = moment.When.Entries + when.Entries,
             Leader = moment.When.Leader || when.Leader,
+            NoLeader = moment.When.NoLeader || when.NoLeader,
+            Snapshot = moment.When.Snapshot || when.Snapshot,
             Delay = moment.When.Delay + when.Delay,
         };
     }

@@ -1,4 +1,7 @@
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
@@ -59,4 +62,17 @@ public sealed record RunFolder(string Root)
 
     /// <summary>The capture of one node's disk.</summary>
     public string Capture(string label, string id) => Path.Combine(Captures, label, id);
+
+    /// <summary>What the run tested; null if its timeline is missing, damaged or does not say.</summary>
+    public RunSubject? ReadSubject()
+    {
+        try
+        {
+            return File.Exists(Timeline) ? RunSubject.In(TimelineReader.ReadFile(Timeline)) : null;
+        }
+        catch (MalformedInputException)
+        {
+            return null;
+        }
+    }
 }

@@ -25,7 +25,11 @@ public sealed partial class RunStore(string root)
     public static RunStore? Of(RunFolder folder)
     {
         var store = Path.GetFullPath(Path.Combine(folder.Target, "..", ".."));
-        return File.Exists(Path.Combine(store, LockFile)) ? new RunStore(store) : null;
+        // The lock file is hidden, so copies and CI artifacts often lack it.
+        var found = new RunStore(store);
+        var isStore = File.Exists(Path.Combine(store, LockFile)) || File.Exists(found.Archive)
+            || new FileInfo(Path.Combine(store, LatestLink)).LinkTarget is not null;
+        return isStore ? found : null;
     }
 
     /// <summary>Makes the folder of a new run.</summary>

@@ -34,6 +34,11 @@ public sealed record StoredRun
     /// <summary>What is known to be wrong with its nodes.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
 
+    /// <summary>Whether the disks were removed after the run was judged, as a campaign does for valid runs.</summary>
+    public bool IsPruned =>
+        File.Exists(Folder.Verdict) && !Directory.Exists(Folder.Captures) && !Directory.Exists(Folder.Nodes)
+        && Timeline.Any(happened => happened.Kind == RunEventKind.Capture);
+
     /// <param name="path">The folder of the run.</param>
     /// <param name="faults">Every fault that there is.</param>
     /// <exception cref="StoreException">The folder holds no run.</exception>

@@ -14,9 +14,30 @@ public class PostgresAddressTests
     public void A_server_is_named_as_libpq_or_as_Npgsql_does(string text, string expected) =>
         Assert.That(PostgresAddress.Parse(text).EquivalentTo(new NpgsqlConnectionStringBuilder(expected)), Is.True, PostgresAddress.Parse(text).ConnectionString);
 
+    [TestCase("postgres:///runs", "Host=from-env;Port=6000;Database=runs;SSL Mode=VerifyFull")]
+    [TestCase("postgres://db:5432/runs?sslmode=prefer", "Host=db;Port=5432;Database=runs;SSL Mode=Prefer")]
+    [TestCase("Database=runs;Port=1", "Host=from-env;Port=1;Database=runs;SSL Mode=VerifyFull")]
+    public void Variables_fill_in_what_the_address_leaves_out(string text, string expected)
+    {
+        var variables = new Dictionary<string, string> { ["PGHOST"] = "from-env", ["PGPORT"] = "6000", ["PGSSLMODE"] = "verify-full" };
+
+        var parsed = PostgresAddress.Parse(text, variables.GetValueOrDefault);
+
+        Assert.That(parsed.EquivalentTo(new NpgsqlConnectionStringBuilder(expected)), Is.True, parsed.ConnectionString);
+    }
+
+    [Test]
+    public void Without_a_host_the_local_socket_is_used() =>
+        Assert.That(PostgresAddress.Parse("postgres:///runs", _ => null).Host, Is.AnyOf("/var/run/postgresql", "/tmp"));
+
+    [Test]
+    public void An_invalid_variable_is_named() => Assert.That(
+        () => PostgresAddress.Parse("postgres://db/runs", name => name == "PGPORT" ? "many" : null),
+        Throws.TypeOf<ArchiveException>().With.Message.Contains("PGPORT"));
+
     [TestCase("somewhere")]
     [TestCase("mysql://ann:secret@db/runs")]
-    [TestCase("postgres:///runs")]
+    [TestCase("")]
     [TestCase("postgres://ann:secret@db:port/runs")]
     [TestCase("postgres://ann:secret@db/runs?sslmode=perhaps")]
     [TestCase("postgres://ann:secret@db/runs?frob=1")]
@@ -28,6 +49,10 @@ public class PostgresAddressTests
     [TestCase("postgres://ann:secret@/runs?host=/run/pg&port=5433", "postgres://ann@/runs?host=%2Frun%2Fpg&port=5433")]
     [TestCase("postgres://ann:secret@[::1]:5433/runs", "postgres://ann@[::1]:5433/runs")]
     [TestCase("Host=db;Username=a b;Password=secret", "postgres://a%20b@db:5432")]
+    [TestCase(
+        "postgres://db/runs?sslrootcert=/etc/my%20ca.pem&sslmode=verify-full&sslpassword=secret&target_session_attrs=read-write",
+        "postgres://db:5432/runs?sslmode=verify-full&sslrootcert=%2Fetc%2Fmy%20ca.pem&target_session_attrs=read-write")]
+    [TestCase("Host=db;SSL Mode=VerifyCA;Root Certificate=ca.pem", "postgres://db:5432?sslmode=verify-ca&sslrootcert=ca.pem")]
     public void It_is_told_without_its_password_so_that_it_can_be_used_again(string text, string told)
     {
         var archive = new PostgresArchive(PostgresAddress.Parse(text));

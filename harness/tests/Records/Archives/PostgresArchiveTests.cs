@@ -44,6 +44,17 @@ public sealed class PostgresArchiveTests : ArchiveTests, IDisposable
         Assert.That(await CountAsync(archive, "elastickv_jepsen.runs"), Is.EqualTo(1));
     }
 
+    [Test]
+    public async Task Target_session_attrs_is_checked_for_a_single_host()
+    {
+        var address = New().Address;
+        var primary = new PostgresArchive(PostgresAddress.Parse($"{address}?target_session_attrs=read-write"));
+        var standby = new PostgresArchive(PostgresAddress.Parse($"{address}?target_session_attrs=standby"));
+
+        Assert.That(await primary.AddAsync(ArchiveSample.Run(1), default), Is.True);
+        Assert.That(async () => await standby.ReadRunsAsync(10, default), Throws.TypeOf<ArchiveException>());
+    }
+
     private protected override SqlArchive New()
     {
         var address = PostgresAddress.Parse(_server!.Uri);

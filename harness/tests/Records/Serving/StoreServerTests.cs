@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Records.Serving;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -60,6 +62,29 @@ public sealed class StoreServerTests : IDisposable
         Assert.That(answer.StatusCode, Is.EqualTo(HttpStatusCode.OK));
         Assert.That($"{answer.Content.Headers.ContentType}", Is.EqualTo(kind));
         Assert.That(answer.Headers.GetValues("X-Content-Type-Options"), Is.EqualTo(new[] { "nosniff" }));
+    }
+
+    [TestCase("kek")]
+    [TestCase("kek-next")]
+    public async Task Key_encryption_keys_are_neither_served_nor_listed(string file)
+    {
+        await File.WriteAllBytesAsync(Path.Combine(_run.Root, file), new byte[32]);
+
+        using var answer = await _client.GetAsync($"/runs/{_run.Label}/{file}");
+
+        Assert.That(answer.StatusCode, Is.EqualTo(HttpStatusCode.NotFound));
+        Assert.That(await _client.GetStringAsync($"/api/files/{_run.Label}"), Does.Contain("plan.json").And.Not.Contain("kek"));
+    }
+
+    [Test]
+    public async Task The_replay_command_names_the_node_that_the_run_tested()
+    {
+        using (var timeline = TimelineWriter.Create(_run.Timeline))
+            timeline.Append(RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], new RunSubject("docker", "my/image:1") { IsNamed = true }));
+
+        using var subject = JsonDocument.Parse(await _client.GetStringAsync($"/api/subject/{_run.Label}"));
+
+        Assert.That(subject.RootElement.GetProperty("replay").GetString(), Does.EndWith("plan.json --image my/image:1"));
     }
 
     [TestCase("/runs/../secret")]

@@ -15,7 +15,7 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         .. from outcome in result.Final
            where outcome.Judgement?.Verdict == Verdict.Invalid
            from cause in outcome.Judgement!.Causes
-           group (Cause: cause, Outcome: outcome) by (cause.Mechanism, cause.Known) into shown
+           group (Cause: cause, Outcome: outcome) by (Bug: cause.Known ?? cause.Signature ?? cause.Mechanism, cause.Known) into shown
            let quickest = shown.MinBy(entry => entry.Outcome.Entry.Seconds)
            let runs = shown.Select(entry => entry.Outcome.Run.Id).Distinct(StringComparer.Ordinal).Count()
            orderby shown.Key.Known is not null, runs descending

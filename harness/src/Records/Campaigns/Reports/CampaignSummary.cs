@@ -19,6 +19,9 @@ public static class CampaignSummary
 
         Append(text, "Not decided", result.Final.Where(outcome => outcome.Verdict == Verdict.Unknown).SelectMany(outcome => Lines(outcome)));
         Append(text, "Not reached", result.Left.Select(run => run.Id));
+        Append(text, "Not tested", GapText.Lines(result));
+        Append(text, "Waivers", result.Campaign.Waivers.Names);
+        Append(text, "Repeated", OutcomeText.Repeats(result));
         Append(text, "Known issues that no longer show", result.Mended.Select(issue => $"{issue}"));
         Append(text, "Not possible on this machine", result.Campaign.Impossible);
         return text.ToString();

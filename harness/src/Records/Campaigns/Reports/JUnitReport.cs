@@ -17,8 +17,10 @@ public static class JUnitReport
     {
         var suites = result.Final.GroupBy(outcome => outcome.Run.Subject, StringComparer.Ordinal).Select(outcomes => Suite(outcomes.Key, [.. outcomes]));
         var reached = result.Final.Select(outcome => outcome.Run.Subject).ToHashSet(StringComparer.Ordinal);
-        var left = result.Left.Select(run => run.Subject).Distinct(StringComparer.Ordinal).Where(subject => !reached.Contains(subject)).Select(Skipped);
-        var root = new XElement("testsuites", new XAttribute("name", result.Campaign.Name), suites, left);
+        var left = result.Left.Select(run => run.Subject).Distinct(StringComparer.Ordinal).Where(subject => !reached.Contains(subject)).Select(subject => Skipped(subject, "the campaign ended before"));
+        var skipped = result.Campaign.Skipped.DistinctBy(run => run.Run.Subject, StringComparer.Ordinal).Select(run => Skipped(run.Run.Subject, run.Reason.Why));
+        var gaps = result.Gaps.Select(gap => Named("not tested", $"{gap.Item.Name} ({GapText.Reason(gap.Item.Reason)})", Skip(GapText.Describe(gap)))).ToList();
+        var root = new XElement("testsuites", new XAttribute("name", result.Campaign.Name), suites, left, skipped, gaps.Count > 0 ? Suite("not tested", gaps, 0) : null);
         // Not "skipped": some readers, as Jenkins' xUnit, refuse a file that has it here.
         foreach (var count in (string[])["tests", "failures", "errors"])
             root.SetAttributeValue(count, root.Elements().Sum(suite => (int)suite.Attribute(count)!));
@@ -55,18 +57,23 @@ public static class JUnitReport
         new XAttribute("time", Text(seconds)),
         cases);
 
-    private static XElement Skipped(string subject) =>
-        Suite(subject, [CarriedOut(subject, 0, [new XElement("skipped", new XAttribute("message", "the campaign ended before"))])], 0);
+    private static XElement Skipped(string subject, string reason) => Suite(subject, [CarriedOut(subject, 0, [Skip(reason)])], 0);
+
+    private static XElement Skip(string reason) => new("skipped", new XAttribute("message", Legal(reason)));
+
+    private static XElement Named(string subject, string name, XElement? problem) =>
+        new("testcase", new XAttribute("classname", subject), new XAttribute("name", Legal(name)), problem);
 
     private static XElement Case(string subject, string checker, ImmutableArray<CampaignOutcome> outcomes)
     {
         var answers = outcomes.SelectMany(outcome => outcome.Judgement!.Results.Where(result => result.Checker == checker).Select(result => (Outcome: outcome, Result: result))).ToList();
         var (worst, answer) = answers.MaxBy(entry => entry.Result.Verdict);
-        var test = new XElement("testcase", new XAttribute("classname", subject), new XAttribute("name", checker));
-        if (answer.Verdict != Verdict.Valid)
-            test.Add(Problem(answer.Verdict == Verdict.Unknown ? "error" : worst.Verdict == Verdict.Invalid ? "failure" : "skipped", answer, worst));
-        return test;
+        return Named(subject, checker, answer.Verdict == Verdict.Valid ? null : Problem(Kind(answer.Verdict, worst), answer, worst));
     }
+
+    /// <summary>A problem that the campaign accepts, as a known issue or by a waiver, is reported as skipped.</summary>
+    private static string Kind(Verdict verdict, CampaignOutcome outcome) =>
+        outcome.Verdict < verdict ? "skipped" : verdict == Verdict.Invalid ? "failure" : "error";
 
     private static XElement Problem(string kind, CheckResult answer, CampaignOutcome outcome)
     {

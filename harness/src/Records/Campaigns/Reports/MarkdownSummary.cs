@@ -18,6 +18,9 @@ public static class MarkdownSummary
 
         AppendList(text, "Not decided", result.Final.Where(outcome => outcome.Verdict == Verdict.Unknown).Select(outcome => $"{outcome.Run.Id}: {OutcomeText.Reason(outcome)}"));
         AppendList(text, "Not reached", result.Left.Select(run => run.Id));
+        AppendList(text, "Not tested", GapText.Lines(result));
+        AppendList(text, "Waivers", result.Campaign.Waivers.Names);
+        AppendList(text, "Repeated", OutcomeText.Repeats(result));
         AppendList(text, "Known issues that no longer show", result.Mended.Select(issue => $"{issue}"));
         AppendList(text, "Not possible on this machine", result.Campaign.Impossible);
         AppendRuns(text, result);

@@ -8,7 +8,7 @@ public static class OutcomeText
     /// <summary>Empty for a valid run.</summary>
     public static string Reason(CampaignOutcome outcome)
     {
-        if (outcome.Judgement is not { } judgement)
+        if (outcome.Counted is not { } judgement)
             return $"the suite failed: {ShortText.Of(outcome.Entry.Error ?? "")}";
         if (judgement.Verdict == Verdict.Valid)
             return "";
@@ -17,4 +17,10 @@ public static class OutcomeText
         var worst = judgement.Results.First(result => result.Verdict == judgement.Verdict);
         return $"{worst.Checker}: {ShortText.Of(worst.Findings.FirstOrDefault()?.Message ?? "it does not say why")}";
     }
+
+    /// <summary>One line for each run that was attempted more than once.</summary>
+    internal static IEnumerable<string> Repeats(CampaignResult result) => result.Outcomes
+        .GroupBy(outcome => outcome.Run.Id, StringComparer.Ordinal)
+        .Where(attempts => attempts.Count() > 1)
+        .Select(attempts => $"{attempts.Key}: {string.Join(", then ", attempts.Select(attempt => VerdictName.Of(attempt.Verdict)))}");
 }

@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 /// <summary>Messages of any length and kind, for a place where one line fits.</summary>
@@ -7,7 +9,7 @@ internal static class ShortText
 
     public static string Of(string message)
     {
-        var line = message.ReplaceLineEndings(" ");
+        var line = PrintableText.Of(message.ReplaceLineEndings(" "));
         return line.Length <= MaxLength ? line : $"{line[..MaxLength]} …";
     }
 }

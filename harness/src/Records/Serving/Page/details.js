@@ -6,11 +6,11 @@ import { mark } from "./narrow.js";
 import { show, state } from "./state.js";
 import { moment, plural, verdictName } from "./text.js";
 
-/** What a run's folder says of it: its plan and its judgement, each null if it is not there; and where the store is, and what the program is called there. */
+/** What a run's folder says of it: its plan and its judgement, each null if it is not there; and what it tested, with the commands that repeat it. */
 export async function readRun(id) {
   const card = state.runs.find(run => run.id === id);
-  const [plan, verdict, store] = await Promise.all([ask(fileOf(id, "plan.json")), card?.verdict ? ask(fileOf(id, "verdict.json")) : null, ask("/api/store")]);
-  return { id, plan, verdict, store, card };
+  const [plan, verdict, subject] = await Promise.all([ask(fileOf(id, "plan.json")), card?.verdict ? ask(fileOf(id, "verdict.json")) : null, ask(`/api/subject/${id.split("/").map(encodeURIComponent).join("/")}`)]);
+  return { id, plan, verdict, subject, card };
 }
 
 /** The run that was chosen, or two beside each other. */
@@ -30,7 +30,7 @@ export async function showDetails() {
 
 export const close = () => element("button", { type: "button", class: "quiet", title: "Close (Escape)", onclick: () => show({ run: "", with: "" }) }, "Close");
 
-function about({ id, plan, verdict, store, card }) {
+function about({ id, plan, verdict, subject, card }) {
   const findings = verdict?.results.flatMap(result => result.findings) ?? [];
   return [
     element("div", { class: "top" },
@@ -40,13 +40,13 @@ function about({ id, plan, verdict, store, card }) {
       verdict && element("a", { class: "door main", href: fileOf(id, "report.html"), target: "_blank", title: "Enter" }, "Open report"),
       verdict && element("a", { class: "door", href: fileOf(id, "summary.txt"), target: "_blank" }, "Summary"),
       element("button", { type: "button", title: "Tick two runs to compare them (c)", onclick: () => mark(id) }, "Compare")),
-    verdict === null && element("p", { class: "explained" }, "This run goes on, or was cut off. ", element("code", null, `${store.program} judge ${store.folder}/${id}`), " judges what there is."),
+    verdict === null && element("p", { class: "explained" }, "This run goes on, or was cut off. ", element("code", null, subject.judge), " judges what there is."),
     verdict?.causes?.length > 0 && [element("h3", null, verdict.verdict === "invalid" ? "What stands behind it" : "Why it was not decided"), element("ol", { class: "causes" }, verdict.causes.map(causeItem))],
     element("h3", null, "Run"),
-    element("dl", { class: "facts" }, Object.entries(facts(plan, card)).filter(([, fact]) => fact).flatMap(([name, fact]) => [element("dt", null, name), element("dd", null, fact)])),
+    element("dl", { class: "facts" }, Object.entries({ ...facts(plan, card), tested: subject.node }).filter(([, fact]) => fact).flatMap(([name, fact]) => [element("dt", null, name), element("dd", null, fact)])),
     verdict && [element("h3", null, "Checkers"), checkers(verdict.results)],
     element("h3", null, "The same again"),
-    element("code", { class: "replay" }, `${store.program} rollout --plan ${store.folder}/${id}/plan.json`),
+    element("code", { class: "replay" }, subject.replay),
     element("h3", null, "Files"),
     fileTree(id),
   ];

@@ -1,0 +1,72 @@
+using Elastickv.Jepsen.Cli.Tests.Repository;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Tests.Commands;
+
+/// <summary>Stores that released versions of the suite wrote.</summary>
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+public sealed class ReleasedStoresTests : IDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
+
+    private string Store => Path.Combine(_folder, "store");
+
+    private RunFolder Run => new(Path.Combine(Store, "latest"));
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [TestCase("store-529d455-valid", 0)]
+    [TestCase("store-529d455-invalid", 1)]
+    [TestCase("store-f87a7f5-valid", 0)]
+    public async Task A_released_run_keeps_its_verdict(string name, int code)
+    {
+        await UnpackAsync(name);
+
+        var judged = await CommandLineRun.OfAsync("judge", Run.Root);
+        var trends = await CommandLineRun.OfAsync("trends", "--store", Store);
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(judged.Code, Is.EqualTo(code), judged.Output + judged.Error);
+            Assert.That(trends.Output, Does.StartWith("1 run ").And.Contains(code == 0 ? "1 valid" : "1 invalid"));
+        });
+    }
+
+    [Test]
+    public async Task A_run_whose_disks_were_pruned_keeps_its_stored_verdict()
+    {
+        await UnpackAsync("store-f87a7f5-valid");
+        Directory.Delete(Run.Captures, recursive: true);
+        Directory.Delete(Run.Nodes, recursive: true);
+        var stored = await File.ReadAllBytesAsync(Run.Verdict);
+
+        var judged = await CommandLineRun.OfAsync("judge", Run.Root);
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(judged.Code, Is.Zero);
+            Assert.That(judged.Output, Does.Contain("disks of this run were removed"));
+            Assert.That(File.ReadAllBytes(Run.Verdict), Is.EqualTo(stored));
+        });
+    }
+
+    [Test]
+    public async Task A_store_without_its_hidden_files_is_archived_and_trends_asks_to_judge_old_verdicts()
+    {
+        await UnpackAsync("store-529d455-invalid");
+        File.Delete(Path.Combine(Store, ".lock"));
+        File.Delete(Run.Root);
+
+        var archived = await CommandLineRun.OfAsync("archive", Store);
+        var trends = await CommandLineRun.OfAsync("trends", "--store", Store);
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(archived.Output, Does.Contain("1 archived"), archived.Error);
+            Assert.That(trends.Output, Does.Contain("judge it first").And.Not.Contain("no run showed anything"));
+        });
+    }
+
+    private async Task UnpackAsync(string name) =>
+        Assert.That(await Checkout.RunAsync("tar", "-xzf", $"harness/cli/tests/Fixtures/{name}.tar.gz", "-C", _folder), Is.EqualTo((0, "")));
+}

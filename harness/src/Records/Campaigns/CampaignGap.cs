@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns;
+
+/// <summary>Something that a campaign did not test.</summary>
+/// <param name="Item">What, and why.</param>
+/// <param name="IsWaived">Whether the user allowed that, by its name or by accepting the known issue that avoids it.</param>
+public sealed record CampaignGap(Untested Item, bool IsWaived)
+{
+    /// <summary>The gaps of a campaign with these outcomes, each name and reason once.</summary>
+    public static ImmutableArray<CampaignGap> Of(Campaign campaign, IReadOnlyCollection<CampaignOutcome> outcomes)
+    {
+        var tested = outcomes.SelectMany(Tested).ToHashSet(StringComparer.Ordinal);
+        var reported = outcomes.SelectMany(outcome => outcome.NotTested)
+            .Where(item => item.Reason != UntestedReason.NotReached || !tested.Contains(item.Name));
+        return
+        [
+            .. campaign.Skipped.Select(skipped => skipped.Reason).Concat(campaign.Unsupported).Concat(reported)
+                .Where(item => item.Reason != UntestedReason.NotApplicable)
+                .DistinctBy(item => (item.Name, item.Reason))
+                .OrderBy(item => item.Reason).ThenBy(item => item.Name, StringComparer.Ordinal)
+                .Select(item => new CampaignGap(item, campaign.Waivers.Cover(item.Name) || IsAccepted(item))),
+        ];
+
+        bool IsAccepted(Untested item) => campaign.AcceptsKnown && item.Reason == UntestedReason.Avoided;
+    }
+
+    /// <summary>The faults and workloads that a run planned and does not report as untested.</summary>
+    private static IEnumerable<string> Tested(CampaignOutcome outcome)
+    {
+        if (outcome.Judgement is not { } judgement)
+            return [];
+        var plan = outcome.Run.Plan;
+        return plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name)
+            .Concat(plan.Settings.Workload.Split(','))
+            .Except(judgement.NotTested.Select(item => item.Name), StringComparer.Ordinal);
+    }
+}

@@ -1,0 +1,49 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+
+/// <summary>Writes a campaign's <c>verdict.json</c>.</summary>
+public static class CampaignVerdictFile
+{
+    private static readonly JsonSerializerOptions Options = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        WriteIndented = true,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
+    };
+
+    public static void Write(CampaignResult result, Stream stream)
+    {
+        var content = new
+        {
+            Version = CampaignFolder.CurrentVersion,
+            Campaign = result.Campaign.Name,
+            Verdict = VerdictName.Of(result.Verdict),
+            Complete = result.Campaign.IsComplete,
+            Waivers = result.Campaign.Waivers.Names,
+            NotTested = result.Gaps.Select(gap => new { gap.Item.Name, gap.Item.Reason, gap.Item.Why, Waived = gap.IsWaived }),
+            Causes = CampaignCause.Of(result).Select(found => new
+            {
+                found.Cause.Signature,
+                found.Cause.Mechanism,
+                found.Cause.What,
+                found.Cause.Known,
+                found.Runs,
+                Replay = found.Quickest.Run.Command,
+                found.Quickest.Entry.Folder,
+            }),
+            Runs = result.Outcomes.Select(outcome => new
+            {
+                outcome.Run.Id,
+                Verdict = VerdictName.Of(outcome.Verdict),
+                outcome.Entry.Seconds,
+                outcome.Entry.Folder,
+            }),
+            NotRun = result.Left.Concat(result.Campaign.Skipped.Select(skipped => skipped.Run)).Select(run => run.Id),
+        };
+        JsonSerializer.Serialize(stream, content, Options);
+    }
+}

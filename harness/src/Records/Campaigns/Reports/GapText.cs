@@ -1,0 +1,36 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Replay;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+
+/// <summary>Describes what a campaign does not test.</summary>
+public static class GapText
+{
+    public static string Describe(CampaignGap gap) =>
+        $"{gap.Item.Name}: {Reason(gap.Item.Reason)}{(gap.IsWaived ? ", waived" : "")}: {ShortText.Of(gap.Item.Why)}";
+
+    /// <summary>The option that waives the open gaps of a complete campaign; null if there are none.</summary>
+    public static string? Remedy(Campaign campaign, IEnumerable<CampaignGap> gaps)
+    {
+        var open = gaps.Where(gap => !gap.IsWaived).Select(gap => gap.Item.Name).ToList();
+        if (!campaign.IsComplete || open.Count == 0)
+            return null;
+        var names = ShellWords.Quote(string.Join(',', campaign.Waivers.Names.Union(open)));
+        return $"This campaign cannot be valid while these are untested. To accept that, run it with --allow-skip {names}";
+    }
+
+    internal static IEnumerable<string> Lines(CampaignResult result)
+    {
+        var gaps = result.Gaps;
+        return [.. gaps.Select(Describe), .. Remedy(result.Campaign, gaps) is { } remedy ? (string[])[remedy] : []];
+    }
+
+    internal static string Reason(UntestedReason reason) => reason switch
+    {
+        UntestedReason.NotReached => "not reached",
+        UntestedReason.Unsupported => "unsupported",
+        UntestedReason.Unavailable => "unavailable here",
+        UntestedReason.Avoided => "avoided",
+        _ => "not applicable",
+    };
+}

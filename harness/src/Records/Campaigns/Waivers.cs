@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns;
+
+/// <summary>The names of what the user allows a campaign to leave untested.</summary>
+public sealed record Waivers(ImmutableSortedSet<string> Names)
+{
+    public static Waivers None { get; } = new([]);
+
+    public bool Cover(string? name) => name is not null && Names.Contains(name);
+
+    /// <summary>
+    /// Removes the inconclusive findings that only report something waived. A checker with no other finding becomes
+    /// valid. Violations and all other inconclusive findings stay.
+    /// </summary>
+    public RunVerdict Apply(RunVerdict verdict) => verdict with { Results = [.. verdict.Results.Select(Apply)] };
+
+    private CheckResult Apply(CheckResult result)
+    {
+        var left = result.Findings.RemoveAll(finding => finding.IsDoubt && Cover(finding.Subject));
+        var isLifted = result.Verdict == Verdict.Unknown && left.IsEmpty && !result.Findings.IsEmpty;
+        return result with { Findings = left, Verdict = isLifted ? Verdict.Valid : result.Verdict };
+    }
+}

@@ -1,0 +1,38 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+
+namespace Elastickv.Jepsen.Harness.Records.Replay;
+
+/// <summary>Builds the commands that repeat a run on the node that it tested.</summary>
+public static class ReplayCommand
+{
+    /// <param name="plan">The path of a plan file.</param>
+    /// <param name="subject">What the run tested; null if it did not record that.</param>
+    public static string Rollout(string plan, RunSubject? subject) =>
+        ShellWords.Join([OwnCommand.Name, "rollout", "--plan", plan, .. subject is null ? [] : Options(subject)]);
+
+    public static string Judge(string folder, RunSubject? subject) =>
+        ShellWords.Join([OwnCommand.Name, "judge", folder, .. subject is null ? [] : KnownIssueOptions(subject)]);
+
+    /// <summary>The options that select the subject. What a plan stores, such as node arguments, is not among them.</summary>
+    public static IEnumerable<string> Options(RunSubject subject) =>
+    [
+        .. NodeOptions(subject),
+        .. subject.Client is { } client ? (string[])["--client", client] : [],
+        .. KnownIssueOptions(subject),
+    ];
+
+    private static string[] NodeOptions(RunSubject subject) => subject switch
+    {
+        { IsNamed: false } => ["--driver", subject.Driver],
+        { Driver: RunSubject.DockerDriver } => ["--image", subject.Node],
+        _ => ["--node-binary", subject.Node],
+    };
+
+    private static string[] KnownIssueOptions(RunSubject subject) => subject switch
+    {
+        { KnownIssues: null } => [],
+        { AcceptsKnown: true } => ["--known-issues", subject.KnownIssues, "--accept-known"],
+        _ => ["--known-issues", subject.KnownIssues],
+    };
+}

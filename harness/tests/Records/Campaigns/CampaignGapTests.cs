@@ -1,0 +1,133 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Xml.Linq;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
+
+public class CampaignGapTests
+{
+    private static readonly CampaignRun Quiet = CampaignSample.Run("quiet");
+    private static readonly CampaignRun Other = CampaignSample.Run("other");
+
+    private static readonly Campaign WithoutPowerLoss = new("gate", IsComplete: true, [Quiet])
+    {
+        Skipped = [new SkippedRun(CampaignSample.Run("power"), new Untested(UntestedReason.Unavailable, "power-loss", "not root"))],
+    };
+
+    [Test]
+    public void A_complete_campaign_that_skips_a_run_is_unknown_and_names_the_waiver()
+    {
+        var result = new CampaignResult(WithoutPowerLoss, [CampaignSample.Outcome(Quiet, Verdict.Valid)]);
+        using var junit = new MemoryStream();
+        JUnitReport.Write(result, junit);
+        junit.Position = 0;
+        var skipped = XDocument.Load(junit).Descendants("skipped").Select(element => (string?)element.Parent!.Attribute("classname"));
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
+            Assert.That(CampaignSummary.Of(result), Does.Contain("--allow-skip power-loss"));
+            Assert.That(skipped, Does.Contain("power registers process"));
+        });
+    }
+
+    [TestCase("power-loss", Verdict.Valid)]
+    [TestCase("power", Verdict.Unknown)]
+    public void Only_a_waiver_of_the_same_name_counts_and_the_verdict_lists_it(string waiver, Verdict expected)
+    {
+        var campaign = WithoutPowerLoss with { Waivers = new Waivers([waiver]) };
+        var result = new CampaignResult(campaign, [CampaignSample.Outcome(Quiet, Verdict.Valid)]);
+        using var file = new MemoryStream();
+        CampaignVerdictFile.Write(result, file);
+        using var json = JsonDocument.Parse(file.ToArray());
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(result.Verdict, Is.EqualTo(expected));
+            Assert.That(json.RootElement.GetProperty("waivers")[0].GetString(), Is.EqualTo(waiver));
+            Assert.That(json.RootElement.GetProperty("not-tested")[0].GetProperty("waived").GetBoolean(), Is.EqualTo(expected == Verdict.Valid));
+        });
+    }
+
+    [Test]
+    public void A_campaign_that_is_not_complete_only_lists_its_gaps()
+    {
+        var result = new CampaignResult(WithoutPowerLoss with { IsComplete = false }, [CampaignSample.Outcome(Quiet, Verdict.Valid)]);
+
+        Assert.That((result.Verdict, result.Gaps.Length), Is.EqualTo((Verdict.Valid, 1)));
+    }
+
+    [Test]
+    public void A_waiver_lifts_only_the_findings_about_its_subject()
+    {
+        var unsupported = new Finding("unsupported", "no such call") { IsDoubt = true, Subject = "rewrap" };
+        var waivers = new Waivers(["rewrap"]);
+
+        Verdict Waived(Verdict verdict, params Finding[] findings) => waivers.Apply(Judgement(verdict, [], [.. findings])).Verdict;
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(Waived(Verdict.Unknown, unsupported), Is.EqualTo(Verdict.Valid));
+            Assert.That(Waived(Verdict.Unknown, unsupported, unsupported with { Subject = null }), Is.EqualTo(Verdict.Unknown));
+            Assert.That(Waived(Verdict.Unknown), Is.EqualTo(Verdict.Unknown));
+            Assert.That(Waived(Verdict.Invalid, unsupported with { IsDoubt = false }), Is.EqualTo(Verdict.Invalid));
+        });
+    }
+
+    [TestCase(UntestedReason.Unsupported, false, Verdict.Unknown)]
+    [TestCase(UntestedReason.NotReached, false, Verdict.Unknown)]
+    [TestCase(UntestedReason.Avoided, false, Verdict.Unknown)]
+    [TestCase(UntestedReason.Avoided, true, Verdict.Valid)]
+    [TestCase(UntestedReason.Unsupported, true, Verdict.Unknown)]
+    [TestCase(UntestedReason.NotApplicable, false, Verdict.Valid)]
+    public void What_a_valid_run_left_untested_counts_in_a_gate(UntestedReason reason, bool acceptsKnown, Verdict expected)
+    {
+        var campaign = new Campaign("gate", IsComplete: true, [Quiet]) { AcceptsKnown = acceptsKnown };
+
+        Assert.That(new CampaignResult(campaign, [Lacking(Quiet, reason)]).Verdict, Is.EqualTo(expected));
+    }
+
+    [Test]
+    public void What_one_run_did_not_reach_is_no_gap_if_another_did()
+    {
+        var campaign = new Campaign("gate", IsComplete: true, [Quiet, Other]);
+
+        var result = new CampaignResult(campaign, [Lacking(Quiet, UntestedReason.NotReached), CampaignSample.Outcome(Other, Verdict.Valid)]);
+
+        Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
+    }
+
+    [TestCase(UntestedReason.NotReached, true)]
+    [TestCase(UntestedReason.Unsupported, false)]
+    public void A_run_is_repeated_unless_the_node_lacks_the_feature(UntestedReason reason, bool expected)
+    {
+        var judgement = Judgement(Verdict.Unknown, [new Untested(reason, "rewrap", "why")], [new Finding("kind", "why") { IsDoubt = true, Subject = "rewrap" }]);
+
+        Assert.That((CampaignSample.Outcome(Quiet, Verdict.Unknown) with { Judgement = judgement }).IsWorthRepeating, Is.EqualTo(expected));
+    }
+
+    [TestCase("quiet", Verdict.Valid)]
+    [TestCase("other", Verdict.Unknown)]
+    public void A_known_bug_may_cut_short_only_its_own_scenario(string scenario, Verdict expected)
+    {
+        var issue = new KnownIssue("U-04", "link") { Scenario = scenario };
+        var shown = CampaignSample.Judgement(Verdict.Invalid);
+        var cutShort = Judgement(Verdict.Unknown, [new Untested(UntestedReason.NotReached, "kill", "why")], [new Finding("kind", "why") { IsDoubt = true }]);
+        var judgement = new RunVerdict([.. shown.Results, .. cutShort.Results]) { Causes = [shown.Causes[0] with { Known = $"{issue}" }] };
+        var outcome = CampaignSample.Outcome(Quiet, Verdict.Invalid) with { Judgement = judgement, AcceptsKnown = true, KnownIssues = [issue] };
+
+        var result = new CampaignResult(new Campaign("gate", IsComplete: true, [Quiet]) { AcceptsKnown = true }, [outcome]);
+
+        Assert.That(result.Verdict, Is.EqualTo(expected));
+    }
+
+    private static CampaignOutcome Lacking(CampaignRun run, UntestedReason reason) =>
+        CampaignSample.Outcome(run, Verdict.Valid) with { Judgement = Judgement(Verdict.Valid, [new Untested(reason, "registers", "why")], []) };
+
+    private static RunVerdict Judgement(Verdict verdict, ImmutableArray<Untested> untested, ImmutableArray<Finding> findings) =>
+        new([new CheckResult("coverage", verdict, findings, ImmutableSortedDictionary<string, long>.Empty) { NotTested = untested }]);
+}
