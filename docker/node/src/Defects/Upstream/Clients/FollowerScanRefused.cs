@@ -19,7 +19,7 @@ internal sealed class FollowerScanRefused() : Defect("follower-scan-refused", "U
     public override string Summary =>
         "At a follower SCAN fails, and so does XREAD without COUNT on a stream that exists.";
 
-    public override Detector FoundBy => new("redis-structures", "stats");
+    public override Detector FoundBy => new("redis-structures", "persistent-errors");
 
     public override NodeSeams Plant(NodeSeams seams) =>
         seams with { Protocols = seams.Protocols with { FollowerRead = ReadAsync } };
