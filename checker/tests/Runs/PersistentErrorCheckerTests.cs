@@ -61,6 +61,16 @@ public sealed class PersistentErrorCheckerTests
     }
 
     [Test]
+    public void Transactions_on_other_keys_do_not_dilute_a_failing_one()
+    {
+        var run = new RunSketch();
+        for (var i = 0; i < 200; i++)
+            run.Call(i / 10.0, "n2", "txn", null, i % 10 == 0 ? Invalid : null, i % 10 == 0 ? """[[:r "x5" nil]]""" : """[[:r "l5" nil]]""");
+
+        Assert.That(run.Signatures(), Is.EqualTo(["keeps-failing: invalid request"]));
+    }
+
+    [Test]
     public void An_outage_is_named_after_its_first_error_even_if_that_came_during_a_fault()
     {
         var run = Load(new RunSketch().Fault(1, 9, "transfer-leader", "n1"), 1, 3, "write", null);
