@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Causes;
 
 /// <summary>Describes the clues of one signature as a cause.</summary>
-internal sealed class CauseBuilder(RunRecord run, ImmutableArray<KeyValuePair<string, History>> workloads)
+internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf)
 {
     /// <summary>Fewer may have met the same node by chance.</summary>
     private const int KeysOfANodeBehind = 3;
@@ -35,7 +35,7 @@ internal sealed class CauseBuilder(RunRecord run, ImmutableArray<KeyValuePair<st
             Nodes = Names(shown.Select(clue => clue.Node)),
             Keys = Names(shown.Select(clue => clue.Finding.Key)),
             Consequences = Names(clues.Where(clue => clue.IsViolation && !IsSameKind(clue, strongest)).Select(NameOfKind)),
-            InFlight = RequestsInFlight.Of(run.History, workloads, proofs.FindAll(clue => !clue.IsAdded && !clue.Finding.Frames.IsEmpty)),
+            InFlight = RequestsInFlight.Of(run.History, nameOf, proofs.FindAll(clue => !clue.IsAdded && !clue.Finding.Frames.IsEmpty)),
         };
     }
 

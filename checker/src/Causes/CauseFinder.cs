@@ -19,13 +19,13 @@ public static class CauseFinder
     public static ImmutableSortedSet<string> Mechanisms => MechanismCatalogue.Names;
 
     /// <summary>The causes, those of violations in the order of their first evidence. Of a run without violations: the reasons why it was not decided.</summary>
-    public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results) => Find(run, results, []);
+    public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results) => Find(run, results, RequestKind.Of);
 
     /// <inheritdoc cref="Find(RunRecord, ImmutableArray{CheckResult})"/>
     /// <param name="run">The run.</param>
     /// <param name="results">What its checkers found.</param>
-    /// <param name="workloads">The history of each workload by name, for naming the requests in flight at a crash.</param>
-    public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results, ImmutableArray<KeyValuePair<string, History>> workloads)
+    /// <param name="nameOf">Names the request that an invocation sends, such as <c>SCAN</c>.</param>
+    public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results, Func<Operation, string> nameOf)
     {
         var clues = results
             .SelectMany(result => result.Findings.Select(finding =>
@@ -44,7 +44,7 @@ public static class CauseFinder
 
         var groups = clues.GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList()).ToList();
         var violations = groups.FindAll(group => group.Exists(clue => clue.IsViolation));
-        var builder = new CauseBuilder(run, workloads);
+        var builder = new CauseBuilder(run, nameOf);
         return [.. (violations.Count > 0 ? violations : groups).Select(builder.Build).OrderBy(cause => cause.Time ?? long.MaxValue)];
     }
 

@@ -20,6 +20,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     {
         foreach (var root in Open(clue => clue.Mechanism.Name is MechanismCatalogue.StartedInSpite or MechanismCatalogue.KeysMissed && clue.Node is not null))
             _damaged.TryAdd(root.Node!, root);
+        FollowNarrowerStarts();
         FollowForbiddenCalls();
         FindMissedKeys(clue => IsStop(clue) && IsAboutMissingKeys(clue));
         FollowDeaths();
@@ -54,6 +55,17 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
 
     private List<List<Clue>> OpenGroups(Predicate<Clue> matches) =>
         [.. Open(matches).GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList())];
+
+    /// <summary>A node that starts without one flag also starts without several.</summary>
+    private void FollowNarrowerStarts()
+    {
+        var starts = Open(clue => clue.Mechanism.Name == MechanismCatalogue.StartedInSpite);
+        foreach (var start in starts)
+        {
+            if (starts.Find(other => other.Signature.StartsWith($"{start.Signature}: ", StringComparison.Ordinal)) is { } narrower)
+                start.Follow(narrower);
+        }
+    }
 
     private void FollowForbiddenCalls()
     {

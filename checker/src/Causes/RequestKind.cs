@@ -13,4 +13,16 @@ internal static class RequestKind
             .Select(letter => char.IsAsciiDigit(letter) ? '*' : letter);
         return $"{operation.Function} {string.Concat(shape)}".TrimEnd();
     }
+
+    /// <summary>The invocation of a completion, or the completion itself if the history lacks it.</summary>
+    public static Operation FindInvocation(History history, Operation completion)
+    {
+        for (var at = (int)Math.Min(completion.Index, history.Count) - 1; at >= 0; at--)
+        {
+            if (history[at].Process == completion.Process)
+                return history[at];
+        }
+
+        return completion;
+    }
 }

@@ -12,22 +12,15 @@ internal static class RequestsInFlight
     /// <summary>Clients see a connection close this many nanoseconds before or after the suite notices the exit.</summary>
     private const long Margin = 1_000_000_000;
 
-    public static ImmutableArray<string> Of(History history, ImmutableArray<KeyValuePair<string, History>> workloads, List<Clue> crashes)
+    public static ImmutableArray<string> Of(History history, Func<Operation, string> nameOf, List<Clue> crashes)
     {
         if (crashes.Count == 0)
             return [];
-        var names = new Dictionary<long, string>();
-        foreach (var (name, part) in workloads)
-        {
-            foreach (var operation in part.Where(IsUnanswered))
-                names[operation.Index] = name;
-        }
-
         var cut =
             from operation in history.Where(IsUnanswered)
             let crash = crashes.Where(crash => crash.Node == operation.Node).MinBy(crash => Distance(crash, operation))
             where crash is not null && Distance(crash, operation) <= Margin
-            group crash by RequestKind.Of(operation) + (names.TryGetValue(operation.Index, out var name) ? $" ({name})" : "") into kind
+            group crash by nameOf(RequestKind.FindInvocation(history, operation)) into kind
             let count = kind.Distinct().Count()
             orderby count descending
             select crashes.Count == 1 ? kind.Key : string.Create(CultureInfo.InvariantCulture, $"{kind.Key} in {count} of {crashes.Count} crashes");

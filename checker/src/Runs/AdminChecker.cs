@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Causes;
-using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -19,11 +18,11 @@ public sealed class AdminChecker : IChecker
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var calls = run.Timeline.Where(happened => happened.Kind == RunEventKind.ForbiddenCall).ToList();
-        var accepted = calls.Where(call => call.Data is AdminReplied { Result: AdminResult.Accepted }).Select(Explain).ToImmutableArray();
+        var faults = Period.Faults(run.Timeline);
+        var accepted = calls.Where(call => call.Data is AdminReplied { Result: AdminResult.Accepted }).Select(call => Explain(call, faults)).ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("forbidden-calls", calls.Count)
             .Add("refused", calls.Count(call => call.Data is AdminReplied { Result: AdminResult.Refused } && !IsUnimplemented(call)));
-        var faults = Period.Faults(run.Timeline);
         return new CheckResult(Name, accepted.IsEmpty ? Verdict.Valid : Verdict.Invalid, accepted, looked)
         {
             NotTested = [.. calls.Where(IsUnimplemented).Select(call => Unsupported(call, faults)).Distinct()],
@@ -34,13 +33,17 @@ public sealed class AdminChecker : IChecker
 
     private static Untested Unsupported(RunEvent call, ImmutableArray<Period> faults) => new(
         UntestedReason.Unsupported,
-        faults.LastOrDefault(fault => fault.Covers(call.Time))?.Name ?? "admin",
+        FindFault(call, faults) ?? "admin",
         $"the node replied with Unimplemented to {call.Name}");
 
-    private static Finding Explain(RunEvent call)
+    /// <summary>The fault that made a call. Faults of other kinds may be active at the same time.</summary>
+    private static string? FindFault(RunEvent call, ImmutableArray<Period> faults) =>
+        faults.LastOrDefault(fault => fault.Covers(call.Time) && fault.Name.Split('-')[0] is "admin" or "incapable")?.Name;
+
+    private static Finding Explain(RunEvent call, ImmutableArray<Period> faults)
     {
         var node = call.Nodes.FirstOrDefault();
         var message = string.Create(CultureInfo.InvariantCulture, $"{node} accepted an admin call at {call.Time / 1e9:0.0} s that it had to refuse: {call.Name}.");
-        return new Finding("accepted", message) { Node = node, Time = call.Time, Variant = ErrorSignature.WordsOf(call.Name) };
+        return new Finding("accepted", message) { Node = node, Time = call.Time, Variant = FindFault(call, faults) };
     }
 }

@@ -11,7 +11,8 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// Asks whether an operation keeps failing with the same error on a healthy cluster. Timeouts and proper answers, such as
 /// <c>BUSY</c>, <c>NOTLEADER</c> and conflicts, never count.
 /// </summary>
-public sealed class PersistentErrorChecker : IChecker
+/// <param name="nameOf">Names the request that an invocation sends; null for its function and key.</param>
+public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = null) : IChecker
 {
     private const long Second = 1_000_000_000;
     private const int MinFailures = 10;
@@ -36,7 +37,7 @@ public sealed class PersistentErrorChecker : IChecker
             cancellationToken.ThrowIfCancellationRequested();
             var failures = error.Where(reply => health.OwesService(reply.Time, reply.IsWrite)).ToList();
             if (IsPersistent(failures, replies, health))
-                findings.AddRange(FindOutage(failures, replies) is { } outage ? Describe(outage, isOutage: true) : Describe(failures, isOutage: false));
+                findings.AddRange(FindOutage(failures, replies) is { } outage ? Describe(run, outage, isOutage: true) : Describe(run, failures, isOutage: false));
         }
 
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("operations", replies.Count).Add("errors", errors.Sum(error => error.LongCount()));
@@ -82,14 +83,15 @@ public sealed class PersistentErrorChecker : IChecker
             .FirstOrDefault(error => error.Skip(MinFailures - 1).Any())?.ToList();
     }
 
-    private static IEnumerable<Finding> Describe(List<Reply> failures, bool isOutage)
+    private IEnumerable<Finding> Describe(RunRecord run, List<Reply> failures, bool isOutage)
     {
         foreach (var node in failures.GroupBy(reply => reply.Operation.Node, StringComparer.Ordinal))
         {
             var first = node.First();
+            var request = (nameOf ?? RequestKind.Of)(RequestKind.FindInvocation(run.History, first.Operation));
             var what = isOutage
                 ? string.Create(CultureInfo.InvariantCulture, $"every write failed from {failures[0].Time / 1e9:0.0} s on, through {node.Key} first with")
-                : string.Create(CultureInfo.InvariantCulture, $"{RequestKind.Of(first.Operation)} through {node.Key} failed {node.Count()} times while no fault was active, with");
+                : string.Create(CultureInfo.InvariantCulture, $"{request} through {node.Key} failed {node.Count()} times while no fault was active, with");
             yield return new Finding(isOutage ? MechanismCatalogue.WritesKeepFailing : MechanismCatalogue.KeepsFailing, $"{what}: {first.Operation.Error}")
             {
                 Node = node.Key,

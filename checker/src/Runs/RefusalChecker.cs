@@ -55,13 +55,16 @@ public sealed class RefusalChecker : IChecker
             StartResult.Silent => About(start, "hung-in-spite", $"neither refused nor served when it was started with {what} {At(start)}, where it had to refuse."),
             _ => null,
         };
-        return finding is null ? null : finding with { Time = start.Time, Variant = Signatures.Join(start.Name, way) };
+
+        // A start without several flags does not tell which check is missing.
+        var isTelling = start.Name != StartReason.DroppedFlags || way?.Contains("--", StringComparison.Ordinal) == true;
+        return finding is null ? null : finding with { Time = start.Time, Variant = Signatures.Join(start.Name, isTelling ? way : null) };
     }
 
     private static Finding? FindInNote(RunEvent note) => note.Name switch
     {
         RunNote.ChangedByRefusal => About(note, "changed-by-refusal", $"refused to start {At(note)}, and changed its sidecar all the same."),
-        "joined-without-keys" =>
+        JoinedWithoutKeys.Note =>
             About(note, note.Name, $"had caught up with an encrypted cluster {At(note)} and still had no keys.") with { Time = note.Time, Variant = "newcomer" },
         _ => null,
     };

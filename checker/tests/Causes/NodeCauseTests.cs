@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Runs;
@@ -123,6 +124,33 @@ public sealed class NodeCauseTests
     }
 
     [Test]
+    public void Starts_without_several_flags_are_listed_under_the_start_without_one()
+    {
+        string[] ways = ["without both flags", "without --path", "without --kek"];
+        var timeline = ways.SelectMany((way, time) => new RunEvent[]
+        {
+            new(time, RunEventKind.Tampered, StartReason.DroppedFlags, ["n1"], way),
+            new(time, RunEventKind.NodeStart, StartReason.DroppedFlags, ["n1"], StartOutcome.Ready),
+        });
+        var run = new RunSketch().Run with { Timeline = [.. timeline] };
+
+        var causes = CauseFinder.Find(run, [new RefusalChecker().Check(run, CancellationToken.None)]);
+
+        Assert.That(
+            causes.Select(cause => (cause.Signature, cause.Findings)),
+            Is.EqualTo([("started-in-spite: dropped-flags: without --path", 2), ("started-in-spite: dropped-flags: without --kek", 1)]));
+    }
+
+    [Test]
+    public void A_newcomer_that_the_suite_saw_without_keys_has_the_same_signature()
+    {
+        var run = new RunSketch().Start(3, "n3", StartReason.Newcomer).Event(4, RunEventKind.Note, JoinedWithoutKeys.Note, "n3", new JoinedWithoutKeys("n3", 9))
+            .Exit(5, "n3", NoSidecar).Found("disks", OnDisk("sidecar-missing", "n3"), OnDisk("canary-leak", "n3"));
+
+        Assert.That(run.Signatures(), Is.EqualTo(["keys-missed: newcomer"]));
+    }
+
+    [Test]
     public void Keys_missed_by_snapshot_have_one_signature_whether_the_node_halts_or_not()
     {
         var halts = new RunSketch().Log("n3", "raft2026/12/01 16:25:54 INFO: restored snapshot [index: 9]", UnknownKey).Found("live", NotLive("n3"));
@@ -149,8 +177,9 @@ public sealed class NodeCauseTests
     [TestCase(3, 1)]
     [TestCase(30, 2)]
     public void A_halt_soon_after_a_forbidden_call_results_from_it(int time, int causes) => Assert.That(
-        new RunSketch().Event(2, RunEventKind.ForbiddenCall, "bootstrap without a KEK on n3", "n1", new AdminReplied(AdminResult.Accepted)).Exit(time, "n3", "no KEK here").Signatures(),
-        Has.Count.EqualTo(causes).And.Member("forbidden-call-accepted: bootstrap without a KEK on"));
+        new RunSketch().Fault(1, 4, "incapable-member", "n3").Fault(1.5, 4, "slow-link", "n1")
+            .Event(2, RunEventKind.ForbiddenCall, "a bootstrap", "n1", new AdminReplied(AdminResult.Accepted)).Exit(time, "n3", "no KEK here").Signatures(),
+        Has.Count.EqualTo(causes).And.Member("forbidden-call-accepted: incapable-member"));
 
     [Test]
     public void Cleartext_in_different_places_is_different_bugs_but_snapshots_copy_the_store()

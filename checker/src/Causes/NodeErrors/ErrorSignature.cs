@@ -35,9 +35,6 @@ internal static partial class ErrorSignature
         };
     }
 
-    /// <summary>Returns the words of a single sentence, such as the name of an admin call, without its values.</summary>
-    public static string WordsOf(string text) => Parse(WithoutValues(text)).Text;
-
     /// <summary>Removes what a logger or gRPC has put around an error.</summary>
     public static string Innermost(string line)
     {

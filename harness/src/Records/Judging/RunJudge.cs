@@ -28,11 +28,11 @@ public static class RunJudge
             using var canaries = new CanaryWriter(stream);
             canaries.Append(record.Canaries.AsSpan());
         });
-        var histories = workload.Split(run.History);
-        foreach (var (name, history) in histories)
+        foreach (var (name, history) in workload.Split(run.History))
             Write(run.Folder.HistoryOf(name), history);
         var verdict = FullStore.Apply(record, RunVerdict.Judge(record, Checkers(run, workload), cancellationToken));
-        verdict = verdict with { Causes = KnownCauses.Name(CauseFinder.Find(record, verdict.Results, histories), run.KnownIssues, run.Timeline) };
+        var causes = CauseFinder.Find(record, verdict.Results, NameRequests(workload));
+        verdict = verdict with { Causes = KnownCauses.Name(causes, run.KnownIssues, run.Timeline) };
         AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
         Write(run.Folder.Summary, Summary.Of(run, verdict));
         AtomicFile.Write(run.Folder.Report, stream => HtmlReport.Write(run, verdict, stream));
@@ -65,7 +65,7 @@ public static class RunJudge
     [
         .. workload.Checkers,
         new LivenessChecker(LivenessProbe.Limit),
-        new PersistentErrorChecker(),
+        new PersistentErrorChecker(NameRequests(workload)),
         .. DiskAudit.Checkers,
         new RefusalChecker(),
         new AdminChecker(),
@@ -73,6 +73,19 @@ public static class RunJudge
         new CoverageChecker(),
         new RolloutChecker([.. run.Plan.Steps.OfType<RolloutStep>().Select(step => step.Action)]),
     ];
+
+    private static Func<Operation, string> NameRequests(IWorkload workload) => invocation =>
+    {
+        try
+        {
+            return workload.KindOf(new Invocation(invocation.Function, invocation.Key, invocation.Value)).Name;
+        }
+        catch (ArgumentException)
+        {
+            // A stored history may have operations that today's workloads no longer make.
+            return invocation.Function;
+        }
+    };
 
     private static RunRecord Record(StoredRun run, IWorkload workload) => new()
     {
