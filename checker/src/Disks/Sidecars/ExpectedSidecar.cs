@@ -63,6 +63,9 @@ internal sealed class ExpectedSidecar
             yield return ($"has applied index {sidecar.RaftAppliedIndex}, and the log has a change of keys at index {_applied}", ["raft_applied_index"]);
     }
 
+    /// <summary>Whether an index lies above the last change of keys and within the logs.</summary>
+    public bool IsAfterLastChange(ulong index) => _applied != 0 && index > _applied && index <= _held.Last;
+
     /// <summary>Whether a cutover is none of those that the log may show, and stands where the log would show it.</summary>
     private bool IsWrong(List<ulong> cutovers, ulong cutover) =>
         cutovers.Count > 0 && !cutovers.Contains(cutover) && (cutover == 0 || cutover > _held.Last || _held.Hold(cutover, cutover));

@@ -9,6 +9,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Sidecars;
 /// <summary>What sidecars at rest owe to the phases reached and to each other. <c>created</c> and <c>local_epoch</c> may differ (spec §4.2).</summary>
 internal static class SidecarAgreement
 {
+    private const string AppliedIndex = "raft_applied_index";
+
     private static readonly ImmutableArray<(string Field, Func<Sidecar, string> Value)> Fields =
     [
         ("version", sidecar => $"{sidecar.Version}"),
@@ -17,7 +19,7 @@ internal static class SidecarAgreement
         ("storage_envelope_active", sidecar => $"{sidecar.StorageEnvelopeActive}"),
         ("storage_envelope_cutover_index", sidecar => $"{sidecar.StorageCutover}"),
         ("raft_envelope_cutover_index", sidecar => $"{sidecar.RaftCutover}"),
-        ("raft_applied_index", sidecar => $"{sidecar.RaftAppliedIndex}"),
+        (AppliedIndex, sidecar => $"{sidecar.RaftAppliedIndex}"),
         ("keys", sidecar => string.Join(' ', sidecar.Keys.Keys)),
     ];
 
@@ -38,14 +40,19 @@ internal static class SidecarAgreement
     }
 
     /// <summary>Every difference of the others to the first.</summary>
-    public static IEnumerable<Finding> Between(IReadOnlyList<FoundSidecar> sidecars, ReadOnlyMemory<byte> kek)
+    /// <param name="sidecars">Those of the nodes at rest.</param>
+    /// <param name="kek">Tells whether two wrapped keys are the same key.</param>
+    /// <param name="isRebuilt">Whether a sidecar has the applied index of the leader that it was rebuilt from, which is its own affair.</param>
+    public static IEnumerable<Finding> Between(IReadOnlyList<FoundSidecar> sidecars, ReadOnlyMemory<byte> kek, Func<FoundSidecar, bool>? isRebuilt = null)
     {
+        var original = sidecars.Where(found => isRebuilt?.Invoke(found) != true).ToList();
         foreach (var other in sidecars.Skip(1))
         {
             foreach (var (field, value) in Fields)
             {
-                if (value(other.Sidecar) != value(sidecars[0].Sidecar))
-                    yield return Differs(sidecars[0], other, field, value);
+                var compared = field == AppliedIndex ? original : sidecars;
+                if (compared.Contains(other) && value(other.Sidecar) != value(compared[0].Sidecar))
+                    yield return Differs(compared[0], other, field, value);
             }
 
             foreach (var (id, key) in other.Sidecar.Keys)

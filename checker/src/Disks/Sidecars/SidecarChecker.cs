@@ -64,26 +64,31 @@ public sealed class SidecarChecker : IChecker
     {
         var last = read.Where(found => resting.Contains(found.Image)).ToList();
         using var keys = new DiskKeys(run);
+        var expected = ExpectedSidecar.Of(run, keys);
         var mayRetire = Retirements.AreIn(run, keys);
         return
         [
             .. bootstrapped ? resting.Where(image => !HasSidecar(image)).Select(Missing) : [],
             .. last.SelectMany(found => SidecarAgreement.WithPhases(found, run.PhasesReached)),
-            .. SidecarAgreement.Between(last, run.Kek),
-            .. AgainstLog(run, keys, last),
+            .. SidecarAgreement.Between(last, run.Kek, found => HasRebuiltIndex(run, expected, found)),
+            .. AgainstLog(expected, last),
             .. last.SelectMany(found => Earlier(read, found).SelectMany(earlier => SidecarHistory.Judge(earlier, found, mayRetire, WasRebuilt(run, earlier.Image)))),
         ];
     }
 
     /// <summary>Nodes may agree with each other, and not with what was committed.</summary>
-    private static IEnumerable<Finding> AgainstLog(RunRecord run, DiskKeys keys, List<FoundSidecar> last)
-    {
-        if (last.Count == 0)
-            return [];
-        var expected = ExpectedSidecar.Of(run, keys);
-        return [.. last.SelectMany(found => expected.Differences(found.Sidecar).Select(difference =>
-            About(found.Image, found.File, "sidecar-not-as-logged", $"the sidecar of {found.Image.Node} {difference.What}", difference.Path)))];
-    }
+    private static IEnumerable<Finding> AgainstLog(ExpectedSidecar expected, List<FoundSidecar> last) =>
+        last.SelectMany(found => expected.Differences(found.Sidecar).Select(difference =>
+            About(found.Image, found.File, "sidecar-not-as-logged", $"the sidecar of {found.Image.Node} {difference.What}", difference.Path)));
+
+    /// <summary>
+    /// A sidecar that is rebuilt by hand gets its leader's applied index, which is above the last change of keys. The
+    /// timeline tells of it; without one, every such index is accepted.
+    /// </summary>
+    private static bool HasRebuiltIndex(RunRecord run, ExpectedSidecar expected, FoundSidecar found) => run.Timeline.IsEmpty
+        ? expected.IsAfterLastChange(found.Sidecar.RaftAppliedIndex)
+        : NotedSidecar.In(run.Timeline, RunNote.SidecarRebuilt)
+            .Any(rebuilt => rebuilt.Happened.Nodes.Contains(found.Image.Node) && rebuilt.Applied == found.Sidecar.RaftAppliedIndex);
 
     private static IEnumerable<FoundSidecar> Earlier(List<FoundSidecar> read, FoundSidecar last) =>
         read.TakeWhile(found => found != last).Where(found => found.Image.Node == last.Image.Node);

@@ -1,0 +1,32 @@
+using Elastickv.Jepsen.Checker.Disks.Sidecars;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
+
+/// <summary>The last change of keys is at index 301, and the logs end at 329.</summary>
+public sealed class RebuiltIndexTests
+{
+    [TestCase("n1", 320, "n1", false)]
+    [TestCase("n2", 320, "n2", false)]
+    [TestCase("n2", 320, "n3", true)]
+    [TestCase("n2", 320, null, false)]
+    [TestCase("n2", 500, null, true)]
+    public void Only_a_rebuilt_sidecar_may_have_its_leaders_applied_index(string node, int index, string? noted, bool differs)
+    {
+        var cluster = new ForgedCluster();
+        cluster[node].WithSidecar("\"raft_applied_index\": 301", $"\"raft_applied_index\": {index}");
+        var run = cluster.Run();
+        var sidecar = SidecarReader.Read(SidecarFile.Of(cluster[node].Image("final"))!, out _)!;
+        if (noted is not null)
+        {
+            var note = new RunEvent(1, RunEventKind.Note, RunNote.SidecarRebuilt, [noted], NotedSidecar.Describe(noted, sidecar));
+            run = run with { Timeline = [note, new RunEvent(2, RunEventKind.Healed, "", [], null)] };
+        }
+
+        var found = new SidecarChecker().Check(run, CancellationToken.None).Findings;
+
+        Assert.That(found.Select(one => one.Kind), Is.EqualTo(differs ? ["sidecar-differs"] : Array.Empty<string>()));
+    }
+}
