@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>A learner has caught up with an encrypted cluster and still has no sidecar.</summary>
+/// <summary>A learner has caught up with an encrypted cluster and still lacks its keys.</summary>
 /// <param name="RaftId">Its id in the Raft group.</param>
 /// <param name="Applied">The last entry that it has applied.</param>
 [EventType("joined-without-keys")]
@@ -8,5 +8,5 @@ public sealed record JoinedWithoutKeys(string RaftId, ulong Applied) : EventData
 {
     public const string Note = "joined-without-keys";
 
-    public override string Describe() => $"{RaftId} has applied entry {Applied} and has no sidecar; it is not promoted";
+    public override string Describe() => $"{RaftId} has applied entry {Applied} and lacks the keys; it is not promoted";
 }

@@ -23,7 +23,7 @@ internal sealed class MemberReplacement(
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a learner that has caught up may still be without a sidecar.</summary>
+    /// <summary>How long a learner that has caught up may still be without the keys.</summary>
     private static readonly TimeSpan KeyLimit = TimeSpan.FromSeconds(5);
 
     private readonly GroupMembership _group = new(control, () => starter.IsMajorityLost, time);
@@ -139,17 +139,17 @@ internal sealed class MemberReplacement(
 
         async Task<bool?> LookAsync(CancellationToken stop)
         {
-            if (await HasKeysAsync(node.Node, stop))
-                return true;
             if (node.Node.State == NodeState.Stopped)
                 return false;
-            if (target is null && await control.FindLeaderAsync(AskLimit, stop) is { } leader)
-            {
-                if (!await HasKeysAsync(leader, stop))
-                    return true;
-                target = (await control.FindPositionAsync(leader, AskLimit, stop))?.Committed;
-            }
+            if (await control.FindLeaderAsync(AskLimit, stop) is not { } leader)
+                return null;
 
+            // The oldest key tells: a newcomer can learn a later one from the log alone.
+            var leaders = SidecarContent.Parse(await leader.ReadSidecarAsync(stop));
+            var own = SidecarContent.Parse(await node.Node.ReadSidecarAsync(stop));
+            if (leaders is not { Keys.Count: > 0 } || own?.Keys.ContainsKey(leaders.Keys.Keys.First()) == true)
+                return true;
+            target ??= (await control.FindPositionAsync(leader, AskLimit, stop))?.Committed;
             applied = (await control.FindPositionAsync(node.Node, AskLimit, stop))?.Applied ?? applied;
             if (applied >= target)
                 caughtUp ??= time.GetTimestamp();
