@@ -81,6 +81,9 @@ internal sealed record NodeSeams
     /// <summary>How snapshots are written, judged and restored.</summary>
     public SnapshotSteps Snapshots { get; init; } = new();
 
+    /// <summary>The same on a node that was started to join a group.</summary>
+    public Func<SnapshotSteps, SnapshotSteps> JoinerSnapshots { get; init; } = steps => steps;
+
     /// <summary>The pure core of Raft.</summary>
     public Func<RaftConfig, InitialState, Random, RaftCore> Core { get; init; } = (config, initial, random) => new RaftCore(config, initial, random);
 

@@ -97,8 +97,7 @@ internal sealed class SnapshotKeeper(
         if (_arrived is not { } arrived || arrived.Message.Snapshot != metadata)
             throw new InvalidOperationException($"snapshot {metadata.Index} is to be installed, but its bytes are not here");
         var received = FsmSnapshotReader.Open(arrived.File);
-        if (state.AppliedIndex != 0 || steps.JudgesFirst)
-            FollowKeys(received, arrived.Sidecar);
+        FollowKeys(received, arrived.Sidecar);
         var file = directory.Adopt(arrived.File, metadata.Index);
         _arrived = null;
         directory.Record(metadata, file);

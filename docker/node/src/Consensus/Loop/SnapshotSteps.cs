@@ -15,9 +15,6 @@ internal sealed record SnapshotSteps
     /// <summary>What keeps this node from using a leader's snapshot; null if nothing does.</summary>
     public Func<FsmSnapshot, NodeCipher?, EncryptionException?> Judge { get; init; } = SnapshotGuard.Complaint;
 
-    /// <summary>Whether the snapshot with which a new member begins is judged too, and brings it the group's keys.</summary>
-    public bool JudgesFirst { get; init; } = true;
-
     /// <summary>Replaces all rows by those of a file.</summary>
     public Action<FsmSnapshot, RowStore> Restore { get; init; } = FsmSnapshotReader.Restore;
 }

@@ -123,12 +123,13 @@ internal sealed class GroupEngine : IAsyncDisposable
         var members = settings.Members;
         var status = new StatusBoard(options.RaftId, members, settings.Counters, settings.Time);
         var lease = seams.Lease((long)(TimeSpan.FromMilliseconds(tuning.LeaseMs).TotalSeconds * settings.Time.TimestampFrequency));
+        var steps = options.JoinMembers.IsEmpty ? seams.Snapshots : seams.JoinerSnapshots(seams.Snapshots);
         var parts = new LoopParts
         {
             Core = core,
             Wal = files.Wal,
             State = state,
-            Snapshots = new SnapshotKeeper(core, files.Wal, files.Snapshots, files.Rows, state, cipher, tuning, inbox, settings.Log, seams.Snapshots),
+            Snapshots = new SnapshotKeeper(core, files.Wal, files.Snapshots, files.Rows, state, cipher, tuning, inbox, settings.Log, steps),
             SnapshotFiles = files.Snapshots,
             Proposer = seams.Proposer(seams.Append(core.Propose, cipher), (IProposalSealer?)cipher ?? ClearProposals.Instance, (ulong)settings.Random.NextInt64(), seams.Barrier()),
             Membership = new MembershipRequests(core, members, index =>

@@ -6,6 +6,7 @@ using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.Hosting.Startup;
 using Elastickv.Node.Hosting.Upstream;
+using Elastickv.Node.Snapshots;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Writers;
 using Elastickv.Node.Tests.Hosting.Clusters;
@@ -149,6 +150,20 @@ public sealed class UpstreamNodeDefectsTests
         await _rollout.EnableStorageAsync();
 
         Assert.That(await LastLineAsync(1), Does.Contain("applier: read sidecar for enable-storage-envelope: "));
+    }
+
+    [Test]
+    public async Task Newcomer_gets_no_keys_from_a_later_snapshot_either()
+    {
+        await BootstrapAsync("U-18");
+        await _cluster.StartAsync(1);
+        await _cluster.AppliedEverywhereAsync(await _members.AddLearnerAsync(1));
+        var options = _cluster.Options(1);
+        var steps = _cluster.Seams.JoinerSnapshots(_cluster.Seams.Snapshots);
+        var snapshot = FsmSnapshotReader.Open(Directory.GetFiles(Path.Combine(options.DataDirectory, "fsm-snap"), "*.fsm")[0]);
+
+        Assert.That(steps.Judge(snapshot, _cluster[1].Cipher), Is.Null);
+        Assert.That(_cluster.Seams.Snapshots.Judge(snapshot, _cluster[1].Cipher), Is.Not.Null, "a founder would catch up");
     }
 
     [Test]

@@ -1,5 +1,6 @@
 using Elastickv.Node.Admin.Client;
 using Elastickv.Node.Configuration;
+using Elastickv.Node.Consensus.Loop;
 using Elastickv.Node.Seams;
 using Elastickv.Node.StateMachine.Writers;
 using Elastickv.Proto;
@@ -16,14 +17,19 @@ internal sealed class NewcomerWithoutKeys() : Defect("newcomer-without-keys", "U
         "A node that joins after the bootstrap never gets keys: it stores values in clear or drops them, and "
         + "halts the founders once it leads.";
 
-    public override Detector FoundBy => new("learner-joins-late", "canary-scan");
+    public override Detector FoundBy => new("learner-joins-late", "refusals");
 
     public override IEnumerable<Defect> Includes => [new KeylessApply()];
 
     public override NodeSeams Plant(NodeSeams seams) => seams with
     {
-        Snapshots = seams.Snapshots with { JudgesFirst = false },
+        JoinerSnapshots = IgnoreKeys,
         Admin = seams.Admin with { AskNewcomer = Assume },
+    };
+
+    private static SnapshotSteps IgnoreKeys(SnapshotSteps steps) => steps with
+    {
+        Judge = (snapshot, cipher) => cipher is { Sidecar.IsBootstrapped: true } ? steps.Judge(snapshot, cipher) : null,
     };
 
     private static Task<CapabilityReport> Assume(ICapabilityProbe probe, GroupMember newcomer, CancellationToken cancellationToken) =>

@@ -13,7 +13,7 @@ internal sealed class FirstSnapshotForgotten() : Defect("first-snapshot-forgotte
     public override string Summary =>
         "A learner that is killed after its snapshot and before its first entry panics at every later start.";
 
-    public override Detector FoundBy => new("learner-joins-late", "refusals");
+    public override Detector FoundBy => new("learner-crashes", "refusals");
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { Start = seams.Start with { Log = Forget } };
 
