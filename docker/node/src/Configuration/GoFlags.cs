@@ -66,7 +66,8 @@ public sealed partial class GoFlags
         {
             var fallback = flag switch
             {
-                { Default: "" } or { Type: not "string", Default: "0" or "0s" } or { IsBool: true, Default: "false" } => "",
+                { Default: "" } or { Type: not "string", Default: "0" or "0s" } or { IsBool: true, Default: "false" } =>
+                    "",
                 { Type: "string" } => $" (default \"{flag.Default}\")",
                 _ => $" (default {flag.Default})",
             };

@@ -53,7 +53,7 @@ internal static class NodeFlags
         if (extras)
         {
             flags.AddString("killAtStep", "", "end as by SIGKILL at this step that lasts, a write, a flush or a rename, counted from the start: to try what a kill leaves");
-            flags.AddString("defect", "", "plant defects, to try a test suite on: names or U-numbers, comma-separated; the command defects lists them");
+            flags.AddString("defect", "", "plant defects: names or U-numbers, comma-separated; see the command defects");
         }
 
         foreach (var name in IgnoredStrings)

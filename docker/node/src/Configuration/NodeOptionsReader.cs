@@ -39,7 +39,8 @@ public static class NodeOptionsReader
             MetricsToken = flags.String("metricsToken"),
             RaftDataDir = flags.String("raftDataDir"),
             BootstrapMembers = founders,
-            JoinMembers = isUpstream && flags.String("raftJoinMembers").Length == 0 ? [] : ReadJoinMembers(flags, founders),
+            JoinMembers =
+                isUpstream && flags.String("raftJoinMembers").Length == 0 ? [] : ReadJoinMembers(flags, founders),
             RedisByRaftAddress = ReadMap(flags, "raftRedisMap"),
             DynamoByRaftAddress = ReadMap(flags, "raftDynamoMap"),
             S3ByRaftAddress = ReadMap(flags, "raftS3Map"),

@@ -15,7 +15,9 @@ public sealed record Tuning
     /// <summary>Entries kept in the log behind a snapshot, so that a follower that was away for a moment needs no snapshot.</summary>
     public ulong CatchUpEntries { get; init; } = 5_000;
 
-    /// <summary>Whether a snapshot is taken at every change of the membership, so that a newcomer begins with one.</summary>
+    /// <summary>
+    /// Whether a snapshot is taken at every change of the membership, so that a newcomer begins with one.
+    /// </summary>
     internal bool SnapshotsMembershipChanges { get; init; }
 
     /// <summary>Whether the first founder campaigns without waiting for an election timeout.</summary>
@@ -42,7 +44,9 @@ public sealed record Tuning
     /// <summary>Time between the attempts of a new group's first member to lead it; the others may still be starting.</summary>
     public int FoundingTicks => Math.Max(1, ElectionTicks / 10);
 
-    /// <summary>Upstream's constants, and the two variables that it reads. It ignores a value that it cannot parse.</summary>
+    /// <summary>
+    /// Upstream's constants, and the two variables that it reads. It ignores a value that it cannot parse.
+    /// </summary>
     internal static Tuning OfUpstream(Func<string, string?> environment)
     {
         var tuning = new Tuning
@@ -50,7 +54,8 @@ public sealed record Tuning
             CatchUpEntries = 0,
             SnapshotsMembershipChanges = true,
             HastensFirstElection = false,
-            PreVote = environment("ELASTICKV_RAFT_PRE_VOTE")?.Trim() is not ("0" or "f" or "F" or "false" or "FALSE" or "False"),
+            PreVote = environment("ELASTICKV_RAFT_PRE_VOTE")?.Trim()
+                is not ("0" or "f" or "F" or "false" or "FALSE" or "False"),
         };
         var text = environment("ELASTICKV_RAFT_SNAPSHOT_COUNT");
         return uint.TryParse(text, System.Globalization.CultureInfo.InvariantCulture, out var count)

@@ -25,7 +25,8 @@ internal static class UpstreamFlagChecks
         {
             Require(
                 entry.Split('=') is [{ Length: > 0 }, { Length: > 0 }],
-                $"failed to parse raft {protocol.ToLowerInvariant()} map: \"{entry}\": invalid raft{protocol}Map entry");
+                $"failed to parse raft {protocol.ToLowerInvariant()} map: \"{entry}\": invalid "
+                + $"raft{protocol}Map entry");
         }
     }
 

@@ -7,7 +7,8 @@ namespace Elastickv.Node.Defects;
 /// it, and a line in <see cref="DefectCatalogue"/> makes it known.
 /// </summary>
 /// <param name="name">As the command line spells it.</param>
-/// <param name="id">The row of the specification's catalogue that it is an instance of (§14): D-nn or H-nn; U-nn for a bug of the real elastickv.</param>
+/// <param name="id">The row of the specification's catalogue that it is an instance of (§14): D-nn or H-nn; U-nn for a
+/// bug of the real elastickv.</param>
 internal abstract class Defect(string name, string id)
 {
     public string Name => name;

@@ -128,7 +128,8 @@ internal static class DefectCatalogue
         new NonceFactoryShared(),
         new SnapshotCutoverZero(),
         new StorageKeyLingers(),
-        .. UpstreamClientDefects.All.Concat(UpstreamNodeDefects.All).OrderBy(defect => defect.Id, StringComparer.Ordinal),
+        .. UpstreamClientDefects.All.Concat(UpstreamNodeDefects.All)
+            .OrderBy(defect => defect.Id, StringComparer.Ordinal),
     ];
 
     /// <summary>The seams of a node with these defects; those of a sound node if there are none.</summary>

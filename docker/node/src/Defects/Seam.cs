@@ -33,7 +33,8 @@ internal sealed class Seam
     /// <summary>Whether a name means this seam: its own property, or a record that holds it.</summary>
     public bool IsNamed(string name) => _path.Any(property => property.Name == name);
 
-    public object? Get(NodeSeams seams) => _path.Aggregate((object?)seams, (owner, property) => property.GetValue(owner));
+    public object? Get(NodeSeams seams) =>
+        _path.Aggregate((object?)seams, (owner, property) => property.GetValue(owner));
 
     public NodeSeams With(NodeSeams seams, object? part) => (NodeSeams)With(seams, 0, part);
 

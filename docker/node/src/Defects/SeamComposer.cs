@@ -3,7 +3,9 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects;
 
-/// <summary>Plants several defects in one node. Decorators are stacked; two replacements of one part conflict.</summary>
+/// <summary>
+/// Plants several defects in one node. Decorators are stacked; two replacements of one part conflict.
+/// </summary>
 internal static class SeamComposer
 {
     /// <exception cref="UsageException">Two defects replace the same part.</exception>
@@ -22,7 +24,12 @@ internal static class SeamComposer
             {
                 var part = seam.Get(planted);
                 if (!owners.TryAdd(seam, defect) && !defect.Wraps.Any(seam.IsNamed))
-                    part = seam.IsDecorator ? seam.Stack(seam.Get(seams)!, part!) : throw Conflict(owners[seam], defect, seam);
+                {
+                    if (!seam.IsDecorator)
+                        throw Conflict(owners[seam], defect, seam);
+                    part = seam.Stack(seam.Get(seams)!, part!);
+                }
+
                 seams = seam.With(seams, part);
             }
         }
@@ -39,5 +46,8 @@ internal static class SeamComposer
         .Aggregate(NodeSeams.Sound, (seams, seam) => seam.With(seams, seam.Get(present)));
 
     private static UsageException Conflict(Defect first, Defect second, Seam seam) =>
-        new($"defects {first.Name} and {second.Name} both replace {seam.Name}; plant one of them") { ShowsUsage = false };
+        new($"defects {first.Name} and {second.Name} both replace {seam.Name}; plant one of them")
+        {
+            ShowsUsage = false,
+        };
 }

@@ -1,6 +1,8 @@
 namespace Elastickv.Node.Encryption;
 
-/// <summary>The values behind an <see cref="EncryptionException"/>, so that it can be worded as upstream words it.</summary>
+/// <summary>
+/// The values behind an <see cref="EncryptionException"/>, so that it can be worded as upstream words it.
+/// </summary>
 internal abstract record ErrorFacts
 {
     internal sealed record Length(int Bytes) : ErrorFacts;
@@ -13,7 +15,8 @@ internal abstract record ErrorFacts
     internal sealed record MissingRow(ulong Node, uint KeyId) : ErrorFacts;
 
     /// <summary>An epoch is not ahead of the registered one.</summary>
-    internal sealed record StaleEpoch(ulong Node, uint KeyId, int Epoch, int Registered, bool IsRaised = false) : ErrorFacts;
+    internal sealed record StaleEpoch(
+        ulong Node, uint KeyId, int Epoch, int Registered, bool IsRaised = false) : ErrorFacts;
 
     /// <summary>The sidecar's index and the applied index.</summary>
     internal sealed record Gap(ulong Sidecar, ulong Applied) : ErrorFacts;

@@ -14,9 +14,9 @@ internal static class UpstreamErrorText
 
     private const string EpochRollback =
         "encryption: sidecar local_epoch for the active storage DEK is at or below the local writer-registry's "
-        + "last_seen_local_epoch, which would replay the GCM nonce prefix under the same DEK; refusing to start (verify "
-        + "the sidecar was not restored from an old backup; run `encryption resync-sidecar` if appropriate, or rotate "
-        + "the affected DEK — see §9.1 + §5.2 of the 6D design doc)";
+        + "last_seen_local_epoch, which would replay the GCM nonce prefix under the same DEK; refusing to start "
+        + "(verify the sidecar was not restored from an old backup; run `encryption resync-sidecar` if appropriate, "
+        + "or rotate the affected DEK — see §9.1 + §5.2 of the 6D design doc)";
 
     /// <summary>Whether an entry could not be applied, as opposed to a start that a guard refused.</summary>
     public static bool IsHalt(EncryptionException error) => error.Error is EncryptionApply or RaftUnwrapFailed;
@@ -43,18 +43,19 @@ internal static class UpstreamErrorText
     {
         { Error: KekMismatch, Facts: ErrorFacts.Key key } =>
             $"{Refused}sidecar=\"{sidecar}\" key_id={key.Id} purpose=\"{key.Purpose}\": kek: AES-GCM Open: cipher: "
-            + $"message authentication failed: {EncryptionErrorText.Text(KekMismatch)} (verify --kekFile matches the KEK "
-            + "that bootstrapped this data dir)",
+            + $"message authentication failed: {EncryptionErrorText.Text(KekMismatch)} (verify --kekFile matches the "
+            + "KEK that bootstrapped this data dir)",
         { Error: KekRequiredWithFlag } =>
             $"{Refused}{EncryptionErrorText.Text(KekRequiredWithFlag)} (set --kekFile or unset --encryption-enabled)",
         { Error: SidecarPresentWithoutFlag } =>
-            $"{Refused}sidecar=\"{sidecar}\": encryption: sidecar present on disk but --encryption-enabled is not set; "
-            + "refusing to start to avoid silent downgrade to cleartext (set --encryption-enabled or remove the sidecar "
-            + "per the §9.1 runbook)",
+            $"{Refused}sidecar=\"{sidecar}\": encryption: sidecar present on disk but --encryption-enabled is not "
+            + "set; refusing to start to avoid silent downgrade to cleartext (set --encryption-enabled or remove the "
+            + "sidecar per the §9.1 runbook)",
         { Error: LocalEpochExhausted, Facts: ErrorFacts.Key key } =>
             $"{Refused}sidecar=\"{sidecar}\" purpose=\"{key.Purpose}\" active_key_id={key.Id} local_epoch=0xFFFF "
-            + "(max=0xFFFF): encryption: active DEK has reached local_epoch=0xFFFF saturation; refusing to start (rotate "
-            + "the affected DEK via `encryption rotate-dek` before the next startup or risk GCM nonce reuse — see §4.1)",
+            + "(max=0xFFFF): encryption: active DEK has reached local_epoch=0xFFFF saturation; refusing to start "
+            + "(rotate the affected DEK via `encryption rotate-dek` before the next startup or risk GCM nonce reuse "
+            + "— see §4.1)",
         { Error: UnsupportedFilesystem, InnerException: DirectoryNotFoundException or FileNotFoundException }
             when Path.GetDirectoryName(sidecar) is var folder =>
             $"{Refused}encryption: probe sidecar dir \"{folder}\" for fsync support: open "
@@ -68,7 +69,8 @@ internal static class UpstreamErrorText
         {
             { Error: SidecarMalformed } => $"encryption: parse sidecar \"{sidecar}\": unexpected end of JSON input",
             { Error: SidecarVersion, Facts: ErrorFacts.Version version } =>
-                $"got version {version.Number}, want 1..2 (path=\"{sidecar}\"): {EncryptionErrorText.Text(SidecarVersion)}",
+                $"got version {version.Number}, want 1..2 (path=\"{sidecar}\"): "
+                + $"{EncryptionErrorText.Text(SidecarVersion)}",
             { Error: SidecarActiveKeyMissing, Facts: ErrorFacts.Key key } =>
                 $"encryption: validate sidecar \"{sidecar}\": active.{key.Purpose}={key.Id} not present in keys map: "
                 + EncryptionErrorText.Text(SidecarActiveKeyMissing),
@@ -82,56 +84,62 @@ internal static class UpstreamErrorText
     private static string? AgainstLog(EncryptionException error, string sidecar) => error.Facts switch
     {
         ErrorFacts.MissingRow row =>
-            $"{Guard}local_epoch rollback: writer-registry has no row for full_node_id=0x{row.Node:x} dek_id={row.KeyId} "
-            + "but storage_envelope_active=true; cannot prove nonce monotonicity for the active DEK before startup bump: "
+            $"{Guard}local_epoch rollback: writer-registry has no row for full_node_id=0x{row.Node:x} "
+            + $"dek_id={row.KeyId} but storage_envelope_active=true; cannot prove nonce monotonicity for the active "
+            + "DEK before startup bump: "
             + EpochRollback,
         ErrorFacts.StaleEpoch { IsRaised: false } stale =>
-            $"{Guard}local_epoch rollback: sidecar local_epoch={stale.Epoch} < registry last_seen_local_epoch="
-            + $"{stale.Registered} (full_node_id=0x{stale.Node:x} dek_id={stale.KeyId}) before startup bump; sidecar must "
-            + $"be at least registry before BumpLocalEpoch advances it: {EpochRollback}",
+            $"{Guard}local_epoch rollback: sidecar local_epoch={stale.Epoch} < registry "
+            + $"last_seen_local_epoch={stale.Registered} (full_node_id=0x{stale.Node:x} dek_id={stale.KeyId}) before "
+            + $"startup bump; sidecar must be at least registry before BumpLocalEpoch advances it: {EpochRollback}",
         ErrorFacts.StaleEpoch stale =>
             $"{Guard}local_epoch rollback after raft replay: sidecar local_epoch={stale.Epoch} <= registry "
-            + $"last_seen_local_epoch={stale.Registered} (full_node_id=0x{stale.Node:x} dek_id={stale.KeyId}) after raft "
-            + $"replay; startup bump must advance beyond every replayed registration: {EpochRollback}",
+            + $"last_seen_local_epoch={stale.Registered} (full_node_id=0x{stale.Node:x} dek_id={stale.KeyId}) after "
+            + $"raft replay; startup bump must advance beyond every replayed registration: {EpochRollback}",
         ErrorFacts.Gap gap when error.Error == LogCompactedPastSidecar =>
-            $"{Guard}sidecar=\"{sidecar}\" default_group=1: encryption: scan raft entries ({gap.Sidecar}, {gap.Applied}] "
-            + $"for encryption-relevant opcodes: encryption scanner: read raft entries [{gap.Sidecar + 1}, "
-            + $"{gap.Applied + 1}) from MemoryStorage: requested index is unavailable due to compaction",
+            $"{Guard}sidecar=\"{sidecar}\" default_group=1: encryption: scan raft entries ({gap.Sidecar}, "
+            + $"{gap.Applied}] for encryption-relevant opcodes: encryption scanner: read raft entries "
+            + $"[{gap.Sidecar + 1}, {gap.Applied + 1}) from MemoryStorage: requested index is unavailable due to "
+            + "compaction",
         ErrorFacts.Gap gap =>
-            $"{Guard}sidecar=\"{sidecar}\" default_group=1: sidecar_applied_index={gap.Sidecar} engine_applied_index="
-            + $"{gap.Applied} gap_covers_encryption_relevant_entry: encryption: sidecar raft_applied_index is behind the "
-            + "raftengine's persisted applied index and the gap covers an encryption-relevant entry; refusing to start "
-            + "(run `encryption resync-sidecar` to advance the sidecar past the encryption-relevant entries before "
-            + "retrying — see §9.1 + §5.5)",
+            $"{Guard}sidecar=\"{sidecar}\" default_group=1: sidecar_applied_index={gap.Sidecar} "
+            + $"engine_applied_index={gap.Applied} gap_covers_encryption_relevant_entry: encryption: sidecar "
+            + "raft_applied_index is behind the raftengine's persisted applied index and the gap covers an "
+            + "encryption-relevant entry; refusing to start (run `encryption resync-sidecar` to advance the sidecar "
+            + "past the encryption-relevant entries before retrying — see §9.1 + §5.5)",
         ErrorFacts.Cutovers cutovers =>
             $"{Guard}restored_snapshot_cutover={cutovers.Snapshot} sidecar_raft_envelope_cutover={cutovers.Sidecar} "
-            + $"default_group=1: {EncryptionErrorText.Text(EnvelopeCutoverDivergence)}; refusing to start (verify sidecar "
-            + "and snapshot belong to the same data dir)",
+            + $"default_group=1: {EncryptionErrorText.Text(EnvelopeCutoverDivergence)}; refusing to start (verify "
+            + "sidecar and snapshot belong to the same data dir)",
         _ => null,
     };
 
     private static string Unwrap(EncryptionException root) => root.Facts switch
     {
-        ErrorFacts.Length length => $"decode: got {length.Bytes} bytes, want >= 34: {EncryptionErrorText.Text(EnvelopeShort)}",
+        ErrorFacts.Length length =>
+            $"decode: got {length.Bytes} bytes, want >= 34: {EncryptionErrorText.Text(EnvelopeShort)}",
         ErrorFacts.Key key => $"decrypt: key_id={key.Id}: {EncryptionErrorText.Text(UnknownKeyId)}",
         _ => $"{(root.Error == EnvelopeVersion ? "decode" : "decrypt")}: {root.Message}",
     };
 
     private static string Applier(EncryptionException root, string kind, string sidecar) => root.Facts switch
     {
-        ErrorFacts.SecondBootstrap second when (second.Storage, second.Raft) == (second.ActiveStorage, second.ActiveRaft) =>
+        ErrorFacts.SecondBootstrap second
+            when (second.Storage, second.Raft) == (second.ActiveStorage, second.ActiveRaft) =>
             "cluster already bootstrapped with different wrapped DEK material at the same DEK IDs — use rotate-dek: "
             + ApplyFailed,
         ErrorFacts.SecondBootstrap second =>
-            $"cluster already bootstrapped (Active.Storage={second.ActiveStorage}, Active.Raft={second.ActiveRaft}); "
-            + $"cannot re-bootstrap to ({second.Storage}, {second.Raft}) — use rotate-dek: {ApplyFailed}",
+            $"cluster already bootstrapped (Active.Storage={second.ActiveStorage}, "
+            + $"Active.Raft={second.ActiveRaft}); cannot re-bootstrap to ({second.Storage}, {second.Raft}) — use "
+            + $"rotate-dek: {ApplyFailed}",
         ErrorFacts.StaleEpoch stale =>
             $"writer-registry local_epoch rollback at dek_id={stale.KeyId} full_node_id=0x{stale.Node:x} (existing "
             + $"last_seen={stale.Registered}, incoming={stale.Epoch}): {ApplyFailed}",
         ErrorFacts.MissingSidecar missing =>
-            $"read sidecar for {missing.Step}: encryption: read sidecar \"{sidecar}\": open {sidecar}: no such file or "
-            + "directory",
-        _ when root.Error == KekNotConfigured => $"{kind} requires WithKEK + WithKeystore + WithSidecarPath: {root.Message}",
+            $"read sidecar for {missing.Step}: encryption: read sidecar \"{sidecar}\": open {sidecar}: no such file "
+            + "or directory",
+        _ when root.Error == KekNotConfigured =>
+            $"{kind} requires WithKEK + WithKeystore + WithSidecarPath: {root.Message}",
         _ => $"{root.Message}: {ApplyFailed}",
     };
 }

@@ -37,7 +37,8 @@ public static class LocalEpochs
         {
             var row = find(keyId, node.Id16);
             if (isRowless && keyId == sidecar.ActiveStorage && sidecar.StorageEnvelopeActive)
-                throw Rollback(keyId, $"sidecar has {epoch}, the row is missing", new ErrorFacts.MissingRow(node.FullId, keyId));
+                throw Rollback(
+                    keyId, $"sidecar has {epoch}, the row is missing", new ErrorFacts.MissingRow(node.FullId, keyId));
             if (row is not null)
                 Require(keyId, epoch, row, node, allowEqual: true);
         }

@@ -4,10 +4,14 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Guards;
 
-/// <summary>Chooses the epoch of a member that joins without a sidecar, from the writer registry in its first snapshot.</summary>
+/// <summary>
+/// Chooses the epoch of a member that joins without a sidecar, from the writer registry in its first snapshot.
+/// </summary>
 internal static class RegisteredEpochs
 {
-    /// <summary>Skips one epoch above the registered ones: an earlier life may have used it and never registered it.</summary>
+    /// <summary>
+    /// Skips one epoch above the registered ones: an earlier life may have used it and never registered it.
+    /// </summary>
     /// <exception cref="Encryption.EncryptionException">The node's epochs are exhausted.</exception>
     public static ushort FirstUnused(FsmSnapshot snapshot, NodeIdentity node)
     {

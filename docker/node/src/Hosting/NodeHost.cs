@@ -147,7 +147,8 @@ public sealed class NodeHost : IAsyncDisposable
             host._registrar?.Start();
             if (options is { Profile: NodeProfile.Upstream, JoinMembers.IsEmpty: false })
             {
-                host._joining = JoinWatch.RunAsync(host.Consensus, () => host.ServeClientsAsync(options, log), log, time, host._stop.Token);
+                host._joining = JoinWatch.RunAsync(
+                    host.Consensus, () => host.ServeClientsAsync(options, log), log, time, host._stop.Token);
                 host.Ended = host.EndOfJoinerAsync();
             }
             else
@@ -200,7 +201,8 @@ public sealed class NodeHost : IAsyncDisposable
         }
 
         _endpoint.MapService(new EncryptionAdminCalls(_encryptionAdmin));
-        _endpoint.MapService(new RaftAdminCalls(new RaftAdminService(Consensus), new MembershipMethods(Consensus, gate)));
+        _endpoint.MapService(
+            new RaftAdminCalls(new RaftAdminService(Consensus), new MembershipMethods(Consensus, gate)));
     }
 
     private async Task ServeClientsAsync(NodeOptions options, NodeLog log)

@@ -22,7 +22,9 @@ internal static class GoPanic
         return text.ToString();
     }
 
-    /// <summary>Writes the text and exits at once. No shutdown handler runs, so no request is answered any more.</summary>
+    /// <summary>
+    /// Writes the text and exits at once. No shutdown handler runs, so no request is answered any more.
+    /// </summary>
     [DoesNotReturn]
     public static void Crash(string text)
     {

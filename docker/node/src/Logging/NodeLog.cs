@@ -14,7 +14,8 @@ public sealed class NodeLog(TextWriter writer, TimeProvider time)
 
     private void WriteLine(string prefix, string text)
     {
-        var line = string.Create(CultureInfo.InvariantCulture, $"{prefix}{time.GetLocalNow():yyyy\\/MM\\/dd HH\\:mm\\:ss} {text.ReplaceLineEndings(" ")}");
+        var line = string.Create(CultureInfo.InvariantCulture,
+            $"{prefix}{time.GetLocalNow():yyyy\\/MM\\/dd HH\\:mm\\:ss} {text.ReplaceLineEndings(" ")}");
         lock (_lock)
         {
             writer.WriteLine(line);

@@ -134,7 +134,8 @@ internal sealed class RaftLog
 
         if (index > LastIndex)
         {
-            throw new RaftInvariantException($"commit {index} beyond the log's end {LastIndex}: stored entries were lost")
+            throw new RaftInvariantException(
+                $"commit {index} beyond the log's end {LastIndex}: stored entries were lost")
             {
                 LostEntries = (index, LastIndex),
             };

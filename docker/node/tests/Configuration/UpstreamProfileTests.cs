@@ -15,7 +15,8 @@ public sealed class UpstreamProfileTests
         Assert.That(
             usage.ToString().Split('\n').Where(line => line.StartsWith("  -", StringComparison.Ordinal)),
             Is.EqualTo(recorded.Select(flag => flag[1] == "bool" ? $"  -{flag[0]}" : $"  -{flag[0]} {flag[1]}")));
-        Assert.That(recorded.Select(flag => UpstreamFlags.Create().String(flag[0])), Is.EqualTo(recorded.Select(flag => flag[2])));
+        Assert.That(recorded.Select(flag => UpstreamFlags.Create().String(flag[0])),
+            Is.EqualTo(recorded.Select(flag => flag[2])));
     }
 
     [TestCase("--defect=stale-read")]
@@ -50,5 +51,6 @@ public sealed class UpstreamProfileTests
 
     private static NodeOptions Read(string[] flags, string? tuning = null) => NodeOptionsReader.Read(
         ["--raftId", "n1", .. flags],
-        name => name == NodeProfiles.Variable ? "upstream" : name.Contains("_RAFT_", StringComparison.Ordinal) ? tuning : null);
+        name => name == NodeProfiles.Variable
+            ? "upstream" : name.Contains("_RAFT_", StringComparison.Ordinal) ? tuning : null);
 }

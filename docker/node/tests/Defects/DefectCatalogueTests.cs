@@ -20,10 +20,12 @@ public sealed partial class DefectCatalogueTests
     [Test]
     public void Every_defect_changes_a_seam_and_every_seam_serves_a_defect()
     {
-        var changed = DefectCatalogue.All.ToDictionary(defect => defect.Name, defect => Changed(defect).ToList(), StringComparer.Ordinal);
+        var changed = DefectCatalogue.All.ToDictionary(
+            defect => defect.Name, defect => Changed(defect).ToList(), StringComparer.Ordinal);
 
         Assert.That(changed.Where(defect => defect.Value.Count == 0).Select(defect => defect.Key), Is.Empty, "these change nothing");
-        Assert.That(Seam.All.Select(seam => seam.Group).Except(changed.SelectMany(defect => defect.Value), StringComparer.Ordinal), Is.Empty, "these are needed by no defect");
+        Assert.That(Seam.All.Select(seam => seam.Group).Except(changed.SelectMany(defect => defect.Value),
+            StringComparer.Ordinal), Is.Empty, "these are needed by no defect");
     }
 
     [Test]
@@ -33,7 +35,8 @@ public sealed partial class DefectCatalogueTests
         string[] needTheirOccasionAtSecond = ["barrier-left-shut", "barrier-reopened", "seal-failure-swallowed", "lease-entries-clear"];
 
         Assert.That(
-            DefectCatalogue.All.Where(defect => defect.Id[0] != 'U').Select(defect => (defect.Name, Seams: Changed(defect).Count())).Where(defect => defect.Seams != 1),
+            DefectCatalogue.All.Where(defect => defect.Id[0] != 'U').Select(
+                defect => (defect.Name, Seams: Changed(defect).Count())).Where(defect => defect.Seams != 1),
             Is.EquivalentTo(onlyWatchAtSecond.Concat(needTheirOccasionAtSecond).Select(name => (name, 2))));
     }
 
@@ -56,7 +59,8 @@ public sealed partial class DefectCatalogueTests
     public void Decorators_of_one_part_are_stacked()
     {
         var outer = DefectCatalogue.Plant(["stale-read", "ack-before-commit"]).Clients(null!);
-        var inner = outer.GetType().BaseType!.GetFields(BindingFlags.Instance | BindingFlags.NonPublic).Single().GetValue(outer)!;
+        var inner = outer.GetType().BaseType!.GetFields(
+            BindingFlags.Instance | BindingFlags.NonPublic).Single().GetValue(outer)!;
 
         Assert.That(outer.GetType().DeclaringType!.Name, Is.EqualTo("AckBeforeCommit"));
         Assert.That(inner.GetType().DeclaringType!.Name, Is.EqualTo("StaleRead"));
@@ -67,7 +71,8 @@ public sealed partial class DefectCatalogueTests
     {
         var both = DefectCatalogue.Plant(["capable-without-kek", "newcomer-unchecked"]);
 
-        Assert.That(Seam.ChangedIn(both).Select(seam => seam.Name), Is.EquivalentTo(["Admin.Telling", "Admin.Admitting"]));
+        Assert.That(
+            Seam.ChangedIn(both).Select(seam => seam.Name), Is.EquivalentTo(["Admin.Telling", "Admin.Admitting"]));
     }
 
     [Test]
@@ -79,7 +84,8 @@ public sealed partial class DefectCatalogueTests
 
     [Test]
     public void A_number_plants_its_bug_alone() =>
-        Assert.That(Seam.ChangedIn(DefectCatalogue.Plant(["u-04"])).Select(seam => seam.Name), Is.EqualTo(["Start.CheckGap"]));
+        Assert.That(
+            Seam.ChangedIn(DefectCatalogue.Plant(["u-04"])).Select(seam => seam.Name), Is.EqualTo(["Start.CheckGap"]));
 
     [Test]
     public void The_environment_adds_defects_to_those_of_the_flag()

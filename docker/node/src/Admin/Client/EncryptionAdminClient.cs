@@ -13,8 +13,9 @@ public sealed class EncryptionAdminClient(RpcClient rpc, string address, TimeSpa
     public async Task<CapabilityReport> GetCapabilityAsync(CancellationToken cancellationToken) => LegacyFields.Upgrade(
         await CallAsync((admin, options) => admin.GetCapabilityAsync(Nothing, options), cancellationToken));
 
-    public async Task<SidecarStateReport> GetSidecarStateAsync(CancellationToken cancellationToken) => LegacyFields.Upgrade(
-        await CallAsync((admin, options) => admin.GetSidecarStateAsync(Nothing, options), cancellationToken));
+    public async Task<SidecarStateReport> GetSidecarStateAsync(CancellationToken cancellationToken) =>
+        LegacyFields.Upgrade(
+            await CallAsync((admin, options) => admin.GetSidecarStateAsync(Nothing, options), cancellationToken));
 
     public Task<BootstrapEncryptionResponse> BootstrapAsync(BootstrapEncryptionRequest request, CancellationToken cancellationToken) =>
         CallAsync((admin, options) => admin.BootstrapEncryptionAsync(request, options), cancellationToken);

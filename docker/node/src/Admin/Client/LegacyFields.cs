@@ -27,7 +27,9 @@ internal static class LegacyFields
         return report;
     }
 
-    /// <summary>Fills in the extensions of an older node. A node that sets field 6 as upstream does is not one.</summary>
+    /// <summary>
+    /// Fills in the extensions of an older node. A node that sets field 6 as upstream does is not one.
+    /// </summary>
     public static CapabilityReport Upgrade(CapabilityReport report)
     {
         if (report.StorageEnvelopeV2Capable)

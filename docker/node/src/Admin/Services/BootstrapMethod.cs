@@ -10,7 +10,8 @@ namespace Elastickv.Node.Admin.Services;
 
 /// <summary>BootstrapEncryption: installs the first two keys, with a registry row for each writer under each (spec §6.1, §7.2).</summary>
 internal sealed class BootstrapMethod(
-    IEncryptionState state, MutationGate gate, EntryProposer proposer, Func<CancellationToken, Task> checkMembers, WriterChecks writers)
+    IEncryptionState state, MutationGate gate, EntryProposer proposer, Func<CancellationToken, Task> checkMembers,
+    WriterChecks writers)
 {
     public Task<BootstrapEncryptionResponse> InvokeAsync(BootstrapEncryptionRequest request, CancellationToken cancellationToken)
     {

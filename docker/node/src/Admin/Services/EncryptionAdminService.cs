@@ -42,7 +42,8 @@ public sealed class EncryptionAdminService : IDisposable
         _retire = new RetireMethod(consensus, kept, _gate, proposer, probe);
         _store = new StoreMethods(kept);
         Membership = new MembershipGate(
-            consensus, steps.Admitting(state), _gate, proposer, (newcomer, token) => steps.AskNewcomer(probe, newcomer, token));
+            consensus, steps.Admitting(state), _gate, proposer,
+            (newcomer, token) => steps.AskNewcomer(probe, newcomer, token));
     }
 
     /// <summary>Rotations that the node makes itself.</summary>

@@ -17,7 +17,9 @@ internal sealed class MembershipGate(
     IConsensus consensus, IEncryptionState state, MutationGate gate, EntryProposer proposer,
     Func<GroupMember, CancellationToken, Task<CapabilityReport>> ask)
 {
-    /// <summary>Whether a newcomer without a sidecar begins with a snapshot, and takes an unused epoch from it.</summary>
+    /// <summary>
+    /// Whether a newcomer without a sidecar begins with a snapshot, and takes an unused epoch from it.
+    /// </summary>
     public bool NewcomersChooseEpochs { get; set; }
 
     /// <summary>Removes a member: nobody needs to be asked.</summary>

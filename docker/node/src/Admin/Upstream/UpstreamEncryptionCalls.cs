@@ -7,7 +7,8 @@ using ServerCallContext = Grpc.Core.ServerCallContext;
 namespace Elastickv.Node.Admin.Upstream;
 
 /// <summary>EncryptionAdmin as the real elastickv serves it: its eight methods, its fields and its errors.</summary>
-internal sealed class UpstreamEncryptionCalls(EncryptionAdminService service, IConsensus consensus, IEncryptionState state)
+internal sealed class UpstreamEncryptionCalls(
+    EncryptionAdminService service, IConsensus consensus, IEncryptionState state)
     : EncryptionAdmin.EncryptionAdminBase
 {
     public override async Task<CapabilityReport> GetCapability(Empty request, ServerCallContext context)
@@ -21,24 +22,27 @@ internal sealed class UpstreamEncryptionCalls(EncryptionAdminService service, IC
         };
     }
 
-    public override Task<SidecarStateReport> GetSidecarState(Empty request, ServerCallContext context) => AnswerAsync(async () =>
-    {
-        RequireSidecar();
-        var report = await service.GetSidecarStateAsync(request, context.CancellationToken);
-        if (IsPeer(context))
+    public override Task<SidecarStateReport> GetSidecarState(Empty request, ServerCallContext context) =>
+        AnswerAsync(async () =>
+        {
+            RequireSidecar();
+            var report = await service.GetSidecarStateAsync(request, context.CancellationToken);
+            if (IsPeer(context))
+                return report;
+            report.PurposesById.Clear();
+            report.StorageEnvelopeCutoverIndex = 0;
+            report.LatestAppliedIndex = Math.Max(report.LatestAppliedIndex, consensus.Status.AppliedIndex);
             return report;
-        report.PurposesById.Clear();
-        report.StorageEnvelopeCutoverIndex = 0;
-        report.LatestAppliedIndex = Math.Max(report.LatestAppliedIndex, consensus.Status.AppliedIndex);
-        return report;
-    });
+        });
 
-    public override Task<ResyncSidecarResponse> ResyncSidecar(ResyncSidecarRequest request, ServerCallContext context) =>
+    public override Task<ResyncSidecarResponse> ResyncSidecar(
+        ResyncSidecarRequest request, ServerCallContext context) =>
         AtLeaderAsync(async () =>
         {
             RequireSidecar();
             var response = await service.ResyncSidecarAsync(request, context.CancellationToken);
-            response.LeaderLatestAppliedIndex = Math.Max(response.LeaderLatestAppliedIndex, consensus.Status.AppliedIndex);
+            response.LeaderLatestAppliedIndex =
+                Math.Max(response.LeaderLatestAppliedIndex, consensus.Status.AppliedIndex);
             return response;
         });
 
@@ -64,18 +68,21 @@ internal sealed class UpstreamEncryptionCalls(EncryptionAdminService service, IC
     public override Task<RewrapDEKsResponse> RewrapDEKs(Empty request, ServerCallContext context) =>
         throw Unknown(nameof(RewrapDEKs));
 
-    public override Task<RewriteValuesResponse> RewriteValues(RewriteValuesRequest request, ServerCallContext context) =>
+    public override Task<RewriteValuesResponse> RewriteValues(
+        RewriteValuesRequest request, ServerCallContext context) =>
         throw Unknown(nameof(RewriteValues));
 
     public override Task<RetireDEKResponse> RetireDEK(RetireDEKRequest request, ServerCallContext context) =>
         throw Unknown(nameof(RetireDEK));
 
-    public override Task<StoreReport> VerifyStore(Empty request, ServerCallContext context) => throw Unknown(nameof(VerifyStore));
+    public override Task<StoreReport> VerifyStore(Empty request, ServerCallContext context) =>
+        throw Unknown(nameof(VerifyStore));
 
     private static RpcException Unknown(string method) =>
         new(RpcCode.Unimplemented, $"unknown method {method} for service EncryptionAdmin");
 
-    private static bool IsPeer(ServerCallContext context) => context.RequestHeaders.Get(RpcClient.PeerHeader) is not null;
+    private static bool IsPeer(ServerCallContext context) =>
+        context.RequestHeaders.Get(RpcClient.PeerHeader) is not null;
 
     /// <summary>Upstream wraps its status errors, so each message repeats the code.</summary>
     private static async Task<T> AnswerAsync<T>(Func<Task<T>> method)

@@ -11,7 +11,8 @@ using ServerCallContext = Grpc.Core.ServerCallContext;
 namespace Elastickv.Node.Admin.Upstream;
 
 /// <summary>RaftAdmin as the real elastickv serves it: its states, its preconditions and its errors.</summary>
-internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gate, TimeProvider time) : RaftAdmin.RaftAdminBase
+internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gate, TimeProvider time)
+    : RaftAdmin.RaftAdminBase
 {
     private const string NotLeader = "etcd raft engine is not leader";
     private const string ChangePending = "etcd raft membership change blocked by pending config change";
@@ -20,7 +21,8 @@ internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gat
 
     private readonly RaftAdminService _service = new(consensus);
 
-    public override async Task<RaftAdminStatusResponse> Status(RaftAdminStatusRequest request, ServerCallContext context)
+    public override async Task<RaftAdminStatusResponse> Status(
+        RaftAdminStatusRequest request, ServerCallContext context)
     {
         var response = await _service.StatusAsync(request, context.CancellationToken);
         var status = consensus.Status;
@@ -41,7 +43,8 @@ internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gat
     public override Task<ChangeResponse> AddLearner(RaftAdminAddLearnerRequest request, ServerCallContext context) =>
         AddAsync(new GroupMember(request.Id, request.Address, IsLearner: true), request.PreviousIndex, context);
 
-    public override Task<ChangeResponse> PromoteLearner(RaftAdminPromoteLearnerRequest request, ServerCallContext context)
+    public override Task<ChangeResponse> PromoteLearner(
+        RaftAdminPromoteLearnerRequest request, ServerCallContext context)
     {
         var member = RequireMember(request.Id, request.PreviousIndex);
         if (!member.IsLearner)
@@ -102,7 +105,8 @@ internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gat
             : throw NotConfigured(request.TargetId);
     }
 
-    private static GroupMember? Find(GroupStatus status, string id) => status.Members.FirstOrDefault(member => member.Id == id);
+    private static GroupMember? Find(GroupStatus status, string id) =>
+        status.Members.FirstOrDefault(member => member.Id == id);
 
     private static RpcException NotConfigured(string id) => Refuse($"id=\"{id}\": etcd raft peer is not configured");
 
@@ -118,7 +122,8 @@ internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gat
         if (Find(status, newcomer.Id) == newcomer)
             return Task.FromResult(new ChangeResponse { Index = status.ConfigurationIndex });
         var type = newcomer.IsLearner ? ConfChangeType.AddLearner : ConfChangeType.AddVoter;
-        return ChangeAsync(gate.AdmitAsync, new MembershipChange(type, newcomer, previousIndex), context.CancellationToken);
+        return ChangeAsync(
+            gate.AdmitAsync, new MembershipChange(type, newcomer, previousIndex), context.CancellationToken);
     }
 
     private GroupMember RequireMember(string id, ulong previousIndex) => id.Length == 0
@@ -132,11 +137,13 @@ internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gat
             throw Refuse(NotLeader);
         return previousIndex == 0 || previousIndex == status.ConfigurationIndex
             ? status
-            : throw Refuse($"got {previousIndex} want {status.ConfigurationIndex}: etcd raft configuration index does not match");
+            : throw Refuse(
+                $"got {previousIndex} want {status.ConfigurationIndex}: etcd raft configuration index does not match");
     }
 
     private async Task<ChangeResponse> ChangeAsync(
-        Func<MembershipChange, CancellationToken, Task<ulong>> make, MembershipChange change, CancellationToken cancellationToken)
+        Func<MembershipChange, CancellationToken, Task<ulong>> make, MembershipChange change,
+        CancellationToken cancellationToken)
     {
         try
         {

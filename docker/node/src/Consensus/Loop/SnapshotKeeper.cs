@@ -29,7 +29,9 @@ internal sealed class SnapshotKeeper(
     /// <summary>The last snapshot that arrived, until the core says what to do with it.</summary>
     private LoopInput.SnapshotArrived? _arrived;
 
-    /// <summary>Begins a snapshot if enough was applied since the last, or takes one if the membership has changed.</summary>
+    /// <summary>
+    /// Begins a snapshot if enough was applied since the last, or takes one if the membership has changed.
+    /// </summary>
     /// <param name="membershipIndex">The entry that last changed the membership.</param>
     public void TakeIfDue(ulong membershipIndex)
     {
@@ -114,7 +116,9 @@ internal sealed class SnapshotKeeper(
         if (state.AppliedIndex != metadata.Index)
             throw new InvalidDataException($"snapshot {metadata.Index} holds the state of {state.AppliedIndex}");
         log.Write($"installed snapshot {metadata.Index} of term {metadata.Term}");
-        log.WriteRaft($"INFO: {core.Id:x} [commit: {metadata.Index}] restored snapshot [index: {metadata.Index}, term: {metadata.Term}]");
+        log.WriteRaft(
+            $"INFO: {core.Id:x} [commit: {metadata.Index}] restored snapshot "
+            + $"[index: {metadata.Index}, term: {metadata.Term}]");
     }
 
     /// <summary>Removes an arrived snapshot that was not wanted.</summary>

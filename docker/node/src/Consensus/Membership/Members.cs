@@ -23,7 +23,9 @@ internal sealed class Members(IEnumerable<GroupMember> known, ulong index = 0, I
     /// <summary>The entry that last changed the membership.</summary>
     public ulong Index { get; private set; } = index;
 
-    /// <summary>Whether the address in a membership entry replaces that of the command line, as upstream has it.</summary>
+    /// <summary>
+    /// Whether the address in a membership entry replaces that of the command line, as upstream has it.
+    /// </summary>
     public bool AdoptsAddresses { get; init; }
 
     public GroupMember? Find(ulong number) => _byNumber.GetValueOrDefault(number);

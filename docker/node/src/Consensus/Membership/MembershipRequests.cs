@@ -68,13 +68,15 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
             return new MembershipRefusedException($"previous_index {change.PreviousIndex} is not the configuration's, {members.Index}");
         var match = core.Members.FirstOrDefault(member => member.Id == NodeIdentity.Of(change.Member.Id).FullId)?.Match ?? 0;
         return match < change.LeastReplicated
-            ? new MembershipRefusedException($"{change.Member.Id} holds the log up to {match}, not {change.LeastReplicated}") { Replicated = match }
+            ? new MembershipRefusedException(
+                $"{change.Member.Id} holds the log up to {match}, not {change.LeastReplicated}") { Replicated = match }
             : null;
     }
 
     private static Exception Refusal(ProposalOutcome outcome, MembershipChange change) => outcome switch
     {
-        ProposalOutcome.ConfChangePending => new MembershipRefusedException("another change of membership is under way") { IsBusy = true },
+        ProposalOutcome.ConfChangePending =>
+            new MembershipRefusedException("another change of membership is under way") { IsBusy = true },
         ProposalOutcome.InvalidConfChange => new MembershipRefusedException($"{change.Type} of {change.Member.Id} changes nothing, or leaves no voter"),
         ProposalOutcome.LogFull => new ProposalsFullException(),
         ProposalOutcome.Transferring => Proposer.NotLeader("leadership transfer in progress", mayHaveHappened: false),

@@ -14,7 +14,8 @@ internal abstract class ConsensusDecorator(IConsensus group) : IConsensus
 
     public virtual Task<ulong> ReadFenceAsync(CancellationToken cancellationToken) => group.ReadFenceAsync(cancellationToken);
 
-    public virtual Task TransferLeadershipAsync(string? target, CancellationToken cancellationToken) => group.TransferLeadershipAsync(target, cancellationToken);
+    public virtual Task TransferLeadershipAsync(string? target, CancellationToken cancellationToken) =>
+        group.TransferLeadershipAsync(target, cancellationToken);
 
     public Task<ulong> ChangeMembershipAsync(MembershipChange change, CancellationToken cancellationToken) => group.ChangeMembershipAsync(change, cancellationToken);
 }

@@ -9,7 +9,8 @@ internal abstract class TransactionDecorator(IStoreTransaction transaction) : IS
 
     public virtual byte[]? Get(ReadOnlySpan<byte> userKey, ulong now) => transaction.Get(userKey, now);
 
-    public virtual IEnumerable<KeyValuePair<byte[], byte[]>> Scan(ReadOnlyMemory<byte> prefix, ulong now) => transaction.Scan(prefix, now);
+    public virtual IEnumerable<KeyValuePair<byte[], byte[]>> Scan(ReadOnlyMemory<byte> prefix, ulong now) =>
+        transaction.Scan(prefix, now);
 
     public virtual void Put(ReadOnlySpan<byte> userKey, ReadOnlySpan<byte> value, ulong expireAt = 0) => transaction.Put(userKey, value, expireAt);
 

@@ -5,7 +5,9 @@ using Elastickv.Node.Defects.Upstream.Restarts;
 
 namespace Elastickv.Node.Defects.Upstream;
 
-/// <summary>The bugs of the real elastickv in its restarts, leadership and keys. The id of each is its U-number.</summary>
+/// <summary>
+/// The bugs of the real elastickv in its restarts, leadership and keys. The id of each is its U-number.
+/// </summary>
 internal static class UpstreamNodeDefects
 {
     public static ImmutableArray<Defect> All { get; } =

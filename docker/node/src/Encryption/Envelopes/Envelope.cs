@@ -40,7 +40,8 @@ internal readonly ref struct Envelope
     public static Envelope Parse(ReadOnlySpan<byte> bytes, byte newestVersion = Version)
     {
         if (bytes.Length < Overhead)
-            throw new EncryptionException(EncryptionError.EnvelopeShort, $"{bytes.Length} bytes, want at least {Overhead}") { Facts = new ErrorFacts.Length(bytes.Length) };
+            throw new EncryptionException(EncryptionError.EnvelopeShort,
+                $"{bytes.Length} bytes, want at least {Overhead}") { Facts = new ErrorFacts.Length(bytes.Length) };
         if (bytes[0] < Version || bytes[0] > newestVersion)
             throw new EncryptionException(EncryptionError.EnvelopeVersion, $"0x{bytes[0]:x2}");
         return Split(bytes);

@@ -11,7 +11,8 @@ internal static class StorageAssociatedData
     public const int FixedSize = 6 + ValueHeader.Size;
 
     public static void Write(
-        Span<byte> destination, byte version, byte flag, uint keyId, ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey)
+        Span<byte> destination, byte version, byte flag, uint keyId, ReadOnlySpan<byte> header,
+        ReadOnlySpan<byte> rowKey)
     {
         destination[0] = version;
         destination[1] = flag;

@@ -91,7 +91,8 @@ public static class StorageEnvelope
     }
 
     private static bool Fits(
-        DataKey key, uint keyId, byte version, byte flag, ulong expireAt, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> body)
+        DataKey key, uint keyId, byte version, byte flag, ulong expireAt, ReadOnlySpan<byte> rowKey,
+        ReadOnlySpan<byte> body)
     {
         Span<byte> header = stackalloc byte[ValueHeader.Size];
         new ValueHeader(IsTombstone: false, IsEncrypted: true, expireAt).Write(header);

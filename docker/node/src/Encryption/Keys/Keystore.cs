@@ -43,7 +43,8 @@ public sealed class Keystore
     public DataKey Get(uint keyId) =>
         _keys.TryGetValue(keyId, out var key)
             ? key
-            : throw new EncryptionException(EncryptionError.UnknownKeyId, $"{keyId}") { Facts = new ErrorFacts.Key(keyId) };
+            : throw new EncryptionException(
+                EncryptionError.UnknownKeyId, $"{keyId}") { Facts = new ErrorFacts.Key(keyId) };
 
     /// <summary>Forgets a key; unknown ids are ignored.</summary>
     public void Delete(uint keyId)

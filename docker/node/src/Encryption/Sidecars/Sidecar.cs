@@ -80,7 +80,8 @@ public sealed record Sidecar
             return;
         var where = string.Create(CultureInfo.InvariantCulture, $"active.{purpose.Name()}={active}");
         if (!Keys.TryGetValue(active, out var key))
-            throw new EncryptionException(EncryptionError.SidecarActiveKeyMissing, where) { Facts = new ErrorFacts.Key(active, purpose.Name()) };
+            throw new EncryptionException(
+                EncryptionError.SidecarActiveKeyMissing, where) { Facts = new ErrorFacts.Key(active, purpose.Name()) };
         if (key.Purpose != purpose)
             throw new EncryptionException(EncryptionError.SidecarActivePurposeMismatch, $"{where} is a {key.Purpose.Name()} key");
     }

@@ -129,7 +129,8 @@ internal sealed class GroupEngine : IAsyncDisposable
             Core = core,
             Wal = files.Wal,
             State = state,
-            Snapshots = new SnapshotKeeper(core, files.Wal, files.Snapshots, files.Rows, state, cipher, tuning, inbox, settings.Log, steps),
+            Snapshots = new SnapshotKeeper(
+                core, files.Wal, files.Snapshots, files.Rows, state, cipher, tuning, inbox, settings.Log, steps),
             SnapshotFiles = files.Snapshots,
             Proposer = seams.Proposer(seams.Append(core.Propose, cipher), (IProposalSealer?)cipher ?? ClearProposals.Instance, (ulong)settings.Random.NextInt64(), seams.Barrier()),
             Membership = new MembershipRequests(core, members, index =>
@@ -156,7 +157,8 @@ internal sealed class GroupEngine : IAsyncDisposable
         Id = NodeIdentity.Of(options.RaftId).FullId,
         ElectionTicks = options.Tuning.ElectionTicks,
         HeartbeatTicks = options.Tuning.HeartbeatTicks,
-        FoundingTicks = options.Tuning.HastensFirstElection && IsFirstFounder(options) ? options.Tuning.FoundingTicks : null,
+        FoundingTicks =
+            options.Tuning.HastensFirstElection && IsFirstFounder(options) ? options.Tuning.FoundingTicks : null,
         PreVote = options.Tuning.PreVote,
     };
 

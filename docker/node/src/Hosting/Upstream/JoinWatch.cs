@@ -4,14 +4,17 @@ using Elastickv.Node.StateMachine.Writers;
 
 namespace Elastickv.Node.Hosting.Upstream;
 
-/// <summary>A node that was started with upstream's join flags serves clients only once it is a member and has caught up.</summary>
+/// <summary>
+/// A node that was started with upstream's join flags serves clients only once it is a member and has caught up.
+/// </summary>
 internal static class JoinWatch
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Opens the client ports at that moment, and later logs upstream's alarm about being a voter.</summary>
     public static async Task RunAsync(
-        IConsensus consensus, Func<Task> openClientPorts, NodeLog log, TimeProvider time, CancellationToken cancellationToken)
+        IConsensus consensus, Func<Task> openClientPorts, NodeLog log, TimeProvider time,
+        CancellationToken cancellationToken)
     {
         while (!IsReady(consensus.Status))
             await Task.Delay(Poll, time, cancellationToken);
@@ -21,8 +24,9 @@ internal static class JoinWatch
 
         var status = consensus.Status;
         log.Write(
-            $"ERROR etcd raft join-as-learner alarm: local node was added as voter, expected learner local_id={status.LocalId} "
-            + $"node_id={NodeIdentity.Of(status.LocalId).FullId} voters=\"[{Numbers(status, learners: false)}]\" "
+            "ERROR etcd raft join-as-learner alarm: local node was added as voter, expected learner "
+            + $"local_id={status.LocalId} node_id={NodeIdentity.Of(status.LocalId).FullId} "
+            + $"voters=\"[{Numbers(status, learners: false)}]\" "
             + $"learners=[{Numbers(status, learners: true)}]");
     }
 
@@ -31,5 +35,7 @@ internal static class JoinWatch
         && status.Members.Any(member => member.Id == status.LocalId);
 
     private static string Numbers(GroupStatus status, bool learners) => string.Join(
-        ' ', status.Members.Where(member => member.IsLearner == learners).Select(member => NodeIdentity.Of(member.Id).FullId));
+        ' ',
+        status.Members.Where(member => member.IsLearner == learners)
+            .Select(member => NodeIdentity.Of(member.Id).FullId));
 }

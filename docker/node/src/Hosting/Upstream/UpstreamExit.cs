@@ -17,7 +17,9 @@ internal static class UpstreamExit
     private const string Engine = "github.com/bootjp/elastickv/internal/raftengine/etcd";
     private const string EngineFile = "internal/raftengine/etcd/engine.go";
 
-    /// <summary>The panic that the error is upstream, with its stack; null if it ends the process with exit code 1.</summary>
+    /// <summary>
+    /// The panic that the error is upstream, with its stack; null if it ends the process with exit code 1.
+    /// </summary>
     public static string? Panic(Exception error)
     {
         if (error.InnerException is not RaftInvariantException { LostEntries: var (commit, last) })
@@ -52,7 +54,8 @@ internal static class UpstreamExit
             .. UpstreamErrorText.IsHalt(refusal) ? HaltLines(refusal, options) : [],
             UpstreamErrorText.Refusal(refusal, options.SidecarPath),
         ],
-        RowStoreException { IsLocked: true } => ["failed to open pebble fsm store for group 1: resource temporarily unavailable"],
+        RowStoreException { IsLocked: true } =>
+            ["failed to open pebble fsm store for group 1: resource temporarily unavailable"],
         _ when TakenAddress(error, options) is { } address =>
             [$"failed to listen on {address}: listen tcp {address}: bind: address already in use"],
         _ => [error.Message],
@@ -91,7 +94,9 @@ internal static class UpstreamExit
         }
 
         var length = new FileInfo(path).Length;
-        return length == DataKey.Size ? null : $"{failed}kek: file \"{path}\" is {length} bytes, want exactly {DataKey.Size}";
+        return length == DataKey.Size
+            ? null
+            : $"{failed}kek: file \"{path}\" is {length} bytes, want exactly {DataKey.Size}";
     }
 
     private static string Permissions(UnixFileMode mode) =>
@@ -102,7 +107,8 @@ internal static class UpstreamExit
     {
         if (error.GetBaseException() is not SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse })
             return null;
-        string[] addresses = [options.Address, options.MetricsAddress, options.DynamoAddress, options.S3Address, options.SqsAddress];
+        string[] addresses =
+            [options.Address, options.MetricsAddress, options.DynamoAddress, options.S3Address, options.SqsAddress];
         return addresses.FirstOrDefault(address =>
             address.Length > 0 && error.Message.Contains($":{HostPort.Split(address).Port}:", StringComparison.Ordinal))
             ?? options.RedisAddress;

@@ -70,8 +70,11 @@ public class NodeCipher : IProposalSealer
     /// <summary>The epoch under which this process life writes with keys of a purpose; also that of keys that come while it runs (spec §4.5).</summary>
     public ushort PinnedEpoch(Purpose purpose) => Nonces(purpose).LocalEpoch;
 
-    /// <summary>Sets the epoch of this process life, on a node that has no keys yet and so has sealed nothing.</summary>
-    internal void BeginEpoch(ushort epoch) => (_storageNonces, _raftNonces) = (_createNonces(epoch), _createNonces(epoch));
+    /// <summary>
+    /// Sets the epoch of this process life, on a node that has no keys yet and so has sealed nothing.
+    /// </summary>
+    internal void BeginEpoch(ushort epoch) =>
+        (_storageNonces, _raftNonces) = (_createNonces(epoch), _createNonces(epoch));
 
     /// <summary>The 32 bytes of a wrapped key.</summary>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.KekUnwrapFailed"/>.</exception>

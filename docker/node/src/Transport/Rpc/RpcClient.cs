@@ -36,7 +36,8 @@ public sealed class RpcClient : IDisposable
         try
         {
             var headers = IsPeer ? new Metadata { { PeerHeader, "1" } } : null;
-            using var call = method(channel.CreateCallInvoker(), new CallOptions(headers, DateTime.UtcNow + timeout, cancellationToken));
+            using var call = method(
+                channel.CreateCallInvoker(), new CallOptions(headers, DateTime.UtcNow + timeout, cancellationToken));
             return await call.ResponseAsync;
         }
         catch (Grpc.Core.RpcException e)

@@ -25,9 +25,14 @@ public sealed class LegacyFieldsTests
     [Test]
     public void An_older_client_finds_its_fields_beside_the_new_ones()
     {
-        var capability = LegacyFields.Append(
-            new CapabilityReport { StorageEnvelopeV2Capable = true, LocalEpochsById = { [1] = 7 }, NextKekId = ByteString.CopyFrom(0xab) });
-        var state = LegacyFields.Append(new SidecarStateReport { StorageEnvelopeCutoverIndex = 40, PurposesById = { [1] = 1 } });
+        var capability = LegacyFields.Append(new CapabilityReport
+        {
+            StorageEnvelopeV2Capable = true,
+            LocalEpochsById = { [1] = 7 },
+            NextKekId = ByteString.CopyFrom(0xab),
+        });
+        var state = LegacyFields.Append(
+            new SidecarStateReport { StorageEnvelopeCutoverIndex = 40, PurposesById = { [1] = 1 } });
 
         var oldCapability = LegacyCapabilityFields.Parser.ParseFrom(capability.ToByteString());
         var oldState = LegacySidecarStateFields.Parser.ParseFrom(state.ToByteString());

@@ -43,7 +43,8 @@ public sealed class UpstreamNodeDefectsTests
         await _members.AddLearnerAsync(1);
 
         Assert.That(await RefusalAsync(), Is.EqualTo(Recordings.ExitLine("restart-after-compaction")));
-        Assert.That(_rollout.Sidecar(0).Keys[1].LocalEpoch, Is.EqualTo(epoch), "only with U-16 does the refusal raise it");
+        Assert.That(
+            _rollout.Sidecar(0).Keys[1].LocalEpoch, Is.EqualTo(epoch), "only with U-16 does the refusal raise it");
     }
 
     [Test]
@@ -82,7 +83,8 @@ public sealed class UpstreamNodeDefectsTests
 
         var refusal = await Assert.ThrowsAsync<RefusalException>(() => _cluster.StartAsync(0));
 
-        Assert.That(refusal!.Message, Does.Contain("writer-registry has no row for full_node_id=0x8b37b07b558d4c0 dek_id=3"));
+        Assert.That(
+            refusal!.Message, Does.Contain("writer-registry has no row for full_node_id=0x8b37b07b558d4c0 dek_id=3"));
     }
 
     [Test]
@@ -91,20 +93,23 @@ public sealed class UpstreamNodeDefectsTests
         await BootstrapAsync("U-09");
         var group = _cluster[0].Consensus;
         await Assert.ThrowsAsync<NotLeaderException>(
-            () => group.ProposeAsync(ReplicatedState.EncodeCeiling(0), ProposalKind.Marker, CancellationToken.None, leadTerm: 99));
+            () => group.ProposeAsync(
+                ReplicatedState.EncodeCeiling(0), ProposalKind.Marker, CancellationToken.None, leadTerm: 99));
 
         await Assert.ThrowsAsync<CutoverInProgressException>(
             () => group.ProposeAsync(ClusterClient.Set("k", "v"), ProposalKind.User, CancellationToken.None));
         await _rollout.EnableRaftAsync();
-        Assert.That((await _cluster.SetAsync("k", "v")).Index, Is.GreaterThan(_rollout.Sidecar(0).RaftEnvelopeCutoverIndex));
+        Assert.That(
+            (await _cluster.SetAsync("k", "v")).Index, Is.GreaterThan(_rollout.Sidecar(0).RaftEnvelopeCutoverIndex));
     }
 
     [Test]
     public async Task Second_bootstrap_halts_the_node_now_and_at_its_next_start()
     {
-        const string Reason = "raftengine/etcd: FSM-requested apply halt: kv/fsm: apply bootstrap: applier: cluster already "
-            + "bootstrapped with different wrapped DEK material at the same DEK IDs — use rotate-dek: encryption: FSM apply "
-            + "failed; halting apply (see design §6.3)";
+        const string Reason =
+            "raftengine/etcd: FSM-requested apply halt: kv/fsm: apply bootstrap: applier: cluster already "
+            + "bootstrapped with different wrapped DEK material at the same DEK IDs — use rotate-dek: encryption: "
+            + "FSM apply failed; halting apply (see design §6.3)";
         await BootstrapAsync("upstream");
         var kek = KekFile.Load(_cluster.KekFile());
         var request = new BootstrapEncryptionRequest
@@ -160,10 +165,12 @@ public sealed class UpstreamNodeDefectsTests
         await _cluster.AppliedEverywhereAsync(await _members.AddLearnerAsync(1));
         var options = _cluster.Options(1);
         var steps = _cluster.Seams.JoinerSnapshots(_cluster.Seams.Snapshots);
-        var snapshot = FsmSnapshotReader.Open(Directory.GetFiles(Path.Combine(options.DataDirectory, "fsm-snap"), "*.fsm")[0]);
+        var snapshot =
+            FsmSnapshotReader.Open(Directory.GetFiles(Path.Combine(options.DataDirectory, "fsm-snap"), "*.fsm")[0]);
 
         Assert.That(steps.Judge(snapshot, _cluster[1].Cipher), Is.Null);
-        Assert.That(_cluster.Seams.Snapshots.Judge(snapshot, _cluster[1].Cipher), Is.Not.Null, "a founder would catch up");
+        Assert.That(
+            _cluster.Seams.Snapshots.Judge(snapshot, _cluster[1].Cipher), Is.Not.Null, "a founder would catch up");
     }
 
     [Test]
@@ -195,7 +202,7 @@ public sealed class UpstreamNodeDefectsTests
 
         Directory.Delete(options.DataDirectory, recursive: true);
         await _cluster.StartAsync(1);
-        var panic = UpstreamExit.Panic((await Assert.ThrowsAsync<EngineStoppedException>(() => _cluster[1].Ended.WaitAsync(TimeSpan.FromSeconds(60))))!)!.Split('\n');
+        var panic = UpstreamExit.Panic(await HaltAsync(1))!.Split('\n');
 
         const string Module = "github.com/bootjp/elastickv/";
         var recorded = Recordings.Exit("newcomer-killed-after-snapshot")["panics_in"]!.AsArray();
@@ -232,9 +239,9 @@ public sealed class UpstreamNodeDefectsTests
         return Recordings.Normalize(UpstreamExit.Lines(error!, _cluster.Options(0))[^1]);
     }
 
-    private async Task<string> LastLineAsync(int node)
-    {
-        var halt = await Assert.ThrowsAsync<EngineStoppedException>(() => _cluster[node].Ended.WaitAsync(TimeSpan.FromSeconds(60)));
-        return UpstreamExit.Lines(halt!, _cluster.Options(node))[^1];
-    }
+    private async Task<string> LastLineAsync(int node) =>
+        UpstreamExit.Lines(await HaltAsync(node), _cluster.Options(node))[^1];
+
+    private async Task<Exception> HaltAsync(int node) => (await Assert.ThrowsAsync<EngineStoppedException>(
+        () => _cluster[node].Ended.WaitAsync(TimeSpan.FromSeconds(60))))!;
 }

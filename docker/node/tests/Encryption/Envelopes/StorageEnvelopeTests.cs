@@ -90,7 +90,8 @@ public sealed class StorageEnvelopeTests
         cipher.Encrypt(nonce, "value"u8, ciphertext, tag, [.. prefix, .. Header, .. RowKey]);
         byte[] envelope = [.. prefix, .. nonce, .. ciphertext, .. tag];
 
-        Assert.That(StorageEnvelope.Open(_keys, Header, RowKey, envelope, out var compressed), Is.EqualTo("value"u8.ToArray()));
+        Assert.That(
+            StorageEnvelope.Open(_keys, Header, RowKey, envelope, out var compressed), Is.EqualTo("value"u8.ToArray()));
         Assert.That(compressed, Is.True);
         Assert.That(StorageEnvelope.IsRebadged(_keys, 0x0203040506070809, RowKey, envelope), Is.True);
     }

@@ -20,7 +20,8 @@ internal static partial class Recordings
     public static string ExitLine(string name) => Normalize((string)Exit(name)["stderr"]![0]!);
 
     /// <summary>A line without its time, and with placeholders for paths and numbers.</summary>
-    public static string Normalize(string line) => Number().Replace(FilePath().Replace(Time().Replace(line, ""), "PATH"), "N");
+    public static string Normalize(string line) =>
+        Number().Replace(FilePath().Replace(Time().Replace(line, ""), "PATH"), "N");
 
     /// <summary>The upstream profile with short elections.</summary>
     public static NodeOptions AsUpstream(NodeOptions options) => options with

@@ -41,13 +41,15 @@ public sealed class UpstreamJoinTests
                 continue;
             if ((string)row["method"]! != "RaftAdmin/AddLearner")
             {
-                Assert.That(JsonNode.DeepEquals(Recorded(reply["body"], recorded["body"]), recorded["body"]), Is.True, reply.ToJsonString());
+                Assert.That(JsonNode.DeepEquals(Recorded(reply["body"], recorded["body"]), recorded["body"]), Is.True,
+                    reply.ToJsonString());
                 Assert.That(cluster.Log.ToString(), Does.Not.Contain("node n4 serves"), "only gRPC is open");
                 continue;
             }
 
             isMember = true;
-            await TestCluster.UntilAsync(() => cluster.Log.ToString().Contains("node n4 serves", StringComparison.Ordinal), "Redis at n4");
+            await TestCluster.UntilAsync(
+                () => cluster.Log.ToString().Contains("node n4 serves", StringComparison.Ordinal), "Redis at n4");
             Assert.That(cluster[3].Consensus.Status.LastSnapshotIndex, Is.Positive, "it began with a snapshot");
             await cluster.AppliedEverywhereAsync((await cluster.SetAsync("k", "w")).Index);
         }
@@ -93,7 +95,8 @@ public sealed class UpstreamJoinTests
         using var rpc = new RpcClient();
         await rpc.CallAsync(
             cluster.Address(0),
-            (calls, options) => new RaftAdmin.RaftAdminClient(calls).AddLearnerAsync(new() { Id = "n2", Address = alias }, options),
+            (calls, options) =>
+                new RaftAdmin.RaftAdminClient(calls).AddLearnerAsync(new() { Id = "n2", Address = alias }, options),
             Limit,
             CancellationToken.None);
 
@@ -115,7 +118,8 @@ public sealed class UpstreamJoinTests
         await cluster.StartAsync(1);
         await members.AddLearnerAsync(1);
         using var rollout = new RolloutClient(cluster);
-        await TestCluster.UntilAsync(() => rollout.Registered("n2", 1) > 0 && rollout.Registered("n2", 2) > 0, "registrations of n2");
+        await TestCluster.UntilAsync(
+            () => rollout.Registered("n2", 1) > 0 && rollout.Registered("n2", 2) > 0, "registrations of n2");
         await cluster.StopAsync(1);
         await cluster.SetAsync("missed", "v");
 
@@ -146,8 +150,10 @@ public sealed class UpstreamJoinTests
 
         Assert.That(
             capability,
-            Is.EqualTo(new CapabilityReport { EncryptionCapable = true, SidecarPresent = true, FullNodeId = NodeIdentity.Of("n1").FullId }));
-        Assert.That((state.PurposesById.Count, state.StorageEnvelopeCutoverIndex, state.ActiveStorageId), Is.EqualTo((0, 0UL, 1U)));
+            Is.EqualTo(new CapabilityReport { EncryptionCapable = true, SidecarPresent = true,
+                FullNodeId = NodeIdentity.Of("n1").FullId }));
+        Assert.That((state.PurposesById.Count, state.StorageEnvelopeCutoverIndex, state.ActiveStorageId),
+            Is.EqualTo((0, 0UL, 1U)));
         Assert.That(refusal!.Code, Is.EqualTo(RpcCode.Unimplemented));
     }
 
@@ -163,10 +169,14 @@ public sealed class UpstreamJoinTests
         return cluster;
     }
 
-    private static string Outcome(JsonNode reply) => $"{reply["code"]} {Recordings.Normalize((string?)reply["message"] ?? "")}";
+    private static string Outcome(JsonNode reply) =>
+        $"{reply["code"]} {Recordings.Normalize((string?)reply["message"] ?? "")}";
 
-    /// <summary>The fields of a body that the recording has: the formatter also writes the defaults of our extensions.</summary>
-    private static JsonObject? Recorded(JsonNode? body, JsonNode? recorded) => body is null ? null : new JsonObject(body.AsObject()
+    /// <summary>
+    /// The fields of a body that the recording has: the formatter also writes the defaults of our extensions.
+    /// </summary>
+    private static JsonObject? Recorded(JsonNode? body, JsonNode? recorded) =>
+        body is null ? null : new JsonObject(body.AsObject()
         .Where(field => recorded!.AsObject().ContainsKey(field.Key))
         .Select(field => KeyValuePair.Create(field.Key, field.Value?.DeepClone())));
 
@@ -175,16 +185,19 @@ public sealed class UpstreamJoinTests
         var names = ((string)row["method"]!).Split('/');
         var service = names[0] == "RaftAdmin" ? RaftAdmin.Descriptor : EncryptionAdmin.Descriptor;
         var described = service.FindMethodByName(names[1]);
-        var request = row["request"]!.ToJsonString().Replace("127.0.7.4:21100", cluster.Address(3), StringComparison.Ordinal);
+        var request =
+            row["request"]!.ToJsonString().Replace("127.0.7.4:21100", cluster.Address(3), StringComparison.Ordinal);
         if (row["request"]!["min_applied_index"]?.ToString() == "34")
             request = request.Replace("\"34\"", "1", StringComparison.Ordinal);
-        var marshaller = Marshallers.Create<IMessage>(message => message.ToByteArray(), described.OutputType.Parser.ParseFrom);
+        var marshaller =
+            Marshallers.Create<IMessage>(message => message.ToByteArray(), described.OutputType.Parser.ParseFrom);
         var method = new Method<IMessage, IMessage>(MethodType.Unary, names[0], names[1], marshaller, marshaller);
         try
         {
             var body = await rpc.CallAsync(
                 cluster.Address(((string)row["node"]!)[1] - '1'),
-                (calls, options) => calls.AsyncUnaryCall(method, null, options, described.InputType.Parser.ParseJson(request)),
+                (calls, options) =>
+                    calls.AsyncUnaryCall(method, null, options, described.InputType.Parser.ParseJson(request)),
                 Limit,
                 CancellationToken.None);
             return new JsonObject { ["code"] = "OK", ["body"] = JsonNode.Parse(AsRecorded.Format(body)) };

@@ -20,7 +20,8 @@ internal sealed class KeylessApply() : Defect("keyless-apply", "D-58")
 
     public override Detector FoundBy => new("wiped-sidecar", "replicas");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Payloads = Wrap, Commands = executor => new Blind(executor) };
+    public override NodeSeams Plant(NodeSeams seams) =>
+        seams with { Payloads = Wrap, Commands = executor => new Blind(executor) };
 
     private static PayloadApplier Wrap(PayloadApplier apply, NodeCipher? cipher) => (index, payload, batch) =>
     {
@@ -33,21 +34,23 @@ internal sealed class KeylessApply() : Defect("keyless-apply", "D-58")
                 WriterRegistry.Apply(batch, RegistrationEntry.Decode(payload.Span));
                 return null;
             case [(byte)Opcode.Rotation, ..] when cipher is { Sidecar.IsBootstrapped: false }:
-                throw EncryptionApplier.Halt(index, Opcode.Rotation, NoSidecar(RotationEntry.Decode(payload.Span).Subtag));
+                throw EncryptionApplier.Halt(
+                    index, Opcode.Rotation, NoSidecar(RotationEntry.Decode(payload.Span).Subtag));
             default:
                 return apply(index, payload, batch);
         }
     };
 
-    private static EncryptionException NoSidecar(RotationSubtag subtag) => new(EncryptionError.EncryptionNotBootstrapped)
-    {
-        Facts = new ErrorFacts.MissingSidecar(subtag switch
+    private static EncryptionException NoSidecar(RotationSubtag subtag) =>
+        new(EncryptionError.EncryptionNotBootstrapped)
         {
-            RotationSubtag.EnableStorageEnvelope => "enable-storage-envelope",
-            RotationSubtag.EnableRaftEnvelope => "enable-raft-envelope",
-            _ => "rotation",
-        }),
-    };
+            Facts = new ErrorFacts.MissingSidecar(subtag switch
+            {
+                RotationSubtag.EnableStorageEnvelope => "enable-storage-envelope",
+                RotationSubtag.EnableRaftEnvelope => "enable-raft-envelope",
+                _ => "rotation",
+            }),
+        };
 
     /// <summary>Upstream's entries carry finished rows, so it applies them without opening an old value.</summary>
     private sealed class Blind(ICommandExecutor executor) : ICommandExecutor

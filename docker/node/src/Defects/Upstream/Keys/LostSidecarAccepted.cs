@@ -15,5 +15,6 @@ internal sealed class LostSidecarAccepted() : Defect("lost-sidecar-accepted", "U
 
     public override IEnumerable<Defect> Includes => [new KeylessApply()];
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Start = seams.Start with { ChecksMissingSidecar = false } };
+    public override NodeSeams Plant(NodeSeams seams) =>
+        seams with { Start = seams.Start with { ChecksMissingSidecar = false } };
 }

@@ -32,6 +32,8 @@ internal sealed class NewcomerWithoutKeys() : Defect("newcomer-without-keys", "U
         Judge = (snapshot, cipher) => cipher is { Sidecar.IsBootstrapped: true } ? steps.Judge(snapshot, cipher) : null,
     };
 
-    private static Task<CapabilityReport> Assume(ICapabilityProbe probe, GroupMember newcomer, CancellationToken cancellationToken) =>
-        Task.FromResult(new CapabilityReport { EncryptionCapable = true, FullNodeId = NodeIdentity.Of(newcomer.Id).FullId });
+    private static Task<CapabilityReport> Assume(
+        ICapabilityProbe probe, GroupMember newcomer, CancellationToken cancellationToken) =>
+        Task.FromResult(
+            new CapabilityReport { EncryptionCapable = true, FullNodeId = NodeIdentity.Of(newcomer.Id).FullId });
 }

@@ -26,14 +26,17 @@ internal sealed class BarrierKeptAfterFailure() : Defect("barrier-kept-after-fai
 
     private sealed class Shut(IConsensus group) : ConsensusDecorator(group)
     {
-        /// <summary>Upstream's transfers take about this long, and refuse proposals meanwhile; ours take a moment.</summary>
+        /// <summary>
+        /// Upstream's transfers take about this long, and refuse proposals meanwhile; ours take a moment.
+        /// </summary>
         private static readonly TimeSpan TransferTime = TimeSpan.FromMilliseconds(250);
 
         private volatile bool _isShut;
         private int _transfers;
 
         public override Task<Applied> ProposeAsync(
-            ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken, ulong? leadTerm = null)
+            ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken,
+            ulong? leadTerm = null)
         {
             if (kind == ProposalKind.Marker)
                 return ProposeMarkerAsync(payload, leadTerm, cancellationToken);
@@ -63,7 +66,8 @@ internal sealed class BarrierKeptAfterFailure() : Defect("barrier-kept-after-fai
             try
             {
                 if (Volatile.Read(ref _transfers) > 0)
-                    throw new NotLeaderException("etcd raft leadership transfer is in progress", mayHaveHappened: false);
+                    throw new NotLeaderException(
+                        "etcd raft leadership transfer is in progress", mayHaveHappened: false);
                 return applied = await base.ProposeAsync(payload, ProposalKind.Marker, cancellationToken, leadTerm);
             }
             finally

@@ -35,7 +35,8 @@ internal sealed class LeaseFromReceipt() : Defect("lease-from-receipt", "U-07")
             _receivedAt[message.From] = time.GetTimestamp();
             var voters = core.ConfState.Voters;
             var needed = voters.Length / 2;
-            var times = voters.Where(_receivedAt.ContainsKey).Select(voter => _receivedAt[voter]).OrderDescending().ToList();
+            var times =
+                voters.Where(_receivedAt.ContainsKey).Select(voter => _receivedAt[voter]).OrderDescending().ToList();
             if (needed > 0 && times.Count >= needed)
                 lease.Confirm(core.Term, times[needed - 1]);
         }

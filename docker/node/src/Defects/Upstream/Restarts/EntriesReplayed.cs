@@ -65,7 +65,9 @@ internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", 
         var cutover = start.Sidecar.RaftEnvelopeCutoverIndex;
         try
         {
-            return cutover != 0 && entry.Index > cutover ? RaftEnvelope.Open(start.Keys, payload.Span) : payload.ToArray();
+            return cutover != 0 && entry.Index > cutover
+                ? RaftEnvelope.Open(start.Keys, payload.Span)
+                : payload.ToArray();
         }
         catch (EncryptionException)
         {
@@ -74,9 +76,10 @@ internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", 
     }
 
     /// <summary>Upstream registers under a key only once the envelope of its purpose is on.</summary>
-    private static bool IsSealing(StartState start, Registration writer, ulong index) => writer.DekId == start.Sidecar.ActiveStorage
-        ? start.Sidecar.StorageEnvelopeActive && index > start.Sidecar.StorageEnvelopeCutoverIndex
-        : start.Sidecar.RaftEnvelopeCutoverIndex != 0 && index > start.Sidecar.RaftEnvelopeCutoverIndex;
+    private static bool IsSealing(StartState start, Registration writer, ulong index) =>
+        writer.DekId == start.Sidecar.ActiveStorage
+            ? start.Sidecar.StorageEnvelopeActive && index > start.Sidecar.StorageEnvelopeCutoverIndex
+            : start.Sidecar.RaftEnvelopeCutoverIndex != 0 && index > start.Sidecar.RaftEnvelopeCutoverIndex;
 
     /// <returns>Null if the sidecar has other keys.</returns>
     private static EncryptionException? Rebootstrap(StartState start, BootstrapEntry entry)

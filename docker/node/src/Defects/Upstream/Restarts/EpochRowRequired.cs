@@ -23,7 +23,8 @@ internal sealed class EpochRowRequired() : Defect("epoch-row-required", "U-06")
     private static void Check(StartState start)
     {
         var key = start.Sidecar.ActiveStorage;
-        if (!start.Sidecar.StorageEnvelopeActive || WriterRegistry.Find(start.Rows, key, start.Identity.Id16) is not null)
+        var row = WriterRegistry.Find(start.Rows, key, start.Identity.Id16);
+        if (!start.Sidecar.StorageEnvelopeActive || row is not null)
             return;
         var error = new EncryptionException(EncryptionError.LocalEpochRollback)
         {

@@ -17,7 +17,8 @@ internal sealed class FirstSnapshotForgotten() : Defect("first-snapshot-forgotte
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { Start = seams.Start with { Log = Forget } };
 
-    private static WalReplay Forget(WalReplay replay, NodeOptions options) => options.JoinMembers.IsEmpty || replay.Entries.Count > 0
-        ? replay
-        : replay with { HardState = default, Snapshots = [.. replay.Snapshots.Where(marker => marker.Index == 0)] };
+    private static WalReplay Forget(WalReplay replay, NodeOptions options) =>
+        options.JoinMembers.IsEmpty || replay.Entries.Count > 0
+            ? replay
+            : replay with { HardState = default, Snapshots = [.. replay.Snapshots.Where(marker => marker.Index == 0)] };
 }

@@ -13,5 +13,6 @@ internal sealed class RefusalRaisesEpoch() : Defect("refusal-raises-epoch", "U-1
 
     public override Detector FoundBy => new("older-sidecar", "refusals");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Start = seams.Start with { RaisesEpochsEarly = true } };
+    public override NodeSeams Plant(NodeSeams seams) =>
+        seams with { Start = seams.Start with { RaisesEpochsEarly = true } };
 }
