@@ -140,7 +140,7 @@ public sealed class NodeHost : IAsyncDisposable
         var host = new NodeHost(options, log, time, random, seams);
         try
         {
-            host._engine.Run(host._transport);
+            host._engine.Run(host._transport, logsHalt: options.Profile == NodeProfile.Reference);
             await host._endpoint.StartAsync(CancellationToken.None);
             if (host._metrics is not null)
                 await host._metrics.StartAsync(CancellationToken.None);

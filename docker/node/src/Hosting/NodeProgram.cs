@@ -4,7 +4,6 @@ using Elastickv.Node.Configuration;
 using Elastickv.Node.Defects;
 using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Files;
-using Elastickv.Node.Hosting.Startup;
 using Elastickv.Node.Hosting.Upstream;
 using Elastickv.Node.Logging;
 
@@ -75,13 +74,7 @@ public static class NodeProgram
     {
         if (upstream is not null && UpstreamExit.Panic(error) is { } panic)
             GoPanic.Crash(panic);
-        var lines = error switch
-        {
-            _ when upstream is not null => UpstreamExit.Lines(error, upstream),
-            EngineStoppedException stopped => [stopped.Diagnosis, stopped.Message],
-            _ => [error.Message],
-        };
-        foreach (var line in lines)
+        foreach (var line in upstream is null ? [error.Message] : UpstreamExit.Lines(error, upstream))
             log.Write(line);
     }
 

@@ -86,11 +86,13 @@ internal sealed class GroupEngine : IAsyncDisposable
     }
 
     /// <summary>Starts the loop.</summary>
-    public void Run(IPeerTransport transport)
+    /// <param name="transport">Carries its messages.</param>
+    /// <param name="logsHalt">Whether it logs why it halts; false where the main program words that.</param>
+    public void Run(IPeerTransport transport, bool logsHalt = true)
     {
         _parts.Transport = transport;
         _isRunning = true;
-        new Thread(RunLoop) { IsBackground = true, Name = "raft" }.Start();
+        new Thread(() => RunLoop(logsHalt)) { IsBackground = true, Name = "raft" }.Start();
     }
 
     public async ValueTask DisposeAsync()
@@ -181,7 +183,7 @@ internal sealed class GroupEngine : IAsyncDisposable
             throw new RefusalException($"no Raft state in {options.DataDirectory}, and none of --raftBootstrap, --raftBootstrapMembers and --raftJoinMembers is given");
     }
 
-    private void RunLoop()
+    private void RunLoop(bool logsHalt)
     {
         try
         {
@@ -190,7 +192,10 @@ internal sealed class GroupEngine : IAsyncDisposable
         }
         catch (Exception e)
         {
-            _ended.SetException(new EngineStoppedException(e));
+            var stopped = new EngineStoppedException(e);
+            if (logsHalt)
+                _parts.Log.Write(stopped.Diagnosis);
+            _ended.SetException(stopped);
         }
     }
 }

@@ -148,10 +148,10 @@ public sealed class UpstreamJoinTests
         var state = await admin.GetSidecarStateAsync(CancellationToken.None);
         var refusal = await Assert.ThrowsAsync<RpcException>(() => admin.VerifyStoreAsync(CancellationToken.None));
 
+        var id = NodeIdentity.Of("n1").FullId;
         Assert.That(
             capability,
-            Is.EqualTo(new CapabilityReport { EncryptionCapable = true, SidecarPresent = true,
-                FullNodeId = NodeIdentity.Of("n1").FullId }));
+            Is.EqualTo(new CapabilityReport { EncryptionCapable = true, SidecarPresent = true, FullNodeId = id }));
         Assert.That((state.PurposesById.Count, state.StorageEnvelopeCutoverIndex, state.ActiveStorageId),
             Is.EqualTo((0, 0UL, 1U)));
         Assert.That(refusal!.Code, Is.EqualTo(RpcCode.Unimplemented));
@@ -177,8 +177,8 @@ public sealed class UpstreamJoinTests
     /// </summary>
     private static JsonObject? Recorded(JsonNode? body, JsonNode? recorded) =>
         body is null ? null : new JsonObject(body.AsObject()
-        .Where(field => recorded!.AsObject().ContainsKey(field.Key))
-        .Select(field => KeyValuePair.Create(field.Key, field.Value?.DeepClone())));
+            .Where(field => recorded!.AsObject().ContainsKey(field.Key))
+            .Select(field => KeyValuePair.Create(field.Key, field.Value?.DeepClone())));
 
     private static async Task<JsonNode> CallAsync(RpcClient rpc, TestCluster cluster, JsonNode row)
     {
