@@ -30,7 +30,7 @@ internal static class UsedEpochs
         }
 
         return await HasLeftFirstAsync(node, cancellationToken)
-            && await WaitAsync(stop => IsRegisteredAsync(scene, node, stop))
+            && await WaitForRegistrationAsync(scene, node, cancellationToken)
             && await scene.Control.FindLeaderAsync(AskLimit, cancellationToken) is { } leader
             && await scene.Control.FindPositionAsync(leader, AskLimit, cancellationToken) is { } registered
             && await WaitAsync(async stop => await scene.Control.FindPositionAsync(node, AskLimit, stop) is { } own && own.Applied >= registered.Applied)
@@ -44,6 +44,10 @@ internal static class UsedEpochs
             return true;
         }
     }
+
+    /// <summary>Waits until the leader lists the node as a writer in its present epoch. Returns whether it does.</summary>
+    public static Task<bool> WaitForRegistrationAsync(FaultScene scene, INode node, CancellationToken cancellationToken) =>
+        Repeat.UntilAsync(stop => IsRegisteredAsync(scene, node, stop), Pause, Patience, scene.Time, cancellationToken);
 
     private static async Task<bool> HasLeftFirstAsync(INode node, CancellationToken cancellationToken) =>
         await SidecarKeys.ReadAsync(node, cancellationToken) is { } sidecar && sidecar.Keys.TryGetValue(sidecar.ActiveStorage, out var key) && key.LocalEpoch > 0;

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
@@ -26,6 +28,16 @@ public abstract record MembershipFault : NodeFault
         ProcessWitness.Started(StartReason.Newcomer, WitnessMoment.Healed),
         RaftWitness.Rejoined,
     ];
+
+    /// <summary>
+    /// A node seals what it applies before its epoch is in the writer registry. If it lost its disk then, nobody would
+    /// know of that epoch, and a node that follows the specification would use its nonces again (spec §5.5).
+    /// </summary>
+    private protected sealed override async Task PrepareAsync(FaultScene scene, INode node, CancellationToken cancellationToken)
+    {
+        if (node.State == NodeState.Running && await node.ReadSidecarAsync(cancellationToken) is not null)
+            await UsedEpochs.WaitForRegistrationAsync(scene, node, cancellationToken);
+    }
 
     /// <summary>Removes the node, wipes it and adds it anew. Returns what is worth telling, or null.</summary>
     protected async Task<string?> ReplaceAsync(FaultScene scene, string node, bool asLearner, CancellationToken cancellationToken)

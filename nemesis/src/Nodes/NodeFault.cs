@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
@@ -20,10 +21,17 @@ public abstract record NodeFault : Fault
     public override string Group => "process";
 
     public sealed override Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken) =>
-        OnEachAsync(node => HurtAsync(scene, node, cancellationToken));
+        OnEachAsync(async node =>
+        {
+            await PrepareAsync(scene, scene.Node(node), cancellationToken);
+            return await HurtAsync(scene, node, cancellationToken);
+        });
 
     public sealed override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken) =>
         OnEachAsync(node => RepairAsync(scene, node, cancellationToken));
+
+    /// <summary>Waits for what must hold before the node is hurt.</summary>
+    private protected virtual Task PrepareAsync(FaultScene scene, INode node, CancellationToken cancellationToken) => Task.CompletedTask;
 
     protected abstract Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken);
 

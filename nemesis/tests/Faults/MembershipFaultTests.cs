@@ -62,4 +62,20 @@ public class MembershipFaultTests : FaultFixture
 
         Assert.That(Control.Calls, Is.EqualTo(new[] { "remove n2", "add learner n2" }));
     }
+
+    [Test]
+    public async Task A_node_loses_its_disk_only_once_its_epoch_is_registered()
+    {
+        var states = new List<NodeState>();
+        Control.IsRegistered = node =>
+        {
+            states.Add(node.State);
+            return states.Count > 1;
+        };
+
+        await BeginAsync(On("n2", new ReplaceMember()));
+
+        Assert.That(states, Is.EqualTo(new[] { NodeState.Running, NodeState.Running }));
+        Assert.That(Cluster.Nodes[1].State, Is.EqualTo(NodeState.Stopped));
+    }
 }
