@@ -45,19 +45,87 @@ internal sealed class PeakFinder
     {
         fixed (byte* start = text)
         fixed (int* found = positions)
-            return Find(start, text.Length, ref walk, found, positions.Length - Block);
+        {
+            return Avx512Vbmi2.IsSupported && Avx512Vbmi.IsSupported
+                ? FindInRegisters(start, text.Length, ref walk, found, positions.Length - Block)
+                : FindInChunks(start, text.Length, ref walk, found, positions.Length - Block);
+        }
+    }
+
+    /// <summary>For processors that cannot shift bytes across two vectors: each widening is one pass over a chunk.</summary>
+    [SkipLocalsInit]
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private unsafe int FindInChunks(byte* text, int length, ref PeakWalk walk, int* positions, int most)
+    {
+        var count = walk.Step++ == 0 ? Begin(ref walk, length, positions) : 0;
+        var memory = stackalloc byte[PeakChunk.Room];
+        var chunk = new PeakChunk(memory, _window);
+        var (position, end) = (walk.Next, length - _margin);
+        var lowest = Vector256.Create(_lowest);
+        while (count < most && position + Block <= end)
+        {
+            var size = Math.Min(PeakChunk.Size, (end - position) & -Block);
+            var smallest = chunk.Open(new ReadOnlySpan<byte>(text, length)[(position - _window + 1)..], size);
+            for (var last = smallest + size; smallest < last && count < most; smallest += Block, position += Block)
+            {
+                var bits = Peaks(text + position, smallest, lowest)
+                    | (Peaks(text + position + (Block / 2), smallest + (Block / 2), lowest) << (Block / 2));
+                count += Write(bits, position, positions + count);
+            }
+        }
+
+        walk.Next = position;
+        while (position + Block > end && walk.Next < end && count < most)
+            positions[count++] = walk.Next++;
+        return count;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static unsafe ulong Peaks(byte* text, byte* smallest, Vector256<byte> lowest)
+    {
+        var own = Vector256.Load(text);
+        return Vector256.Equals(own, Vector256.Max(own, Vector256.Max(Vector256.Load(smallest), lowest))).ExtractMostSignificantBits();
+    }
+
+    /// <summary>Writes eight positions whether there are as many or not, because their number cannot be predicted.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static unsafe int Write(ulong bits, int position, int* target)
+    {
+        var count = BitOperations.PopCount(bits);
+        do
+        {
+            target[0] = position + TakeLowest(ref bits);
+            target[1] = position + TakeLowest(ref bits);
+            target[2] = position + TakeLowest(ref bits);
+            target[3] = position + TakeLowest(ref bits);
+            target[4] = position + TakeLowest(ref bits);
+            target[5] = position + TakeLowest(ref bits);
+            target[6] = position + TakeLowest(ref bits);
+            target[7] = position + TakeLowest(ref bits);
+            target += 8;
+        }
+        while (bits != 0);
+
+        return count;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int TakeLowest(ref ulong bits)
+    {
+        var lowest = BitOperations.TrailingZeroCount(bits);
+        bits &= bits - 1;
+        return lowest;
     }
 
     [SkipLocalsInit]
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private unsafe int Find(byte* text, int length, ref PeakWalk walk, int* positions, int most)
+    private unsafe int FindInRegisters(byte* text, int length, ref PeakWalk walk, int* positions, int most)
     {
         var count = walk.Step == 0 ? Begin(ref walk, length, positions) : 0;
         var (max1, max2, max3, max4, max5) = (walk.Max1, walk.Max2, walk.Max3, walk.Max4, walk.Max5);
         var (min1, min2, min3, min4, min5) = (walk.Min1, walk.Min2, walk.Min3, walk.Min4, walk.Min5);
         var fourth = Math.Min(ShortestWindow, _window - ShortestWindow);
         var (by1, by2, by3, by4, by5) = (By(1), By(2), By(4), By(fourth), By(_window - ShortestWindow - fourth));
-        var scratch = stackalloc byte[2 * Block];
         var end = length - _margin;
         var lowest = Vector512.Create(_lowest);
         var position = ((walk.Step - Delay) * Block) + _window - 1;
@@ -66,17 +134,17 @@ internal sealed class PeakFinder
             // What is behind the last whole block counts as zeros, which only make more peaks.
             var block = walk.Step++ * Block;
             var bytes = block + Block <= length ? Vector512.Load(text + block) : Vector512<byte>.Zero;
-            var two = Vector512.Max(max1, Behind(max1, bytes, by1, scratch));
-            var four = Vector512.Max(max2, Behind(max2, two, by2, scratch));
-            var eight = Vector512.Max(max3, Behind(max3, four, by3, scratch));
-            var wider = Vector512.Max(max4, Behind(max4, eight, by4, scratch));
-            var largest = Vector512.Max(max5, Behind(max5, wider, by5, scratch));
+            var two = Vector512.Max(max1, Behind(max1, bytes, by1));
+            var four = Vector512.Max(max2, Behind(max2, two, by2));
+            var eight = Vector512.Max(max3, Behind(max3, four, by3));
+            var wider = Vector512.Max(max4, Behind(max4, eight, by4));
+            var largest = Vector512.Max(max5, Behind(max5, wider, by5));
             (max1, max2, max3, max4, max5) = (bytes, two, four, eight, wider);
-            two = Vector512.Min(min1, Behind(min1, largest, by1, scratch));
-            four = Vector512.Min(min2, Behind(min2, two, by2, scratch));
-            eight = Vector512.Min(min3, Behind(min3, four, by3, scratch));
-            wider = Vector512.Min(min4, Behind(min4, eight, by4, scratch));
-            var smallest = Vector512.Min(min5, Behind(min5, wider, by5, scratch));
+            two = Vector512.Min(min1, Behind(min1, largest, by1));
+            four = Vector512.Min(min2, Behind(min2, two, by2));
+            eight = Vector512.Min(min3, Behind(min3, four, by3));
+            wider = Vector512.Min(min4, Behind(min4, eight, by4));
+            var smallest = Vector512.Min(min5, Behind(min5, wider, by5));
             (min1, min2, min3, min4, min5) = (largest, two, four, eight, wider);
             if (position < _window - 1)
                 continue;
@@ -109,14 +177,8 @@ internal sealed class PeakFinder
 
     /// <summary>The bytes that stand in two blocks so much behind those of the first.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static unsafe Vector512<byte> Behind(Vector512<byte> first, Vector512<byte> second, Vector512<byte> by, byte* scratch)
-    {
-        if (Avx512Vbmi.IsSupported)
-            return Avx512Vbmi.PermuteVar64x8x2(first, by, second);
-        first.Store(scratch);
-        second.Store(scratch + Block);
-        return Vector512.Load(scratch + by.ToScalar());
-    }
+    private static Vector512<byte> Behind(Vector512<byte> first, Vector512<byte> second, Vector512<byte> by) =>
+        Avx512Vbmi.PermuteVar64x8x2(first, by, second);
 
     /// <summary>Writes where the peaks are, mostly without a branch: how many there are is what nothing can predict.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -124,13 +186,6 @@ internal sealed class PeakFinder
     {
         var bits = peaks.ExtractMostSignificantBits();
         var count = BitOperations.PopCount(bits);
-        if (!Avx512Vbmi2.IsSupported)
-        {
-            for (var i = 0; i < count; i++, bits &= bits - 1)
-                target[i] = position + BitOperations.TrailingZeroCount(bits);
-            return count;
-        }
-
         const int AtOnce = Block / sizeof(int);
         var places = Avx512Vbmi2.Compress(Vector512<byte>.Zero, peaks, Vector512<byte>.Indices);
         var origin = Vector512.Create(position);

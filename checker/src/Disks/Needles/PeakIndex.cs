@@ -15,7 +15,7 @@ internal sealed class PeakIndex : INeedleSearch
     /// <summary>How many bytes on either side of a peak enter its hash.</summary>
     public const int Side = 3;
 
-    private const int Batch = 256;
+    private const int Batch = 2048;
 
     /// <summary>So many needles with the same peak make it worth looking for another.</summary>
     private const int Crowd = 16;

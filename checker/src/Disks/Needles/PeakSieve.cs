@@ -12,7 +12,7 @@ internal sealed class PeakSieve
 {
     private const int BitsPerEntry = 4;
     private const int WordBits = 32;
-    private const int AtOnce = 4;
+    private const int AtOnce = 64;
 
     private readonly uint[] _words;
     private readonly int _shift;
@@ -49,35 +49,20 @@ internal sealed class PeakSieve
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private unsafe int Sift(byte* text, int* positions, int count)
     {
-        // The innermost loop of a scan, hence four at a time and by pointers: as fast again as with indices, one by one.
+        // The answers are gathered in a register first. A store whose address depended on one would hold up the next
+        // loads on processors that may not speculate past it, and the sieve does not fit into every second-level cache.
         var shift = _shift;
         var kept = positions;
-        var position = (uint*)positions;
-        var end = position + count;
         fixed (uint* words = _words)
         {
-            for (var whole = end - (count % AtOnce); position < whole; position += AtOnce)
+            for (var first = 0; first < count; first += AtOnce)
             {
-                nuint first = position[0], second = position[1], third = position[2], fourth = position[3];
-                var bit1 = Bit(text + first, shift);
-                var bit2 = Bit(text + second, shift);
-                var bit3 = Bit(text + third, shift);
-                var bit4 = Bit(text + fourth, shift);
-                *kept = (int)first;
-                kept += Holds(words, bit1);
-                *kept = (int)second;
-                kept += Holds(words, bit2);
-                *kept = (int)third;
-                kept += Holds(words, bit3);
-                *kept = (int)fourth;
-                kept += Holds(words, bit4);
-            }
-
-            for (; position < end; position++)
-            {
-                var bit = Bit(text + *position, shift);
-                *kept = (int)*position;
-                kept += Holds(words, bit);
+                var group = (uint*)positions + first;
+                var answers = 0UL;
+                for (var position = group + Math.Min(AtOnce, count - first) - 1; position >= group; position--)
+                    answers = (2 * answers) + Holds(words, Bit(text + *position, shift));
+                for (; answers != 0; answers &= answers - 1)
+                    *kept++ = (int)group[BitOperations.TrailingZeroCount(answers)];
             }
         }
 
