@@ -22,10 +22,12 @@ internal sealed class CanaryScan
         Rules = new PlacementRules(run.PhasesReached, run.OutputIsInScope);
         Markers = MarkerSet.Of(run, Rules);
         ImmutableArray<ReadOnlyMemory<byte>> values = [.. Markers.Markers.Select(marker => marker.Value)];
-        _index = new NeedleIndex(NeedleChooser.Choose(values));
-        _parts = new PartSearch(values, value => !Markers.Markers[value].IsControl);
+        var shared = new SharedBytes(Markers.Markers, NeedleChooser.Choose(values), Rules);
+        _index = shared.Index;
+        _parts = new PartSearch(values, value => Markers.Markers[value] is { IsControl: false, IsQuoted: false });
         Rewritten = new RewrittenCaptures(run);
-        Tally = new ScanTally(Markers.Markers, Rules, Rewritten, new LeftBehind(run), VisibleText.Find(_index, Markers.Markers.Length, run));
+        var visible = VisibleText.Find(_index, Markers.Markers.Length, run).Or(shared.Ambiguous);
+        Tally = new ScanTally(Markers.Markers, shared.Ranks, Rules, Rewritten, new LeftBehind(run), visible);
     }
 
     public MarkerSet Markers { get; }

@@ -101,7 +101,7 @@ public sealed class CanaryScanChecker : IChecker
         }
 
         foreach (var sighting in scan.Tally.Unclear.Take(ScanTally.NamedInAFile))
-            yield return Leak(sighting, scan, writers) with { Kind = "canary-visible", Message = $"a value of key {sighting.Marker.Canary!.Key} stands in {Places.Describe(sighting.Origin.Place)} of {sighting.Origin.Image.Node}, but it is also a user's key or a word of the sidecar, which may stand there" };
+            yield return Leak(sighting, scan, writers) with { Kind = "canary-visible", Message = $"a value of key {sighting.Marker.Canary!.Key} stands in {Places.Describe(sighting.Origin.Place)} of {sighting.Origin.Image.Node}, but the same bytes are in a key, a file format or an earlier value, which may stand there" };
         if (scan.Markers.TooPlain > 0)
             yield return new Finding("canary-too-plain", $"{scan.Markers.TooPlain} values, such as zeros or one word again and again, stand on every disk and were not searched for");
         if (scan.Markers.TooShort > 0)

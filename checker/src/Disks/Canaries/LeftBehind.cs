@@ -35,7 +35,11 @@ internal sealed class LeftBehind
         DiskWalk.Entries(image, ignored, (log, entry) =>
         {
             if (watch.IsLeftBehind(log, entry))
-                Add(log.Files.First(file => file.Path == entry.File), entry.Offset, entry.End);
+            {
+                // A repair keeps the segment as it was, with the same offsets, under another name.
+                foreach (var file in image.Files.Where(file => file.Path == entry.File || file.Path == entry.File + ".broken"))
+                    Add(file, entry.Offset, entry.End);
+            }
         });
     }
 

@@ -10,7 +10,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 /// What a scan has seen so far: which canaries stand in which place of which image, and what stands where it must not.
 /// Shared by the workers. Its size depends on the markers and the images, not on the disks.
 /// </summary>
-internal sealed class ScanTally(IReadOnlyList<Marker> markers, PlacementRules rules, RewrittenCaptures rewritten, LeftBehind leftBehind, BitArray visible)
+internal sealed class ScanTally(
+    IReadOnlyList<Marker> markers, int[] ranks, PlacementRules rules, RewrittenCaptures rewritten, LeftBehind leftBehind, BitArray visible)
 {
     /// <summary>Of the values that stand in one file where they must not, so many are named; the rest are counted.</summary>
     public const int NamedInAFile = 20;
@@ -22,7 +23,6 @@ internal sealed class ScanTally(IReadOnlyList<Marker> markers, PlacementRules ru
     private readonly Dictionary<(string Node, string Label, Place Place), BitArray> _seen = [];
     private readonly Dictionary<DiskFile, FileLeaks> _leaks = new(ReferenceEqualityComparer.Instance);
     private readonly SortedDictionary<int, Sighting> _unclear = [];
-    private readonly int[] _ranks = [.. markers.Select(marker => Rank(marker, rules))];
     private long _bytes;
 
     public long Bytes => Interlocked.Read(ref _bytes);
@@ -44,7 +44,7 @@ internal sealed class ScanTally(IReadOnlyList<Marker> markers, PlacementRules ru
         lock (_lock)
         {
             Seen(origin)[match.Needle] = true;
-            var rank = _ranks[match.Needle];
+            var rank = ranks[match.Needle];
             if (rank < 0 || (IsAllowed(rank, origin) && !rewritten.Contains(origin.Image)))
                 return;
             if (visible[match.Needle] && markers[match.Needle].Canary is not null)
@@ -60,7 +60,7 @@ internal sealed class ScanTally(IReadOnlyList<Marker> markers, PlacementRules ru
     /// <summary>Records a part of a marker; it counts only where the marker must not stand.</summary>
     public void Add(Origin origin, PartMatch part, Layer? layer)
     {
-        var rank = _ranks[part.Value];
+        var rank = ranks[part.Value];
         if (rank < 0 || (IsAllowed(rank, origin) && !rewritten.Contains(origin.Image)) || (visible[part.Value] && markers[part.Value].Canary is not null))
             return;
         lock (_lock)
@@ -85,9 +85,6 @@ internal sealed class ScanTally(IReadOnlyList<Marker> markers, PlacementRules ru
 
     private bool IsAllowed(int rank, Origin origin) =>
         rules.Allows(rank, origin.Place) || (rank < int.MaxValue && leftBehind.Contains(origin.File, origin.Offset));
-
-    private static int Rank(Marker marker, PlacementRules rules) =>
-        marker.Canary is { } canary ? rules.Rank(canary.Phase) : marker.IsControl ? -1 : int.MaxValue;
 
     private static bool IsOf((string Node, string Label, Place Place) seen, DiskImage image) => seen.Node == image.Node && seen.Label == image.Label;
 

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 using System.Text.Unicode;
 using Elastickv.Jepsen.Checker.Disks.Needles;
@@ -6,22 +7,61 @@ using Elastickv.Jepsen.Checker.Evidence;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// What other programs make of a value that is text in UTF-8 with more than ASCII in it: the same characters in Latin-1, or as a machine with wide characters keeps them. ASCII needs none of that:
-/// it stands between zeros there, and those are left out by the search.
+/// The forms of a text value that no decoder undoes, and that are searched for as markers of their own. Text beyond
+/// ASCII may be stored in Latin-1 or UTF-16, or quoted outside a run that the decoders see. A form may write nothing but
+/// its spaces differently.
 /// </summary>
 internal static class Spellings
 {
     private const int LastLatin = 0xFF;
 
-    /// <summary>The value once more for each of them; none for other values.</summary>
+    private static readonly SearchValues<byte> PlainInForms =
+        SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.~* "u8);
+
+    private static readonly (string Name, Func<string, string> Quote)[] Quotings =
+    [
+        ("CSV quoting", text => text.Replace("\"", "\"\"", StringComparison.Ordinal)),
+        ("SQL quoting", text => text.Replace("'", "''", StringComparison.Ordinal)),
+        ("backslash escapes", text => text.Replace("\\", "\\\\", StringComparison.Ordinal)
+            .Replace("\"", "\\\"", StringComparison.Ordinal)
+            .Replace("\n", "\\n", StringComparison.Ordinal)),
+    ];
+
+    /// <summary>The value once more for each form; none for most values.</summary>
     public static IEnumerable<Marker> Of(Canary canary)
     {
-        if (Ascii.IsValid(canary.Value.Span) || !Utf8.IsValid(canary.Value.Span))
+        var value = canary.Value.Span;
+        if (Ascii.IsValid(value))
+        {
+            return value.Contains((byte)' ') && !value.ContainsAnyExcept(PlainInForms)
+                ? Telling(Quoted(canary, "percent encoding", Encoding.ASCII.GetString(value).Replace(' ', '+')))
+                : [];
+        }
+
+        if (!Utf8.IsValid(value))
             return [];
-        var text = Encoding.UTF8.GetString(canary.Value.Span);
-        var encodings = text.All(character => character <= LastLatin) ? new[] { Encoding.Latin1 } : [Encoding.Unicode, Encoding.BigEndianUnicode];
-        return encodings
-            .Select(encoding => new Marker(encoding.GetBytes(text), canary, Secret: null) { Spelling = encoding.Equals(Encoding.Latin1) ? "Latin-1" : "UTF-16" })
-            .Where(marker => marker.Value.Length >= NeedleIndex.MinimumNeedle && TellingValue.Is(marker.Value.Span));
+        var text = Encoding.UTF8.GetString(value);
+        if (text.All(character => character <= LastLatin))
+            return Telling([Spelled(canary, "Latin-1", Encoding.Latin1.GetBytes(text))]);
+        return Telling(
+        [
+            Spelled(canary, "UTF-16", Encoding.Unicode.GetBytes(text)),
+            Spelled(canary, "UTF-16", Encoding.BigEndianUnicode.GetBytes(text)),
+            .. Quotings.SelectMany(quoting => Quoted(canary, quoting.Name, quoting.Quote(text))),
+        ]);
     }
+
+    /// <summary>None if the value's own needle would match it as well.</summary>
+    private static Marker[] Quoted(Canary canary, string name, string text)
+    {
+        var bytes = Encoding.UTF8.GetBytes(text);
+        var needle = canary.Value.Span[..Math.Min(canary.Value.Length, NeedleIndex.MaximumNeedle)];
+        return bytes.AsSpan().IndexOf(needle) >= 0 ? [] : [Spelled(canary, name, bytes) with { IsQuoted = true }];
+    }
+
+    private static Marker Spelled(Canary canary, string name, byte[] bytes) =>
+        new(bytes, canary, Secret: null) { Spelling = name };
+
+    private static IEnumerable<Marker> Telling(Marker[] markers) =>
+        markers.Where(marker => marker.Value.Length >= NeedleIndex.MinimumNeedle && TellingValue.Is(marker.Value.Span));
 }

@@ -12,6 +12,9 @@ internal static class TellingValue
     /// <summary>Of longer values the beginning decides.</summary>
     private const int Looked = 64;
 
+    /// <summary>n log n for every count, because there may be millions of values.</summary>
+    private static readonly double[] Weights = [0, .. Enumerable.Range(1, Looked).Select(count => count * Math.Log2(count))];
+
     public static bool Is(ReadOnlySpan<byte> value)
     {
         value = value[..Math.Min(value.Length, Looked)];
@@ -29,9 +32,13 @@ internal static class TellingValue
         foreach (var value in bytes)
             counts[value]++;
         var entropy = 0.0;
-        foreach (var count in counts)
-            entropy -= count == 0 ? 0 : (double)count / bytes.Length * Math.Log2((double)count / bytes.Length);
-        return entropy;
+        foreach (var value in bytes)
+        {
+            entropy += Weights[counts[value]];
+            counts[value] = 0;
+        }
+
+        return bytes.IsEmpty ? 0 : (Weights[bytes.Length] - entropy) / bytes.Length;
     }
 
     private static int Triples(ReadOnlySpan<byte> value)

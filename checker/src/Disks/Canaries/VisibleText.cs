@@ -6,9 +6,23 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
-/// <summary>What may stand on a disk in the clear whatever its phase (spec §2.8): users' keys, and the words of a sidecar. A value that is the same as one of them proves nothing where it is found.</summary>
+/// <summary>What may stand on a disk in the clear whatever its phase (spec §2.8): users' keys, node names, and the words of a sidecar or a store's files. A value that is the same as one of them proves nothing where it is found.</summary>
 internal static class VisibleText
 {
+    /// <summary>The names that Pebble and SQLite write into their own files.</summary>
+    private static readonly string[] StoreWords =
+    [
+        "SQLite format 3\0", "leveldb.BytewiseComparator", "pebble.concatenate", "rocksdb.BuiltinBloomFilter",
+        "fullfilter.rocksdb.BuiltinBloomFilter", "pebble.value_index",
+        "pebble.num.value-blocks", "pebble.raw.point-tombstone.key.size", "pebble.num.deletions.sized",
+        "pebble.colblk.schema", "rocksdb.block.based.table.index.type", "rocksdb.block.based.table.prefix.filtering",
+        "rocksdb.block.based.table.whole.key.filtering", "rocksdb.comparator", "rocksdb.compression_options",
+        "rocksdb.data.size", "rocksdb.deleted.keys", "rocksdb.external_sst_file.version", "rocksdb.filter.policy",
+        "rocksdb.filter.size", "rocksdb.index.size", "rocksdb.merge.operands", "rocksdb.merge.operator",
+        "rocksdb.num.data.blocks", "rocksdb.num.entries", "rocksdb.num.range-deletions", "rocksdb.properties",
+        "rocksdb.property.collectors", "rocksdb.range_del", "rocksdb.raw.key.size", "rocksdb.raw.value.size",
+    ];
+
     /// <summary>Which needles stand in such text.</summary>
     public static BitArray Find(NeedleIndex index, int needles, RunRecord run)
     {
@@ -25,11 +39,11 @@ internal static class VisibleText
         return visible;
     }
 
-    /// <summary>Shorter keys cannot hold a needle.</summary>
+    /// <summary>A key is also visible with the prefix under which the store keeps a string.</summary>
     private static IEnumerable<byte[]> Texts(RunRecord run)
     {
-        foreach (var key in run.Canaries.Select(canary => canary.Key).Where(key => key.Length * 3 >= NeedleIndex.MinimumNeedle).Distinct(StringComparer.Ordinal))
-            yield return Encoding.UTF8.GetBytes(key);
-        yield return Encoding.UTF8.GetBytes(string.Join(' ', SidecarReader.Words));
+        foreach (var key in run.Canaries.Select(canary => canary.Key).Distinct(StringComparer.Ordinal))
+            yield return Encoding.UTF8.GetBytes($"!redis|str|{key}");
+        yield return Encoding.UTF8.GetBytes(string.Join(' ', [.. SidecarReader.Words, .. StoreWords, .. run.Nodes]));
     }
 }

@@ -85,7 +85,7 @@ public sealed class CanaryScanTests
     [TestCase("北京市朝阳区")]
     public void A_value_that_is_also_a_key_is_a_doubt(string text) => Assert.That(
         Scans.Of(Encoding.UTF8.GetBytes(text), Scans.Written(Encoding.UTF8.GetBytes(text), text)).Single().Message,
-        Is.EqualTo($"a value of key {text} stands in another file of n1, but it is also a user's key or a word of the sidecar, which may stand there"));
+        Is.EqualTo($"a value of key {text} stands in another file of n1, but the same bytes are in a key, a file format or an earlier value, which may stand there"));
 
     [Test]
     public void The_KEK_is_not_excused_by_a_key_that_spells_it([Values(24, 32)] int length)

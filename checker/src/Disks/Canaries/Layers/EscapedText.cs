@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>Undoes the backslash escapes of JSON, Go and C: <c>\u00e9</c>, <c>\xe9</c>, <c>\351</c>, <c>\n</c>, <c>\"</c>. What <c>\u</c> names becomes UTF-8.</summary>
+/// <summary>Undoes the backslash escapes of JSON, Go, C, Rust, SQL dumps and shells: <c>\u00e9</c>, <c>\xe9</c>, <c>\351</c>, <c>\n</c>, <c>\"</c>. What <c>\u</c> names becomes UTF-8.</summary>
 internal static class EscapedText
 {
     private const int LongestRune = 4;
@@ -54,15 +54,19 @@ internal static class EscapedText
         return escape[1] switch
         {
             (byte)'x' => TryByte(escape, 2, 2, 16, target, out taken),
+            (byte)'u' when escape[2..].StartsWith("{"u8) => TryBraced(escape, target, out taken, out written),
             (byte)'u' => TryRune(escape, 4, target, out taken, out written),
             (byte)'U' => TryRune(escape, 8, target, out taken, out written),
+            (byte)'0' when Number(escape, 1, 3, 8) < 0 => TryByte(escape, 1, 1, 8, target, out taken),
             _ => TryByte(escape, 1, 3, 8, target, out taken),
         };
     }
 
     private static byte? Simple(byte letter) => letter switch
     {
-        (byte)'"' or (byte)'\\' or (byte)'/' or (byte)'\'' => letter,
+        < 0x7F when !char.IsAsciiLetterOrDigit((char)letter) => letter,
+        (byte)'e' or (byte)'E' => 0x1B,
+        (byte)'Z' => 0x1A,
         (byte)'b' => 8,
         (byte)'t' => 9,
         (byte)'n' => 10,
@@ -89,12 +93,33 @@ internal static class EscapedText
         written = 0;
         var value = Number(escape, 2, digits, 16);
 
-        // A surrogate pair is two escapes; no canary needs it, so its halves are skipped over.
         if (value < 0)
             return false;
+        if (value is >= 0xD800 and < 0xDC00 && escape[taken..].StartsWith(@"\u"u8)
+            && Number(escape, taken + 2, 4, 16) is >= 0xDC00 and < 0xE000 and var low)
+        {
+            (value, taken) = (char.ConvertToUtf32((char)value, (char)low), taken + 6);
+        }
+        else if (value is >= 0xDC80 and <= 0xDCFF)
+        {
+            // Python writes a byte that is not UTF-8 as a lone surrogate.
+            (target[0], written) = ((byte)value, 1);
+        }
+
         if (Rune.TryCreate(value, out var rune))
             written = rune.EncodeToUtf8(target);
         return true;
+    }
+
+    /// <summary>Rust's and JavaScript's <c>\u{1f600}</c>.</summary>
+    private static bool TryBraced(ReadOnlySpan<byte> escape, Span<byte> target, out int taken, out int written)
+    {
+        const int Start = 3, Longest = 10;
+        taken = escape[..Math.Min(escape.Length, Longest)].IndexOf((byte)'}') + 1;
+        written = taken > Start + 1 && Rune.TryCreate(Number(escape, Start, taken - Start - 1, 16), out var rune)
+            ? rune.EncodeToUtf8(target)
+            : 0;
+        return written > 0;
     }
 
     private static int Number(ReadOnlySpan<byte> escape, int start, int digits, int radix)

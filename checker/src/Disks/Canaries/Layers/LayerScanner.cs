@@ -13,6 +13,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     private readonly List<Match>[] _matches = [.. Enumerable.Range(0, Layer.MaximumDepth + 1).Select(_ => new List<Match>())];
     private readonly List<(int Offset, Packing Packing)>[] _streams = [.. Enumerable.Range(0, Layer.MaximumDepth + 1).Select(_ => new List<(int Offset, Packing Packing)>())];
     private readonly UnpackedText?[] _texts = new UnpackedText?[Layer.MaximumDepth + 1];
+    private readonly CutStreams[] _cut = [.. Enumerable.Range(0, Layer.MaximumDepth + 1).Select(_ => new CutStreams())];
     private readonly List<PartMatch> _found = [];
     private readonly int _shortestRun = Math.Min(index.ShortestRun, parts.ShortestRun);
     private Origin _origin;
@@ -28,6 +29,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     {
         _origin = origin;
         (_depth, _encodings) = (0, 0);
+        text = WithoutRepetition(text, seen);
         _matches[0].Clear();
         index.SearchOutsideRuns(text, _matches[0]);
         AddPlain(0);
@@ -43,6 +45,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         _origin = origin;
         (_depth, _encodings) = (0, 0);
         _runOffset = 0;
+        _cut[0].Reset();
         Take(view, 0, encoding);
     }
 
@@ -63,7 +66,9 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         Words.Decode(run, index.ShortestRun, this);
         PercentText.Decode(run, this);
         EscapedText.Decode(run, this);
+        QuotedText.Decode(run, this);
         NumberText.Decode(run, this);
+        PrefixedDumps.Decode(run, this);
         SignText.Decode(run, this);
         OldText.Decode(run, this);
         _runOffset = outer;
@@ -154,8 +159,14 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
             return;
         }
 
+        var isPiece = _depth == 0 || _texts[_depth] is not null;
+        if (isPiece)
+            _cut[_depth].Reset();
+
         // Short runs are searched for parts only where they stand in the file itself.
         EncodedRuns.Find(text, new EncodedRuns.Wanted(_depth == 0 && _origin.File.Length <= PartSearch.LongestFile ? _shortestRun : index.ShortestRun, seen), this);
+        if (isPiece)
+            FollowCutStreams(text.Length);
         if (seen == 0 && (_depth == 0 ? IsFileAt(0) : _texts[_depth] is not null))
             streams.AddRange(BareStreams.Of(text, _depth == 0 ? _origin.File.Name : "").Select(packing => (0, packing)));
         foreach (var (offset, packing) in streams)
@@ -168,16 +179,57 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         }
     }
 
+    private static ReadOnlySpan<byte> WithoutRepetition(ReadOnlySpan<byte> piece, int seen) =>
+        Repetition.Shorten(piece, SegmentScanner.Overlap, seen + SegmentScanner.Overlap);
+
+    /// <summary>Decodes ever longer pieces from the start of this one, until every stream in its encoded text has ended.</summary>
+    private void FollowCutStreams(int length)
+    {
+        if (_depth == 0 && (_origin.Place == Place.FileName || _origin.Offset + length >= _origin.File.Length))
+            return;
+        for (var growth = 2; _cut[_depth].Retry(); growth = 4)
+        {
+            using var source = _depth == 0 ? UnpackBudget.OpenAt(_origin.File, _origin.Offset) : _texts[_depth]!.OpenAt(0);
+            if (source is null || length >= CutStreams.LongestPiece)
+            {
+                budget.Leave(_origin, $"is encoded as text and could not be followed beyond {length} bytes");
+                return;
+            }
+
+            var longer = new byte[Math.Min(CutStreams.LongestPiece, length * growth)];
+            var read = source.ReadAtLeast(longer, longer.Length, throwOnEndOfStream: false);
+            if (read > length)
+                EncodedRuns.Find(longer.AsSpan(0, read), new EncodedRuns.Wanted(index.ShortestRun, Seen: 0), this);
+            if (read < longer.Length)
+                return;
+            length = read;
+        }
+    }
+
+    /// <summary>The cut streams of the nearest piece of a file or stream that the current view was decoded from.</summary>
+    private CutStreams CutOfPiece()
+    {
+        var depth = _depth;
+        while (depth > 0 && _texts[depth] is null)
+            depth--;
+        return _cut[depth];
+    }
+
     /// <summary>Whether an offset in the text of a file is where the file begins; a name is none.</summary>
     private bool IsFileAt(int offset) => _origin.Offset + offset == 0 && _origin.Place != Place.FileName;
 
     private void Unpack(ReadOnlySpan<byte> text, int offset, Packing packing)
     {
         var packed = _depth == 0 ? UnpackBudget.OpenAt(_origin.File, _origin.Offset + offset) : _texts[_depth]?.OpenAt(offset);
-        packed ??= new MemoryStream(text[offset..].ToArray(), writable: false);
+        var cut = packed is null && _depth > 0 ? CutOfPiece() : null;
+        if (cut?.Wants(text[offset..]) == false)
+            return;
+        packed ??= new ViewStream(text[offset..].ToArray());
         using var plain = new UnpackedText(new CountedStream(new BufferedStream(packed, 1 << 14)), packing, _origin with { Offset = _origin.Offset + _runOffset }, budget);
         while (plain.Next())
-            Take(plain.Piece, 0, packing.Name, plain.IsProven || IsText(plain.Piece), plain);
+            Take(WithoutRepetition(plain.Piece, plain.Seen), 0, packing.Name, plain.IsProven || IsText(plain.Piece), plain);
+        if (packed is ViewStream { IsExhausted: true })
+            cut?.Add(text[offset..]);
         if (plain.IsBroken && packing.IsMarked && _depth == 0 && IsFileAt(offset))
             budget.Leave(_origin, $"is {packing.Name} that breaks off or is damaged");
     }

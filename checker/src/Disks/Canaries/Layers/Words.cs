@@ -13,6 +13,11 @@ internal static class Words
     private const int ShortestHex = 2 * NeedleIndex.MinimumNeedle;
     private const int Probe = 8;
 
+    private const int LongestPattern = 16;
+
+    /// <summary>Of a word that only repeats a pattern, this many letters are decoded: the longest needle in hexadecimal.</summary>
+    private const int RepeatedLetters = 2 * NeedleIndex.MaximumNeedle;
+
     /// <summary>Lines of encoded text that are no shorter than this are joined: 64 and 76 are customary.</summary>
     private const int ShortestFullLine = 60;
 
@@ -56,6 +61,7 @@ internal static class Words
                 length += line;
             }
 
+            length = Repetition.Shorten(room.AsSpan(0, length), LongestPattern, RepeatedLetters).Length;
             DecodeHex(room.AsSpan(0, length), start, sink);
             DecodeBase32(room.AsSpan(0, length), start, Alphabets.Base32Capitals, sink);
             DecodeBase32(room.AsSpan(0, length), start, Alphabets.Base32, sink);

@@ -1,0 +1,61 @@
+using Elastickv.Jepsen.Checker.Disks.Needles;
+
+namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
+
+/// <summary>
+/// Finds dumps whose offsets do not begin their lines: in a quoted message the first line follows other text, and a
+/// logger or an indented block puts something before every line.
+/// </summary>
+internal static class PrefixedDumps
+{
+    /// <summary>An offset and the first digit after it fit into this many bytes.</summary>
+    private const int Head = 20;
+
+    /// <summary>No line of a dump is longer, nor is its prefix.</summary>
+    private const int LongestLine = 512;
+
+    /// <summary>How the offsets of the first megabyte begin.</summary>
+    private static ReadOnlySpan<byte> Zeros => "000"u8;
+
+    public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)
+    {
+        List<NumberToken>? tokens = null;
+        for (var position = 0; FindOffset(run, position, run.Length) is >= 0 and var offset;)
+        {
+            (tokens ??= []).Clear();
+            var hasPrefix = false;
+            for (var line = 1; offset >= 0; line++)
+            {
+                hasPrefix |= offset > 0 && run[offset - 1] != '\n';
+                position = LineEnd(run, offset);
+                NumberToken.Read(run, offset, position, line, tokens);
+                offset = position < run.Length ? FindOffset(run, position + 1, LineEnd(run, position + 1)) : -1;
+            }
+
+            // NumberText decodes the others.
+            if (hasPrefix)
+                NumberForms.Decode(run, tokens, sink);
+        }
+    }
+
+    /// <summary>The end of the line, or a place far enough into a long one.</summary>
+    private static int LineEnd(ReadOnlySpan<byte> run, int from)
+    {
+        var line = run[from..Math.Min(run.Length, from + LongestLine)];
+        return from + (line.IndexOf((byte)'\n') is >= 0 and var length ? length : line.Length);
+    }
+
+    private static int FindOffset(ReadOnlySpan<byte> run, int from, int end)
+    {
+        while (run[from..end].IndexOf(Zeros) is >= 0 and var found)
+        {
+            from += found;
+            var startsWord = from == 0 || !char.IsAsciiLetterOrDigit((char)run[from - 1]);
+            if (startsWord && NumberToken.IsDump(run[from..Math.Min(run.Length, from + Head)]))
+                return from;
+            from += run[from..end].IndexOfAnyExcept(Alphabets.Hex) is >= 0 and var digits ? digits : end - from;
+        }
+
+        return -1;
+    }
+}

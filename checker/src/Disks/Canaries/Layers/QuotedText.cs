@@ -1,0 +1,110 @@
+using System.Buffers;
+using System.Net;
+using System.Text;
+
+namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
+
+/// <summary>
+/// Undoes quoting that replaces a few characters: the doubled quotes of CSV, SQL and YAML, a shell's quote inside
+/// quotes, and the entities of XML and HTML. Only the text around such a place is decoded, because most of a log has none.
+/// </summary>
+internal static class QuotedText
+{
+    /// <summary>How far the text of a needle can reach from a quoted character, also in an inner encoding.</summary>
+    private const int Reach = SegmentScanner.Overlap / 4;
+
+    private const int LongestEntity = 10;
+
+    private static readonly SearchValues<byte> BeforeField = SearchValues.Create(":=,;([ \t\n"u8);
+    private static readonly SearchValues<byte> AfterField = SearchValues.Create(",;)]} \t\r\n"u8);
+
+    private static readonly Quoting[] Quotings =
+    [
+        new("CSV quoting", "\"\""u8.ToArray(), "\""u8.ToArray()),
+        new("SQL quoting", "''"u8.ToArray(), "'"u8.ToArray()),
+        new("shell quoting", @"'\''"u8.ToArray(), "'"u8.ToArray()),
+        new("shell quoting", "'\"'\"'"u8.ToArray(), "'"u8.ToArray()),
+        new("XML entities", "&"u8.ToArray(), Plain: null),
+    ];
+
+    public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)
+    {
+        foreach (var quoting in Quotings)
+        {
+            for (var next = Find(run, 0, quoting); next >= 0;)
+            {
+                var (first, last) = (next, next);
+                while ((next = Find(run, last + quoting.Mark.Length, quoting)) >= 0 && next - last <= 2 * Reach)
+                    last = next;
+                var start = Math.Max(0, first - Reach);
+                Decode(run[start..Math.Min(run.Length, last + Reach)], start, quoting, sink);
+            }
+        }
+    }
+
+    /// <summary>The next place where a character is quoted, or -1.</summary>
+    private static int Find(ReadOnlySpan<byte> run, int from, Quoting quoting)
+    {
+        for (; run[from..].IndexOf(quoting.Mark) is >= 0 and var found; from += quoting.Mark.Length)
+        {
+            from += found;
+            if (quoting.Plain is null ? NeedsDecoding(run[from..]) : !IsEmptyField(run, from, quoting.Mark.Length))
+                return from;
+        }
+
+        return -1;
+    }
+
+    /// <summary>Two quotes between separators are an empty string, of which JSON and logfmt are full.</summary>
+    private static bool IsEmptyField(ReadOnlySpan<byte> run, int at, int length) =>
+        length == 2 && at > 0 && at + length < run.Length
+        && BeforeField.Contains(run[at - 1]) && AfterField.Contains(run[at + length]);
+
+    /// <summary><see cref="SignText"/> decodes the numbered characters that fit into one byte.</summary>
+    private static bool NeedsDecoding(ReadOnlySpan<byte> text) =>
+        Entity(text, out _) is { } character && (text[1] != '#' || character[0] > byte.MaxValue);
+
+    private static void Decode(ReadOnlySpan<byte> text, int offset, Quoting quoting, IViewSink sink)
+    {
+        var view = ArrayPool<byte>.Shared.Rent(text.Length);
+        var length = 0;
+        while (text.IndexOf(quoting.Mark) is >= 0 and var at)
+        {
+            text[..at].CopyTo(view.AsSpan(length));
+            length += at;
+            text = text[at..];
+            length += Unquote(text, quoting, view.AsSpan(length), out var taken);
+            text = text[taken..];
+        }
+
+        text.CopyTo(view.AsSpan(length));
+        sink.Take(view.AsSpan(0, length + text.Length), offset, quoting.Name);
+        ArrayPool<byte>.Shared.Return(view);
+    }
+
+    /// <summary>Writes what the start of a text stands for, and returns its length.</summary>
+    private static int Unquote(ReadOnlySpan<byte> text, Quoting quoting, Span<byte> target, out int taken)
+    {
+        if (quoting.Plain is null && Entity(text, out taken) is { } character)
+            return Encoding.UTF8.GetBytes(character, target);
+        var plain = quoting.Plain ?? quoting.Mark;
+        plain.CopyTo(target);
+        taken = quoting.Mark.Length;
+        return plain.Length;
+    }
+
+    /// <summary>The character of the entity at the start of a text, or null.</summary>
+    private static string? Entity(ReadOnlySpan<byte> text, out int length)
+    {
+        length = text[..Math.Min(text.Length, LongestEntity)].IndexOf((byte)';') + 1;
+        if (length < "&lt;".Length || text[1..length].Contains((byte)'&'))
+            return null;
+        var character = WebUtility.HtmlDecode(Encoding.Latin1.GetString(text[..length]));
+        return character.Length < length ? character : null;
+    }
+
+    /// <param name="Name">In an operator's words.</param>
+    /// <param name="Mark">How the character is written.</param>
+    /// <param name="Plain">The character; null where the mark only begins an entity.</param>
+    private sealed record Quoting(string Name, byte[] Mark, byte[]? Plain);
+}
