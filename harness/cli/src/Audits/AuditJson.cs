@@ -6,11 +6,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Cli.Audits;
 
 /// <summary>
-/// The report for machines: <c>verdict violations doubts notAsked disks keys storageCutover raftCutover phases values checkers</c>. A violation or doubt has
+/// The report for machines: <c>version verdict violations doubts notAsked notTested disks keys storageCutover raftCutover phases values checkers</c>. A violation or doubt has
 /// <c>kind meaning findings</c>, a finding <c>message</c> and where they apply <c>node capture file offset key operations</c>.
 /// </summary>
 internal static class AuditJson
 {
+    /// <summary>The format version. It changes when a field changes its meaning; added fields leave it as it is.</summary>
+    private const int Version = 1;
+
     private static readonly JsonWriterOptions Indented = new() { Indented = true, Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public static void Write(AuditReport report, TextWriter output)
@@ -19,10 +22,12 @@ internal static class AuditJson
         using (var json = new Utf8JsonWriter(bytes, Indented))
         {
             json.WriteStartObject();
+            json.WriteNumber("version", Version);
             json.WriteString("verdict", VerdictName.Of(report.Verdict.Verdict));
             WriteGroups(json, "violations", report.Violations);
             WriteGroups(json, "doubts", report.Doubts);
             WriteList(json, "notAsked", report.NotAsked, json.WriteStringValue);
+            WriteList(json, "notTested", report.Verdict.NotTested, untested => WriteUntested(json, untested));
             WriteList(json, "disks", report.Captures, entry => WriteDisk(json, entry.Capture, entry.Image));
             WriteList(json, "keys", report.Facts.Keys, key => WriteKey(json, report, key));
             json.WriteNumber("storageCutover", report.Facts.StorageCutover);
@@ -62,6 +67,15 @@ internal static class AuditJson
             json.WriteString("key", key);
         if (!finding.Operations.IsDefaultOrEmpty)
             WriteList(json, "operations", finding.Operations, json.WriteNumberValue);
+        json.WriteEndObject();
+    }
+
+    private static void WriteUntested(Utf8JsonWriter json, Untested untested)
+    {
+        json.WriteStartObject();
+        json.WriteString("reason", JsonNamingPolicy.KebabCaseLower.ConvertName(untested.Reason.ToString()));
+        json.WriteString("name", untested.Name);
+        json.WriteString("why", untested.Why);
         json.WriteEndObject();
     }
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Elastickv.Jepsen.Cli.Checks;
 using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Audits;
@@ -53,7 +54,10 @@ internal sealed class AuditOptions
 
     private readonly Option<bool> _json = new("--json") { Description = "Print the report as JSON." };
 
-    public IEnumerable<Option> All => [_disks, _kek, _canaries, _timeline, _processes, _sidecars, _logs, _json];
+    private readonly LimitOptions _limits = new(defaultSeconds: null, defaultMegabytes: null);
+
+    public IEnumerable<Option> All =>
+        [_disks, _kek, _canaries, _timeline, _processes, _sidecars, _logs, _limits.Timeout, _limits.Memory, _json];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     public AuditRequest Read(ParseResult parsed) => new()
@@ -66,5 +70,7 @@ internal sealed class AuditOptions
         Canaries = parsed.GetValue(_canaries),
         Timeline = parsed.GetValue(_timeline),
         Json = parsed.GetValue(_json),
+        Timeout = _limits.ReadTimeout(parsed),
+        MemoryBytes = _limits.ReadMemory(parsed),
     };
 }

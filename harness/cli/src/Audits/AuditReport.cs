@@ -29,6 +29,8 @@ internal sealed record AuditReport(
     {
         get
         {
+            if (Captures.IsEmpty)
+                yield break;
             if (Request.Canaries is null)
                 yield return "Whether values stand in the clear: the disks were searched for keys only. Give the values that were written with --canaries.";
             if (Request.Canaries is not null && Run.Canaries.All(canary => canary.Operation is null))

@@ -24,4 +24,10 @@ internal sealed record AuditRequest
     public string? Timeline { get; init; }
 
     public bool Json { get; init; }
+
+    /// <summary>The time for reading and checking together; null for no limit.</summary>
+    public TimeSpan? Timeout { get; init; }
+
+    /// <summary>The memory that the process may take; null for no limit.</summary>
+    public long? MemoryBytes { get; init; }
 }

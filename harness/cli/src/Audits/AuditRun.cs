@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Audits;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories;
-using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Checks;
 using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Audits;
@@ -11,14 +11,50 @@ namespace Elastickv.Jepsen.Cli.Audits;
 /// <summary>One audit from its request to its exit code.</summary>
 internal static class AuditRun
 {
+    /// <summary>How long cancelled work may take to end and remove what it unpacked, before it is abandoned.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
+
+    /// <summary>When a limit is hit the result is unknown, unless a checker that had finished found a violation.</summary>
     /// <exception cref="BadInputException">Something given cannot be used.</exception>
     /// <exception cref="MalformedInputException">The timeline cannot be read.</exception>
-    public static int Run(AuditRequest request, TextWriter output, CancellationToken cancellationToken)
+    public static async Task<int> RunAsync(AuditRequest request, TextWriter output, CancellationToken stop)
+    {
+        var progress = new AuditProgress(request);
+        using (request.MemoryBytes is { } bytes ? new MemoryCeiling(bytes) : null)
+            await AuditWithinLimitsAsync(request, progress, stop);
+        var report = progress.Report();
+        Print(report, request.Json, output);
+        return ExitCode.Of(report.Verdict.Verdict);
+    }
+
+    private static async Task AuditWithinLimitsAsync(AuditRequest request, AuditProgress progress, CancellationToken stop)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        var token = limit.Token;
+        var work = Task.Run(() => Audit(request, progress, token), CancellationToken.None);
+        await Task.WhenAny(work, Task.Delay(request.Timeout ?? Timeout.InfiniteTimeSpan, token));
+        await limit.CancelAsync();
+        try
+        {
+            await work.WaitAsync(Grace, CancellationToken.None);
+        }
+        catch (Exception e) when (e is OperationCanceledException or TimeoutException)
+        {
+            stop.ThrowIfCancellationRequested();
+            progress.RunOutOfTime();
+        }
+        catch (Exception e) when (AuditProgress.IsOutOfMemory(e))
+        {
+            progress.RunOutOfMemory();
+        }
+    }
+
+    private static void Audit(AuditRequest request, AuditProgress progress, CancellationToken cancellationToken)
     {
         var kek = KekFile.Read(request.Kek);
         var (phases, timeline) = request.Timeline is { } file ? PhaseTimeline.Read(file) : ([], []);
         var canaries = request.Canaries is { } list ? ReadCanaries(list) : [];
-        using var captures = Captures.Read(request);
+        using var captures = Captures.Read(request, cancellationToken);
         captures.MustNotHold(request.Kek);
         var run = new RunRecord
         {
@@ -36,9 +72,9 @@ internal static class AuditRun
             throw new BadInputException($"--kek {request.Kek} opens none of the {facts.WrappedKeys} keys in the sidecars: give the KEK of this cluster.");
         if (phases.IsEmpty)
             run = run with { PhasesReached = facts.Phases };
-        var verdict = RunVerdict.Judge(run, DiskAudit.Checkers, cancellationToken);
-        Print(new AuditReport(request, captures.All, run, facts, verdict), request.Json, output);
-        return ExitCode.Of(verdict.Verdict);
+        progress.Begin(captures.All, run, facts);
+        foreach (var checker in DiskAudit.Checkers)
+            progress.Ask(checker, run, cancellationToken);
     }
 
     private static ImmutableArray<Canary> ReadCanaries(string path)

@@ -17,6 +17,9 @@ internal static class AuditText
         Section(output, "Violations, worst first", report.Violations.SelectMany(Group));
         Section(output, "Could not be judged", report.Doubts.SelectMany(Group));
         Section(output, "Not asked", report.NotAsked);
+        Section(output, "Not tested", report.Verdict.NotTested.Select(untested => $"{untested.Name}: {untested.Why}"));
+        if (report.Captures.IsEmpty)
+            return;
         Section(output, "What was read", Read(report));
         Section(output, "Keys", Keys(report));
         Section(output, "Phases", Phases(report));

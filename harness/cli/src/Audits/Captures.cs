@@ -8,13 +8,11 @@ namespace Elastickv.Jepsen.Cli.Audits;
 /// <summary>The captures of all nodes in order of time. The last ones of all nodes are taken for the same moment, and so on backwards.</summary>
 internal sealed class Captures : IDisposable
 {
-    private readonly DiskPaths _paths = new();
+    private readonly DiskPaths _paths;
     private readonly List<string> _nodes = [];
     private readonly Dictionary<string, List<Capture>> _ofNode = new(StringComparer.Ordinal);
 
-    private Captures()
-    {
-    }
+    private Captures(CancellationToken stop) => _paths = new DiskPaths(stop);
 
     /// <summary>How the last capture of every node is called.</summary>
     public const string Last = "last";
@@ -23,9 +21,9 @@ internal sealed class Captures : IDisposable
     public ImmutableArray<(Capture Capture, DiskImage Image)> All { get; private set; } = [];
 
     /// <exception cref="BadInputException">A path or process cannot be read, or holds nothing of a node.</exception>
-    public static Captures Read(AuditRequest request)
+    public static Captures Read(AuditRequest request, CancellationToken stop)
     {
-        var captures = new Captures();
+        var captures = new Captures(stop);
         try
         {
             MustDiffer(request.Disks);

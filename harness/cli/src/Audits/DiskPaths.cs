@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 namespace Elastickv.Jepsen.Cli.Audits;
 
 /// <summary>Opens the paths of the command line: folders, archives, single files. Archives stay unpacked in a private folder until this is disposed.</summary>
-internal sealed class DiskPaths : IDisposable
+internal sealed class DiskPaths(CancellationToken stop) : IDisposable
 {
     private const int HeaderSize = 512;
 
@@ -48,7 +48,7 @@ internal sealed class DiskPaths : IDisposable
             throw new BadInputException($"{option} {argument.Node}={path} is a pipe, socket or device: copy what comes out of it into a file, and name that.");
         if (!IsArchive(option, argument))
             return new DiskPart(path, Path.GetDirectoryName(Path.GetFullPath(path)), [FolderImage.File(Path.GetFileName(path), path)]);
-        using var stream = File.OpenRead(path);
+        using var stream = new CancellableFile(path, stop);
         var archive = TarImage.Read(stream);
         _archives.Add(archive);
         return new DiskPart(path, Folder: null, archive.Files) { Beside = archive.Beside, Unseen = archive.Unseen };

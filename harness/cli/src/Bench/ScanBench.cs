@@ -25,7 +25,7 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         if (!Directory.Exists(options.Folder))
-            throw new BadInputException($"--folder {options.Folder} is no folder: name one with room for three files of {options.Megabytes} MB.");
+            throw new BadInputException($"--folder {options.Folder} is no folder: name one with room for four files of {options.Megabytes} MB.");
         var folder = Directory.CreateDirectory(Path.Combine(options.Folder, $"elastickv-scan-{Environment.ProcessId}"));
         try
         {
@@ -35,7 +35,9 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
             ClearDisk.Write(clear, (long)options.Megabytes << 20, new Random(Seed));
             var encoded = Path.Combine(folder.FullName, "dump");
             EncodedDisk.Write(encoded, (long)options.Megabytes << 20, new Random(Seed));
-            await MeasureAsync(file, clear, encoded, cancellationToken);
+            var letter = Path.Combine(folder.FullName, "letter");
+            WriteOneLetter(letter);
+            await MeasureAsync(file, clear, encoded, letter, cancellationToken);
         }
         finally
         {
@@ -43,7 +45,17 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
         }
     }
 
-    private async Task MeasureAsync(string file, string clear, string encoded, CancellationToken cancellationToken)
+    /// <summary>One repeated letter is valid in several encodings at once, and so is what it decodes to.</summary>
+    private void WriteOneLetter(string path)
+    {
+        var megabyte = new byte[1 << 20];
+        Array.Fill(megabyte, (byte)'a');
+        using var file = File.Create(path);
+        for (var i = 0; i < options.Megabytes; i++)
+            file.Write(megabyte);
+    }
+
+    private async Task MeasureAsync(string file, string clear, string encoded, string letter, CancellationToken cancellationToken)
     {
         var own = RunOf(file, OwnCanaries());
         var ownMemory = MemoryOf(own, cancellationToken);
@@ -51,7 +63,8 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
         var arbitraryMemory = MemoryOf(arbitrary, cancellationToken);
         var log = RunOf(clear, own.Canaries);
         var dump = RunOf(encoded, own.Canaries);
-        List<ScanTime> cat = [], grep = [], ownScan = [], arbitraryScan = [], logScan = [], dumpScan = [];
+        var repeated = RunOf(letter, own.Canaries);
+        List<ScanTime> cat = [], grep = [], ownScan = [], arbitraryScan = [], logScan = [], dumpScan = [], letterScan = [];
         for (var round = 0; round < options.Rounds; round++)
         {
             cat.Add(await ToolTime.OfAsync("cat \"$1\" > /dev/null", file, cancellationToken));
@@ -60,6 +73,7 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
             arbitraryScan.Add(Scan(arbitrary, cancellationToken));
             logScan.Add(Scan(log, cancellationToken));
             dumpScan.Add(Scan(dump, cancellationToken));
+            letterScan.Add(Scan(repeated, cancellationToken));
         }
 
         var table = new ScanReport(options, ScanTime.Best(cat), ScanTime.Best(grep));
@@ -68,6 +82,7 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
         await output.WriteAsync(table.Line(Count(ArbitraryValues, "arbitrary values"), ScanTime.Best(arbitraryScan), 0.25, arbitraryMemory));
         await output.WriteAsync(table.Line("K1, a run's values in a log", ScanTime.Best(logScan)));
         await output.WriteAsync(table.Line("K1, a run's values in base64", ScanTime.Best(dumpScan)));
+        await output.WriteAsync(table.Line("K1, one repeated letter", ScanTime.Best(letterScan), ScanTime.Best(logScan)));
     }
 
     private static string Count(int values, string what) => string.Create(CultureInfo.InvariantCulture, $"K1, {values:N0} {what}");

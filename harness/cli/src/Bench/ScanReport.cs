@@ -26,6 +26,10 @@ internal sealed class ScanReport(ScanBenchOptions options, ScanTime cat, ScanTim
     public string Line(string name, ScanTime scan) =>
         Row(name, scan, Environment.ProcessorCount) + Text($"   {grep.Elapsed / scan.Elapsed:0.00} x grep, {cat.Elapsed / scan.Elapsed:0.00} x cat; nothing is demanded\n");
 
+    /// <summary>A line of something that may take twice as long as ordinary text.</summary>
+    public string Line(string name, ScanTime scan, ScanTime log) =>
+        Row(name, scan, Environment.ProcessorCount) + Text($"   {scan.Elapsed / log.Elapsed:0.00} x the time of the log (at most 2)\n");
+
     private string Row(string name, ScanTime time, int processors) => Text(
         $"  {name,-31} {time.Elapsed.TotalSeconds,7:0.000} {PerSecond(time.Elapsed),8:0.00} {time.Processor.TotalSeconds,12:0.000} {PerSecond(time.Processor / processors),12:0.00}");
 

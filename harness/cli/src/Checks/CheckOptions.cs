@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Elastickv.Jepsen.Checker.Consistency.Limits;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories;
@@ -61,7 +62,7 @@ internal sealed class CheckOptions
             },
             Independence = ReadIndependence(parsed.GetRequiredValue(_independent)),
             IsJson = parsed.GetValue(_json),
-            Limits = _limits.Read(parsed),
+            Limits = new SearchLimits(_limits.ReadTimeout(parsed)!.Value, _limits.ReadMemory(parsed)!.Value),
             Renames = _renames.Read(parsed),
             Format = ReadFormat(parsed.GetRequiredValue(_format)),
             Svg = parsed.GetValue(_svg),

@@ -1,13 +1,12 @@
 using System.CommandLine;
-using Elastickv.Jepsen.Checker.Consistency.Limits;
 using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Checks;
 
 /// <summary><c>--timeout</c> and <c>--memory</c>, as <c>check</c> and <c>audit</c> have them.</summary>
-/// <param name="defaultSeconds">The timeout without the option.</param>
-/// <param name="defaultMegabytes">The memory limit without the option.</param>
-internal sealed class LimitOptions(double defaultSeconds, int defaultMegabytes)
+/// <param name="defaultSeconds">The timeout without the option; null for none.</param>
+/// <param name="defaultMegabytes">The memory limit without the option; null for none.</param>
+internal sealed class LimitOptions(double? defaultSeconds, int? defaultMegabytes)
 {
     private const int MaxSeconds = 86_400;
     private const int MaxMegabytes = 1 << 20;
@@ -15,21 +14,24 @@ internal sealed class LimitOptions(double defaultSeconds, int defaultMegabytes)
     /// <summary>With less the runtime itself has no room.</summary>
     private const int LeastMegabytes = 64;
 
-    public Option<double> Timeout { get; } = new("--timeout")
+    public Option<double?> Timeout { get; } = new("--timeout")
     {
         Description = "Seconds for reading and judging together; then unknown.",
-        DefaultValueFactory = _ => defaultSeconds,
+        DefaultValueFactory = defaultSeconds is null ? null : _ => defaultSeconds,
     };
 
-    public Option<int> Memory { get; } = new("--memory")
+    public Option<int?> Memory { get; } = new("--memory")
     {
         Description = "Megabytes the process may take; then unknown.",
-        DefaultValueFactory = _ => defaultMegabytes,
+        DefaultValueFactory = defaultMegabytes is null ? null : _ => defaultMegabytes,
     };
 
-    /// <exception cref="BadInputException">A limit is out of range.</exception>
-    public SearchLimits Read(ParseResult parsed) =>
-        new(ReadTimeout(parsed.GetRequiredValue(Timeout)), ReadMemory(parsed.GetRequiredValue(Memory)));
+    /// <exception cref="BadInputException">It is out of range.</exception>
+    public TimeSpan? ReadTimeout(ParseResult parsed) => parsed.GetValue(Timeout) is { } seconds ? ReadTimeout(seconds) : null;
+
+    /// <summary>The limit in bytes.</summary>
+    /// <exception cref="BadInputException">It is out of range.</exception>
+    public long? ReadMemory(ParseResult parsed) => parsed.GetValue(Memory) is { } megabytes ? ReadMemory(megabytes) : null;
 
     private static TimeSpan ReadTimeout(double seconds) => seconds is > 0 and <= MaxSeconds
         ? TimeSpan.FromSeconds(seconds)

@@ -19,7 +19,7 @@ internal static class AuditCommand
         var command = new DetailedCommand("audit", Summary, Example);
         foreach (var option in options.All)
             command.Add(option);
-        command.SetAction((parsed, stop) => Task.Run(() => AuditRun.Run(options.Read(parsed), parsed.InvocationConfiguration.Output, stop), CancellationToken.None));
+        command.SetAction((parsed, stop) => AuditRun.RunAsync(options.Read(parsed), parsed.InvocationConfiguration.Output, stop));
         return command;
     }
 }

@@ -1,5 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using System.IO.Pipes;
 using System.Text.Json;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
@@ -35,6 +36,67 @@ public sealed class AuditCommandTests : IDisposable
             Assert.That(run.Output, Does.Contain("Not asked").And.Contain("--canaries"));
             Assert.That(run.Output, Does.Contain("values are sealed above Raft index 163"));
         });
+    }
+
+    [Test]
+    public async Task The_kek_is_read_through_a_symbolic_link()
+    {
+        File.CreateSymbolicLink(InFolder("link"), InFolder("kek"));
+
+        var run = await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", InFolder("link"));
+
+        Assert.That(run.Code, Is.Zero, run.Error);
+    }
+
+    [Test]
+    public async Task The_kek_is_read_from_a_pipe()
+    {
+        await using var pipe = new AnonymousPipeServerStream(PipeDirection.Out);
+        using var end = pipe.ClientSafePipeHandle;
+        var path = $"/dev/fd/{pipe.GetClientHandleAsString()}";
+        await pipe.WriteAsync(await File.ReadAllBytesAsync(InFolder("kek")));
+        pipe.SafePipeHandle.Dispose();
+
+        var run = await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", path);
+
+        Assert.That(run.Code, Is.Zero, run.Error);
+    }
+
+    [Test]
+    public async Task A_timeout_makes_the_result_unknown_and_names_the_option()
+    {
+        // The KEK comes from a pipe that stays open, so the audit cannot finish first.
+        await using var pipe = new AnonymousPipeServerStream(PipeDirection.Out);
+        using var end = pipe.ClientSafePipeHandle;
+
+        var run = await CommandLineRun.OfAsync(
+            "audit", "--disk", Disk("rotated.tar.gz"), "--kek", $"/dev/fd/{pipe.GetClientHandleAsString()}", "--timeout", "0.01");
+
+        Assert.That(run.Code, Is.EqualTo(2));
+        Assert.That(run.Output, Does.Contain("gave-up").And.Contain("raise --timeout"));
+    }
+
+    [TestCase("--timeout", "0")]
+    [TestCase("--memory", "1")]
+    public async Task A_limit_out_of_range_is_bad_input(string option, string value) =>
+        (await AuditAsync("--disk", Disk("rotated.tar.gz"), option, value)).IsBadInput(option);
+
+    [Test]
+    public async Task The_json_has_a_version_and_lists_what_was_not_tested()
+    {
+        using var json = JsonDocument.Parse((await AuditAsync("--disk", Disk("rotated.tar.gz"), "--json")).Output);
+
+        Assert.That(json.RootElement.GetProperty("version").GetInt32(), Is.EqualTo(1));
+        Assert.That(json.RootElement.GetProperty("notTested").ValueKind, Is.EqualTo(JsonValueKind.Array));
+    }
+
+    [Test]
+    public async Task Control_characters_in_a_name_are_printed_as_escapes()
+    {
+        var run = await AuditAsync("--disk", $"n\u001b[2J={InFolder("rotated.tar.gz")}");
+
+        Assert.That(run.Output, Does.Contain("n\\u001b[2J"));
+        Assert.That(run.Output.Where(char.IsControl), Has.All.EqualTo('\n'));
     }
 
     [Test]
