@@ -47,7 +47,7 @@ internal sealed class HistoryFields(IReadOnlyDictionary<string, string>? renamed
         for (var i = 0; i < Names.Count; i++)
         {
             var field = (OperationField)(1 << i);
-            if (string.Equals(ours, Names[i], StringComparison.OrdinalIgnoreCase) && (fields.Seen & field) == 0)
+            if (string.Equals(ours, Names[i], StringComparison.OrdinalIgnoreCase) && (fields.Seen & field) == OperationField.None)
                 return field;
         }
 
@@ -62,11 +62,11 @@ internal sealed class HistoryFields(IReadOnlyDictionary<string, string>? renamed
         if (fields.Ignored is null || fields.IsNotClient)
             return;
         var lacksResult = fields is { Type: OperationType.Ok, Function: { } function }
-            && (fields.Seen & OperationField.Value) == 0
+            && (fields.Seen & OperationField.Value) == OperationField.None
             && ReadingCalls.Shows(function, OperationValue.Nil);
         foreach (var name in fields.Ignored)
         {
-            if ((fields.Seen & OperationField.Key) == 0 && LikeKey.Contains(name, StringComparer.OrdinalIgnoreCase))
+            if ((fields.Seen & OperationField.Key) == OperationField.None && LikeKey.Contains(name, StringComparer.OrdinalIgnoreCase))
                 throw Misnamed(name, "key");
             if (lacksResult && LikeValue.Contains(name, StringComparer.OrdinalIgnoreCase))
                 throw Misnamed(name, "value");

@@ -36,7 +36,7 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
     }
 
     /// <summary>The events of the other sets. A completion need not repeat the key of its invocation.</summary>
-    private IEnumerable<Operation> Unaffected(UnknownCalls unknown)
+    private List<Operation> Unaffected(UnknownCalls unknown)
     {
         var open = new HashSet<int>();
         return _events.Where(IsKept).ToList();
