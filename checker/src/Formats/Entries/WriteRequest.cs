@@ -92,7 +92,7 @@ internal sealed record WriteRequest(ulong Start, ulong Commit, ImmutableArray<Re
 
         if (!cursor.IsEmpty || phase != 0)
             return null;
-        if (first >= SmallestTimestamp && commands.Count > 0)
+        if (first >= SmallestTimestamp && (commands.Count > 0 || mutations.Count == 0))
             return new WriteRequest(first, first, OfCommands(commands), []) { MayRise = true };
 
         // A transaction starts at the last version of its store, which is 1 in a new cluster.

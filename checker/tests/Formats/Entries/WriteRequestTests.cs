@@ -31,6 +31,14 @@ public sealed class WriteRequestTests
     }
 
     [Test]
+    public void A_request_of_the_reference_node_without_commands_is_understood_and_writes_nothing()
+    {
+        var request = WriteRequest.Of((byte[])[0, .. Field(1, First)], out var isWhole).Single();
+
+        Assert.That((isWhole, request.Commit, request.Rows.Length), Is.EqualTo((true, First, 0)));
+    }
+
+    [Test]
     public void A_batch_is_whole_when_all_its_requests_are_understood()
     {
         Assert.That(Told([1, .. Field(1, Put), .. Field(1, Put)]), Is.EqualTo("whole: 0-0 k=v reads  0-0 k=v reads "));
