@@ -29,6 +29,8 @@ internal static class QuotedText
 
     public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)
     {
+        if (!run.ContainsAny("\"'&"u8))
+            return;
         foreach (var quoting in Quotings)
         {
             for (var next = Find(run, 0, quoting); next >= 0;)
