@@ -75,6 +75,7 @@ internal sealed record FindingKind(string Kind, string Meaning)
         new("envelope-version", "Rows are sealed in an envelope version that this suite does not know."),
         new("format-version", "A log, snapshot or store has a format version that this suite does not know."),
         new("too-many-rows", "A store is too large to be checked as a whole."),
+        new("several-groups", "A disk holds several Raft groups; most checks support only one."),
         new("gave-up", "The audit reached its time or memory limit."),
         new("sidecar-ambiguous", "A disk has several files that may be the node's sidecar: say which with --sidecar."),
         new("unreadable", "Files, or parts of them, could not be read: what stands there is not known."),
