@@ -189,18 +189,23 @@ public sealed class UpstreamNodeDefectsTests
     [Test]
     public async Task Learner_that_lost_its_snapshot_panics_as_recorded()
     {
-        await BootstrapAsync("U-19");
-        await _cluster.StartAsync(1);
-        await _members.AddLearnerAsync(1);
-        await _cluster.AppliedEverywhereAsync((await _cluster.SetAsync("k", "v")).Index);
-        await _cluster.StopAsync(1);
+        await StartAsync("U-19");
         var options = _cluster.Options(1);
-        var replay = WalReader.Read(Path.Combine(options.DataDirectory, "wal"));
-        var steps = _cluster.Seams.Start;
-        Assert.That(steps.Log(replay, options), Is.SameAs(replay), "an entry has followed the snapshot");
-        Assert.That(LogRecovery.IsFresh(steps.Log(replay with { Entries = [] }, options)), Is.True);
+        for (var attempt = 1; ; attempt++)
+        {
+            await _cluster.StartAsync(1);
+            await _cluster.AppliedEverywhereAsync(await _members.AddLearnerAsync(1));
+            await LeaderKnowsProgressAsync();
+            await _cluster.StopAsync(1);
+            if (WalReader.Read(Path.Combine(options.DataDirectory, "wal")).Entries.Count == 0)
+                break;
 
-        Directory.Delete(options.DataDirectory, recursive: true);
+            // The leader's clock entry has followed the snapshot, which closes the window.
+            Assert.That(attempt, Is.LessThan(20));
+            await _members.RemoveAsync(1);
+            Directory.Delete(_cluster.PathOf(1, ""), recursive: true);
+        }
+
         await _cluster.StartAsync(1);
         var panic = UpstreamExit.Panic(await HaltAsync(1))!.Split('\n');
 
@@ -214,6 +219,12 @@ public sealed class UpstreamNodeDefectsTests
 
     private async Task BootstrapAsync(string defects)
     {
+        await StartAsync(defects);
+        await _rollout.BootstrapAsync(1, 2);
+    }
+
+    private async Task StartAsync(string defects)
+    {
         _cluster = new TestCluster(1, joiners: 1)
         {
             IsCapable = true,
@@ -222,7 +233,18 @@ public sealed class UpstreamNodeDefectsTests
         };
         (_rollout, _members) = (new RolloutClient(_cluster), new MembershipClient(_cluster));
         await _cluster.StartAllAsync();
-        await _rollout.BootstrapAsync(1, 2);
+        await _cluster.LeaderAsync();
+    }
+
+    /// <summary>A refused promotion tells how much of the log the leader believes the learner to hold.</summary>
+    private async Task LeaderKnowsProgressAsync()
+    {
+        string refusal;
+        do
+        {
+            refusal = (await Assert.ThrowsAsync<RpcException>(() => _members.PromoteAsync(1, ulong.MaxValue)))!.Message;
+        }
+        while (refusal.Contains("match=0 ", StringComparison.Ordinal));
     }
 
     private async Task RestartAsync()
