@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Xml.Linq;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -123,6 +124,25 @@ public class CampaignGapTests
         var result = new CampaignResult(new Campaign("gate", IsComplete: true, [Quiet]) { AcceptsKnown = true }, [outcome]);
 
         Assert.That(result.Verdict, Is.EqualTo(expected));
+    }
+
+    [TestCase(Verdict.Valid, null, null, null)]
+    [TestCase(Verdict.Invalid, null, "failure", "violated: coverage")]
+    [TestCase(Verdict.Unknown, UntestedReason.NotReached, "error", "not reached: rewrap")]
+    [TestCase(Verdict.Unknown, UntestedReason.Unsupported, "skipped", "unsupported: rewrap")]
+    public void JUnit_shows_the_status_of_each_expectation(Verdict verdict, UntestedReason? reason, string? element, string? message)
+    {
+        var run = Quiet with { Plan = Quiet.Plan with { Scenario = new ScenarioCard("quiet", [], [new Expectation("Keys are rewrapped.", ["coverage"])]) } };
+        var judgement = Judgement(verdict, reason is { } why ? [new Untested(why, "rewrap", "why")] : [], []);
+        var result = new CampaignResult(new Campaign("gate", IsComplete: true, [run]), [CampaignSample.Outcome(run, verdict) with { Judgement = judgement }]);
+        using var junit = new MemoryStream();
+
+        JUnitReport.Write(result, junit);
+
+        junit.Position = 0;
+        var problem = XDocument.Load(junit).Descendants("testcase")
+            .Single(test => (string?)test.Attribute("name") == "expectation: Keys are rewrapped.").Elements().SingleOrDefault();
+        Assert.That((problem?.Name.LocalName, (string?)problem?.Attribute("message")), Is.EqualTo((element, message)));
     }
 
     private static CampaignOutcome Lacking(CampaignRun run, UntestedReason reason) =>

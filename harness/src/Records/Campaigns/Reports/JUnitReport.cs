@@ -3,13 +3,15 @@ using System.Globalization;
 using System.Xml;
 using System.Xml.Linq;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 /// <summary>
-/// A campaign as JUnit XML: a suite for each scenario, workload and driver, in it a case for the runs and one for each checker, under names that are the same every night. A violation is a failure; what could not
-/// be decided or carried out is an error; what was not reached, or is a known issue
-/// that is accepted, is skipped.
+/// A campaign as JUnit XML: a suite for each scenario, workload and driver, in it a case for the runs, each checker and each expectation,
+/// under names that are the same every night. A violation is a failure; what could not be decided or carried out is an error; what was not
+/// attempted, is unsupported or waived, or is an accepted known issue, is skipped.
 /// </summary>
 public static class JUnitReport
 {
@@ -37,6 +39,7 @@ public static class JUnitReport
             [
                 CarriedOut(subject, seconds, outcomes.Where(outcome => outcome.Judgement is null).Take(1).Select(Error)),
                 .. checkers.Select(checker => Case(subject, checker, [.. outcomes.Where(outcome => outcome.Judgement is not null)])),
+                .. Expectations(subject, outcomes),
             ],
             seconds);
     }
@@ -69,6 +72,27 @@ public static class JUnitReport
         var answers = outcomes.SelectMany(outcome => outcome.Judgement!.Results.Where(result => result.Checker == checker).Select(result => (Outcome: outcome, Result: result))).ToList();
         var (worst, answer) = answers.MaxBy(entry => entry.Result.Verdict);
         return Named(subject, checker, answer.Verdict == Verdict.Valid ? null : Problem(Kind(answer.Verdict, worst), answer, worst));
+    }
+
+    /// <summary>One case for each expectation of a scenario. Its message begins with the status, unless that is "held".</summary>
+    private static IEnumerable<XElement> Expectations(string subject, ImmutableArray<CampaignOutcome> outcomes) =>
+        from outcome in outcomes
+        where outcome is { Judgement: not null, Run.Plan.Scenario: not null }
+        from expected in ExpectationOutcome.Of(outcome.Run.Plan.Scenario!, outcome.Judgement!)
+        group (Outcome: outcome, Expected: expected) by expected.Expectation.Text into runs
+        let worst = runs.MaxBy(run => (run.Expected.Verdict, run.Expected.Status != ExpectationStatus.Held))
+        select Named(subject, $"expectation: {runs.Key}", Problem(worst.Expected, worst.Outcome));
+
+    private static XElement? Problem(ExpectationOutcome expected, CampaignOutcome outcome)
+    {
+        var message = new XAttribute("message", Legal($"{expected.StatusName}: {string.Join(", ", expected.Reasons)}"));
+        return expected.Status switch
+        {
+            ExpectationStatus.Held => null,
+            ExpectationStatus.Violated => new XElement(Kind(Verdict.Invalid, outcome), message),
+            ExpectationStatus.NotReached => new XElement(Kind(Verdict.Unknown, outcome), message),
+            _ => new XElement("skipped", message),
+        };
     }
 
     /// <summary>A problem that the campaign accepts, as a known issue or by a waiver, is reported as skipped.</summary>
