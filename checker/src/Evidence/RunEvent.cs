@@ -22,4 +22,11 @@ public sealed record RunEvent(long Time, string Kind, string Name, ImmutableArra
 
     public static RunEvent Of(long time, string kind, string name, ImmutableArray<string> nodes, EventData data) =>
         new(time, kind, name, nodes, data.Describe()) { Data = data };
+
+    /// <summary>An event equals its upgraded form.</summary>
+    public bool Equals(RunEvent? other) =>
+        other is not null
+        && (Time, Kind, Name, Nodes, Detail, Data) == (other.Time, other.Kind, other.Name, other.Nodes, other.Detail, other.Data);
+
+    public override int GetHashCode() => HashCode.Combine(Time, Kind, Name, Detail);
 }

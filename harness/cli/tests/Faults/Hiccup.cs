@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
@@ -15,6 +16,12 @@ internal sealed record Hiccup : Fault
     public override Obstacle? ObstacleOn(MachineAbilities machine) => machine.Packets ? null : new Obstacle("nothing to swallow", "drink water");
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(0.1, 0.2));
+
+    public override ImmutableArray<Witness> Witnesses() =>
+    [
+        Witness.Of(WitnessMoment.Injected, trace =>
+            trace.Scene.Node(Nodes[0]).State == NodeState.Paused ? Observation.Seen("it stopped") : Observation.Missing("it runs")),
+    ];
 
     public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {

@@ -43,7 +43,7 @@ public sealed class NewFaultTests : IDisposable
     {
         var summary = await RunAsync(MachineAbilities.OfContainers);
 
-        Assert.That(summary, Does.Match(@"(?m)^Faults\n  hiccup \d+\n").And.Match(@"hiccup +n\d +swallowed"));
+        Assert.That(summary, Does.Match(@"(?m)^Faults\n  hiccup \d+\n").And.Match(@"hiccup +n\d +it stopped; swallowed"));
     }
 
     [Test]

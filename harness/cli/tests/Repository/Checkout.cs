@@ -13,6 +13,7 @@ internal static class Checkout
     {
         var start = new ProcessStartInfo(program, arguments)
         {
+            UseShellExecute = false,
             WorkingDirectory = Root,
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -22,7 +22,7 @@ public static class RunSection
         yield return $"seed {run.Plan.Seed}, {settings.Nodes} nodes, time limit {settings.TimeLimit.TotalSeconds:0.#} s";
         yield return $"workload {settings.Workload}: {settings.Concurrency} workers, up to {settings.Rate} operations a second";
         foreach (var skipped in run.Timeline.Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.WorkloadSkipped }))
-            yield return $"not spoken by these nodes, and left out: {skipped.Detail}";
+            yield return $"left out: {skipped.Detail}";
         if (Note(run, DriverNote) is { } driver)
             yield return driver;
         foreach (var line in Subject(RunSubject.In(run.Timeline)))
