@@ -17,12 +17,12 @@ public sealed class EncryptionAdmin(GrpcClient client)
     }
 
     /// <summary>What this node says it can do. Any node answers.</summary>
-    public Task<CapabilityReport> GetCapabilityAsync(TimeSpan limit, CancellationToken cancellationToken) =>
-        CallAsync("GetCapability", new Empty(), CapabilityReport.Parser, limit, cancellationToken);
+    public async Task<CapabilityReport> GetCapabilityAsync(TimeSpan limit, CancellationToken cancellationToken) =>
+        Upgrade(await CallAsync("GetCapability", new Empty(), CapabilityReport.Parser, limit, cancellationToken));
 
     /// <summary>This node's sidecar. Any node answers; only the leader fills in its writer registry.</summary>
-    public Task<SidecarStateReport> GetSidecarStateAsync(TimeSpan limit, CancellationToken cancellationToken) =>
-        CallAsync("GetSidecarState", new Empty(), SidecarStateReport.Parser, limit, cancellationToken);
+    public async Task<SidecarStateReport> GetSidecarStateAsync(TimeSpan limit, CancellationToken cancellationToken) =>
+        Upgrade(await CallAsync("GetSidecarState", new Empty(), SidecarStateReport.Parser, limit, cancellationToken));
 
     /// <summary>Installs the first storage and raft key and registers every member as a writer under both.</summary>
     public Task<BootstrapEncryptionResponse> BootstrapAsync(
@@ -100,6 +100,29 @@ public sealed class EncryptionAdmin(GrpcClient client)
     /// <summary>Ends a key that nothing is sealed under any more.</summary>
     public Task<RetireDEKResponse> RetireAsync(uint dekId, TimeSpan limit, CancellationToken cancellationToken) =>
         CallAsync("RetireDEK", new RetireDEKRequest { DekId = dekId }, RetireDEKResponse.Parser, limit, cancellationToken);
+
+    /// <summary>Earlier reference nodes send their extensions under field numbers that upstream now uses.</summary>
+    private static CapabilityReport Upgrade(CapabilityReport report)
+    {
+        if (report.StorageEnvelopeV2Capable)
+            return report;
+        var legacy = LegacyCapabilityFields.Parser.ParseFrom(report.ToByteString());
+        report.LocalEpochsById.MergeFrom(legacy.LocalEpochsById);
+        report.NextKekId = report.NextKekId.IsEmpty ? legacy.NextKekId : report.NextKekId;
+        return report;
+    }
+
+    private static SidecarStateReport Upgrade(SidecarStateReport report)
+    {
+        if (report.PurposesById.Count > 0)
+            return report;
+        var legacy = LegacySidecarStateFields.Parser.ParseFrom(report.ToByteString());
+        if (!legacy.PurposesById.ContainsKey(report.ActiveStorageId))
+            return report;
+        report.PurposesById.Add(legacy.PurposesById);
+        report.StorageEnvelopeCutoverIndex = legacy.StorageEnvelopeCutoverIndex;
+        return report;
+    }
 
     private Task<TResponse> CallAsync<TResponse>(
         string method, IMessage request, MessageParser<TResponse> parser, TimeSpan limit, CancellationToken cancellationToken)

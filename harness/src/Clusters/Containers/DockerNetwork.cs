@@ -56,7 +56,7 @@ internal sealed class DockerNetwork : INetwork
         var ended = await Task.WhenAll(
             Find(from).ResetAsync(Find(to).Node, cancellationToken),
             Find(to).ResetAsync(Find(from).Node, cancellationToken));
-        return ended[0].Union(ended[1]).Count();
+        return ended[0].Union(ended[1]).Count;
     }
 
     public Task SetIsolatedAsync(string node, bool isIsolated, CancellationToken cancellationToken) =>
