@@ -23,6 +23,8 @@ public sealed record Learner : MembershipFault
     /// <summary>Whether it is killed as soon as it has its first snapshot, while clients wait so that no entry follows.</summary>
     public bool KilledAfterSnapshot { get; init; }
 
+    public override bool IsSporadic => KilledAfterSnapshot;
+
     public override ImmutableArray<Witness> Witnesses() => KilledAfterSnapshot
         ? [EffectWitness.Of(Effect.KilledAfterSnapshot, "the learner reported no snapshot"), .. base.Witnesses()]
         : base.Witnesses();

@@ -13,9 +13,12 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// </summary>
 public sealed class LearnerCrashes : Scenario
 {
+    /// <summary>A leader logs entries of its own about once a second, and one of them may come before the kill.</summary>
+    private const int Attempts = 5;
+
     public override string Name => "learner-crashes";
 
-    public override string Summary => "A learner is killed right after its first snapshot, before any entry follows, and is started again.";
+    public override string Summary => "A learner is killed right after its first snapshot, before any entry follows, and restarted; five times.";
 
     public override bool NeedsEncryption => false;
 
@@ -28,7 +31,11 @@ public sealed class LearnerCrashes : Scenario
 
     public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();
 
-    public override void Write(Script script) => script
-        .Grow(90).Do(new Learner { KilledAfterSnapshot = true }, 0, FaultTarget.Follower(1))
-        .Grow(30).RollOut();
+    public override void Write(Script script)
+    {
+        script.Grow(90);
+        for (var attempt = 0; attempt < Attempts; attempt++)
+            script.Do(new Learner { KilledAfterSnapshot = true }, 0, FaultTarget.Follower(1)).Grow(30);
+        script.RollOut();
+    }
 }
