@@ -37,7 +37,7 @@ options = $(call option,--time-limit,TIME_LIMIT) $(call option,--rate,RATE) $(ca
   $(call option,--value-size,VALUE_SIZE) $(call option,--value-shape,VALUE_SHAPE) $(call option,--nodes,NODES) $(call option,--faults,FAULTS) \
   $(call option,--captures,CAPTURES) $(call option,--plan,PLAN) $(run_name) $(run)
 
-.PHONY: help build images doctor rollout repro defects sensitivity mutants soak test test-one format format-check bench clean
+.PHONY: help build images doctor rollout repro defects sensitivity mutants soak test test-one format format-check lint bench clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z%-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -118,6 +118,9 @@ format: ## Format the code
 
 format-check: ## Fail if the code is not formatted
 	@dotnet restore $(SOLUTION) -v q && $(FORMAT) --verify-no-changes
+
+lint: ## Lint the shell scripts and the JavaScript; the build lints C#
+	@.ci/lint
 
 bench: build ## Measure: node throughput, checkers, scans; ratios in one run; the report and the store in a browser, where there is Chromium
 	@$(JEPSEN) bench node

@@ -1,9 +1,20 @@
+// @ts-check
 import { app } from "./app.js";
 import { element } from "./element.js";
 
-/** What came of a scenario's expectations, and what the run did not test. */
-export const coverageSections = () => [statementSection("Expectations", app.content.expectations), statementSection("Not tested", app.content.notTested)].filter(Boolean);
+/** @typedef {{ status: string, subject: string, why?: string }} Statement */
 
+/** What came of a scenario's expectations, and what the run did not test. */
+export function coverageSections() {
+  /** @type {{ expectations: Statement[], notTested: Statement[] }} */
+  const { expectations, notTested } = /** @type {any} */ (app.content);
+  return [statementSection("Expectations", expectations), statementSection("Not tested", notTested)].filter(Boolean);
+}
+
+/**
+ * @param {string} title
+ * @param {Statement[]} statements
+ */
 const statementSection = (title, statements) => statements.length > 0 && element("section", { class: "group coverage" },
   element("h2", null, title),
   element("table", null, element("tbody", null, statements.map(({ status, subject, why }) => element("tr", null,
