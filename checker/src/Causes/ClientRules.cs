@@ -92,10 +92,9 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         var wrong = Open().FindAll(clue => IsWrongRead(clue) && clue.Finding.Capture is null);
         var stale = (
             from clue in wrong
-            let read = clue.Operations.Where(IsRead).MaxBy(operation => operation.Time)
-            let fault = read is null ? null : FindDeposition(read)
-            where fault is not null
-            select (Clue: clue, read.Node, Fault: fault)).ToList();
+            let read = clue.Operations.Where(operation => IsRead(operation) && FindDeposition(operation) is not null).MaxBy(operation => operation.Time)
+            where read is not null
+            select (Clue: clue, read.Node, Fault: FindDeposition(read)!)).ToList();
 
         // Where most wrong reads happen at other times, these are just some of them.
         if (stale.Count == 0 || stale.Count * 2 < wrong.Count)

@@ -63,7 +63,7 @@ internal sealed class FaultCoverage
                     _notTested.Add(new Untested(UntestedReason.NotApplicable, name, caveat));
                     break;
                 case FaultOutcome.Avoided:
-                    _notTested.Add(new Untested(UntestedReason.Avoided, name, why));
+                    Add(new Untested(UntestedReason.Avoided, name, why), "fault-avoided", _plan.IsScenario);
                     break;
                 case FaultOutcome.Unsupported:
                     Add(new Untested(UntestedReason.Unsupported, name, why), "fault-unsupported", isRequired);

@@ -22,6 +22,16 @@ public sealed class ClientCauseTests
     }
 
     [Test]
+    public void The_stale_read_need_not_be_the_last_read_of_its_proof()
+    {
+        var run = new RunSketch().Fault(5, 10, "partition-leader", "n2");
+        var (stale, fresh) = (Read(run, "stale-read", 9, "n2", "r1"), Read(run, "stale-read", 10, "n3", "r1"));
+        run.Found("linearizable", stale with { Operations = [.. stale.Operations, .. fresh.Operations] });
+
+        Assert.That(run.Signatures(), Is.EqualTo(["stale-read: deposed leader"]));
+    }
+
+    [Test]
     public void Stale_reads_at_all_times_are_not_blamed_on_a_deposed_leader()
     {
         var run = new RunSketch().Fault(5, 10, "pause", "n2");

@@ -17,7 +17,7 @@ public class FaultCoverageTests
     [TestCase(FaultOutcome.NotReached, "Unknown | fault-not-reached pause | NotReached pause")]
     [TestCase(FaultOutcome.Unsupported, "Unknown | fault-unsupported pause | Unsupported pause")]
     [TestCase(FaultOutcome.Unavailable, "Unknown | fault-unavailable pause | Unavailable pause")]
-    [TestCase(FaultOutcome.Avoided, "Valid | | Avoided pause")]
+    [TestCase(FaultOutcome.Avoided, "Unknown | fault-avoided pause | Avoided pause")]
     public void A_scenario_needs_every_fault(FaultOutcome outcome, string expected) =>
         Assert.That(Check(Plan(isScenario: true, Kill, Pause), Seen(Kill), Seen(Pause, outcome)), Is.EqualTo(expected));
 

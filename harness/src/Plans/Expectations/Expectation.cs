@@ -16,6 +16,7 @@ public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
         new("No acknowledged write is lost, and no read is stale.", ["linearizable", "durable"]),
         new("What has an end is served until then, and not after it.", ["expiry"]),
         new("Every node serves writes again once all is over.", ["live"]),
+        new("No operation keeps failing on a healthy cluster.", ["persistent-errors"]),
         new("A node starts whenever it is started, refuses only a sidecar that lacks something, and never ends by itself.", ["refusals"]),
         new("No value lies in clear where its phase forbids it, everything opens, and no nonce comes twice.", ["canary-scan", "bytes", "envelopes", "nonces"]),
         new("All nodes hold the same values, keys and writers.", ["replicas", "sidecars", "writer-registry"]),

@@ -26,13 +26,15 @@ public static class KnownCauses
     /// <summary>What a run avoids, each item with the id of its issue.</summary>
     /// <param name="issues">The known issues.</param>
     /// <param name="node">Text that identifies the node under test: its binary or image, and its commit.</param>
-    /// <param name="scenario">The scenario of the run, or null. The issues that it shows are not avoided.</param>
-    public static ImmutableArray<Avoidance> Avoidances(ImmutableArray<KnownIssue> issues, string node, string? scenario) =>
-    [
-        .. from issue in issues
-           where issue.Avoid is not null && issue.IsExpectedOf(node) && (scenario is null || issue.Scenario != scenario)
-           select issue.Avoid! with { Issue = issue.Id },
-    ];
+    /// <param name="scenario">The scenario of the run, or null. The issues that it shows are not avoided, nor those in their <see cref="KnownIssue.Despite"/>.</param>
+    public static ImmutableArray<Avoidance> Avoidances(ImmutableArray<KnownIssue> issues, string node, string? scenario)
+    {
+        var expected = issues.RemoveAll(issue => !issue.IsExpectedOf(node));
+        var allowed = expected.Where(issue => scenario is not null && issue.Scenario == scenario)
+            .SelectMany(issue => issue.Despite.Add(issue.Id))
+            .ToHashSet(StringComparer.Ordinal);
+        return [.. expected.Where(issue => issue.Avoid is not null && !allowed.Contains(issue.Id)).Select(issue => issue.Avoid! with { Issue = issue.Id })];
+    }
 
     /// <summary>The same for a node as a run records it.</summary>
     public static ImmutableArray<Avoidance> Avoidances(ImmutableArray<KnownIssue> issues, RunSubject subject, string? scenario) =>

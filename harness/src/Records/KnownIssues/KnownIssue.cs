@@ -40,6 +40,9 @@ public sealed record KnownIssue(string Id, string Link)
     /// <summary>What other runs leave out so that this issue does not hide others; null for nothing.</summary>
     public Avoidance? Avoid { get; init; }
 
+    /// <summary>The ids of other issues that its scenario does not avoid, because it needs what they leave out.</summary>
+    public ImmutableArray<string> Despite { get; init; } = [];
+
     public override string ToString() => $"{Id} {Link}";
 
     /// <param name="node">What the run says about the node under test.</param>

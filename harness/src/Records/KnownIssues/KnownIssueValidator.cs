@@ -41,8 +41,14 @@ public static class KnownIssueValidator
     {
         if (issues.Any(issue => string.IsNullOrWhiteSpace(issue?.Id)))
             throw new MalformedInputException(source, 0, "has an entry that is null or has an empty id: complete or remove it");
+        var ids = issues.Select(issue => issue.Id).ToList();
         foreach (var issue in issues)
+        {
             Check(issue, source);
+            if (issue.Despite.Except(ids, StringComparer.Ordinal).ToList() is [var other, ..])
+                throw Unknown(source, issue, "issue", other, ids);
+        }
+
         if (issues.GroupBy(issue => issue.Id, StringComparer.Ordinal).FirstOrDefault(same => same.Count() > 1) is { } twice)
             throw new MalformedInputException(source, 0, $"has {twice.Key} twice");
     }

@@ -45,6 +45,22 @@ public sealed class KnownIssueFileTests : IDisposable
     }
 
     [Test]
+    public void A_scenario_does_not_avoid_the_issues_that_its_own_runs_despite()
+    {
+        var issues = Read("""
+            [{"id": "a", "link": "l", "signature": "a", "scenario": "own", "despite": ["b"]},
+             {"id": "b", "link": "l", "signature": "b", "avoid": {"forwarding": true}},
+             {"id": "c", "link": "l", "signature": "c", "avoid": {"forwarding": true}}]
+            """);
+
+        Assert.That(KnownCauses.Avoidances(issues, "node", "own").Select(avoided => avoided.Issue), Is.EqualTo(["c"]));
+        Assert.That(KnownCauses.Avoidances(issues, "node", "other").Select(avoided => avoided.Issue), Is.EqualTo(["b", "c"]));
+        Assert.That(
+            () => Read("""[{"id": "a", "link": "l", "signature": "a", "despite": ["x"]}]"""),
+            Throws.TypeOf<MalformedInputException>().With.Message.Contains("unknown issue x"));
+    }
+
+    [Test]
     public void A_draft_is_a_valid_file_that_covers_its_cause()
     {
         var cause = new Cause("node-died", "a \"crash\"", new Finding("died", ""), 1)
