@@ -21,6 +21,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         foreach (var root in Open(clue => clue.Mechanism.Name is MechanismCatalogue.StartedInSpite or MechanismCatalogue.KeysMissed && clue.Node is not null))
             _damaged.TryAdd(root.Node!, root);
         FollowNarrowerStarts();
+        FollowFailedRepairs();
         FollowForbiddenCalls();
         FindMissedKeys(clue => IsStop(clue) && IsAboutMissingKeys(clue));
         FollowDeaths();
@@ -67,13 +68,36 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         }
     }
 
+    /// <summary>
+    /// The suite gives a node that stays down a rebuilt sidecar. If it still does not start, its refusals are about
+    /// that file, and belong to the stop that began its outage.
+    /// </summary>
+    private void FollowFailedRepairs()
+    {
+        var stops = Open(IsStop);
+        foreach (var repair in run.Timeline.Where(happened => happened.Name == RunNote.SidecarRebuilt))
+        {
+            var node = repair.Nodes.FirstOrDefault();
+            var starts = run.Timeline
+                .Where(happened => happened.Data is NodeStarted { Result: StartResult.Ready } && happened.Nodes.FirstOrDefault() == node)
+                .ToList();
+            var from = starts.FindLast(start => start.Time < repair.Time)?.Time ?? 0;
+            var until = starts.Find(start => start.Time > repair.Time)?.Time ?? long.MaxValue;
+            var outage = stops.FindAll(clue => clue.Node == node && clue.Time >= from && clue.Time < until);
+            if (outage.Where(clue => clue.Time < repair.Time).MinBy(clue => clue.Time) is { } first)
+                Follow(outage.Where(clue => clue.Time > repair.Time && clue.Signature != first.Signature).ToList(), first);
+        }
+    }
+
     private void FollowForbiddenCalls()
     {
         foreach (var call in Open(clue => clue.Mechanism.Name == MechanismCatalogue.ForbiddenCallAccepted))
         {
+            // A call is recorded with its reply, and a node may have applied it and halted before that.
+            var sent = Period.Faults(run.Timeline).FirstOrDefault(fault => fault.Name == call.Finding.Variant && fault.Covers(call.Time ?? -1))?.Begin;
             foreach (var stops in OpenGroups(IsStop))
             {
-                if (stops.MinBy(clue => clue.Time) is { } first && IsHalt(first) && first.Time - call.Time is >= 0 and <= ApplyTime)
+                if (stops.MinBy(clue => clue.Time) is { } first && IsHalt(first) && first.Time >= (sent ?? call.Time) && first.Time - call.Time <= ApplyTime)
                     Follow(stops, call);
             }
         }

@@ -122,7 +122,8 @@ public sealed class RefusalChecker : IChecker
 
     /// <summary>The name of the way in which the node was tampered with, where its fault has several.</summary>
     private static string? FindWay(RunRecord run, RunEvent start) =>
-        run.Timeline.LastOrDefault(happened => happened.Kind == RunEventKind.Tampered && happened.Time <= start.Time && happened.Nodes.SequenceEqual(start.Nodes))?.Detail;
+        run.Timeline.Where(happened => happened.Time <= start.Time && happened.Nodes.SequenceEqual(start.Nodes))
+            .Select(happened => happened.Data).OfType<NodeTampered>().LastOrDefault()?.Variant;
 
     private static string DescribeTampering(RunEvent start) => start.Name switch
     {

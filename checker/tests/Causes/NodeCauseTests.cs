@@ -182,6 +182,21 @@ public sealed class NodeCauseTests
         Has.Count.EqualTo(causes).And.Member("forbidden-call-accepted: incapable-member"));
 
     [Test]
+    public void A_halt_just_before_the_reply_to_a_forbidden_call_results_from_it() => Assert.That(
+        new RunSketch().Fault(1, 4, "incapable-member", "n3").Exit(2, "n3", "no KEK here")
+            .Event(3, RunEventKind.ForbiddenCall, "a bootstrap", "n1", new AdminReplied(AdminResult.Accepted)).Signatures(),
+        Is.EqualTo(["forbidden-call-accepted: incapable-member"]));
+
+    [Test]
+    public void Refusals_of_a_rebuilt_sidecar_belong_to_the_stop_that_began_the_outage()
+    {
+        var run = new RunSketch().Exit(2, "n1", "disk on fire").Event(3, RunEventKind.Note, RunNote.SidecarRebuilt, "n1")
+            .Refuse(4, "n1", "bad sidecar", StartReason.RebuiltSidecar).Start(5, "n1").Exit(6, "n1", "another bug");
+
+        Assert.That(run.Signatures(), Is.EqualTo(["node-down: disk on fire", "node-down: another bug"]));
+    }
+
+    [Test]
     public void Cleartext_in_different_places_is_different_bugs_but_snapshots_copy_the_store()
     {
         var run = new RunSketch().Found(

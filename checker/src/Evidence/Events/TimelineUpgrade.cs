@@ -17,6 +17,7 @@ internal static partial class TimelineUpgrade
     public static EventData? Parse(string kind, string name, string? detail) => (kind, name, detail) switch
     {
         (RunEventKind.NodeExit, _, _) => ParseExit(detail ?? ""),
+        (RunEventKind.Tampered, _, _) => new NodeTampered(detail),
         (_, _, null) => null,
         (RunEventKind.NodeStart, _, _) => ParseStart(detail),
         (RunEventKind.ForbiddenCall, _, _) => ParseReply(detail),

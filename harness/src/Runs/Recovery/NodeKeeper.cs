@@ -84,7 +84,7 @@ public sealed class NodeKeeper : INodeKeeper
     public async Task TamperAsync(INode node, Tampering tampering, byte[]? content, CancellationToken cancellationToken)
     {
         Find(node).Apply(status => status.Tamper(tampering));
-        _timeline.Record(RunEventKind.Tampered, tampering.Reason, [node.Id], tampering.Detail);
+        _timeline.RecordData(RunEventKind.Tampered, tampering.Reason, [node.Id], new NodeTampered(tampering.Detail));
         _sidecars.Note(RunNote.SidecarLost, Find(node), tampering.Original);
         await node.WriteSidecarAsync(content, cancellationToken);
         if (tampering.Mode is { } mode)
@@ -94,7 +94,7 @@ public sealed class NodeKeeper : INodeKeeper
     public async Task TryStartAsync(INode node, string reason, string detail, StartChange change, CancellationToken cancellationToken)
     {
         using var turn = await Find(node).Lock.TakeAsync(cancellationToken);
-        _timeline.Record(RunEventKind.Tampered, reason, [node.Id], detail);
+        _timeline.RecordData(RunEventKind.Tampered, reason, [node.Id], new NodeTampered(detail));
         await _sidecars.TryStartAsync(node, reason, change, cancellationToken);
     }
 
