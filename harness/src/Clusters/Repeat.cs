@@ -16,15 +16,17 @@ public static class Repeat
         Func<CancellationToken, Task<T>> ask, Func<T, bool> willDo, TimeSpan pause, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {
         var start = time.GetTimestamp();
-        var options = new RetryStrategyOptions<T>
+
+        // Polly disposes of the results that it discards. An answer may be a live node, so it is wrapped.
+        var options = new RetryStrategyOptions<ValueTuple<T>>
         {
             ShouldHandle = asked => ValueTask.FromResult(
-                asked.Outcome.Exception is null && !willDo(asked.Outcome.Result!) && (limit == Timeout.InfiniteTimeSpan || time.GetElapsedTime(start) < limit)),
+                asked.Outcome.Exception is null && !willDo(asked.Outcome.Result.Item1) && (limit == Timeout.InfiniteTimeSpan || time.GetElapsedTime(start) < limit)),
             Delay = pause,
             MaxRetryAttempts = int.MaxValue,
         };
-        var asking = new ResiliencePipelineBuilder<T> { TimeProvider = time }.AddRetry(options).Build();
-        return await asking.ExecuteAsync(async token => await ask(token), cancellationToken);
+        var asking = new ResiliencePipelineBuilder<ValueTuple<T>> { TimeProvider = time }.AddRetry(options).Build();
+        return (await asking.ExecuteAsync(async token => ValueTuple.Create(await ask(token)), cancellationToken)).Item1;
     }
 
     /// <summary>Asks until the answer is yes, or until the limit has passed; see above.</summary>

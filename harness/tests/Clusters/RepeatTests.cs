@@ -20,6 +20,16 @@ public sealed class RepeatTests
     }
 
     [Test]
+    public async Task A_rejected_answer_is_not_disposed()
+    {
+        await using var answer = new MemoryStream();
+
+        await PassingAsync(Repeat.UntilAsync(_ => Task.FromResult(answer), _ => ++_asked == 3, Pause, Timeout.InfiniteTimeSpan, _time, CancellationToken.None));
+
+        Assert.That((_asked, answer.CanRead), Is.EqualTo((3, true)));
+    }
+
+    [Test]
     public async Task Ends_with_the_last_answer_when_the_limit_has_passed()
     {
         var answer = await PassingAsync(Repeat.UntilAsync(AskAsync, _ => false, Pause, TimeSpan.FromSeconds(5), _time, CancellationToken.None));
