@@ -97,8 +97,18 @@ internal sealed class CauseFinderTests
 
         var cause = FindWith(
             [("n2", $"2026/12/01 16:24:56 {Words}\n")],
-            new("refused-without-cause", $"n2 at 58.9 s, started after restart, refused: exit 1: 2026/12/01 16:25:49 {Words}") { Node = "n2", Time = 58 * Second, Variant = ErrorSignature.Of(Words) },
-            new("died", $"n2 ended by itself at 57.4 s: exit 1: 2026/12/01 16:25:48 failed to serve: raft group 1 engine stopped: {Words}") { Node = "n2", Time = 57 * Second, Variant = ErrorSignature.Of($"failed to serve: raft group 1 engine stopped: {Words}") },
+            new(
+                "refused-without-cause",
+                $"n2 at 58.9 s, started after restart, refused: exit 1: 2026/12/01 16:25:49 {Words}")
+            { Node = "n2", Time = 58 * Second, Variant = ErrorSignature.Of(Words) },
+            new(
+                "died",
+                $"n2 ended by itself at 57.4 s: exit 1: 2026/12/01 16:25:48 failed to serve: raft group 1 engine stopped: {Words}")
+            {
+                Node = "n2",
+                Time = 57 * Second,
+                Variant = ErrorSignature.Of($"failed to serve: raft group 1 engine stopped: {Words}")
+            },
             new("not-live", "n2 does not serve") { Node = "n2" }).Single();
 
         Assert.That((cause.Mechanism, cause.Findings, cause.Time), Is.EqualTo(("node-refused", 3, 57 * Second)));
@@ -107,7 +117,9 @@ internal sealed class CauseFinderTests
     [Test]
     public void Different_last_words_are_different_causes()
     {
-        var causes = Find(new("died", "n1 ended: panic: nil") { Node = "n1", Variant = "panic: nil" }, new("died", "n2 ended: out of memory") { Node = "n2" });
+        var causes = Find(
+            new("died", "n1 ended: panic: nil") { Node = "n1", Variant = "panic: nil" },
+            new("died", "n2 ended: out of memory") { Node = "n2" });
 
         Assert.That(causes, Has.Length.EqualTo(2));
     }
@@ -166,7 +178,10 @@ internal sealed class CauseFinderTests
     [Test]
     public void Without_a_quorum_a_node_is_still_explained_by_its_own_end()
     {
-        var causes = Find(new("died", "panic") { Node = "n1", Variant = "panic" }, new("died", "out of memory") { Node = "n2" }, new("not-live", "") { Node = "n2" });
+        var causes = Find(
+            new("died", "panic") { Node = "n1", Variant = "panic" },
+            new("died", "out of memory") { Node = "n2" },
+            new("not-live", "") { Node = "n2" });
         Assert.That(causes.Select(cause => (cause.First.Node, cause.Findings)), Is.EqualTo(new[] { ("n1", 1), ("n2", 2) }));
     }
 

@@ -35,7 +35,11 @@ public sealed class ClientCauseTests
     public void Stale_reads_at_all_times_are_not_blamed_on_a_deposed_leader()
     {
         var run = new RunSketch().Fault(5, 10, "pause", "n2");
-        run.Found("linearizable", Read(run, "stale-read", 2, "n1", "r1"), Read(run, "stale-read", 10, "n2", "r2"), Read(run, "stale-read", 20, "n2", "r3"));
+        run.Found(
+            "linearizable",
+            Read(run, "stale-read", 2, "n1", "r1"),
+            Read(run, "stale-read", 10, "n2", "r2"),
+            Read(run, "stale-read", 20, "n2", "r3"));
 
         Assert.That(run.Signatures(), Is.EqualTo(["stale-read"]));
     }
@@ -49,7 +53,10 @@ public sealed class ClientCauseTests
         var read = run.Call(2, "n2", "txn", null, value: "[[:r 7 [2]]]");
         run.Call(3, "n2", "txn", null, value: $"[[:r 7 {last}]]");
 
-        var cause = run.Found("list-append", new("not-consistent", ""), new("G-single-item-realtime", "") { Operations = [append, read] }).Causes().Single();
+        var cause = run
+            .Found("list-append", new("not-consistent", ""), new("G-single-item-realtime", "") { Operations = [append, read] })
+            .Causes()
+            .Single();
 
         Assert.That((cause.Signature, cause.Findings, cause.Consequences.Length), Is.EqualTo((signature, 2, 0)));
     }
@@ -59,10 +66,14 @@ public sealed class ClientCauseTests
     public void A_counter_written_beside_a_repeated_write_met_the_same_retry(string node, int causes)
     {
         var run = new RunSketch();
-        run.Found("envelopes", new Finding("value-twice", "") { Key = "r1", Capture = "final", Operations = [run.Call(1, "n2", "write", "r1")] });
+        run.Found(
+            "envelopes",
+            new Finding("value-twice", "") { Key = "r1", Capture = "final", Operations = [run.Call(1, "n2", "write", "r1")] });
         run.Call(1, node, "incr", "c1");
 
-        Assert.That(run.Found("counters", Read(run, "garbage-read", 5, "n1", "c1")).Signatures(), Has.Count.EqualTo(causes).And.Member("write-twice"));
+        Assert.That(
+            run.Found("counters", Read(run, "garbage-read", 5, "n1", "c1")).Signatures(),
+            Has.Count.EqualTo(causes).And.Member("write-twice"));
     }
 
     private static Finding Read(RunSketch run, string kind, double time, string node, string key) =>

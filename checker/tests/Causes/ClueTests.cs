@@ -11,5 +11,11 @@ public sealed class ClueTests
     [TestCase(1, 7L)]
     [TestCase(2, null)]
     public void Only_an_operation_of_the_history_tells_the_time(long index, long? time) =>
-        Assert.That(new Clue(new HistoryBuilder().Read(1, 5, 7).ToRun(), "", new Finding("stale", "") { Operations = [index] }, isViolation: true).Time, Is.EqualTo(time));
+        Assert.That(
+            new Clue(
+                new HistoryBuilder().Read(1, 5, 7).ToRun(),
+                "",
+                new Finding("stale", "") { Operations = [index] },
+                isViolation: true).Time,
+            Is.EqualTo(time));
 }

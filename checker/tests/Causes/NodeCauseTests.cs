@@ -37,7 +37,10 @@ public sealed class NodeCauseTests
     [Test]
     public void Crashes_of_old_runs_are_looked_up_in_the_log_in_their_order()
     {
-        var run = new RunSketch().Log("n2", [.. Panic, .. FatalReportsTests.Stack("panic: oops")]).Exit(4, "n2", Panic[^1]).Exit(5, "n2", Panic[^1]);
+        var run = new RunSketch()
+            .Log("n2", [.. Panic, .. FatalReportsTests.Stack("panic: oops")])
+            .Exit(4, "n2", Panic[^1])
+            .Exit(5, "n2", Panic[^1]);
 
         Assert.That(run.Causes().Select(cause => cause.First.Message[^4..]), Is.EqualTo(["ange", "oops"]));
     }
@@ -76,19 +79,26 @@ public sealed class NodeCauseTests
 
         Assert.That(run.Check(new RefusalChecker()).Verdict, Is.EqualTo(Verdict.Valid));
         Assert.That(run.Found("live", NotLive("n2")).Signatures(), Is.EqualTo(["not-serving"]));
-        Assert.That(run.Start(5, "n2", StartReason.Newcomer).Exit(6, "n2", Panic).Check(new RefusalChecker()).Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That(
+            run.Start(5, "n2", StartReason.Newcomer).Exit(6, "n2", Panic).Check(new RefusalChecker()).Verdict,
+            Is.EqualTo(Verdict.Invalid));
     }
 
     [TestCase("n2", "another check failed")]
     [TestCase("n3", Compacted)]
     public void A_refusal_after_tampering_is_not_reached_if_an_intact_start_is_refused_too(string node, string message)
     {
-        var run = new RunSketch().Fault(3, 6, "rollback-sidecar", "n2").Refuse(4, "n2", Compacted, StartReason.OlderSidecar).Refuse(5, node, message);
+        var run = new RunSketch()
+            .Fault(3, 6, "rollback-sidecar", "n2")
+            .Refuse(4, "n2", Compacted, StartReason.OlderSidecar)
+            .Refuse(5, node, message);
 
         var result = run.Check(new RefusalChecker());
 
         Assert.That(result.Findings.Single(finding => finding.IsDoubt).Subject, Is.EqualTo("rollback-sidecar"));
-        Assert.That(result.NotTested.Select(item => (item.Reason, item.Name)), Is.EqualTo([(UntestedReason.NotReached, "rollback-sidecar")]));
+        Assert.That(
+            result.NotTested.Select(item => (item.Reason, item.Name)),
+            Is.EqualTo([(UntestedReason.NotReached, "rollback-sidecar")]));
     }
 
     [Test]
@@ -96,7 +106,10 @@ public sealed class NodeCauseTests
     {
         var reply = new AdminReplied(AdminResult.Refused) { Status = "Unimplemented" };
 
-        var result = new RunSketch().Fault(1, 3, "admin-early", "n1").Event(2, RunEventKind.ForbiddenCall, "a retirement", "n1", reply).Check(new AdminChecker());
+        var result = new RunSketch()
+            .Fault(1, 3, "admin-early", "n1")
+            .Event(2, RunEventKind.ForbiddenCall, "a retirement", "n1", reply)
+            .Check(new AdminChecker());
 
         Assert.That(result.Looked["refused"], Is.Zero);
         Assert.That(result.NotTested.Select(item => (item.Reason, item.Name)), Is.EqualTo([(UntestedReason.Unsupported, "admin-early")]));
@@ -144,7 +157,8 @@ public sealed class NodeCauseTests
     [Test]
     public void A_newcomer_that_the_suite_saw_without_keys_has_the_same_signature()
     {
-        var run = new RunSketch().Start(3, "n3", StartReason.Newcomer).Event(4, RunEventKind.Note, JoinedWithoutKeys.Note, "n3", new JoinedWithoutKeys("n3", 9))
+        var run = new RunSketch().Start(3, "n3", StartReason.Newcomer)
+            .Event(4, RunEventKind.Note, JoinedWithoutKeys.Note, "n3", new JoinedWithoutKeys("n3", 9))
             .Exit(5, "n3", NoSidecar).Found("disks", OnDisk("sidecar-missing", "n3"), OnDisk("canary-leak", "n3"));
 
         Assert.That(run.Signatures(), Is.EqualTo(["keys-missed: newcomer"]));
@@ -153,7 +167,9 @@ public sealed class NodeCauseTests
     [Test]
     public void Keys_missed_by_snapshot_have_one_signature_whether_the_node_halts_or_not()
     {
-        var halts = new RunSketch().Log("n3", "raft2026/12/01 16:25:54 INFO: restored snapshot [index: 9]", UnknownKey).Found("live", NotLive("n3"));
+        var halts = new RunSketch()
+            .Log("n3", "raft2026/12/01 16:25:54 INFO: restored snapshot [index: 9]", UnknownKey)
+            .Found("live", NotLive("n3"));
         var diverges = new RunSketch().Event(3, RunEventKind.Note, RunNote.SnapshotInstalled, "n3", new SnapshotInstalled(9, 2))
             .Found("disks", OnDisk("sidecar-missing", "n3"), OnDisk("canary-leak", "n3"), OnDisk("replica-differs", "n1"));
 
@@ -163,7 +179,9 @@ public sealed class NodeCauseTests
 
     [Test]
     public void An_unknown_key_without_a_snapshot_is_another_bug() =>
-        Assert.That(new RunSketch().Log("n3", UnknownKey).Found("live", NotLive("n3")).Signatures(), Is.EqualTo(["node-down: decrypt it: unknown key_id"]));
+        Assert.That(
+            new RunSketch().Log("n3", UnknownKey).Found("live", NotLive("n3")).Signatures(),
+            Is.EqualTo(["node-down: decrypt it: unknown key_id"]));
 
     [Test]
     public void A_newcomer_without_keys_explains_why_the_founders_halt()
@@ -178,7 +196,9 @@ public sealed class NodeCauseTests
     [TestCase(30, 2)]
     public void A_halt_soon_after_a_forbidden_call_results_from_it(int time, int causes) => Assert.That(
         new RunSketch().Fault(1, 4, "incapable-member", "n3").Fault(1.5, 4, "slow-link", "n1")
-            .Event(2, RunEventKind.ForbiddenCall, "a bootstrap", "n1", new AdminReplied(AdminResult.Accepted)).Exit(time, "n3", "no KEK here").Signatures(),
+            .Event(2, RunEventKind.ForbiddenCall, "a bootstrap", "n1", new AdminReplied(AdminResult.Accepted))
+            .Exit(time, "n3", "no KEK here")
+            .Signatures(),
         Has.Count.EqualTo(causes).And.Member("forbidden-call-accepted: incapable-member"));
 
     [Test]
@@ -210,5 +230,6 @@ public sealed class NodeCauseTests
 
     private static Finding NotLive(string node) => new("not-live", "") { Node = node };
 
-    private static Finding OnDisk(string kind, string node) => new(kind, "") { Node = node, Capture = CaptureLabel.Final, File = "data/fsm.db/1.sst" };
+    private static Finding OnDisk(string kind, string node) =>
+        new(kind, "") { Node = node, Capture = CaptureLabel.Final, File = "data/fsm.db/1.sst" };
 }

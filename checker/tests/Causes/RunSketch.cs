@@ -49,10 +49,16 @@ internal sealed class RunSketch
         Event(time, RunEventKind.NodeStart, reason, node, new NodeStarted(StartResult.Refused) { ExitCode = code, Message = message });
 
     public RunSketch Exit(double time, string node, params string[] output) =>
-        Event(time, RunEventKind.NodeExit, ExitReason.Itself, node, new NodeExited(output.Length > 1 ? 2 : 1, output[^1]) { Output = [.. output] });
+        Event(
+            time,
+            RunEventKind.NodeExit,
+            ExitReason.Itself,
+            node,
+            new NodeExited(output.Length > 1 ? 2 : 1, output[^1]) { Output = [.. output] });
 
     public RunSketch Fault(double from, double to, string name, string node) =>
-        Event(from, RunEventKind.FaultBegin, name, node, new FaultBegan($"f{from}")).Event(to, RunEventKind.FaultEnd, name, node, new FaultEnded($"f{from}", null));
+        Event(from, RunEventKind.FaultBegin, name, node, new FaultBegan($"f{from}"))
+            .Event(to, RunEventKind.FaultEnd, name, node, new FaultEnded($"f{from}", null));
 
     public RunSketch Log(string node, params string[] lines)
     {

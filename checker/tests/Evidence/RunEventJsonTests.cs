@@ -12,7 +12,9 @@ public sealed class RunEventJsonTests
         using (var writer = new TimelineWriter(stream))
             writer.Append(new RunEvent(1, "note", "a", default, null));
 
-        Assert.That(Encoding.UTF8.GetString(stream.ToArray()), Is.EqualTo("""{"time":1,"kind":"note","name":"a","nodes":[],"version":2}""" + "\n"));
+        Assert.That(
+            Encoding.UTF8.GetString(stream.ToArray()),
+            Is.EqualTo("""{"time":1,"kind":"note","name":"a","nodes":[],"version":2}""" + "\n"));
     }
 
     [Test]

@@ -17,12 +17,20 @@ public class TypedEventTests
         new("node-exit", "unrequested", "halted, alive with closed ports: halting", new NodeExited(null, "halting")),
         new("forbidden-call", "call", "accepted", new AdminReplied(AdminResult.Accepted)),
         new("forbidden-call", "call", "silent: timeout", new AdminReplied(AdminResult.Silent) { Message = "timeout" }),
-        new("forbidden-call", "call", "refused: Unimplemented: a: b", new AdminReplied(AdminResult.Refused) { Status = "Unimplemented", Message = "a: b" }),
+        new(
+            "forbidden-call",
+            "call",
+            "refused: Unimplemented: a: b",
+            new AdminReplied(AdminResult.Refused) { Status = "Unimplemented", Message = "a: b" }),
         new("rollout-attempt", "bootstrap", "ok", new RolloutAttempted(null, null)),
         new("rollout-attempt", "bootstrap", "Unavailable: down", new RolloutAttempted("Unavailable", "down")),
         new("rollout-end", "bootstrap", "not done after 28 attempts", new RolloutEnded(RolloutResult.NotDone) { Attempts = 28 }),
         new("rollout-end", "rewrap", "unavailable: the node has no such call", new RolloutEnded(RolloutResult.Unsupported)),
-        new("rollout-end", "bootstrap", "done: storage key 1, raft key 2", new RolloutEnded(RolloutResult.Done) { StorageKey = 1, RaftKey = 2, Note = "storage key 1, raft key 2" }),
+        new(
+            "rollout-end",
+            "bootstrap",
+            "done: storage key 1, raft key 2",
+            new RolloutEnded(RolloutResult.Done) { StorageKey = 1, RaftKey = 2, Note = "storage key 1, raft key 2" }),
         new("rollout-end", "rotate-raft", "done: key 4", new RolloutEnded(RolloutResult.Done) { RaftKey = 4, Note = "key 4" }),
         new("fault-begin", "kill", "f1", new FaultBegan("f1")),
         new("fault-end", "kill", "f1", new FaultEnded("f1", null)),
@@ -30,11 +38,19 @@ public class TypedEventTests
         new("note", "fault-dropped", "f1 kill: too late", new FaultSkipped("f1", "kill", "too late")),
         new("note", "workload-skipped", "s3: no port", new WorkloadSkipped("s3", "no port")),
         new("note", "snapshot-installed", "up to 9, over a log that ended with 2", new SnapshotInstalled(9, 2)),
-        new("note", "sidecar-lost", "n1: 1=3; applied 365", new SidecarObserved("n1", ImmutableSortedDictionary<uint, ushort>.Empty.Add(1, 3), 365)),
+        new(
+            "note",
+            "sidecar-lost",
+            "n1: 1=3; applied 365",
+            new SidecarObserved("n1", ImmutableSortedDictionary<uint, ushort>.Empty.Add(1, 3), 365)),
     ];
 
     [TestCaseSource(nameof(Released))]
-    public void A_version_1_line_is_upgraded_and_keeps_its_detail_when_written_again(string kind, string name, string detail, EventData expected)
+    public void A_version_1_line_is_upgraded_and_keeps_its_detail_when_written_again(
+        string kind,
+        string name,
+        string detail,
+        EventData expected)
     {
         var upgraded = Read($$"""{"time":1,"kind":"{{kind}}","name":"{{name}}","nodes":[],"detail":"{{detail}}"}""");
 

@@ -7,7 +7,10 @@ internal sealed class ForgedColumns(int rows, int header = 0)
 {
     private readonly List<(byte Type, Action<List<byte>> Write)> _columns = [];
 
-    /// <summary>A table of one data block with the keys <c>row-0a</c>, <c>row-0b</c>, <c>row-1c</c>; the last value stands in a value block.</summary>
+    /// <summary>
+    /// A table of one data block with the keys <c>row-0a</c>, <c>row-0b</c>, <c>row-1c</c>; the last value stands in a
+    /// value block.
+    /// </summary>
     public static byte[] Table(byte format, Func<byte[], byte[]>? changeData = null)
     {
         var data = new ForgedColumns(3, header: 4)
@@ -26,10 +29,16 @@ internal sealed class ForgedColumns(int rows, int header = 0)
         byte[] values = [.. table.Add([0, .. ForgedSnapshot.Little((ulong)data.Length + 5)[..2], 3]), 1, 2, 1];
         var index = table.Add(new ForgedColumns(1).Bytes([9]).Numbers(0, 0).Numbers(0, (ushort)data.Length).Bytes([[]]).ToArray());
         byte[] Names(bool inColumns, params (string Name, byte[] Value)[] entries) => inColumns
-            ? new ForgedColumns(entries.Length).Bytes([.. entries.Select(entry => RawBytes.Utf8(entry.Name))]).Bytes([.. entries.Select(entry => entry.Value)]).ToArray()
+            ? new ForgedColumns(entries.Length)
+                .Bytes([.. entries.Select(entry => RawBytes.Utf8(entry.Name))])
+                .Bytes([.. entries.Select(entry => entry.Value)])
+                .ToArray()
             : ForgedBlocks.Entries(entries);
         var properties = table.Add(Names(format >= 7, ("rocksdb.block.based.table.index.type", new byte[4])));
-        var bytes = table.Footer(index, table.Add(Names(format >= 6, ("pebble.value_index", values), ("rocksdb.properties", properties))), format);
+        var bytes = table.Footer(
+            index,
+            table.Add(Names(format >= 6, ("pebble.value_index", values), ("rocksdb.properties", properties))),
+            format);
         if (format < 6)
             return bytes;
         byte[] attributes = format >= 7 ? new byte[4] : [];

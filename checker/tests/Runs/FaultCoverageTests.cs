@@ -28,7 +28,10 @@ public class FaultCoverageTests
     [TestCase(false, "Unknown | fault-not-reached kill | NotReached kill")]
     [TestCase(true, "Valid | | ")]
     public void One_injection_stands_for_all_only_if_the_fault_is_sporadic(bool isSporadic, string expected) => Assert.That(
-        Check(Plan(isScenario: true, Kill with { IsSporadic = isSporadic }, SecondKill), Seen(Kill), Seen(SecondKill, FaultOutcome.NotReached)),
+        Check(
+            Plan(isScenario: true, Kill with { IsSporadic = isSporadic }, SecondKill),
+            Seen(Kill),
+            Seen(SecondKill, FaultOutcome.NotReached)),
         Is.EqualTo(expected));
 
     [TestCase(false, "Valid | | NotReached pause")]
@@ -38,7 +41,8 @@ public class FaultCoverageTests
 
     [Test]
     public void A_named_fault_of_a_random_plan_is_needed_once() => Assert.That(
-        Check(Plan(isScenario: false, Kill with { IsNamed = true }, SecondKill), Seen(SecondKill)), Is.EqualTo("Valid | | NotReached kill"));
+        Check(Plan(isScenario: false, Kill with { IsNamed = true }, SecondKill), Seen(SecondKill)),
+        Is.EqualTo("Valid | | NotReached kill"));
 
     [Test]
     public void A_random_plan_in_which_no_fault_was_witnessed_is_unknown() =>
@@ -56,7 +60,9 @@ public class FaultCoverageTests
 
     [Test]
     public void What_is_avoided_or_does_not_apply_is_listed_and_no_doubt() => Assert.That(
-        Check(Plan(isScenario: true, Kill) with { Avoided = [new AvoidedSubject("SCAN", "never sent")] }, Seen(Kill) with { Caveat = "no handler" }),
+        Check(
+            Plan(isScenario: true, Kill) with { Avoided = [new AvoidedSubject("SCAN", "never sent")] },
+            Seen(Kill) with { Caveat = "no handler" }),
         Is.EqualTo("Valid | | NotApplicable kill, Avoided SCAN"));
 
     private static PlanBegan Plan(bool isScenario, params ImmutableArray<PlannedFault> faults) => new(isScenario, faults, []);

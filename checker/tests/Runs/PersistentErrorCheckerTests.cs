@@ -34,18 +34,27 @@ public sealed class PersistentErrorCheckerTests
     public void Proper_answers_and_timeouts_are_no_violation(string error) => AssertValid(Load(new RunSketch(), 1, 20, "write", error));
 
     [Test]
-    public void Errors_during_a_fault_are_no_violation() => AssertValid(Load(new RunSketch().Fault(1, 9, "partition-leader", "n1"), 1, 11, "read", Invalid));
+    public void Errors_during_a_fault_are_no_violation() =>
+        AssertValid(Load(new RunSketch().Fault(1, 9, "partition-leader", "n1"), 1, 11, "read", Invalid));
 
     [Test]
     public void Errors_without_a_majority_are_no_violation() =>
         AssertValid(Load(new RunSketch().Exit(1, "n1", "gone").Exit(1, "n3", "gone"), 1, 11, "read", Invalid));
 
     [Test]
-    public void Errors_beside_a_spoilt_disk_are_no_violation() => AssertValid(Load(new RunSketch().Start(1, "n1", StartReason.SpoiltDisk), 1, 11, "read", Invalid));
+    public void Errors_beside_a_spoilt_disk_are_no_violation() =>
+        AssertValid(Load(new RunSketch().Start(1, "n1", StartReason.SpoiltDisk), 1, 11, "read", Invalid));
 
     [Test]
     public void A_rollout_step_may_hold_writes_back() =>
-        AssertValid(Load(new RunSketch().Event(1, RunEventKind.RolloutBegin, "cutover").Event(20, RunEventKind.RolloutEnd, "cutover"), 1, 20, "write", Cutover));
+        AssertValid(Load(
+            new RunSketch()
+                .Event(1, RunEventKind.RolloutBegin, "cutover")
+                .Event(20, RunEventKind.RolloutEnd, "cutover"),
+            1,
+            20,
+            "write",
+            Cutover));
 
     [Test]
     public void A_short_burst_is_no_violation() => AssertValid(Load(new RunSketch(), 1, 4, "write", Cutover));
@@ -65,7 +74,13 @@ public sealed class PersistentErrorCheckerTests
     {
         var run = new RunSketch();
         for (var i = 0; i < 200; i++)
-            run.Call(i / 10.0, "n2", "txn", null, i % 10 == 0 ? Invalid : null, i % 10 == 0 ? """[[:r "x5" nil]]""" : """[[:r "l5" nil]]""");
+            run.Call(
+                i / 10.0,
+                "n2",
+                "txn",
+                null,
+                i % 10 == 0 ? Invalid : null,
+                i % 10 == 0 ? """[[:r "x5" nil]]""" : """[[:r "l5" nil]]""");
 
         Assert.That(run.Signatures(), Is.EqualTo(["keeps-failing: invalid request"]));
     }
@@ -88,5 +103,6 @@ public sealed class PersistentErrorCheckerTests
         return run;
     }
 
-    private static void AssertValid(RunSketch run) => Assert.That(run.Check(new PersistentErrorChecker()).Verdict, Is.EqualTo(Verdict.Valid));
+    private static void AssertValid(RunSketch run) =>
+        Assert.That(run.Check(new PersistentErrorChecker()).Verdict, Is.EqualTo(Verdict.Valid));
 }

@@ -60,8 +60,12 @@ public class RolloutCheckerTests
         Assert.Multiple(() =>
         {
             Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
-            Assert.That(result.Findings.Select(finding => (finding.Kind, finding.Subject)), Is.EqualTo(new[] { ("step-unsupported", "two") }));
-            Assert.That(result.NotTested.Select(each => (each.Reason, each.Name)), Is.EqualTo(new[] { (UntestedReason.Unsupported, "two") }));
+            Assert.That(
+                result.Findings.Select(finding => (finding.Kind, finding.Subject)),
+                Is.EqualTo(new[] { ("step-unsupported", "two") }));
+            Assert.That(
+                result.NotTested.Select(each => (each.Reason, each.Name)),
+                Is.EqualTo(new[] { (UntestedReason.Unsupported, "two") }));
         });
     }
 
@@ -75,7 +79,10 @@ public class RolloutCheckerTests
         var keys = new KeysNotRewrapped([1, 2], hasRewrappedSome ? [3, 4] : [], hadCaughtUp);
 
         var result = Check(
-            End("one", "done: so"), End("two", "done: so"), End("rewrap-keys", rewrap), RunEvent.Of(1, EffectObserved.Kind, "new-kek", ["n2"], keys));
+            End("one", "done: so"),
+            End("two", "done: so"),
+            End("rewrap-keys", rewrap),
+            RunEvent.Of(1, EffectObserved.Kind, "new-kek", ["n2"], keys));
 
         Assert.That(result.Verdict, Is.EqualTo(expected));
     }

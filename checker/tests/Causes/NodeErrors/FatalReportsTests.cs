@@ -6,7 +6,9 @@ public sealed class FatalReportsTests
 {
     [TestCase("panic: runtime error: makeslice: cap out of range", "panic: makeslice: cap out of range in kv.(*Store).scan")]
     [TestCase("panic: runtime error: index out of range [5] with length 3", "panic: index out of range in kv.(*Store).scan")]
-    [TestCase("panic: runtime error: invalid memory address or nil pointer dereference", "panic: nil pointer dereference in kv.(*Store).scan")]
+    [TestCase(
+        "panic: runtime error: invalid memory address or nil pointer dereference",
+        "panic: nil pointer dereference in kv.(*Store).scan")]
     [TestCase("panic: unreachable", "panic: unreachable in kv.(*Store).scan")]
     [TestCase("panic: tocommit(9) is out of range [lastIndex(0)]. Was the log lost?", "panic: tocommit is out of range")]
     [TestCase("fatal error: concurrent map writes", "fatal error: concurrent map writes in kv.(*Store).scan")]
@@ -21,13 +23,21 @@ public sealed class FatalReportsTests
 
     [Test]
     public void An_unhandled_exception_has_frames_too() => Assert.That(
-        FatalReports.Parse(["Unhandled exception. System.IO.IOException: disk 3 is gone", "   at Elastickv.Node.Wal.Append(Int32 x)"]).Single().Signature,
+        FatalReports.Parse(
+            ["Unhandled exception. System.IO.IOException: disk 3 is gone", "   at Elastickv.Node.Wal.Append(Int32 x)"])
+            .Single().Signature,
         Is.EqualTo("unhandled exception: disk is gone in Node.Wal.Append"));
 
     [Test]
     public void Reports_are_told_apart_by_their_first_lines()
     {
-        string[] log = ["2026/12/25 18:13:20 well", .. Stack("panic: a"), .. Stack("panic: b"), "2026/12/25 18:13:21 bad key; halting apply"];
+        string[] log =
+        [
+            "2026/12/25 18:13:20 well",
+            .. Stack("panic: a"),
+            .. Stack("panic: b"),
+            "2026/12/25 18:13:21 bad key; halting apply"
+        ];
 
         Assert.That(FatalReports.Parse(log).Select(error => (error.Line, error.IsCrash)), Is.EqualTo([(1, true), (12, true), (23, false)]));
     }

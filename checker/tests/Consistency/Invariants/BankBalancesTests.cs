@@ -65,5 +65,7 @@ public class BankBalancesTests
     private void Record(int process, OperationType type, string function, OperationValue value) =>
         _history.Add(new Operation { Index = _history.Count, Time = _history.Count, Process = process, Type = type, Function = function, Value = value });
 
-    private CheckResult Judge() => new ModelChecker("bank", "bank-balances") { Initial = 100 }.Check(new RunRecord { History = new History(_history) }, CancellationToken.None);
+    private CheckResult Judge() =>
+        new ModelChecker("bank", "bank-balances") { Initial = 100 }
+            .Check(new RunRecord { History = new History(_history) }, CancellationToken.None);
 }

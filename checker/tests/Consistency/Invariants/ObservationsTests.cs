@@ -39,5 +39,7 @@ public sealed class ObservationsTests
 
     [Test]
     public void A_doubt_beside_a_violation_is_marked_as_such() =>
-        Assert.That(CallScript.Check("set-full", "read/x [1]; fly/y").Findings.Select(finding => finding.IsDoubt), Is.EqualTo(new[] { false, true }));
+        Assert.That(
+            CallScript.Check("set-full", "read/x [1]; fly/y").Findings.Select(finding => finding.IsDoubt),
+            Is.EqualTo(new[] { false, true }));
 }

@@ -13,7 +13,8 @@ public sealed class ModelTests
     [Test]
     public void Register() => Tell(
         new RegisterModel(), "register", "nil",
-        "ro read nil -> nil", "ro read 1 -> no", " write 1 -> 1", "ro read 1 -> 1", "o cas [1 2] -> 2", "o cas [1 2] -> no", " cas 1 -> unknown", " cas [1 2 3] -> unknown", " enqueue 1 -> foreign");
+        "ro read nil -> nil", "ro read 1 -> no", " write 1 -> 1", "ro read 1 -> 1",
+        "o cas [1 2] -> 2", "o cas [1 2] -> no", " cas 1 -> unknown", " cas [1 2 3] -> unknown", " enqueue 1 -> foreign");
 
     [Test]
     public void A_register_that_begins_with_a_value() => Tell(new RegisterModel(5), "register", "5", "ro read 5 -> 5", "ro read nil -> no");

@@ -33,7 +33,8 @@ public sealed class RealNodeHabitsTests
     [Test]
     public void A_store_may_be_behind_by_clock_leases_but_not_by_writes([Values] bool areLeases)
     {
-        var log = Enumerable.Range(2, 120).Select(index => areLeases ? Sketch.Entry((ulong)index, [2, .. new byte[8]]) : Sketch.Put((ulong)index, "k", [1]));
+        var log = Enumerable.Range(2, 120)
+            .Select(index => areLeases ? Sketch.Entry((ulong)index, [2, .. new byte[8]]) : Sketch.Put((ulong)index, "k", [1]));
         var node = Sketch.Node("n1", [.. log]).CommittedTo(121).WithStore(Sketch.Applied(2)).WithFile("data/n1/raft-engine", []);
 
         var found = new EnvelopeChecker().Check(Sketch.Run(node), CancellationToken.None).Findings.Said();
@@ -54,7 +55,10 @@ public sealed class RealNodeHabitsTests
         Assert.That(Kinds(new ReplicaChecker(), run).Contains("replica-differs"), Is.EqualTo(isFound));
     }
 
-    /// <summary>Log 2 was flushed and is kept for reuse, log 3 was deleted, and log 5 holds the content of log 2 under a new name.</summary>
+    /// <summary>
+    /// Log 2 was flushed and is kept for reuse, log 3 was deleted, and log 5 holds the content of log 2 under a new
+    /// name.
+    /// </summary>
     [TestCase(4, 0)]
     [TestCase(2, 1)]
     public void Only_live_Pebble_logs_must_follow_each_other(byte firstLive, int gaps)
@@ -77,7 +81,9 @@ public sealed class RealNodeHabitsTests
         byte[] bootstrap = [4, 1, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 0, 1, .. ForgedCluster.Registration(1, 7, 0)[2..]];
         var run = Sketch.Run(Sketch.Node("n1", Sketch.Entry(90, bootstrap)), Sketch.Node("n2").CommittedTo(reached).WithoutSidecar());
 
-        Assert.That(Kinds(new SidecarChecker(), run with { PhasesReached = [Phase.Bootstrapped] }).Contains("sidecar-missing"), Is.EqualTo(isFound));
+        Assert.That(
+            Kinds(new SidecarChecker(), run with { PhasesReached = [Phase.Bootstrapped] }).Contains("sidecar-missing"),
+            Is.EqualTo(isFound));
     }
 
     [TestCase(3, "registry-late")]
@@ -89,7 +95,12 @@ public sealed class RealNodeHabitsTests
         RunEvent At(int second, string what, string name) => new(second * 1_000_000_000L, what, name, ["n1", "n2", "n3"], null);
         var run = cluster.Run() with
         {
-            Timeline = [At(1, RunEventKind.Healed, ""), At(2, RunEventKind.Note, RunNote.WritersRegistered), At(captured, RunEventKind.Capture, "final")],
+            Timeline =
+            [
+                At(1, RunEventKind.Healed, ""),
+                At(2, RunEventKind.Note, RunNote.WritersRegistered),
+                At(captured, RunEventKind.Capture, "final")
+            ],
         };
 
         Assert.That(Kinds(new RegistryChecker(), run).Distinct(), Is.EqualTo([kind]));
@@ -100,7 +111,10 @@ public sealed class RealNodeHabitsTests
     {
         ForgedEntry[] log = [Sketch.Register(20, 9, "n1", 1), Sketch.Entry(21, evidence == "log" ? [5, 1, 3] : [2])];
         var run = Sketch.Run(Sketch.Node("n1", log).WithSnapshot(150, Sketch.Writer(1, "n1")));
-        run = run with { Timeline = evidence == "timeline" ? [new RunEvent(1, RunEventKind.RolloutBegin, "retire-storage-key", [], null)] : [] };
+        run = run with
+        {
+            Timeline = evidence == "timeline" ? [new RunEvent(1, RunEventKind.RolloutBegin, "retire-storage-key", [], null)] : []
+        };
 
         Assert.That(Kinds(new RegistryChecker(), run).Contains("registry-lost"), Is.EqualTo(evidence == "nothing"));
     }
@@ -122,12 +136,16 @@ public sealed class RealNodeHabitsTests
     [Test]
     public void A_writer_that_a_Pebble_store_lacks_is_found()
     {
-        var node = Sketch.Node("n1", Sketch.Register(20, 1, "n1", 1), Sketch.Register(21, 1, "n2", 1)).WithStore(Sketch.Writer(1, "n1"), Sketch.Applied(30));
+        var node = Sketch.Node("n1", Sketch.Register(20, 1, "n1", 1), Sketch.Register(21, 1, "n2", 1))
+            .WithStore(Sketch.Writer(1, "n1"), Sketch.Applied(30));
 
         Assert.That(Kinds(new RegistryChecker(), Sketch.Run(node)), Is.EqualTo(["registry-lost"]));
     }
 
-    /// <summary>The real log from the raft rotation (index 477) on, with the first entries above it sealed under the key before it.</summary>
+    /// <summary>
+    /// The real log from the raft rotation (index 477) on, with the first entries above it sealed under the key before
+    /// it.
+    /// </summary>
     [TestCase(2, false)]
     [TestCase(8, true)]
     public void A_raft_rotation_without_effect_is_a_violation_without_any_list_of_values(int entries, bool isFound)
@@ -139,7 +157,9 @@ public sealed class RealNodeHabitsTests
             if (entry.Index <= 477 || entry.Index > 477 + (ulong)entries || !OpenedEntries.TryPlain(entry, ring, out var plain))
                 return entry.Data.ToArray();
             _ = RaftPayload.TryParse(entry.Data, out var payload);
-            return Sealer.Proposal(payload.Id, Sealer.RaftEnvelope(disk.Keys[2], 2, new Envelope(payload.Body).NonceBytes.ToArray(), plain));
+            return Sealer.Proposal(
+                payload.Id,
+                Sealer.RaftEnvelope(disk.Keys[2], 2, new Envelope(payload.Body).NonceBytes.ToArray(), plain));
         });
 
         var result = new EnvelopeChecker().Check(TestRun.Of([disk.Image], [], [], Upstream.Kek), CancellationToken.None);
@@ -152,7 +172,8 @@ public sealed class RealNodeHabitsTests
     public void Disks_with_several_Raft_groups_are_inconclusive()
     {
         var cluster = new ForgedCluster();
-        cluster["n1"].Extra["data/n1/group-2/wal/0000000000000000-0000000000000000.wal"] = new ForgedWal().Entry(2, 55, Sealer.Proposal(1, [2])).ToArray();
+        cluster["n1"].Extra["data/n1/group-2/wal/0000000000000000-0000000000000000.wal"] =
+            new ForgedWal().Entry(2, 55, Sealer.Proposal(1, [2])).ToArray();
 
         var found = DiskAudit.Run(cluster.Run(), CancellationToken.None).SelectMany(result => result.Findings).ToList();
 

@@ -100,7 +100,9 @@ public sealed class RealRowsTests
         var moved = cut.Canaries.First(canary => canary.Type == CanaryType.ListItem && canary.Acked);
         var row = Versions(cut).Single(row => Holds(row, moved));
         var later = ForgedSnapshot.Big(~(row.CommitTimestamp + 1));
-        cut.Disk.Put(new ForgedRow([.. row.UserKey.Span, .. later], [1, .. new byte[8]]), new ForgedRow([.. row.UserKey.Span, 1, .. later], row.Value.ToArray()));
+        cut.Disk.Put(
+            new ForgedRow([.. row.UserKey.Span, .. later], [1, .. new byte[8]]),
+            new ForgedRow([.. row.UserKey.Span, 1, .. later], row.Value.ToArray()));
 
         Assert.That(cut.Envelopes().Findings.Said(), Is.Empty);
     }

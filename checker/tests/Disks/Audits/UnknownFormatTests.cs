@@ -15,9 +15,12 @@ public sealed class UnknownFormatTests
         ["encryption entry version 2"] = node => node.Entry(ForgedCluster.StorageCutover).Data[10] = 2,
         ["transaction metadata version 3"] = node => node.Entry(55).Data[node.Entry(55).Data.AsSpan().IndexOf("!txn|meta|"u8) + 12] = 3,
         ["version 3 is not"] = node => node.SidecarEdits = node.Name == "n2" ? [("\"version\": 2", "\"version\": 3")] : [],
-        ["unknown version byte 33"] = node => node.Extra[$"data/{node.Name}/fsm-snap/0000000000000191.fsm"] = RawBytes.Utf8("EKVTHLC3 and more"),
+        ["unknown version byte 33"] = node =>
+            node.Extra[$"data/{node.Name}/fsm-snap/0000000000000191.fsm"] = RawBytes.Utf8("EKVTHLC3 and more"),
         ["table format 8"] = node => node.Extra[$"data/{node.Name}/fsm.db/000005.sst"] = ForgedTable.Of([node.Row("k0055")], format: 8),
-        ["Pebble format major version 99"] = node => node.WithFile($"data/{node.Name}/raft-engine", []).WithFile($"data/{node.Name}/fsm.db/marker.format-version.000009.099", []),
+        ["Pebble format major version 99"] = node => node
+            .WithFile($"data/{node.Name}/raft-engine", [])
+            .WithFile($"data/{node.Name}/fsm.db/marker.format-version.000009.099", []),
     };
 
     private static IEnumerable<string> Names => Plants.Keys;

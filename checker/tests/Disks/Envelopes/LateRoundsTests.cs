@@ -12,7 +12,11 @@ public sealed class LateRoundsTests
     [TestCase(200, 2UL, false, false)]
     [TestCase(32, 2UL, true, false)]
     [TestCase(33, 2UL, true, true)]
-    public void Entries_are_late_if_they_depend_on_each_other_or_outlast_many_commits(int count, ulong step, bool isEachCommitted, bool isLate)
+    public void Entries_are_late_if_they_depend_on_each_other_or_outlast_many_commits(
+        int count,
+        ulong step,
+        bool isEachCommitted,
+        bool isLate)
     {
         var wal = new ForgedWal();
         for (var index = 1UL; index <= (ulong)count; index++)

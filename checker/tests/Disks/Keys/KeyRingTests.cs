@@ -29,6 +29,8 @@ public sealed class KeyRingTests
 
         keys.Dispose();
 
-        Assert.That(() => keys.Ring.TryOpen(keys.Ring.Find(1)!, new Envelope(RawBytes.Filled(40, 1)), [], out _), Throws.InstanceOf<ObjectDisposedException>());
+        Assert.That(
+            () => keys.Ring.TryOpen(keys.Ring.Find(1)!, new Envelope(RawBytes.Filled(40, 1)), [], out _),
+            Throws.InstanceOf<ObjectDisposedException>());
     }
 }

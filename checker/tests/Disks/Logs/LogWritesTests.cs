@@ -28,7 +28,11 @@ public sealed class LogWritesTests
     [TestCase(Now + 1, new ulong[] { 2, 3, 3 })]
     [TestCase(Now - 1, new ulong[] { 2 })]
     public void A_request_may_be_refused_if_one_of_its_keys_changed_since_it_began(ulong commit, ulong[] indexes) =>
-        Assert.That(Of(Put(2, "a", Now), Sketch.Entry(3, ForgedRequest.Of("a", commit, [2], ("b", [2])))).Rows.Values.Where(row => !row.MayBeRefused).Select(row => row.Index), Is.EquivalentTo(indexes));
+        Assert.That(
+            Of(Put(2, "a", Now), Sketch.Entry(3, ForgedRequest.Of("a", commit, [2], ("b", [2])))).Rows.Values
+                .Where(row => !row.MayBeRefused)
+                .Select(row => row.Index),
+            Is.EquivalentTo(indexes));
 
     [Test]
     public void A_row_is_certain_unless_it_is_tried_again_or_the_log_before_it_has_a_gap() =>

@@ -10,7 +10,11 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Values;
 public sealed class PartLedgerTests
 {
     private static readonly string[] Values =
-        ["CNRYla8s2UcCTZoyXiHpkIy2RvuG7HO3AEc6080edowEqiI", "CNRYpkfCztdvstu_fotg7wsYgaoSbaN1V_GFA66uftkgcb8", "CNRYPsG5eIfhqSzGEd7ZCvAwA5xfFoJ6lREZi1i-aE07DLE"];
+    [
+        "CNRYla8s2UcCTZoyXiHpkIy2RvuG7HO3AEc6080edowEqiI",
+        "CNRYpkfCztdvstu_fotg7wsYgaoSbaN1V_GFA66uftkgcb8",
+        "CNRYPsG5eIfhqSzGEd7ZCvAwA5xfFoJ6lREZi1i-aE07DLE"
+    ];
 
     [Test]
     public void A_lost_message_is_found_in_plain_JSON_and_in_base64([Values] bool isBase64, [Values] bool isLost)
@@ -20,7 +24,9 @@ public sealed class PartLedgerTests
 
         var found = Check(Run(CanaryType.Message, [.. rows])).Findings;
 
-        Assert.That(found.Select(one => (one.Kind, one.Operations[0])), Is.EqualTo(isLost ? [("lost-version", 2L)] : Array.Empty<(string, long)>()));
+        Assert.That(
+            found.Select(one => (one.Kind, one.Operations[0])),
+            Is.EqualTo(isLost ? [("lost-version", 2L)] : Array.Empty<(string, long)>()));
     }
 
     [Test]
@@ -28,7 +34,10 @@ public sealed class PartLedgerTests
     {
         var run = Run(
             CanaryType.ObjectPart,
-            Row("!s3|blob|0", 0, Values[0]), Row("!s3|blob|1a", 1, Values[1][..10]), Row("!s3|blob|1b", 1, Values[1][10..]), Row("!s3|blob|2", 2, Values[2]));
+            Row("!s3|blob|0", 0, Values[0]),
+            Row("!s3|blob|1a", 1, Values[1][..10]),
+            Row("!s3|blob|1b", 1, Values[1][10..]),
+            Row("!s3|blob|2", 2, Values[2]));
 
         Assert.That(Check(run).Findings, Is.Empty);
     }
@@ -37,10 +46,21 @@ public sealed class PartLedgerTests
     [TestCase("!s3|blob|", false)]
     public void A_failed_write_may_leave_only_chunks_of_an_object(string prefix, bool isFound)
     {
-        var invoke = new Operation { Index = 0, Time = 1, Process = 1, Type = OperationType.Invoke, Function = FunctionName.Write, Key = "m0", Value = OperationValue.Of(Values[0]) };
+        var invoke = new Operation
+        {
+            Index = 0,
+            Time = 1,
+            Process = 1,
+            Type = OperationType.Invoke,
+            Function = FunctionName.Write,
+            Key = "m0",
+            Value = OperationValue.Of(Values[0])
+        };
         var run = Run(CanaryType.StreamEntry, Row(prefix + "0", 0, Values[0]));
 
-        var found = Check(run with { History = new History([invoke, invoke with { Index = 1, Time = 2, Type = OperationType.Fail }]) }).Findings;
+        var found = Check(
+            run with { History = new History([invoke, invoke with { Index = 1, Time = 2, Type = OperationType.Fail }]) })
+            .Findings;
 
         Assert.That(found.Select(one => one.Kind), Is.EqualTo(isFound ? ["failed-value"] : Array.Empty<string>()));
     }
@@ -55,7 +75,8 @@ public sealed class PartLedgerTests
         Assert.That(result.NotTested.Select(part => part.Reason), Has.All.EqualTo(UntestedReason.NotApplicable));
     }
 
-    private static ForgedRow Row(string key, int write, string body) => Sketch.Sealed(key, Sketch.Version(110 + (ulong)write), body: RawBytes.Utf8(body));
+    private static ForgedRow Row(string key, int write, string body) =>
+        Sketch.Sealed(key, Sketch.Version(110 + (ulong)write), body: RawBytes.Utf8(body));
 
     private static RunRecord Run(string type, params ForgedRow[] rows) => Sketch.Run(Sketch.Node("n1").WithSnapshot(150, rows)) with
     {

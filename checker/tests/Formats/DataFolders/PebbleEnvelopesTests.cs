@@ -19,10 +19,16 @@ public sealed class PebbleEnvelopesTests
 
         PebbleEnvelopes.RepairChecksums(file, bytes);
 
-        var disk = new Disk("n1").With(file.Path, bytes).With("encryption/keys.json", Upstream.Read(isTable ? "tables-keys.json.gz" : "keys.json"));
-        var result = new EnvelopeChecker().Check(TestRun.Of([disk.Image], [], [], Upstream.Read(isTable ? "tables-kek" : "kek")), CancellationToken.None);
+        var disk = new Disk("n1")
+            .With(file.Path, bytes)
+            .With("encryption/keys.json", Upstream.Read(isTable ? "tables-keys.json.gz" : "keys.json"));
+        var result = new EnvelopeChecker().Check(
+            TestRun.Of([disk.Image], [], [], Upstream.Read(isTable ? "tables-kek" : "kek")),
+            CancellationToken.None);
         Assert.That(result.Findings.Select(found => found.Kind), Is.Not.Empty.And.All.EqualTo("envelope-broken"));
         Assert.That(result.Findings[0].Variant, Is.EqualTo("changed"));
-        Assert.That(result.Looked["sealed-rows"] - result.Looked.GetValueOrDefault("opened-rows"), Is.EqualTo(PebbleEnvelopes.TagOffsets(file).Count));
+        Assert.That(
+            result.Looked["sealed-rows"] - result.Looked.GetValueOrDefault("opened-rows"),
+            Is.EqualTo(PebbleEnvelopes.TagOffsets(file).Count));
     }
 }

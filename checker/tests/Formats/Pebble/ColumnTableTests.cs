@@ -10,7 +10,8 @@ public sealed class ColumnTableTests
     {
         using var table = new TableFile(RawBytes.FileOf(ForgedColumns.Table(format)));
 
-        var rows = table.Operations().Select(row => $"{RawBytes.TextOf(row.Key.Span)} {row.Sequence} {row.Kind} {Convert.ToHexString(row.Value.Span)}");
+        var rows = table.Operations()
+            .Select(row => $"{RawBytes.TextOf(row.Key.Span)} {row.Sequence} {row.Kind} {Convert.ToHexString(row.Value.Span)}");
 
         Assert.That(rows, Is.EqualTo(["row-0a 1007 Set 0102", "row-0b 1008 Delete ", "row-1c 1009 Set 0607"]));
         Assert.That(table.Damage, Is.Empty);
@@ -31,7 +32,8 @@ public sealed class ColumnTableTests
     {
         for (var at = 0; at < 150; at++)
         {
-            using var table = new TableFile(RawBytes.FileOf(ForgedColumns.Table(7, data => RawBytes.Changed(data, at % data.Length, value))));
+            using var table = new TableFile(
+                RawBytes.FileOf(ForgedColumns.Table(7, data => RawBytes.Changed(data, at % data.Length, value))));
 
             Assert.That(table.Operations().Count() + table.Damage.Count, Is.Positive, $"byte {at}");
         }

@@ -91,7 +91,10 @@ public sealed class TransactionReaderTests
         });
         var table = Read(TransactionModel.ListAppend, new MemoryStream(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
         var expected = lists.Select(list => list == "null" ? "[]" : list.Replace("\"", "").Replace(',', ' '));
-        Assert.That(Enumerable.Range(0, table.Count).Select(i => TransactionText.ListAt(table, i).Replace("\"", "").Replace(',', ' ')), Is.EqualTo(expected));
+        Assert.That(
+            Enumerable.Range(0, table.Count)
+                .Select(i => TransactionText.ListAt(table, i).Replace("\"", "").Replace(',', ' ')),
+            Is.EqualTo(expected));
     }
 
     [Test]
