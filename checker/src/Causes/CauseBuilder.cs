@@ -25,7 +25,9 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
         var mechanism = strongest.Title is null && IsOneNodeBehind(strongest, shown) ? MechanismCatalogue.NodeBehind : strongest.Mechanism;
 
         // A place on a disk does not tell when; what clients saw of it does.
-        var time = first.Time ?? clues.Where(clue => clue.IsViolation && clue.Mechanism.Scope != MechanismScope.Service).Min(clue => clue.Time);
+        var time = first.Time
+            ?? clues.Where(clue => clue.IsViolation && clue.Mechanism.Scope != MechanismScope.Service)
+                .Min(clue => clue.Time);
         return new Cause(mechanism.Name, strongest.Title ?? Describe(mechanism, first), first.Finding, clues.Count(clue => !clue.IsAdded))
         {
             Signature = first.Signature,

@@ -51,9 +51,11 @@ public static class CauseFinder
     /// <summary>Some findings only sum up others of their checker, or count those that it left out.</summary>
     private static void FollowDetails(List<Clue> clues)
     {
-        foreach (var summary in clues.Where(clue => clue.IsViolation && clue.Finding is { File: null, Key: null, Variant: null, Operations.IsEmpty: true }))
+        foreach (var summary in clues.Where(clue =>
+            clue.IsViolation && clue.Finding is { File: null, Key: null, Variant: null, Operations.IsEmpty: true }))
         {
-            var detail = clues.Find(other => other.IsViolation && other.Checker == summary.Checker && (summary.Finding.Kind == "not-consistent"
+            var detail = clues.Find(other =>
+                other.IsViolation && other.Checker == summary.Checker && (summary.Finding.Kind == "not-consistent"
                 ? other.Finding.Kind != summary.Finding.Kind
                 : other.Finding.Kind == summary.Finding.Kind && other.Node == summary.Node && other.Finding.File is not null));
             if (detail is not null)
@@ -68,10 +70,15 @@ public static class CauseFinder
             return [];
         var stops = NodeStops.Of(run);
         return
-            from node in clues.Where(clue => clue.Mechanism.Scope == MechanismScope.Service).Select(clue => clue.Node).OfType<string>().Distinct(StringComparer.Ordinal)
+            from node in clues.Where(clue => clue.Mechanism.Scope == MechanismScope.Service)
+                .Select(clue => clue.Node)
+                .OfType<string>()
+                .Distinct(StringComparer.Ordinal)
             from halt in logs.FindHalts(node)
             where !stops.Any(stop => stop.Node == node && stop.Kind != NodeStopKind.Unprovoked && stop.Error.Signature == halt.Variant)
-            where halt.Time is not { } time || !(NodeStops.HasSpoiltDisk(run, node, time) || NodeStops.HasSpoiltDisk(run, node, time + LogPrecision))
+            where halt.Time is not { } time
+                || !(NodeStops.HasSpoiltDisk(run, node, time)
+                    || NodeStops.HasSpoiltDisk(run, node, time + LogPrecision))
             select new Clue(run, "", halt, isViolation: true) { IsAdded = true };
     }
 }

@@ -50,7 +50,9 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     /// <summary>An acknowledged append that no later read has is a lost write, whatever cycle proves it.</summary>
     private void FindLostAppends()
     {
-        var cycles = Open().FindAll(clue => clue.Mechanism.Name != MechanismCatalogue.WriteTwice && clue.Operations.Any(operation => operation.Function == FunctionName.Txn));
+        var cycles = Open().FindAll(clue =>
+            clue.Mechanism.Name != MechanismCatalogue.WriteTwice
+            && clue.Operations.Any(operation => operation.Function == FunctionName.Txn));
         if (cycles.Count == 0)
             return;
         var lost = LostAppends.Find(run.History, read => FindDeposition(read) is null);
@@ -60,7 +62,9 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
             if (clue.Operations.SelectMany(LostAppends.KeysOf).FirstOrDefault(lost.ContainsKey) is not { } key)
                 continue;
             if (!proofs.TryGetValue(key, out var proof))
-                clues.Add(proofs[key] = proof = new Clue(run, clue.Checker, lost[key], isViolation: true) { IsAdded = true, Title = "an acknowledged append is lost" });
+                clues.Add(
+                    proofs[key] = proof = new Clue(run, clue.Checker, lost[key], isViolation: true)
+                        { IsAdded = true, Title = "an acknowledged append is lost" });
             clue.SumUp(proof);
         }
     }
@@ -92,7 +96,8 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         var wrong = Open().FindAll(clue => IsWrongRead(clue) && clue.Finding.Capture is null);
         var stale = (
             from clue in wrong
-            let read = clue.Operations.Where(operation => IsRead(operation) && FindDeposition(operation) is not null).MaxBy(operation => operation.Time)
+            let read = clue.Operations.Where(operation => IsRead(operation) && FindDeposition(operation) is not null)
+                .MaxBy(operation => operation.Time)
             where read is not null
             select (Clue: clue, read.Node, Fault: FindDeposition(read)!)).ToList();
 
@@ -100,7 +105,9 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         if (stale.Count == 0 || stale.Count * 2 < wrong.Count)
             return;
         var isOneEvent = stale.TrueForAll(read => read.Node == stale[0].Node && read.Fault.Name == stale[0].Fault.Name);
-        var title = isOneEvent ? $"stale reads through {stale[0].Node} just after {Describe(stale[0].Fault)}" : "stale reads through a node just after it lost its leadership";
+        var title = isOneEvent
+            ? $"stale reads through {stale[0].Node} just after {Describe(stale[0].Fault)}"
+            : "stale reads through a node just after it lost its leadership";
         var proof = stale.Select(read => read.Clue).FirstOrDefault(clue => clue.Mechanism.Name == MechanismCatalogue.StaleRead);
         foreach (var (clue, node, _) in stale)
         {
@@ -109,7 +116,8 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
                 clue.Follow(proof);
         }
 
-        static bool IsRead(Operation operation) => operation.Type == OperationType.Ok && ReadingCalls.OnlyReads(operation.Function, operation.Value);
+        static bool IsRead(Operation operation) =>
+            operation.Type == OperationType.Ok && ReadingCalls.OnlyReads(operation.Function, operation.Value);
     }
 
     /// <summary>
@@ -127,7 +135,8 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
             .Where(write => repeated.Exists(other => other.Node == write.Node && Math.Abs(other.Time - write.Time) <= SameMoment))
             .Select(write => write.Key)
             .ToHashSet(StringComparer.Ordinal);
-        foreach (var clue in Open().Where(clue => IsWrongRead(clue) && !IsOfRegisters(clue) && clue.Finding.Key is { } key && keys.Contains(key)))
+        foreach (var clue in Open().Where(clue =>
+            IsWrongRead(clue) && !IsOfRegisters(clue) && clue.Finding.Key is { } key && keys.Contains(key)))
             clue.Follow(proofs[0]);
     }
 
@@ -136,7 +145,8 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     {
         if (clues.Find(clue => clue.Mechanism.Scope == MechanismScope.Replicas && clue.IsViolation) is not { } replicas)
             return;
-        foreach (var clue in Open().Where(clue => clue.Mechanism.Name is not (MechanismCatalogue.WriteTwice or MechanismCatalogue.WriteLost)))
+        foreach (var clue in Open().Where(clue =>
+            clue.Mechanism.Name is not (MechanismCatalogue.WriteTwice or MechanismCatalogue.WriteLost)))
             clue.Follow(replicas);
     }
 

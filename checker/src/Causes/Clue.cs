@@ -13,7 +13,12 @@ internal sealed class Clue
     {
         (Checker, Finding, IsViolation) = (checker, finding, isViolation);
         Mechanism = MechanismCatalogue.Of(finding.Kind);
-        Operations = [.. finding.Operations.Where(index => index >= 0 && index < run.History.Count).Select(index => run.History[(int)index])];
+        Operations =
+        [
+            .. finding.Operations
+                .Where(index => index >= 0 && index < run.History.Count)
+                .Select(index => run.History[(int)index])
+        ];
         Time = finding.Time ?? Operations.Max(operation => (long?)operation.Time);
         Signature = Signatures.Of(Mechanism, finding);
     }

@@ -18,7 +18,9 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
 
     public void Apply()
     {
-        foreach (var root in Open(clue => clue.Mechanism.Name is MechanismCatalogue.StartedInSpite or MechanismCatalogue.KeysMissed && clue.Node is not null))
+        foreach (var root in Open(clue =>
+            clue.Mechanism.Name is MechanismCatalogue.StartedInSpite or MechanismCatalogue.KeysMissed
+            && clue.Node is not null))
             _damaged.TryAdd(root.Node!, root);
         FollowNarrowerStarts();
         FollowFailedRepairs();
@@ -36,11 +38,13 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     private static bool IsStop(Clue clue) => clue.Mechanism.Scope == MechanismScope.Node;
 
     /// <summary>A halt while running, as opposed to a refusal to start or a panic.</summary>
-    private static bool IsHalt(Clue clue) => IsStop(clue) && clue.Mechanism.Name != MechanismCatalogue.NodeRefused && clue.Finding.Frames.IsEmpty;
+    private static bool IsHalt(Clue clue) =>
+        IsStop(clue) && clue.Mechanism.Name != MechanismCatalogue.NodeRefused && clue.Finding.Frames.IsEmpty;
 
     private static bool IsAboutMissingKeys(Clue clue) => MissingKeys().IsMatch(clue.Finding.Variant ?? "");
 
-    private static bool IsAboutEnvelopes(Clue clue) => IsStop(clue) && clue.Finding.Variant?.Contains("envelope", StringComparison.Ordinal) == true;
+    private static bool IsAboutEnvelopes(Clue clue) =>
+        IsStop(clue) && clue.Finding.Variant?.Contains("envelope", StringComparison.Ordinal) == true;
 
     private static bool IsSidecarLag(Clue clue) =>
         clue.Finding.Kind is "sidecar-missing" or "sidecar-behind" or "sidecar-not-as-logged" or "sidecar-differs" or "key-missing";
@@ -94,10 +98,14 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         foreach (var call in Open(clue => clue.Mechanism.Name == MechanismCatalogue.ForbiddenCallAccepted))
         {
             // A call is recorded with its reply, and a node may have applied it and halted before that.
-            var sent = Period.Faults(run.Timeline).FirstOrDefault(fault => fault.Name == call.Finding.Variant && fault.Covers(call.Time ?? -1))?.Begin;
+            var sent = Period.Faults(run.Timeline)
+                .FirstOrDefault(fault => fault.Name == call.Finding.Variant && fault.Covers(call.Time ?? -1))?.Begin;
             foreach (var stops in OpenGroups(IsStop))
             {
-                if (stops.MinBy(clue => clue.Time) is { } first && IsHalt(first) && first.Time >= (sent ?? call.Time) && first.Time - call.Time <= ApplyTime)
+                if (stops.MinBy(clue => clue.Time) is { } first
+                    && IsHalt(first)
+                    && first.Time >= (sent ?? call.Time)
+                    && first.Time - call.Time <= ApplyTime)
                     Follow(stops, call);
             }
         }
@@ -108,14 +116,18 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     {
         foreach (var group in OpenGroups(clue => lacksKeys(clue) && clue.Node is not null && !IsDamagedOtherwise(clue.Node)))
         {
-            var ways = group.Select(clue => clue.Node!).Distinct(StringComparer.Ordinal).ToDictionary(node => node, HowItCaughtUp, StringComparer.Ordinal);
+            var ways = group.Select(clue => clue.Node!)
+                .Distinct(StringComparer.Ordinal)
+                .ToDictionary(node => node, HowItCaughtUp, StringComparer.Ordinal);
             if (ways.ContainsValue(null))
                 continue;
             foreach (var clue in group)
             {
                 var way = ways[clue.Node!];
                 clue.Signature = Signatures.Join(MechanismCatalogue.KeysMissed, way);
-                clue.Title = way == "newcomer" ? "a new member never got the keys" : "a node that caught up by snapshot missed a change of keys";
+                clue.Title = way == "newcomer"
+                    ? "a new member never got the keys"
+                    : "a node that caught up by snapshot missed a change of keys";
                 _damaged.TryAdd(clue.Node!, clue);
             }
         }

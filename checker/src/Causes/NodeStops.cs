@@ -77,12 +77,16 @@ internal static partial class NodeStops
             return NodeStopKind.Unprovoked;
 
         // Leaving flags out is a fault of its own, and a complaint about flags is the refusal that it asks for.
-        var complains = code == UsageCode || (happened.Name != StartReason.DroppedFlags && FlagError().IsMatch(ErrorSignature.Innermost(error.Text)));
+        var complains = code == UsageCode
+            || (happened.Name != StartReason.DroppedFlags && FlagError().IsMatch(ErrorSignature.Innermost(error.Text)));
         if (complains && !error.IsCrash)
             return NodeStopKind.WrongFlags;
         return TamperedStarts.Contains(happened.Name) ? NodeStopKind.Demanded : NodeStopKind.Unprovoked;
     }
 
-    [GeneratedRegex(@"(^|: )flag (--?\w|provided|needs)|^invalid .* for flag -", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(
+        @"(^|: )flag (--?\w|provided|needs)|^invalid .* for flag -",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 1000)]
     private static partial Regex FlagError();
 }

@@ -8,7 +8,8 @@ internal static class OutageRules
     public static void Apply(RunRecord run, List<Clue> clues)
     {
         var down = run.Nodes.Select(node => FindLastStop(run, clues, node)).OfType<Clue>().ToList();
-        var keyless = clues.FindAll(clue => !clue.IsConsequence && clue.Signature.StartsWith(MechanismCatalogue.KeysMissed, StringComparison.Ordinal));
+        var keyless = clues.FindAll(clue =>
+            !clue.IsConsequence && clue.Signature.StartsWith(MechanismCatalogue.KeysMissed, StringComparison.Ordinal));
         var useless = down.Concat(keyless).Select(clue => clue.Node).Distinct(StringComparer.Ordinal).Count();
         var quorumLoss = useless * 2 >= run.Nodes.Length ? down.MinBy(clue => clue.Time) : null;
         var outage = clues.Find(clue => clue.Finding.Kind == MechanismCatalogue.WritesKeepFailing);

@@ -11,9 +11,11 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// <param name="End">When it ended; null if it never did.</param>
 internal sealed record Period(string Name, ImmutableArray<string> Nodes, long Begin, long? End)
 {
-    public static ImmutableArray<Period> Faults(ImmutableArray<RunEvent> timeline) => Pair(timeline, RunEventKind.FaultBegin, RunEventKind.FaultEnd);
+    public static ImmutableArray<Period> Faults(ImmutableArray<RunEvent> timeline) =>
+        Pair(timeline, RunEventKind.FaultBegin, RunEventKind.FaultEnd);
 
-    public static ImmutableArray<Period> Steps(ImmutableArray<RunEvent> timeline) => Pair(timeline, RunEventKind.RolloutBegin, RunEventKind.RolloutEnd);
+    public static ImmutableArray<Period> Steps(ImmutableArray<RunEvent> timeline) =>
+        Pair(timeline, RunEventKind.RolloutBegin, RunEventKind.RolloutEnd);
 
     /// <summary>Whether a moment lies within the period, or at most <paramref name="grace"/> nanoseconds after it.</summary>
     public bool Covers(long time, long grace = 0) => time >= Begin && (End is not { } end || time <= end + grace);

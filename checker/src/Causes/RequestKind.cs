@@ -8,7 +8,10 @@ internal static class RequestKind
     /// <summary>Returns, for example, <c>read r*</c> for a read of the key <c>r12</c>. A transaction goes by its first step.</summary>
     public static string Of(Operation operation)
     {
-        var key = operation.Key ?? (operation.Value is { Count: > 0 } steps && steps[0] is { Count: > 1 } step ? $"{step[0].Text} {step[1]}" : "");
+        var key = operation.Key
+            ?? (operation.Value is { Count: > 0 } steps && steps[0] is { Count: > 1 } step
+                ? $"{step[0].Text} {step[1]}"
+                : "");
         var shape = key.Where((letter, at) => !char.IsAsciiDigit(letter) || at == 0 || !char.IsAsciiDigit(key[at - 1]))
             .Select(letter => char.IsAsciiDigit(letter) ? '*' : letter);
         return $"{operation.Function} {string.Concat(shape)}".TrimEnd();

@@ -23,11 +23,15 @@ internal static class RequestsInFlight
             group crash by nameOf(RequestKind.FindInvocation(history, operation)) into kind
             let count = kind.Distinct().Count()
             orderby count descending
-            select crashes.Count == 1 ? kind.Key : string.Create(CultureInfo.InvariantCulture, $"{kind.Key} in {count} of {crashes.Count} crashes");
+            select crashes.Count == 1
+                ? kind.Key
+                : string.Create(CultureInfo.InvariantCulture, $"{kind.Key} in {count} of {crashes.Count} crashes");
         return [.. cut.Take(MaxKinds)];
     }
 
-    private static long Distance(Clue crash, Operation operation) => crash.Time is { } time ? Math.Abs(time - operation.Time) : long.MaxValue;
+    private static long Distance(Clue crash, Operation operation) =>
+        crash.Time is { } time ? Math.Abs(time - operation.Time) : long.MaxValue;
 
-    private static bool IsUnanswered(Operation operation) => operation.Error?.StartsWith(OwnWords.NoAnswer, StringComparison.Ordinal) == true;
+    private static bool IsUnanswered(Operation operation) =>
+        operation.Error?.StartsWith(OwnWords.NoAnswer, StringComparison.Ordinal) == true;
 }

@@ -23,7 +23,8 @@ internal static class CallResult
     }
 
     /// <summary>Whether a function is told a value, and says nothing but that it was done.</summary>
-    public static bool IsCommand(string function) => function is FunctionName.Write or FunctionName.Cas or FunctionName.Put or FunctionName.Append
+    public static bool IsCommand(string function) =>
+        function is FunctionName.Write or FunctionName.Cas or FunctionName.Put or FunctionName.Append
         or FunctionName.Add or FunctionName.Remove or FunctionName.Enqueue or FunctionName.Delete or FunctionName.Transfer
         or FunctionName.Broadcast;
 

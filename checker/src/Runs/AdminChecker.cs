@@ -19,7 +19,9 @@ public sealed class AdminChecker : IChecker
     {
         var calls = run.Timeline.Where(happened => happened.Kind == RunEventKind.ForbiddenCall).ToList();
         var faults = Period.Faults(run.Timeline);
-        var accepted = calls.Where(call => call.Data is AdminReplied { Result: AdminResult.Accepted }).Select(call => Explain(call, faults)).ToImmutableArray();
+        var accepted = calls.Where(call => call.Data is AdminReplied { Result: AdminResult.Accepted })
+            .Select(call => Explain(call, faults))
+            .ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("forbidden-calls", calls.Count)
             .Add("refused", calls.Count(call => call.Data is AdminReplied { Result: AdminResult.Refused } && !IsUnimplemented(call)));
@@ -43,7 +45,9 @@ public sealed class AdminChecker : IChecker
     private static Finding Explain(RunEvent call, ImmutableArray<Period> faults)
     {
         var node = call.Nodes.FirstOrDefault();
-        var message = string.Create(CultureInfo.InvariantCulture, $"{node} accepted an admin call at {call.Time / 1e9:0.0} s that it had to refuse: {call.Name}.");
+        var message = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{node} accepted an admin call at {call.Time / 1e9:0.0} s that it had to refuse: {call.Name}.");
         return new Finding("accepted", message) { Node = node, Time = call.Time, Variant = FindFault(call, faults) };
     }
 }

@@ -13,7 +13,8 @@ internal sealed class ClusterHealth(RunRecord run)
 
     private readonly ImmutableArray<Period> _faults = Period.Faults(run.Timeline);
     private readonly ImmutableArray<Period> _steps = Period.Steps(run.Timeline);
-    private readonly List<RunEvent> _lives = [.. run.Timeline.Where(happened => happened.Kind is RunEventKind.NodeStart or RunEventKind.NodeExit)];
+    private readonly List<RunEvent> _lives =
+        [.. run.Timeline.Where(happened => happened.Kind is RunEventKind.NodeStart or RunEventKind.NodeExit)];
 
     /// <param name="time">Nanoseconds since the start of the run.</param>
     /// <param name="forWrites">Whether writes are meant, which a rollout step may hold back.</param>

@@ -43,7 +43,10 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
         var (nodes, healed) = (run.Nodes, healing.Time);
         var deadline = healed + (limit.Ticks * NanosecondsPerTick);
         var viaLeader = run.Timeline.Any(happened => happened.Data is ClientsSetUp { WritesGoToLeader: true });
-        var services = nodes.Select(node => viaLeader ? Service.WithoutForwarding(node, table, healed) : Service.Of(node, table, healed)).ToList();
+        var services = nodes
+            .Select(node =>
+                viaLeader ? Service.WithoutForwarding(node, table, healed) : Service.Of(node, table, healed))
+            .ToList();
         var lost = FindNodesLostBySuite(run);
         var lostQuorum = few is not null && lost.Count > 0 && healing.Nodes.Union(lost, StringComparer.Ordinal).Count() * 2 > nodes.Length;
         var findings = services
@@ -84,7 +87,10 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
     ];
 
     private static Finding NotOwed(Service service, List<string> lost) =>
-        new("not-restored", $"{service.Node} did not serve, but the suite had failed to bring back {string.Join(", ", lost)}.") { Node = service.Node, IsDoubt = true };
+        new(
+            "not-restored",
+            $"{service.Node} did not serve, but the suite had failed to bring back {string.Join(", ", lost)}.")
+            { Node = service.Node, IsDoubt = true };
 
     private static Finding NotTried(Service service, string message) => new("not-tried", message) { Node = service.Node, IsDoubt = true };
 

@@ -30,18 +30,28 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
         var health = new ClusterHealth(run);
         var signatures = new Dictionary<(string, string?), string?>();
         var replies = run.History.Where(operation => operation.Type != OperationType.Invoke).Select(Classify).ToList();
-        var errors = replies.Where(reply => reply.Signature is not null).GroupBy(reply => reply.Signature!, StringComparer.Ordinal).ToList();
+        var errors = replies.Where(reply => reply.Signature is not null)
+            .GroupBy(reply => reply.Signature!, StringComparer.Ordinal)
+            .ToList();
         var findings = new List<Finding>();
         foreach (var error in errors)
         {
             cancellationToken.ThrowIfCancellationRequested();
             var failures = error.Where(reply => health.OwesService(reply.Time, reply.IsWrite)).ToList();
             if (IsPersistent(failures, replies, health))
-                findings.AddRange(FindOutage(failures, replies) is { } outage ? Describe(run, outage, isOutage: true) : Describe(run, failures, isOutage: false));
+                findings.AddRange(
+                    FindOutage(failures, replies) is { } outage
+                        ? Describe(run, outage, isOutage: true)
+                        : Describe(run, failures, isOutage: false));
         }
 
-        var looked = ImmutableSortedDictionary<string, long>.Empty.Add("operations", replies.Count).Add("errors", errors.Sum(error => error.LongCount()));
-        return new CheckResult(Name, findings.Count == 0 ? Verdict.Valid : Verdict.Invalid, [.. findings.DistinctBy(finding => (finding.Variant, finding.Node))], looked);
+        var looked = ImmutableSortedDictionary<string, long>.Empty.Add("operations", replies.Count)
+            .Add("errors", errors.Sum(error => error.LongCount()));
+        return new CheckResult(
+            Name,
+            findings.Count == 0 ? Verdict.Valid : Verdict.Invalid,
+            [.. findings.DistinctBy(finding => (finding.Variant, finding.Node))],
+            looked);
 
         Reply Classify(Operation operation)
         {
@@ -61,7 +71,9 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
             .Where(reply => seconds.Contains(reply.Time / Second) && health.OwesService(reply.Time, reply.IsWrite))
             .CountBy(reply => reply.Route)
             .ToDictionary();
-        return failures.CountBy(reply => reply.Route).Where(route => route.Value * OneIn >= requests[route.Key]).Sum(route => route.Value) >= MinFailures;
+        return failures.CountBy(reply => reply.Route)
+            .Where(route => route.Value * OneIn >= requests[route.Key])
+            .Sum(route => route.Value) >= MinFailures;
     }
 
     /// <summary>
@@ -90,9 +102,15 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
             var first = node.First();
             var request = (nameOf ?? RequestKind.Of)(RequestKind.FindInvocation(run.History, first.Operation));
             var what = isOutage
-                ? string.Create(CultureInfo.InvariantCulture, $"every write failed from {failures[0].Time / 1e9:0.0} s on, through {node.Key} first with")
-                : string.Create(CultureInfo.InvariantCulture, $"{request} through {node.Key} failed {node.Count()} times while no fault was active, with");
-            yield return new Finding(isOutage ? MechanismCatalogue.WritesKeepFailing : MechanismCatalogue.KeepsFailing, $"{what}: {first.Operation.Error}")
+                ? string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"every write failed from {failures[0].Time / 1e9:0.0} s on, through {node.Key} first with")
+                : string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{request} through {node.Key} failed {node.Count()} times while no fault was active, with");
+            yield return new Finding(
+                isOutage ? MechanismCatalogue.WritesKeepFailing : MechanismCatalogue.KeepsFailing,
+                $"{what}: {first.Operation.Error}")
             {
                 Node = node.Key,
                 Variant = first.Signature,

@@ -37,7 +37,12 @@ public sealed class RefusalChecker : IChecker
         var verdict = !violations.IsEmpty ? Verdict.Invalid : gaps.IsEmpty ? Verdict.Valid : Verdict.Unknown;
         return new CheckResult(Name, verdict, [.. violations, .. gaps], looked)
         {
-            NotTested = [.. gaps.Where(gap => gap.Subject is not null).Select(gap => new Untested(UntestedReason.NotReached, gap.Subject!, gap.Message))],
+            NotTested =
+            [
+                .. gaps
+                    .Where(gap => gap.Subject is not null)
+                    .Select(gap => new Untested(UntestedReason.NotReached, gap.Subject!, gap.Message))
+            ],
         };
     }
 
@@ -52,7 +57,11 @@ public sealed class RefusalChecker : IChecker
         var finding = ResultOf(start) switch
         {
             StartResult.Ready => About(start, "started-in-spite", $"started with {what} {At(start)}, where it had to refuse."),
-            StartResult.Silent => About(start, "hung-in-spite", $"neither refused nor served when it was started with {what} {At(start)}, where it had to refuse."),
+            StartResult.Silent =>
+                About(
+                    start,
+                    "hung-in-spite",
+                    $"neither refused nor served when it was started with {what} {At(start)}, where it had to refuse."),
             _ => null,
         };
 
@@ -63,9 +72,11 @@ public sealed class RefusalChecker : IChecker
 
     private static Finding? FindInNote(RunEvent note) => note.Name switch
     {
-        RunNote.ChangedByRefusal => About(note, "changed-by-refusal", $"refused to start {At(note)}, and changed its sidecar all the same."),
+        RunNote.ChangedByRefusal =>
+            About(note, "changed-by-refusal", $"refused to start {At(note)}, and changed its sidecar all the same."),
         JoinedWithoutKeys.Note =>
-            About(note, note.Name, $"had caught up with an encrypted cluster {At(note)} and still had no keys.") with { Time = note.Time, Variant = "newcomer" },
+            About(note, note.Name, $"had caught up with an encrypted cluster {At(note)} and still had no keys.")
+                with { Time = note.Time, Variant = "newcomer" },
         _ => null,
     };
 
@@ -85,7 +96,10 @@ public sealed class RefusalChecker : IChecker
         foreach (var start in starts.Where(start => !MustRefuse(start) && ResultOf(start) == StartResult.Silent))
             yield return About(start, "silent-start", $"neither answered nor exited when it was started {At(start)}.");
         foreach (var stop in stops.Where(stop => stop.Kind == NodeStopKind.Killed))
-            yield return About(stop.Event, "killed", $"was killed {At(stop.Event)}, and not by this suite: was the machine short of memory?");
+            yield return About(
+                stop.Event,
+                "killed",
+                $"was killed {At(stop.Event)}, and not by this suite: was the machine short of memory?");
         foreach (var stop in stops.Where(stop => stop.Kind == NodeStopKind.WrongFlags))
             yield return About(stop.Event, "wrong-flags", $"rejected the flags that the suite gave it {At(stop.Event)}: {stop.Error.Text}");
         foreach (var stop in stops.Where(stop => stop.Kind == NodeStopKind.Demanded))
@@ -96,10 +110,14 @@ public sealed class RefusalChecker : IChecker
             yield return About(stop.Event, "refusal-not-reached", message) with { Subject = FindFault(run, stop.Event) };
         }
 
-        foreach (var tampered in run.Timeline.Where(happened => happened.Kind == RunEventKind.Tampered).DistinctBy(happened => happened.Name))
+        foreach (var tampered in run.Timeline.Where(happened => happened.Kind == RunEventKind.Tampered)
+            .DistinctBy(happened => happened.Name))
         {
             if (starts.TrueForAll(start => start.Name != tampered.Name))
-                yield return new Finding("no-control", $"A node got a {tampered.Name}, and no start shows what it did about it.") { Subject = FindFault(run, tampered) };
+                yield return new Finding(
+                    "no-control",
+                    $"A node got a {tampered.Name}, and no start shows what it did about it.")
+                    { Subject = FindFault(run, tampered) };
         }
     }
 
@@ -117,7 +135,8 @@ public sealed class RefusalChecker : IChecker
     }
 
     private static string FindFault(RunRecord run, RunEvent happened) =>
-        Period.Faults(run.Timeline).LastOrDefault(fault => fault.Covers(happened.Time) && fault.Nodes.Intersect(happened.Nodes, StringComparer.Ordinal).Any())?.Name
+        Period.Faults(run.Timeline).LastOrDefault(fault =>
+            fault.Covers(happened.Time) && fault.Nodes.Intersect(happened.Nodes, StringComparer.Ordinal).Any())?.Name
         ?? happened.Name;
 
     /// <summary>The name of the way in which the node was tampered with, where its fault has several.</summary>

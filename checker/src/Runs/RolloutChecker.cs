@@ -23,7 +23,9 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         var ends = run.Timeline.Where(happened => happened.Kind == RunEventKind.RolloutEnd).ToLookup(happened => happened.Name, StringComparer.Ordinal);
         var open = actions.Where(action => !ends[action].Any(end => Is(end, RolloutResult.Done))).ToList();
         var unsupported = open.FindAll(action => ends[action].Any(end => Is(end, RolloutResult.Unsupported)));
-        var missing = open.Except(unsupported, StringComparer.Ordinal).Select(action => Missing(action, ends[action].LastOrDefault())).ToList();
+        var missing = open.Except(unsupported, StringComparer.Ordinal)
+            .Select(action => Missing(action, ends[action].LastOrDefault()))
+            .ToList();
         var violations = IncompleteRewraps(run, ends[Rewrap].FirstOrDefault(end => Is(end, RolloutResult.Done))).ToList();
 
         // Released versions did not owe a step that the node lacks, and their runs keep their verdicts.

@@ -15,7 +15,9 @@ internal static class VerdictParser
         JsonFields.Text(result, "checker")!,
         VerdictName.Parse(JsonFields.Text(result, "verdict")!),
         [.. result.GetProperty("findings"u8).EnumerateArray().Select(FindingJson.Parse)],
-        result.GetProperty("looked"u8).EnumerateObject().ToImmutableSortedDictionary(entry => entry.Name, entry => entry.Value.GetInt64(), StringComparer.Ordinal))
+        result.GetProperty("looked"u8)
+            .EnumerateObject()
+            .ToImmutableSortedDictionary(entry => entry.Name, entry => entry.Value.GetInt64(), StringComparer.Ordinal))
     {
         NotTested = UntestedJson.Parse(result),
     };

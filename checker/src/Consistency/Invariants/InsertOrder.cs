@@ -48,7 +48,10 @@ internal sealed class InsertOrder : IInvariant
         {
             seen.Add(read.Value[i]);
             if (!writes.TryGetValue(read.Value[i], out var write) || write.Start > read.End)
-                observations.Violation("garbage-read", $"{CallText.Of(read)} saw {CallText.InFull(read.Value[i])}, which nobody had begun to write.", read);
+                observations.Violation(
+                    "garbage-read",
+                    $"{CallText.Of(read)} saw {CallText.InFull(read.Value[i])}, which nobody had begun to write.",
+                    read);
             else if (latest is null || write.Start > latest.Value.Start)
                 latest = write;
         }

@@ -52,13 +52,20 @@ internal sealed class SetHistory
             var element = call.Value[i];
             if (!_elements.TryGetValue(element, out var story))
             {
-                observations.Violation("garbage-read", $"{CallText.Of(call)} saw {CallText.InFull(element)}, which nobody can have added.", call);
+                observations.Violation(
+                    "garbage-read",
+                    $"{CallText.Of(call)} saw {CallText.InFull(element)}, which nobody can have added.",
+                    call);
                 continue;
             }
 
             if (call.End < story.PossibleFrom)
             {
-                observations.Violation("future-read", $"{CallText.Of(call)} saw {CallText.InFull(element)}, which nobody had begun to add.", table[story.FirstAdd], call);
+                observations.Violation(
+                    "future-read",
+                    $"{CallText.Of(call)} saw {CallText.InFull(element)}, which nobody had begun to add.",
+                    table[story.FirstAdd],
+                    call);
                 continue;
             }
 

@@ -91,11 +91,17 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
     private static void JudgeTakes(OperationValue value, QueuedElement element, CallTable table, Observations observations)
     {
         if (element.TakenBy.Count > 0 && element.Attempts == 0)
-            observations.Violation("unexpected", $"{CallText.Of(table[element.TakenBy[0]])} took {CallText.InFull(value)}, which nobody can have put in.", table[element.TakenBy[0]]);
+            observations.Violation(
+                "unexpected",
+                $"{CallText.Of(table[element.TakenBy[0]])} took {CallText.InFull(value)}, which nobody can have put in.",
+                table[element.TakenBy[0]]);
         else if (element.TakenBy.Count > element.Attempts)
             Twice(value, element, table, observations);
         else if (TakenTooEarly(element, table) is { } early)
-            observations.Violation("future-read", $"{CallText.Of(early)} took {CallText.InFull(value)} before anybody had begun to put it in.", [.. element.PutBy.Select(number => table[number]), early]);
+            observations.Violation(
+                "future-read",
+                $"{CallText.Of(early)} took {CallText.InFull(value)} before anybody had begun to put it in.",
+                [.. element.PutBy.Select(number => table[number]), early]);
         else if (element.TakenBy.Count > element.Acknowledged.Count)
             observations.Count("recovered");
     }

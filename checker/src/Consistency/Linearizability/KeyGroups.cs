@@ -38,7 +38,10 @@ internal sealed class KeyGroups
         foreach (var group in keys.GroupBy(entry => Root(parents, entry.Value)))
         {
             if (numbers.TryGetValue(group.Key, out var number))
-                names[number] = string.Join(", ", group.Select(entry => Name(table.Keys.Count > 1 ? entry.Key.Scope : null, entry.Key.Name)).Order(StringComparer.Ordinal));
+                names[number] = string.Join(
+                    ", ",
+                    group.Select(entry => Name(table.Keys.Count > 1 ? entry.Key.Scope : null, entry.Key.Name))
+                        .Order(StringComparer.Ordinal));
         }
 
         return new KeyGroups(groupOf, names);

@@ -44,11 +44,17 @@ public static class HistoryModelCatalogue
             request => new SetFull(allowStale: request.Consistency is null ? null : request.Consistency is Eventual),
             Linearizable,
             Eventual),
-        new InvariantModel("counter-bounds", "add n, incr and read: between what was certainly and possibly added", request => new CounterInvariant(request.Initial.Integer ?? 0))
+        new InvariantModel(
+            "counter-bounds",
+            "add n, incr and read: between what was certainly and possibly added",
+            request => new CounterInvariant(request.Initial.Integer ?? 0))
         {
             HasInitial = true,
         },
-        new InvariantModel("bank", "read of {account balance}: one total, none negative", _ => new PerKey(() => new Bank())) { Needs = HistoryNeeds.None },
+        new InvariantModel(
+            "bank",
+            "read of {account balance}: one total, none negative",
+            _ => new PerKey(() => new Bank())) { Needs = HistoryNeeds.None },
         new InvariantModel(
             "bank-balances",
             "the same, with transfer [from to amount]: no balance without the transfers that lead to it",
@@ -64,7 +70,11 @@ public static class HistoryModelCatalogue
         new InvariantModel("causal-reverse", "write v and read of all: who sees a write sees those before it", _ => new InsertOrder()),
         new InvariantModel("comments", "the same as causal-reverse", _ => new InsertOrder()),
         new InvariantModel("adya-g2", "insert [k [a b]]: of each key one at most succeeds", _ => new SingleInsert()) { Needs = HistoryNeeds.None },
-        new InvariantModel("kafka", "txn, send, poll [[send k v] [poll]], assign, subscribe: logs with offsets", _ => new PerKey(() => new KafkaLogs())) { Needs = HistoryNeeds.All, Lasting = KafkaLogs.Lasting },
+        new InvariantModel(
+            "kafka",
+            "txn, send, poll [[send k v] [poll]], assign, subscribe: logs with offsets",
+            _ => new PerKey(() => new KafkaLogs()))
+            { Needs = HistoryNeeds.All, Lasting = KafkaLogs.Lasting },
         new InvariantModel("stats", "any operations: how many ended how; each kind succeeded once", _ => new OperationStatistics())
         {
             Needs = HistoryNeeds.None,

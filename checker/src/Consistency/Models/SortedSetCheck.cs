@@ -53,7 +53,10 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
         foreach (var invocation in events.Where(operation => operation.Type == OperationType.Invoke))
             names.Add(invocation);
         if (names.Mixed is var (set, member))
-            observations.Unprovable(set.Length == 0 ? null : set, "not-in-model", $"the score of {member} in {set} is both set and incremented.");
+            observations.Unprovable(
+                set.Length == 0 ? null : set,
+                "not-in-model",
+                $"the score of {member} in {set} is both set and incremented.");
         var members = new MemberHistory(names, observations);
         foreach (var operation in events)
             members.Add(operation);

@@ -61,7 +61,10 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
             case FunctionName.Read:
                 return names.Of(invocation.Key ?? "").Select(member => new MemberCall(member, FunctionName.Read, OperationValue.Nil));
             default:
-                observations.Unprovable(invocation.Key, "not-in-model", $"a sorted set has no operation like {invocation.Function} {CallText.OfValue(value)}.");
+                observations.Unprovable(
+                    invocation.Key,
+                    "not-in-model",
+                    $"a sorted set has no operation like {invocation.Function} {CallText.OfValue(value)}.");
                 return [];
         }
     }

@@ -61,7 +61,9 @@ public sealed class AccountChecker : IChecker
             if (part.Length >= ShortestPart && part.LooksRandom && isLast)
                 notes.Doubt("bytes-unexplained", image.Node, kind => Unexplained(kind, image, file, part));
             else if (part.Length >= ShortestPart && part.LooksRandom)
-                notes.NotApplicable("bytes-in-mid-run", $"{file.Path} of {image.Node} ({image.Label}) was captured in mid-run and may hold an unfinished write");
+                notes.NotApplicable(
+                    "bytes-in-mid-run",
+                    $"{file.Path} of {image.Node} ({image.Label}) was captured in mid-run and may hold an unfinished write");
         }
     }
 

@@ -27,7 +27,12 @@ internal sealed class SingleGroupChecker(IChecker checker) : IChecker
     /// <summary>Each group has a folder <c>group-N</c> with a log of its own.</summary>
     private static bool HasSeveralGroups(DiskImage image)
     {
-        var folders = new WalLog(image).Files.Select(file => file.Path[..file.Path.LastIndexOf("wal/", StringComparison.Ordinal)]).Distinct().ToList();
-        return folders.Count > 1 && folders.Exists(folder => Path.GetFileName(folder.TrimEnd('/')).StartsWith("group-", StringComparison.Ordinal));
+        var folders = new WalLog(image).Files
+            .Select(file => file.Path[..file.Path.LastIndexOf("wal/", StringComparison.Ordinal)])
+            .Distinct()
+            .ToList();
+        return folders.Count > 1
+            && folders.Exists(folder =>
+                Path.GetFileName(folder.TrimEnd('/')).StartsWith("group-", StringComparison.Ordinal));
     }
 }

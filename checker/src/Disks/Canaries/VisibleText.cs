@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
-/// <summary>What may stand on a disk in the clear whatever its phase (spec §2.8): users' keys, node names, and the words of a sidecar or a store's files. A value that is the same as one of them proves nothing where it is found.</summary>
+/// <summary>
+/// What may stand on a disk in the clear whatever its phase (spec §2.8): users' keys, node names, and the words of a
+/// sidecar or a store's files. A value that is the same as one of them proves nothing where it is found.
+/// </summary>
 internal static class VisibleText
 {
     /// <summary>The names that Pebble and SQLite write into their own files.</summary>

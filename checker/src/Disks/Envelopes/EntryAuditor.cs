@@ -137,7 +137,12 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         envelope.Version == Envelope.KnownVersion && envelope.Flag == 0 && keys.Ring.Find(envelope.KeyId) is { } key
         && keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out _);
 
-    private void Found(DiskImage image, WalEntry entry, string kind, string what, string? variant = null) => notes.Violation(kind, image.Node, _ =>
+    private void Found(
+        DiskImage image,
+        WalEntry entry,
+        string kind,
+        string what,
+        string? variant = null) => notes.Violation(kind, image.Node, _ =>
         origins.WithOrigin(
             new Finding(kind, $"entry {entry.Index} (term {entry.Term}) in the Raft log of {image.Node} {what}")
             {

@@ -42,7 +42,14 @@ public sealed class EnvelopeChecker : IChecker
         var effect = new RotationEffect(keys, rotations, notes);
         var entries = new EntryAuditor(keys, committed, rotations, resting, origins, retired, effect, notes);
         var isRewritten = IsRewritten(run);
-        var placed = new PlacedRows(run, keys, writes, rotations, new Lazy<KnownWriters>(() => KnownWriters.Of(run, keys)), isRewritten, rows);
+        var placed = new PlacedRows(
+            run,
+            keys,
+            writes,
+            rotations,
+            new Lazy<KnownWriters>(() => KnownWriters.Of(run, keys)),
+            isRewritten,
+            rows);
         var snapshots = new SnapshotRules(keys, notes);
         var missing = new MissingParts(keys, resting, new CaptureMoments(run), notes, writes);
         foreach (var image in run.Disks)
@@ -84,7 +91,9 @@ public sealed class EnvelopeChecker : IChecker
         foreach (var (purpose, phase) in new[] { (KeyPurpose.Storage, Phase.RotatedStorage), (KeyPurpose.Raft, Phase.RotatedRaft) })
         {
             if (run.PhasesReached.Contains(phase) && rotations.First(purpose) == 0)
-                notes.NotApplicable($"{phase}-index", "no log holds the rotation any more, so use of the old key was not checked by Raft index");
+                notes.NotApplicable(
+                    $"{phase}-index",
+                    "no log holds the rotation any more, so use of the old key was not checked by Raft index");
         }
     }
 

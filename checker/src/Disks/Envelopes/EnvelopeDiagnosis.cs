@@ -14,7 +14,9 @@ internal static class EnvelopeDiagnosis
         var rowKey = row.Key.Span;
         var tries = new (string Says, string Variant, byte[] Bound)[]
         {
-            ("its header was changed: it was sealed without an expiry", "expiry changed", AssociatedData.OfStorage(envelope, rowKey, Unexpiring())),
+            ("its header was changed: it was sealed without an expiry",
+                "expiry changed",
+                AssociatedData.OfStorage(envelope, rowKey, Unexpiring())),
             ("it is not bound to the row's header", "header not bound", [.. envelope.Prefix, .. rowKey]),
             ("it is not bound to the row's key", "row key not bound", [.. envelope.Prefix, .. header]),
             ("it is not bound to the version", "version not bound", AssociatedData.OfStorage(envelope, row.UserKey.Span, header)),
@@ -32,10 +34,14 @@ internal static class EnvelopeDiagnosis
         var tries = new (string Says, string Variant, byte[] Bound)[]
         {
             ("it is not bound to its purpose", "purpose not bound", [.. envelope.Prefix[..1], .. envelope.Prefix[2..]]),
-            ("it is bound to version, flag and key id instead of its purpose", "prefix bound instead of purpose", envelope.Prefix.ToArray()),
+            ("it is bound to version, flag and key id instead of its purpose",
+                "prefix bound instead of purpose",
+                envelope.Prefix.ToArray()),
             ("it is bound to nothing", "nothing bound", []),
         };
-        return Try(ring, key, envelope, tries) ?? OtherKey(ring, key, envelope, AssociatedData.OfRaft(envelope)) ?? ("it was changed", "changed");
+        return Try(ring, key, envelope, tries)
+            ?? OtherKey(ring, key, envelope, AssociatedData.OfRaft(envelope))
+            ?? ("it was changed", "changed");
     }
 
     private static byte[] Unexpiring()
@@ -45,7 +51,11 @@ internal static class EnvelopeDiagnosis
         return header;
     }
 
-    private static (string Why, string Variant)? Try(KeyRing ring, KnownKey key, Envelope envelope, (string Says, string Variant, byte[] Bound)[] tries)
+    private static (string Why, string Variant)? Try(
+        KeyRing ring,
+        KnownKey key,
+        Envelope envelope,
+        (string Says, string Variant, byte[] Bound)[] tries)
     {
         foreach (var (says, variant, bound) in tries)
         {

@@ -16,7 +16,12 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 /// Parts of a node's data folder (spec §12.5) that every node has and a disk lacks: what is not there cannot be judged, and must not pass for sound. A copy of single
 /// files, which has none of the folder's marks, is taken for what it is.
 /// </summary>
-internal sealed class MissingParts(DiskKeys keys, RestingCaptures resting, CaptureMoments moments, AuditNotes notes, LogWrites? writes = null)
+internal sealed class MissingParts(
+    DiskKeys keys,
+    RestingCaptures resting,
+    CaptureMoments moments,
+    AuditNotes notes,
+    LogWrites? writes = null)
 {
     /// <summary>What a node at rest may have committed and not noted as applied yet.</summary>
     private const ulong InFlight = 64;

@@ -10,7 +10,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
 /// Whether the last rotation of the raft key took effect. A leader applies a rotation soon after its own hard state says that it is committed; what it seals from then on, beyond the
-/// proposals that were at work, is sealed under the new key. <see cref="LateRounds"/> tells those apart. Too few entries for that, and none under the new key, are inconclusive.
+/// proposals that were at work, is sealed under the new key. <see cref="LateRounds"/> tells those apart. Too few
+/// entries for that, and none under the new key, are inconclusive.
 /// </summary>
 internal sealed class RotationEffect(DiskKeys keys, Rotations rotations, AuditNotes notes)
 {

@@ -56,7 +56,12 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
         else if (!envelope.HasStorageVersion && OpenedRow.Of(row, keys.Ring, written)?.Value is not null)
             Found(source, row, "row-flags", "is marked as sealed, but holds a client's value in clear");
         else if (!envelope.HasStorageVersion)
-            notes.UnknownFormat("envelope-version", source.Image, source.File.Path, row.Offset, $"storage envelope version {envelope.Version}");
+            notes.UnknownFormat(
+                "envelope-version",
+                source.Image,
+                source.File.Path,
+                row.Offset,
+                $"storage envelope version {envelope.Version}");
         else if ((envelope.Flag & ~Envelope.Compressed) != 0)
             Found(source, row, "envelope-flag", $"has an envelope with the flag byte {envelope.Flag:x2}");
         else if (keys.Ring.Find(envelope.KeyId) is { } key)
@@ -113,7 +118,9 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
     /// </summary>
     private bool IsEnvelope(ReadOnlySpan<byte> bytes, StoredRow row)
     {
-        if (bytes.Length < Envelope.Overhead || bytes[0] is not (Envelope.KnownVersion or Envelope.CompressingVersion) || (bytes[1] & ~Envelope.Compressed) != 0)
+        if (bytes.Length < Envelope.Overhead
+            || bytes[0] is not (Envelope.KnownVersion or Envelope.CompressingVersion)
+            || (bytes[1] & ~Envelope.Compressed) != 0)
             return false;
         var envelope = new Envelope(bytes.ToArray());
         if (keys.Ring.Find(envelope.KeyId) is not { } key)

@@ -96,7 +96,9 @@ internal sealed class LogWrites
             if (!isExact)
                 continue;
             Note(request.Commit, index);
-            var isSure = request.Previous == 0 && request.Commit >= request.Start && !request.Reads.Concat(request.Rows.Select(row => row.UserKey))
+            var isSure = request.Previous == 0
+                && request.Commit >= request.Start
+                && !request.Reads.Concat(request.Rows.Select(row => row.UserKey))
                 .Any(key => changed.GetValueOrDefault(RowDigest.Of(key.Span)) > request.Start);
             if (!isSure)
                 _idle.Add(index);
@@ -114,7 +116,12 @@ internal sealed class LogWrites
                 var isNew = written.Add((key, value));
                 if (IndexOf(request.Commit) != index || _rows.Count >= Maximum)
                     continue;
-                _rows[KeyOf(row.UserKey.Span, request.Commit)] = new LoggedRow(index, PrintableKey.Of(row.UserKey.Span), key, request.Commit, value)
+                _rows[KeyOf(row.UserKey.Span, request.Commit)] = new LoggedRow(
+                    index,
+                    PrintableKey.Of(row.UserKey.Span),
+                    key,
+                    request.Commit,
+                    value)
                 {
                     IsCertain = isCertain && isNew,
                     MayBeRefused = !isSure,

@@ -69,7 +69,9 @@ internal sealed class LoggedVersions
     public bool MayHaveWritten(StoredRow row)
     {
         var version = row.CommitTimestamp;
-        return row.IsRouteCatalog || row.UserKey.Span.StartsWith(OfTransactions) || _rows.Contains((version, RowDigest.Of(row.UserKey.Span)))
+        return row.IsRouteCatalog
+            || row.UserKey.Span.StartsWith(OfTransactions)
+            || _rows.Contains((version, RowDigest.Of(row.UserKey.Span)))
             || (NeedsBeginning && _open.GetViewBetween(version - Math.Min(version, _requests), version).Count > 0);
     }
 

@@ -62,7 +62,9 @@ internal readonly unsafe ref struct PeakChunk
         for (var end = target + length; target < end; source += 64, target += 64)
         {
             var low = Vector256.Max(Vector256.Load(source), Vector256.Max(Vector256.Load(source + second), Vector256.Load(source + third)));
-            var high = Vector256.Max(Vector256.Load(source + 32), Vector256.Max(Vector256.Load(source + second + 32), Vector256.Load(source + third + 32)));
+            var high = Vector256.Max(
+                Vector256.Load(source + 32),
+                Vector256.Max(Vector256.Load(source + second + 32), Vector256.Load(source + third + 32)));
             low.Store(target);
             high.Store(target + 32);
         }
@@ -74,7 +76,9 @@ internal readonly unsafe ref struct PeakChunk
         for (var end = bytes + length; bytes < end; bytes += 64)
         {
             var low = Vector256.Min(Vector256.Load(bytes), Vector256.Min(Vector256.Load(bytes + second), Vector256.Load(bytes + third)));
-            var high = Vector256.Min(Vector256.Load(bytes + 32), Vector256.Min(Vector256.Load(bytes + second + 32), Vector256.Load(bytes + third + 32)));
+            var high = Vector256.Min(
+                Vector256.Load(bytes + 32),
+                Vector256.Min(Vector256.Load(bytes + second + 32), Vector256.Load(bytes + third + 32)));
             low.Store(bytes);
             high.Store(bytes + 32);
         }

@@ -17,7 +17,9 @@ internal sealed class RegistrationTime(RunRecord run)
     {
         var begin = Begin(image);
         return HasPassed(image) || run.Timeline.Any(happened =>
-            happened is { Kind: RunEventKind.Note, Name: RunNote.WritersRegistered } && happened.Time >= begin && happened.Nodes.Contains(image.Node));
+            happened is { Kind: RunEventKind.Note, Name: RunNote.WritersRegistered }
+            && happened.Time >= begin
+            && happened.Nodes.Contains(image.Node));
     }
 
     /// <summary>
@@ -33,7 +35,10 @@ internal sealed class RegistrationTime(RunRecord run)
     }
 
     private long Begin(DiskImage image) =>
-        run.Timeline.Where(happened => IsBeginning(happened, image.Node)).Select(happened => happened.Time).DefaultIfEmpty(long.MinValue).Max();
+        run.Timeline.Where(happened => IsBeginning(happened, image.Node))
+            .Select(happened => happened.Time)
+            .DefaultIfEmpty(long.MinValue)
+            .Max();
 
     private static bool IsBeginning(RunEvent happened, string node) => happened.Kind switch
     {

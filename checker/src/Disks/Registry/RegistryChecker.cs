@@ -89,7 +89,9 @@ public sealed class RegistryChecker : IChecker
         foreach (var image in run.Disks.Where(resting.Contains))
             rules.JudgeRest(image, writers, time.WasEnough(image), time.HasPassed(image));
         foreach (var late in run.Timeline.Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.NotRegistered }))
-            notes.Doubt(new Finding("registry-late", $"{late.Nodes[0]} did not come to be registered as a writer while the run waited for it") { Node = late.Nodes[0] });
+            notes.Doubt(
+                new Finding("registry-late", $"{late.Nodes[0]} did not come to be registered as a writer while the run waited for it")
+                    { Node = late.Nodes[0] });
     }
 
     /// <summary>The registry in a Pebble store, whose files were each read before.</summary>

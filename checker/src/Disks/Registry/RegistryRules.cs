@@ -91,7 +91,11 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         foreach (var state in states)
         {
             var reach = state.MayBeAhead ? Math.Max(state.Index, log.Last) : state.Index;
-            foreach (var row in state.Rows.Values.Where(row => writers.BroughtAt(row.KeyId) is { } brought && brought <= state.Index && log.HasAll(brought, reach) && !writers.IsLogged(row.KeyId, row.Node, row.LastSeen)))
+            foreach (var row in state.Rows.Values.Where(row =>
+                writers.BroughtAt(row.KeyId) is { } brought
+                && brought <= state.Index
+                && log.HasAll(brought, reach)
+                && !writers.IsLogged(row.KeyId, row.Node, row.LastSeen)))
                 Found(state, row, "registry-not-logged", $"lists {Describe(row)} in epoch {row.LastSeen}, which no entry of the log registers, though all of them since that key came are there");
         }
     }
@@ -153,7 +157,12 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             }
             else if (lastSeen < key.LocalEpoch && IsActive(sidecar, id))
             {
-                Unregistered(image, raftId, id, hadTimeAgain ?? hadTime, $"{raftId} is in epoch {key.LocalEpoch} under the active key {id}, but only epoch {lastSeen} is registered");
+                Unregistered(
+                    image,
+                    raftId,
+                    id,
+                    hadTimeAgain ?? hadTime,
+                    $"{raftId} is in epoch {key.LocalEpoch} under the active key {id}, but only epoch {lastSeen} is registered");
             }
             else if (lastSeen > key.LocalEpoch)
             {

@@ -16,7 +16,10 @@ internal sealed record RegistryState(
 {
     public bool IsSnapshot { get; init; }
 
-    /// <summary>Whether it may hold rows of entries above <see cref="Index"/>: a registration does not move a Pebble store's applied index.</summary>
+    /// <summary>
+    /// Whether it may hold rows of entries above <see cref="Index"/>: a registration does not move a Pebble store's
+    /// applied index.
+    /// </summary>
     public bool MayBeAhead { get; init; }
 
     /// <summary>Whether not all of it could be read, so that rows may seem to be missing.</summary>

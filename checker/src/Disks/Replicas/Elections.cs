@@ -32,7 +32,9 @@ internal static class Elections
                 continue;
             if (!members.IsSubsetOf(logs.Where(other => other.Spans(first.Term)).Select(MemberOf)))
             {
-                notes.NotApplicable("elections", $"the logs of some members do not cover term {first.Term}, so the votes in it were not checked");
+                notes.NotApplicable(
+                    "elections",
+                    $"the logs of some members do not cover term {first.Term}, so the votes in it were not checked");
                 continue;
             }
 

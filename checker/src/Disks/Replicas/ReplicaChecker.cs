@@ -59,7 +59,10 @@ public sealed class ReplicaChecker : IChecker
         if (nodes == 1)
             notes.NotApplicable("replica-comparison", "there is the disk of one node only");
         if (writes.IsFull)
-            notes.Doubt(new Finding("too-many-rows", $"the logs write more than {LogWrites.Maximum} rows; the rest was not compared with the stores"));
+            notes.Doubt(
+                new Finding(
+                    "too-many-rows",
+                    $"the logs write more than {LogWrites.Maximum} rows; the rest was not compared with the stores"));
         if (nodes > 1 && notes.Counted("state-pairs") == 0)
             notes.Doubt(new Finding("nothing-compared", "no two nodes show a state of the store that could be compared"));
         return notes.Result();

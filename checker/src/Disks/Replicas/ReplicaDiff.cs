@@ -68,7 +68,8 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
 
     private void Missing(StoredRow row, ReplicaState has, ReplicaState lacks)
     {
-        if (row.Kind == RowKind.Version && (!lacks.Meta.Retains(row.CommitTimestamp) || row.CommitTimestamp > _appliedByBoth || row.IsRouteCatalog))
+        if (row.Kind == RowKind.Version
+            && (!lacks.Meta.Retains(row.CommitTimestamp) || row.CommitTimestamp > _appliedByBoth || row.IsRouteCatalog))
             return;
         if (row.Kind != RowKind.Version && one.Index != other.Index)
             return;

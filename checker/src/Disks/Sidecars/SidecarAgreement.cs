@@ -42,8 +42,13 @@ internal static class SidecarAgreement
     /// <summary>Every difference of the others to the first.</summary>
     /// <param name="sidecars">Those of the nodes at rest.</param>
     /// <param name="kek">Tells whether two wrapped keys are the same key.</param>
-    /// <param name="isRebuilt">Whether a sidecar has the applied index of the leader that it was rebuilt from, which is its own affair.</param>
-    public static IEnumerable<Finding> Between(IReadOnlyList<FoundSidecar> sidecars, ReadOnlyMemory<byte> kek, Func<FoundSidecar, bool>? isRebuilt = null)
+    /// <param name="isRebuilt">
+    /// Whether a sidecar has the applied index of the leader that it was rebuilt from, which is its own affair.
+    /// </param>
+    public static IEnumerable<Finding> Between(
+        IReadOnlyList<FoundSidecar> sidecars,
+        ReadOnlyMemory<byte> kek,
+        Func<FoundSidecar, bool>? isRebuilt = null)
     {
         var original = sidecars.Where(found => isRebuilt?.Invoke(found) != true).ToList();
         foreach (var other in sidecars.Skip(1))

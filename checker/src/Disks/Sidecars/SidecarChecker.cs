@@ -40,7 +40,10 @@ public sealed class SidecarChecker : IChecker
         findings.AddRange(Disagreements(run, read, [.. excuses.Where(node => node.Why is null).Select(node => node.Image)], bootstrapped));
         var doubts = findings.Where(finding => finding.IsDoubt).ToList();
         findings.RemoveAll(finding => finding.IsDoubt);
-        doubts.AddRange(excuses.Where(node => node.Why is not null).GroupBy(node => node.Why, node => node.Image, StringComparer.Ordinal).Select(Unrested));
+        doubts.AddRange(
+            excuses.Where(node => node.Why is not null)
+                .GroupBy(node => node.Why, node => node.Image, StringComparer.Ordinal)
+                .Select(Unrested));
         if (read.Count > 0 && run.Kek.Length != KeyWrap.KeySize)
             doubts.Add(new Finding("no-kek", "without the KEK no wrapped key can be opened") { IsDoubt = true });
         var verdict = findings.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
@@ -72,14 +75,22 @@ public sealed class SidecarChecker : IChecker
             .. last.SelectMany(found => SidecarAgreement.WithPhases(found, run.PhasesReached)),
             .. SidecarAgreement.Between(last, run.Kek, found => HasRebuiltIndex(run, expected, found)),
             .. AgainstLog(expected, last),
-            .. last.SelectMany(found => Earlier(read, found).SelectMany(earlier => SidecarHistory.Judge(earlier, found, mayRetire, WasRebuilt(run, earlier.Image)))),
+            .. last.SelectMany(found =>
+                Earlier(read, found)
+                    .SelectMany(earlier =>
+                        SidecarHistory.Judge(earlier, found, mayRetire, WasRebuilt(run, earlier.Image)))),
         ];
     }
 
     /// <summary>Nodes may agree with each other, and not with what was committed.</summary>
     private static IEnumerable<Finding> AgainstLog(ExpectedSidecar expected, List<FoundSidecar> last) =>
         last.SelectMany(found => expected.Differences(found.Sidecar).Select(difference =>
-            About(found.Image, found.File, "sidecar-not-as-logged", $"the sidecar of {found.Image.Node} {difference.What}", difference.Path)));
+            About(
+                found.Image,
+                found.File,
+                "sidecar-not-as-logged",
+                $"the sidecar of {found.Image.Node} {difference.What}",
+                difference.Path)));
 
     /// <summary>
     /// A sidecar that is rebuilt by hand gets its leader's applied index, which is above the last change of keys. The

@@ -26,7 +26,11 @@ internal static class PebbleState
 
         // A compaction may set the sequence numbers in a table to 0, so what a flushed log still holds would seem newer.
         HashSet<DiskFile> flushed = [];
-        DiskWalk.Guard(image, notes, "fsm.db", () => flushed = PebbleFolder.MissingContent(image).Any() ? [] : PebbleFolder.FlushedLogs(image));
+        DiskWalk.Guard(
+            image,
+            notes,
+            "fsm.db",
+            () => flushed = PebbleFolder.MissingContent(image).Any() ? [] : PebbleFolder.FlushedLogs(image));
         var isRead = DiskWalk.Rows(image, notes, source =>
         {
             if (source is PebbleRows pebble && !flushed.Contains(source.File))

@@ -13,7 +13,10 @@ internal static class StoreGaps
     {
         var next = 0UL;
         var flushed = PebbleFolder.FlushedLogs(image);
-        foreach (var file in image.Files.Where(file => Places.Of(file.Path) == Place.Store && RowSources.IsPebbleLog(file) && !flushed.Contains(file)).OrderBy(file => file.Name, StringComparer.Ordinal))
+        foreach (var file in image.Files
+            .Where(file =>
+                Places.Of(file.Path) == Place.Store && RowSources.IsPebbleLog(file) && !flushed.Contains(file))
+            .OrderBy(file => file.Name, StringComparer.Ordinal))
         {
             foreach (var batch in new LogFile(file).Batches().Where(batch => batch.Count > 0))
             {

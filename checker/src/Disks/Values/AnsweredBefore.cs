@@ -47,7 +47,10 @@ internal sealed class AnsweredBefore(RunRecord run, DiskKeys? keys = null)
         {
             DiskWalk.Entries(image, notes, entry =>
             {
-                if (entry.Type == 0 && RaftPayload.TryParse(entry.Data, out var payload) && payload.Framing == RaftPayload.Proposal && !IsControl(entry))
+                if (entry.Type == 0
+                    && RaftPayload.TryParse(entry.Data, out var payload)
+                    && payload.Framing == RaftPayload.Proposal
+                    && !IsControl(entry))
                     last = Math.Max(last, entry.Index);
             });
         }

@@ -50,7 +50,9 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
         ledger.Close(newest.Keys, horizon, retained);
         parts.Close(horizon, retained);
         if (retained.MayHaveDropped && horizon >= 0)
-            notes.NotApplicable("old-versions", $"{state.Node} may have dropped versions below its retention mark; only newer ones were demanded");
+            notes.NotApplicable(
+                "old-versions",
+                $"{state.Node} may have dropped versions below its retention mark; only newer ones were demanded");
         foreach (var (key, (row, value)) in newest)
         {
             if (value is not null && row.Header.ExpireAt == 0)

@@ -85,13 +85,19 @@ internal sealed class PartFinder
         if (unseen.Count > 0)
         {
             var keys = string.Join(", ", unseen.Select(value => value.Key).Take(5));
-            notes.NotApplicable("part-versions", $"no row shows a value written to keys such as {keys}, so their versions were not demanded");
+            notes.NotApplicable(
+                "part-versions",
+                $"no row shows a value written to keys such as {keys}, so their versions were not demanded");
         }
 
         if (_kinds.Contains(PartRows.Member))
-            notes.NotApplicable("member-versions", "members of sets and sorted sets carry no unique value, so their versions are not counted");
+            notes.NotApplicable(
+                "member-versions",
+                "members of sets and sorted sets carry no unique value, so their versions are not counted");
         if (_kinds.Contains(PartRows.Blob) || _kinds.Contains(PartRows.Message))
-            notes.NotApplicable("doubled-objects", "S3 objects and SQS messages may be stored several times, so only their loss is checked on disk");
+            notes.NotApplicable(
+                "doubled-objects",
+                "S3 objects and SQS messages may be stored several times, so only their loss is checked on disk");
     }
 
     private List<WrittenValue> Search(ReadOnlySpan<byte> plain)

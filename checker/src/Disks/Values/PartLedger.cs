@@ -60,7 +60,8 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
             ledger.Found("value-twice", value, row, $"{times} times over, though it was written once");
         if (kind is not (PartRows.Item or PartRows.Field))
             return;
-        var other = places.Find(place => kind == PartRows.Field || (place.Row.CommitTimestamp < until && row.CommitTimestamp < place.Until)).Row;
+        var other = places.Find(place =>
+            kind == PartRows.Field || (place.Row.CommitTimestamp < until && row.CommitTimestamp < place.Until)).Row;
         if (other is not null)
             ledger.Found("value-twice", value, row, $"and also as version {other.CommitTimestamp}, though it was written once");
         places.Add((row, until));

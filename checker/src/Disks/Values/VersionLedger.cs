@@ -45,7 +45,11 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
     }
 
     /// <summary>Reports a value, with the version that holds it or as one that no version holds.</summary>
-    public void Found(string kind, WrittenValue value, StoredRow? row, string why) => notes.ViolationOfKey(kind, state.Node, value.Key, () => new Finding(
+    public void Found(
+        string kind,
+        WrittenValue value,
+        StoredRow? row,
+        string why) => notes.ViolationOfKey(kind, state.Node, value.Key, () => new Finding(
         kind, row is null ? $"{state.Node} holds no version of {value.Key} with the value of operation {value.Invoked}, {why}"
             : $"{state.Node} holds the value of operation {value.Invoked} as version {row.CommitTimestamp} of {value.Key}, {why}")
     {

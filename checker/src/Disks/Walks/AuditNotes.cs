@@ -119,7 +119,11 @@ internal sealed class AuditNotes(string checker = "")
     public CheckResult Result()
     {
         var verdict = _violations.Count > 0 ? Verdict.Invalid : _doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
-        return new CheckResult(checker, verdict, [.. Ordered(_violations), .. Ordered(_doubts)], _looked.ToImmutableSortedDictionary(StringComparer.Ordinal))
+        return new CheckResult(
+            checker,
+            verdict,
+            [.. Ordered(_violations), .. Ordered(_doubts)],
+            _looked.ToImmutableSortedDictionary(StringComparer.Ordinal))
         {
             NotTested = [.. _notTested],
         };

@@ -97,7 +97,9 @@ internal static partial class TimelineUpgrade
         {
             if (step != "bootstrap" && step != $"rotate-{purpose}")
                 return null;
-            var key = KeyId().Matches(detail).FirstOrDefault(key => key.Groups["purpose"].Value is "" || key.Groups["purpose"].Value == purpose);
+            var key = KeyId()
+                .Matches(detail)
+                .FirstOrDefault(key => key.Groups["purpose"].Value is "" || key.Groups["purpose"].Value == purpose);
             return Number<uint>(key?.Groups["id"].Value);
         }
     }

@@ -50,7 +50,8 @@ internal static class PebbleFolder
     {
         foreach (var file in FilesOf(image).Where(file => file.Name.StartsWith(FormatMarker, StringComparison.Ordinal)))
         {
-            if (int.TryParse(file.Name.AsSpan(file.Name.LastIndexOf('.') + 1), CultureInfo.InvariantCulture, out var version) && version > NewestFormat)
+            if (int.TryParse(file.Name.AsSpan(file.Name.LastIndexOf('.') + 1), CultureInfo.InvariantCulture, out var version)
+                && version > NewestFormat)
                 return (file, version);
         }
 

@@ -45,7 +45,9 @@ public static class Places
         return place == Place.Other && IsCore(file) ? Place.Dump : place;
     }
 
-    /// <summary>Segments of the log are called <c>SEQUENCE-INDEX.wal</c>, those that were made beforehand <c>NUMBER.tmp</c>, and the copy that the repair of a torn one
+    /// <summary>
+    /// Segments of the log are called <c>SEQUENCE-INDEX.wal</c>, those that were made beforehand <c>NUMBER.tmp</c>, and
+    /// the copy that the repair of a torn one
     /// leaves ends in <c>.wal.broken</c>; nothing else in their folder is a part of the log.</summary>
     private static bool IsSegment(string name)
     {

@@ -58,7 +58,8 @@ internal static class EntryFormat
         {
             isMeta |= field.Number == 2 && field.Bytes.SequenceEqual(TransactionMeta.Key);
             if (isMeta && field.Number == 3 && TransactionMeta.IsOfUnknownFormat(field.Bytes))
-                return $"transaction metadata version {field.Bytes[0]}" + (field.Bytes[0] == 2 ? $" with the flags {field.Bytes[1]:x2}" : "");
+                return $"transaction metadata version {field.Bytes[0]}"
+                    + (field.Bytes[0] == 2 ? $" with the flags {field.Bytes[1]:x2}" : "");
         }
 
         return null;

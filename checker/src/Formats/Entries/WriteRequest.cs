@@ -5,7 +5,8 @@ namespace Elastickv.Jepsen.Checker.Formats.Entries;
 
 /// <summary>
 /// What a proposal of opcode 0x00 or 0x01 (spec §6) writes, with its version. Upstream's request is a protobuf message {1: in a transaction, 2: phase, 3: start timestamp,
-/// 4: mutations {1: operation, 2: key, 3: value}, 5: keys that were read}, whose first mutation of a transaction, <see cref="TransactionMeta"/>, holds the commit timestamp. The
+/// 4: mutations {1: operation, 2: key, 3: value}, 5: keys that were read}, whose first mutation of a transaction,
+/// <see cref="TransactionMeta"/>, holds the commit timestamp. The
 /// reference node's is {1: timestamp, 2: commands {1: arguments}}: of those only a plain SET says by itself which row it leaves, and its version is later if the store has that one already.
 /// </summary>
 /// <param name="Start">The timestamp at which it read.</param>

@@ -18,7 +18,11 @@ internal static class ColumnEntries
             throw new InvalidDataException($"has {block.Columns} columns, a key schema that is not read");
         var (prefixes, suffixes, trailers) = (block.PrefixedBytes(0), block.Bytes(1), block.Numbers(2));
         var (values, areHandles) = (block.Bytes(4), block.Bits(5));
-        return [.. prefixes.Select((prefix, row) => ((byte[])[.. prefix, .. suffixes[row].Span], trailers[row], values[row], areHandles[row]))];
+        return
+        [
+            .. prefixes.Select((prefix, row) =>
+                ((byte[])[.. prefix, .. suffixes[row].Span], trailers[row], values[row], areHandles[row]))
+        ];
     }
 
     /// <summary>The blocks that an index names. Its columns are separator, offset, length and properties.</summary>

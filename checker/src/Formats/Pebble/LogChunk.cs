@@ -46,7 +46,9 @@ internal readonly record struct LogChunk(LogChunkPart Part, uint? LogNumber, int
     /// empty chunk without a checksum that carries the next number.
     /// </summary>
     public static uint? ClosedLog(ReadOnlySpan<byte> bytes) =>
-        bytes is [0, 0, 0, 0, 0, 0, FirstRecyclable, ..] && TryParseHeader(bytes, out var mark) && mark.LogNumber > 0 ? mark.LogNumber - 1 : null;
+        bytes is [0, 0, 0, 0, 0, 0, FirstRecyclable, ..] && TryParseHeader(bytes, out var mark) && mark.LogNumber > 0
+            ? mark.LogNumber - 1
+            : null;
 
     /// <summary>What a header says, whether there is a whole chunk behind it or not.</summary>
     public static bool TryParseHeader(ReadOnlySpan<byte> bytes, out LogChunk chunk)

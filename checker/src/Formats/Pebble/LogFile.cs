@@ -42,7 +42,9 @@ internal sealed class LogFile(DiskFile file)
     public static ulong? NumberOf(DiskFile file)
     {
         using var opened = new RandomAccessFile(file);
-        if (opened.TryRead(0, Math.Min(BlockSize, opened.Length), out var block) && LogChunk.TryParse(block, out var chunk) && chunk.LogNumber is { } number)
+        if (opened.TryRead(0, Math.Min(BlockSize, opened.Length), out var block)
+            && LogChunk.TryParse(block, out var chunk)
+            && chunk.LogNumber is { } number)
             return number;
         return ulong.TryParse(Path.GetFileNameWithoutExtension(file.Name), CultureInfo.InvariantCulture, out var named) ? named : null;
     }

@@ -2,7 +2,10 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
-/// <summary>What a file that is used again still holds of an older log behind its own: whole chunks and its end mark, and before the first of them the rest of the one that was cut.</summary>
+/// <summary>
+/// What a file that is used again still holds of an older log behind its own: whole chunks and its end mark, and before
+/// the first of them the rest of the one that was cut.
+/// </summary>
 internal static class OlderLog
 {
     private const int BlockSize = 32 << 10;

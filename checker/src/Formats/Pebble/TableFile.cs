@@ -282,7 +282,11 @@ internal sealed class TableFile : IDisposable
         if (kind == InValueBlock && _values?.Find(prefixed.Span[1..]) is { } value)
             return value;
         var isInBlobFile = kind == InBlobFile && _footer!.Version > ColumnFormat;
-        Damage.Add((offset, isInBlobFile ? "a value stands in a blob file, which is not read" : "a value stands in a value block that cannot be read"));
+        Damage.Add((
+            offset,
+            isInBlobFile
+                ? "a value stands in a blob file, which is not read"
+                : "a value stands in a value block that cannot be read"));
         return null;
     }
 }

@@ -46,6 +46,9 @@ internal sealed record SnapshotToken(ulong Index, uint Checksum)
     {
         var cursor = new ByteCursor(file);
         return cursor.TryField(out var checksum) && cursor.TryField(out var content) && cursor.IsEmpty
-            && checksum.Number == 1 && content.Number == 2 && checksum.Value == Crc32C.Update(0, content.Bytes) && content.Bytes.IndexOf(Magic[..^1]) >= 0;
+            && checksum.Number == 1
+            && content.Number == 2
+            && checksum.Value == Crc32C.Update(0, content.Bytes)
+            && content.Bytes.IndexOf(Magic[..^1]) >= 0;
     }
 }

@@ -84,7 +84,10 @@ internal sealed class KafkaLogs : IInvariant
     private static void JudgeSource(KafkaLog log, in KafkaMessage message, in Call poll, CallTable table, Observations observations)
     {
         if (!log.Sent.TryGetValue(message.Value, out var sent))
-            observations.Violation("garbage-read", $"#{poll.Index} polled {CallText.InFull(message.Value)} of log {CallText.InFull(log.Key)}, which nobody sent.", poll);
+            observations.Violation(
+                "garbage-read",
+                $"#{poll.Index} polled {CallText.InFull(message.Value)} of log {CallText.InFull(log.Key)}, which nobody sent.",
+                poll);
         else if (log.Resent.Contains(message.Value))
             DoubtResent(message, observations);
         else if (sent.Call == message.Call)

@@ -29,7 +29,8 @@ internal sealed class CallNames(Partition partition)
 
     /// <summary>A state in words; where it is a value that has a letter, the letter.</summary>
     public string OfState(string state) =>
-        _letters.FirstOrDefault(entry => entry.Key.Text == state || CallText.InFull(entry.Key) == state).Value ?? (state.Length == 0 ? "empty" : CallText.Shorten(state));
+        _letters.FirstOrDefault(entry => entry.Key.Text == state || CallText.InFull(entry.Key) == state).Value
+            ?? (state.Length == 0 ? "empty" : CallText.Shorten(state));
 
     public string Of(OperationValue value)
     {

@@ -48,7 +48,9 @@ public sealed class ElementBag : IEquatable<ElementBag>
 
     public override string ToString()
     {
-        var elements = _counts.SelectMany(entry => Enumerable.Repeat(CallText.InFull(entry.Key), entry.Value)).Order(StringComparer.Ordinal).ToList();
+        var elements = _counts.SelectMany(entry => Enumerable.Repeat(CallText.InFull(entry.Key), entry.Value))
+            .Order(StringComparer.Ordinal)
+            .ToList();
         var text = $"{{{string.Join(' ', elements)}}}";
         return Count == elements.Count ? text : FormattableString.Invariant($"{Count} of {text}");
     }

@@ -151,7 +151,10 @@ internal sealed class RegisterProof(KeyIndex index, RegisterSources sources, Reg
 
     private string Name(in Interaction interaction) => TransactionText.Name(_table, interaction.Transaction);
 
-    private string Value(int version) => version == RegisterSources.Initial ? CallText.OfValue(_table.Initial) : TransactionText.ValueAt(_table, version);
+    private string Value(int version) =>
+        version == RegisterSources.Initial
+            ? CallText.OfValue(_table.Initial)
+            : TransactionText.ValueAt(_table, version);
 
     private HashSet<int> KeysOf(int transaction)
     {

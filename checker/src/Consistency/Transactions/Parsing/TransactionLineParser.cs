@@ -13,7 +13,10 @@ internal sealed class TransactionLineParser(IndependentTables tables, HistoryFie
     public Operation? Parse(ReadOnlySpan<byte> line)
     {
         var scanned = new ScannedLine { Index = Operation.Unnumbered, Process = -1 };
-        if (!tables.HasKeys && _scanner.TryScan(line, ref scanned) && scanned is { Type: { } type, Process: >= 0 } && (scanned.HasValue || type != OperationType.Invoke))
+        if (!tables.HasKeys
+            && _scanner.TryScan(line, ref scanned)
+            && scanned is { Type: { } type, Process: >= 0 }
+            && (scanned.HasValue || type != OperationType.Invoke))
         {
             var index = scanned.Index == Operation.Unnumbered ? tables.EventCount : scanned.Index;
             tables.Keyless.Record(new EventHeader(index, (int)scanned.Process, type, scanned.Node), _scanner.Steps, scanned.HasValue);

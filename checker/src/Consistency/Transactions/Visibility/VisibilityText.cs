@@ -47,7 +47,12 @@ internal sealed class VisibilityText(
 
     private string Verb => IsList ? "appended" : "wrote";
 
-    private string Seen(int read) => IsList ? TransactionText.ListAt(index.Table, read) : facts.SourceOf(read) == RegisterSources.Initial ? CallText.OfValue(index.Table.Initial) : ValueAt(facts.SourceOf(read));
+    private string Seen(int read) =>
+        IsList
+            ? TransactionText.ListAt(index.Table, read)
+            : facts.SourceOf(read) == RegisterSources.Initial
+                ? CallText.OfValue(index.Table.Initial)
+                : ValueAt(facts.SourceOf(read));
 
     private string ValueAt(int write) => TransactionText.ValueAt(index.Table, write);
 

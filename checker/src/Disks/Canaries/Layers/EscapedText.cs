@@ -4,7 +4,10 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>Undoes the backslash escapes of JSON, Go, C, Rust, SQL dumps and shells: <c>\u00e9</c>, <c>\xe9</c>, <c>\351</c>, <c>\n</c>, <c>\"</c>. What <c>\u</c> names becomes UTF-8.</summary>
+/// <summary>
+/// Undoes the backslash escapes of JSON, Go, C, Rust, SQL dumps and shells: <c>\u00e9</c>, <c>\xe9</c>, <c>\351</c>,
+/// <c>\n</c>, <c>\"</c>. What <c>\u</c> names becomes UTF-8.
+/// </summary>
 internal static class EscapedText
 {
     private const int LongestRune = 4;
