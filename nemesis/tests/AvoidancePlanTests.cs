@@ -47,7 +47,10 @@ public class AvoidancePlanTests
                 Assert.That(faults.Exists(step => step.Fault is PartitionLeader), $"seed {seed}");
                 Assert.That(faults.Exists(step => step.Fault is WipeSidecar), Is.False, $"seed {seed}");
                 Assert.That(Overlapping(RolloutAction.Bootstrap, null).Where(fault => fault.WipesNodes), Is.Empty);
-                Assert.That(Overlapping(RolloutAction.Bootstrap, RolloutAction.RotateStorage).Where(fault => fault.RestartsNodes), Is.Empty);
+                Assert.That(
+                    Overlapping(RolloutAction.Bootstrap, RolloutAction.RotateStorage)
+                        .Where(fault => fault.RestartsNodes),
+                    Is.Empty);
                 Assert.That(Overlapping(RolloutAction.EnableRaftEnvelope, RolloutAction.EnableRaftEnvelope), Is.Empty);
             });
 
@@ -102,7 +105,12 @@ public class AvoidancePlanTests
 
     [TestCase("rewrap-kek", "Unsupported new-kek", "Unsupported admin-early", "Unsupported rewrap-keys")]
     [TestCase("killed-at-each-step", "Unsupported kill-at-step")]
-    [TestCase("rewrite-and-retire", "Unsupported admin-early", "Unsupported rewrite-values", "Unsupported retire-storage-key", "Unsupported retire-raft-key")]
+    [TestCase(
+        "rewrite-and-retire",
+        "Unsupported admin-early",
+        "Unsupported rewrite-values",
+        "Unsupported retire-storage-key",
+        "Unsupported retire-raft-key")]
     [TestCase("power-loss-each-step", "Unavailable power-loss")]
     [TestCase("stale-leader")]
     public void What_a_node_or_a_machine_lacks_is_known_before_the_run(string scenario, params string[] expected)

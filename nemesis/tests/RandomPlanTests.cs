@@ -177,7 +177,11 @@ public class RandomPlanTests
 
     [Test]
     public void A_plan_that_wipes_nodes_keeps_its_captures() =>
-        Assert.That(Generate(3, Settings with { Faults = ["kill", "replace-member"], Captures = 6 }).Steps.OfType<CaptureStep>().Count(), Is.EqualTo(6));
+        Assert.That(
+            Generate(3, Settings with { Faults = ["kill", "replace-member"], Captures = 6 }).Steps
+                .OfType<CaptureStep>()
+                .Count(),
+            Is.EqualTo(6));
 
     [Test]
     public void The_same_seed_gives_the_same_plan_and_another_seed_another()

@@ -50,7 +50,11 @@ public static class WorkloadCatalogue
     /// <summary>The workload of a plan: one, or several with commas between them.</summary>
     /// <exception cref="PlanException">There is no such workload, or one is named twice.</exception>
     public static IWorkload Create(Plan plan, TimeProvider time, ClientKind client = ClientKind.Strict) =>
-        new Mix(Find(plan.Settings.Workload), plan.Seed, node => RedisClients.Create(client, node.Redis, time), new ValueForm(plan.Settings.ValueSize, plan.Settings.ValueShape))
+        new Mix(
+            Find(plan.Settings.Workload),
+            plan.Seed,
+            node => RedisClients.Create(client, node.Redis, time),
+            new ValueForm(plan.Settings.ValueSize, plan.Settings.ValueShape))
         {
             IsRequested = plan.Scenario is not null || plan.Settings.Workload != Usual,
         };

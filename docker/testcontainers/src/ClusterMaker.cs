@@ -39,7 +39,9 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
         // Filling the volumes has pulled the image.
         var image = (await docker.Images.InspectImageAsync(cluster.Image, CancellationToken.None)).Config;
         var program = ImageCommand.ProgramOf(image?.Entrypoint, image?.Cmd);
-        var nodes = await Task.WhenAll(places.Select(async (place, index) => await MakeNodeAsync(place, program, network, await toolboxes[index], index)));
+        var nodes = await Task.WhenAll(
+            places.Select(async (place, index) =>
+                await MakeNodeAsync(place, program, network, await toolboxes[index], index)));
         return (nodes, await filling);
     }
 
@@ -89,7 +91,12 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
         return toolbox;
     }
 
-    private async Task<ElastickvNode> MakeNodeAsync(NodePlace node, IReadOnlyList<string> program, ClusterNetwork network, NodeContainer? toolbox, int index)
+    private async Task<ElastickvNode> MakeNodeAsync(
+        NodePlace node,
+        IReadOnlyList<string> program,
+        ClusterNetwork network,
+        NodeContainer? toolbox,
+        int index)
     {
         var command = cluster.Command is { } special ? await special(node) : NodeFlags.Of(node, cluster);
         var builder = _volumes.MountNode(new NodeContainerBuilder(cluster, cluster.Image, node.Id), node.Id)

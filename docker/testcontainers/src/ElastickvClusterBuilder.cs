@@ -4,7 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Testcontainers.Elastickv;
 
 /// <summary>
-/// Makes clusters of elastickv nodes for tests, from any image whose entry point or default command takes the node's flags. As with every builder of Testcontainers, each method returns a
+/// Makes clusters of elastickv nodes for tests, from any image whose entry point or default command takes the node's
+/// flags. As with every builder of Testcontainers, each method returns a
 /// new one, and nothing is started before <see cref="ElastickvCluster.StartAsync"/>.
 /// </summary>
 /// <example>

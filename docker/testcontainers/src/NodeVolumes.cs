@@ -43,7 +43,9 @@ internal sealed class NodeVolumes(DockerClient docker, ClusterConfiguration clus
     /// </summary>
     public async Task<ImageUser> FillAsync()
     {
-        var builder = new NodeContainerBuilder(cluster, cluster.Image, "seed").WithCommand("never-started").WithCreateParameterModifier(container => container.HostConfig!.NetworkMode = "none");
+        var builder = new NodeContainerBuilder(cluster, cluster.Image, "seed")
+            .WithCommand("never-started")
+            .WithCreateParameterModifier(container => container.HostConfig!.NetworkMode = "none");
         var seed = Names.Aggregate(builder, (container, name) => container.WithVolumeMount(name, "/" + name)).Build();
         await seed.CreateAsync(CancellationToken.None);
         try

@@ -64,7 +64,8 @@ public static class CommandLine
             await error.WriteLineAsync($"the Docker Engine refused what the run cannot do without: {ErrorLine.Of(exception.Message)}. Is its disk full? Look at docker system df and its log.");
             return ExitCode.Failure;
         }
-        catch (Exception exception) when (exception is EngineException or NodeFlagsException or ArchiveException or IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception
+            is EngineException or NodeFlagsException or ArchiveException or IOException or UnauthorizedAccessException)
         {
             await error.WriteLineAsync(ErrorLine.Of(exception.Message));
             return ExitCode.Failure;

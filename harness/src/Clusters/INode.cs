@@ -46,7 +46,10 @@ public interface INode
     /// </summary>
     Task<NodeStart> TryStartAsync(StartChange change, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>From its next start on the stopped node is started with this change; an empty one means as at first. Its KEK file and its join flags stay.</summary>
+    /// <summary>
+    /// From its next start on the stopped node is started with this change; an empty one means as at first. Its KEK
+    /// file and its join flags stay.
+    /// </summary>
     Task ChangeStartAsync(StartChange change, CancellationToken cancellationToken);
 
     /// <summary>Removes the stopped node's data and sidecar, as if its disk had been replaced. Its log stays.</summary>

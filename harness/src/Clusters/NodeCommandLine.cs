@@ -15,7 +15,8 @@ public sealed class NodeCommandLine
     /// <summary>After how many durable steps a node ends itself; see <see cref="StartChange.KillAtStep"/>.</summary>
     internal const string KillFlag = "killAtStep";
 
-    private static readonly (string Name, string Flag)[] Protocols = [("dynamodb", "dynamoAddress"), ("s3", "s3Address"), ("sqs", "sqsAddress")];
+    private static readonly (string Name, string Flag)[] Protocols =
+        [("dynamodb", "dynamoAddress"), ("s3", "s3Address"), ("sqs", "sqsAddress")];
 
     private readonly string _help;
 

@@ -21,7 +21,9 @@ public static class Repeat
         var options = new RetryStrategyOptions<ValueTuple<T>>
         {
             ShouldHandle = asked => ValueTask.FromResult(
-                asked.Outcome.Exception is null && !willDo(asked.Outcome.Result.Item1) && (limit == Timeout.InfiniteTimeSpan || time.GetElapsedTime(start) < limit)),
+                asked.Outcome.Exception is null
+                    && !willDo(asked.Outcome.Result.Item1)
+                    && (limit == Timeout.InfiniteTimeSpan || time.GetElapsedTime(start) < limit)),
             Delay = pause,
             MaxRetryAttempts = int.MaxValue,
         };

@@ -28,7 +28,11 @@ public static class NodeProbe
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(25);
 
     /// <summary>Whatever cannot be measured, as without a leader, keeps its value of <see cref="NodeProfile.Assumed"/>.</summary>
-    public static Task<NodeProfile> ProbeAsync(ICluster cluster, IClusterControl control, TimeProvider time, CancellationToken cancellationToken) =>
+    public static Task<NodeProfile> ProbeAsync(
+        ICluster cluster,
+        IClusterControl control,
+        TimeProvider time,
+        CancellationToken cancellationToken) =>
         ProbeAsync(cluster, control, requestedTimeout: null, time, cancellationToken);
 
     /// <summary>The admin calls that a running node answers with gRPC Unimplemented. A timeout proves nothing.</summary>
@@ -37,7 +41,8 @@ public static class NodeProbe
     {
         if (cluster.Nodes.FirstOrDefault(node => node.State == NodeState.Running) is not { } node)
             return [];
-        var implemented = await Task.WhenAll(OptionalCalls.Select(call => control.ImplementsAsync(node, call, LeaderLimit, cancellationToken)));
+        var implemented = await Task.WhenAll(
+            OptionalCalls.Select(call => control.ImplementsAsync(node, call, LeaderLimit, cancellationToken)));
         return OptionalCalls.Where((_, index) => !implemented[index]).ToImmutableSortedSet(StringComparer.Ordinal);
     }
 
@@ -75,7 +80,11 @@ public static class NodeProbe
     }
 
     /// <summary>The median, since the first write of a process is slow. A new leader may refuse writes for a moment.</summary>
-    private static async Task<TimeSpan?> TimeWritesAsync(IClusterControl control, INode leader, TimeProvider time, CancellationToken cancellationToken)
+    private static async Task<TimeSpan?> TimeWritesAsync(
+        IClusterControl control,
+        INode leader,
+        TimeProvider time,
+        CancellationToken cancellationToken)
     {
         var times = new List<TimeSpan>();
         await Repeat.UntilAsync(
@@ -122,6 +131,10 @@ public static class NodeProbe
         return draw;
 
         Task<bool> WaitAsync(bool follows, TimeSpan limit) => Repeat.UntilAsync(
-            async stop => (await control.FindPositionAsync(follower, AskLimit, stop))?.Follows == follows, Pause, limit, time, cancellationToken);
+            async stop => (await control.FindPositionAsync(follower, AskLimit, stop))?.Follows == follows,
+            Pause,
+            limit,
+            time,
+            cancellationToken);
     }
 }

@@ -50,7 +50,15 @@ public sealed class Runner
         _history = new HistoryLog(setup.Clock, _phases, setup.Workload, setup.WriteHistory);
         _keeper = new NodeKeeper(setup.Cluster, setup.Control, _timeline, setup.Time, () => _giveUp());
         _sidecars = new SidecarArchive(setup.Control, setup.Clock);
-        _clients = new RunClients(setup.Cluster, setup.Control, setup.Workload, setup.Plan.Settings, _history, _gate, _timeline, setup.Time);
+        _clients = new RunClients(
+            setup.Cluster,
+            setup.Control,
+            setup.Workload,
+            setup.Plan.Settings,
+            _history,
+            _gate,
+            _timeline,
+            setup.Time);
     }
 
     public RunSnapshot Snapshot() => new(_setup.Clock.Elapsed, _stage, _phases.Name, [.. _faults?.Active ?? []], _history.Counts)
@@ -97,7 +105,11 @@ public sealed class Runner
     {
         using var dead = new CancellationTokenSource();
         _giveUp = dead.Cancel;
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(interruption.Stop, interruption.Abandon, _setup.Cluster.Lost, dead.Token);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(
+            interruption.Stop,
+            interruption.Abandon,
+            _setup.Cluster.Lost,
+            dead.Token);
         using var watching = CancellationTokenSource.CreateLinkedTokenSource(interruption.Abandon);
         Begin(RunStage.Starting);
         _timeline.Record(RunEventKind.Note, RunNote.ClusterMade);
@@ -112,7 +124,10 @@ public sealed class Runner
             new HaltWatch(_setup.Cluster, _setup.Control, _keeper, _timeline, _setup.Time).WatchAsync(watching.Token));
         try
         {
-            using var stopEarly = CancellationTokenSource.CreateLinkedTokenSource(interruption.Stop, interruption.Abandon, _setup.Cluster.Lost);
+            using var stopEarly = CancellationTokenSource.CreateLinkedTokenSource(
+                interruption.Stop,
+                interruption.Abandon,
+                _setup.Cluster.Lost);
             var profile = await SetUpAsync(stopEarly.Token);
             await WorkAsync(profile, interruption, stop.Token);
             await FinishAsync(interruption.Abandon);
@@ -159,7 +174,10 @@ public sealed class Runner
         var (cluster, control, time) = (_setup.Cluster, _setup.Control, _setup.Time);
         var calls = RolloutCalls.Create(cluster, control);
         var caller = new RolloutCaller(cluster, control, calls);
-        var scene = new FaultScene(cluster, _keeper, _sidecars, control, caller, _gate, new FaultEvidence(_timeline), time) { Profile = profile };
+        var scene = new FaultScene(cluster, _keeper, _sidecars, control, caller, _gate, new FaultEvidence(_timeline), time)
+        {
+            Profile = profile
+        };
         var faults = _faults = new FaultDriver(scene, _timeline);
         Begin(RunStage.Running);
         using var workDone = CancellationTokenSource.CreateLinkedTokenSource(interruption.Abandon);
@@ -170,7 +188,13 @@ public sealed class Runner
         using var captures = new CaptureDriver(faults, cluster, _timeline, time);
         try
         {
-            var executor = _executor = new PlanExecutor(_setup.Plan, faults, captures, rollout, new EventWatch(cluster, control, time), time);
+            var executor = _executor = new PlanExecutor(
+                _setup.Plan,
+                faults,
+                captures,
+                rollout,
+                new EventWatch(cluster, control, time),
+                time);
             await executor.RunAsync(interruption with { Stop = stop }, timeUp.Token);
             await _clients.CoolDownAsync(stop);
         }

@@ -94,7 +94,14 @@ internal sealed class StoreWatch : IDisposable
         var path = Path.Combine(folder, "reserve");
         try
         {
-            return new FileStream(path, new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write, PreallocationSize = ReserveBytes });
+            return new FileStream(
+                path,
+                new FileStreamOptions
+                {
+                    Mode = FileMode.Create,
+                    Access = FileAccess.Write,
+                    PreallocationSize = ReserveBytes
+                });
         }
         catch (IOException)
         {

@@ -73,7 +73,9 @@ public sealed class NodeCommandLineTests
         var tuning = new NodeTuning { SnapshotCount = 500, ElectionTimeout = TimeSpan.FromSeconds(0.3) };
 
         Assert.That(
-            NodeCommandLine.Environment(tuning).Where(variable => variable.Key.StartsWith("ELASTICKV_RAFT_", StringComparison.Ordinal)).Select(variable => $"{variable.Key}={variable.Value}"),
+            NodeCommandLine.Environment(tuning)
+                .Where(variable => variable.Key.StartsWith("ELASTICKV_RAFT_", StringComparison.Ordinal))
+                .Select(variable => $"{variable.Key}={variable.Value}"),
             Is.EquivalentTo(new[] { "ELASTICKV_RAFT_SNAPSHOT_COUNT=500", "ELASTICKV_RAFT_ELECTION_MS=300", "ELASTICKV_RAFT_HEARTBEAT_MS=50" }));
     }
 
@@ -94,7 +96,8 @@ public sealed class NodeCommandLineTests
     [Test]
     public void A_leader_map_knows_a_member_under_its_membership_address_too()
     {
-        var start = new NodeCommandLine("", resyncs: false).Start(Settings with { Members = [new("n1", "a:1", "a:2") { MembershipAddress = "s:1" }] });
+        var start = new NodeCommandLine("", resyncs: false)
+            .Start(Settings with { Members = [new("n1", "a:1", "a:2") { MembershipAddress = "s:1" }] });
 
         Assert.That(start[start.IndexOf("--raftRedisMap") + 1], Is.EqualTo("a:1=a:2,s:1=a:2"));
     }
@@ -115,6 +118,8 @@ public sealed class NodeCommandLineTests
         const string Cap = "ELASTICKV_REDIS_PER_PEER_CONNECTIONS";
         var tuning = NodeTuning.Default with { ExtraVariables = NodeTuning.Default.ExtraVariables.Add(Cap, "8") };
 
-        Assert.That((NodeCommandLine.Environment(NodeTuning.Default)[Cap], NodeCommandLine.Environment(tuning)[Cap]), Is.EqualTo(("4096", "8")));
+        Assert.That(
+            (NodeCommandLine.Environment(NodeTuning.Default)[Cap], NodeCommandLine.Environment(tuning)[Cap]),
+            Is.EqualTo(("4096", "8")));
     }
 }

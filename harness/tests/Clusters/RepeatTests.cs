@@ -24,7 +24,14 @@ public sealed class RepeatTests
     {
         await using var answer = new MemoryStream();
 
-        await PassingAsync(Repeat.UntilAsync(_ => Task.FromResult(answer), _ => ++_asked == 3, Pause, Timeout.InfiniteTimeSpan, _time, CancellationToken.None));
+        await PassingAsync(
+            Repeat.UntilAsync(
+                _ => Task.FromResult(answer),
+                _ => ++_asked == 3,
+                Pause,
+                Timeout.InfiniteTimeSpan,
+                _time,
+                CancellationToken.None));
 
         Assert.That((_asked, answer.CanRead), Is.EqualTo((3, true)));
     }

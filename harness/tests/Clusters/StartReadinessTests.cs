@@ -16,7 +16,14 @@ public class StartReadinessTests
         var time = new FastTime(100);
         var readiness = WithClosedClientPort(joins: true, isWiped: false, time);
 
-        Assert.That(await Repeat.UntilAsync(readiness.IsReadyAsync, TimeSpan.FromSeconds(1), TimeSpan.FromHours(1), time, default), Is.True);
+        Assert.That(
+            await Repeat.UntilAsync(
+                readiness.IsReadyAsync,
+                TimeSpan.FromSeconds(1),
+                TimeSpan.FromHours(1),
+                time,
+                default),
+            Is.True);
     }
 
     private static StartReadiness WithClosedClientPort(bool joins, bool isWiped, TimeProvider time) =>

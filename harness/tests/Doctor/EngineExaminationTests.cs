@@ -14,7 +14,19 @@ public sealed class EngineExaminationTests
 
         Assert.That(
             findings.Select(finding => finding.Subject),
-            Is.EqualTo((string[])["Docker Engine", "Engine's memory", "node image", "toolbox image", "Engine's disk", "packet filter", "packet duplication", "connection resets", "faults"]));
+            Is.EqualTo(
+                (string[])
+                [
+                    "Docker Engine",
+                    "Engine's memory",
+                    "node image",
+                    "toolbox image",
+                    "Engine's disk",
+                    "packet filter",
+                    "packet duplication",
+                    "connection resets",
+                    "faults"
+                ]));
         Assert.That(findings.Where(finding => finding.Grade != Grade.Good).Select(finding => finding.Remedy), Has.None.Null);
         Assert.That(findings.Single(finding => finding.Subject == "Engine's disk").Finding, Does.Match(@"\d GB$"));
         Assert.That((await engine.Containers.ListAsync("elastickv-jepsen.run", default)).SelectMany(container => container.Names), Has.None.EndsWith("-probe"));

@@ -60,7 +60,10 @@ internal sealed class MemoryControl(MemoryCluster cluster) : IClusterControl
         ChangeMembers($"add {(member.IsLearner ? "learner" : "voter")} {member.Id}", () => Members.Add(member));
 
     public Task PromoteAsync(INode leader, string id, TimeSpan limit, CancellationToken cancellationToken) =>
-        ChangeMembers($"promote {id}", () => Members[Members.FindIndex(member => member.Id == id)] = Members.First(member => member.Id == id) with { IsLearner = false });
+        ChangeMembers(
+            $"promote {id}",
+            () => Members[Members.FindIndex(member => member.Id == id)] =
+                Members.First(member => member.Id == id) with { IsLearner = false });
 
     public Task RemoveMemberAsync(INode leader, string id, TimeSpan limit, CancellationToken cancellationToken) =>
         ChangeMembers($"remove {id}", () => Members.RemoveAll(member => member.Id == id));

@@ -39,7 +39,9 @@ public class NodeProbeTests
     [TestCase(0.0, null, 0.6)]
     public void The_requested_election_timeout_counts_only_if_the_node_keeps_to_it(double draw, double? requested, double expected) =>
         Assert.That(
-            NodeProbe.EstimateElectionTime(TimeSpan.FromSeconds(draw), requested is { } seconds ? TimeSpan.FromSeconds(seconds) : null).TotalSeconds,
+            NodeProbe.EstimateElectionTime(
+                TimeSpan.FromSeconds(draw),
+                requested is { } seconds ? TimeSpan.FromSeconds(seconds) : null).TotalSeconds,
             Is.EqualTo(expected).Within(0.001));
 
     [TestCase(0.6, 5, 2)]
@@ -48,7 +50,11 @@ public class NodeProbeTests
     [TestCase(0.6, 2000, 30)]
     public void A_timeout_grows_with_slow_elections_and_writes(double election, double writeMilliseconds, double expected)
     {
-        var profile = new NodeProfile { ElectionTime = TimeSpan.FromSeconds(election), WriteLatency = TimeSpan.FromMilliseconds(writeMilliseconds) };
+        var profile = new NodeProfile
+        {
+            ElectionTime = TimeSpan.FromSeconds(election),
+            WriteLatency = TimeSpan.FromMilliseconds(writeMilliseconds)
+        };
 
         Assert.That(profile.ScaleTimeout(TimeSpan.FromSeconds(2)).TotalSeconds, Is.EqualTo(expected).Within(0.001));
     }

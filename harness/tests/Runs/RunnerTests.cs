@@ -121,7 +121,9 @@ public class RunnerTests
         _cluster.MemoryNodes[1].FirstStartFails = "flag provided but not defined: -nope";
         var settings = PlanSample.Settings with { NodeArgs = areUsers ? ["--nope"] : [] };
 
-        Assert.That(() => RunnerOf(PlanGenerator.Generate(5, settings, PlanSample.Faults)).RunAsync(Interruption.None), Throws.TypeOf(error));
+        Assert.That(
+            () => RunnerOf(PlanGenerator.Generate(5, settings, PlanSample.Faults)).RunAsync(Interruption.None),
+            Throws.TypeOf(error));
         Assert.That(Named(RunEventKind.NodeStart), Is.Empty);
     }
 

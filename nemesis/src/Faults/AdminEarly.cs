@@ -61,7 +61,9 @@ public sealed record AdminEarly : Fault
 
     /// <summary>The first key is that of the first sealed values.</summary>
     private Task AskAsync(FaultScene scene, INode leader, uint first, CancellationToken cancellationToken) =>
-        Way == Rewrap ? scene.Control.RewrapAsync(leader, Timeout(scene), cancellationToken) : scene.Control.RetireAsync(leader, first, Timeout(scene), cancellationToken);
+        Way == Rewrap
+            ? scene.Control.RewrapAsync(leader, Timeout(scene), cancellationToken)
+            : scene.Control.RetireAsync(leader, first, Timeout(scene), cancellationToken);
 
     private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(Limit);
 }

@@ -37,7 +37,13 @@ public sealed record AdminForged : Fault
                 return "there are no keys yet, so nothing of this is forbidden";
             var capability = await scene.Control.GetCapabilityAsync(leader, Timeout(scene), cancellationToken);
             var epoch = state.WriterRegistryForCaller.TryGetValue(state.ActiveStorageId, out var registered) ? registered : capability.LocalEpoch;
-            var calls = new ForgedCalls(scene.Control, leader, scene.Cluster.Kek.ToArray(), state, new WriterRegistryEntry { FullNodeId = capability.FullNodeId, LocalEpoch = epoch }, Timeout(scene));
+            var calls = new ForgedCalls(
+                scene.Control,
+                leader,
+                scene.Cluster.Kek.ToArray(),
+                state,
+                new WriterRegistryEntry { FullNodeId = capability.FullNodeId, LocalEpoch = epoch },
+                Timeout(scene));
             foreach (var (what, send) in calls.All)
                 scene.Evidence.Forbidden(leader, what, await Refusal.OfAsync(send, cancellationToken));
             return null;

@@ -26,7 +26,9 @@ public sealed record AdminTwice : AdminFault
     {
         var timeout = scene.Profile.ScaleTimeout(Limit);
         var other = call.BringsKeys ? await scene.Rollout.Another.PrepareAsync(call.Action, leader, timeout, cancellationToken) : call;
-        var refusals = await Task.WhenAll(AskAsync(call, leader, timeout, cancellationToken), AskAsync(other, leader, timeout, cancellationToken));
+        var refusals = await Task.WhenAll(
+            AskAsync(call, leader, timeout, cancellationToken),
+            AskAsync(other, leader, timeout, cancellationToken));
         EffectWitness.Record(scene, this, leader.Id, Effect.CallAnswered, refusals.Count(refusal => !Refusal.IsSilence(refusal)));
         if (call.BringsKeys)
             scene.Evidence.Forbidden(leader, $"{call.Action} twice at once, with different keys", refusals.FirstOrDefault(refusal => refusal is not null));

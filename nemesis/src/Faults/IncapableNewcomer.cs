@@ -60,7 +60,10 @@ public sealed record IncapableNewcomer : MembershipFault
             await newcomer.StartAsync(StartLimit, cancellationToken);
         }
 
-        var answer = await JoinAsync(scene, new Member(id, newcomer.MembershipAddress ?? member.Address, IsLearner: true), cancellationToken);
+        var answer = await JoinAsync(
+            scene,
+            new Member(id, newcomer.MembershipAddress ?? member.Address, IsLearner: true),
+            cancellationToken);
         await scene.Keeper.TakeDownAsync(newcomer, grace: null, cancellationToken);
         await newcomer.WipeAsync(cancellationToken);
         await newcomer.ChangeStartAsync(new StartChange { Joins = true }, cancellationToken);

@@ -62,7 +62,13 @@ public sealed record Learner : MembershipFault
         var joining = scene.Keeper.ReplaceAsync(node, asLearner: true, RejoinLimit, enough.Token);
         try
         {
-            return await Repeat.UntilAsync(HasSnapshotAsync, has => has || HasFailed(), PollInterval, RejoinLimit, scene.Time, cancellationToken);
+            return await Repeat.UntilAsync(
+                HasSnapshotAsync,
+                has => has || HasFailed(),
+                PollInterval,
+                RejoinLimit,
+                scene.Time,
+                cancellationToken);
         }
         finally
         {

@@ -80,7 +80,8 @@ public sealed record NewKek : NodeFault
     private async Task RecordOldKeysAsync(FaultScene scene, INode node, ulong? committed, CancellationToken cancellationToken)
     {
         var position = await scene.Control.FindPositionAsync(node, Grace, cancellationToken);
-        if (await SidecarKeys.ReadAsync(node, cancellationToken) is { } sidecar && sidecar.OpenedBy(scene.Cluster.Kek) is { IsEmpty: false } old)
+        if (await SidecarKeys.ReadAsync(node, cancellationToken) is { } sidecar
+            && sidecar.OpenedBy(scene.Cluster.Kek) is { IsEmpty: false } old)
         {
             var keys = new KeysNotRewrapped(old, sidecar.OpenedBy(scene.Cluster.NextKek), position?.Applied >= committed);
             scene.Evidence.Observed(Name, node, keys);

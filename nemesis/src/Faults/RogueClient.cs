@@ -24,7 +24,10 @@ public sealed record RogueClient : NodeFault
         ("a negative length", "GET", "*2\r\n$-5\r\nGET\r\n$1\r\nx\r\n"u8.ToArray()),
         ("RESP3", "HELLO", "*2\r\n$5\r\nHELLO\r\n$1\r\n3\r\n"u8.ToArray()),
         ("HTTP", null, "GET / HTTP/1.1\r\nHost: rogue\r\n\r\n"u8.ToArray()),
-        ("a pipeline that nobody reads", "PING", Encoding.ASCII.GetBytes(string.Concat(Enumerable.Repeat("*1\r\n$4\r\nPING\r\n", Pipelined)))),
+        (
+            "a pipeline that nobody reads",
+            "PING",
+            Encoding.ASCII.GetBytes(string.Concat(Enumerable.Repeat("*1\r\n$4\r\nPING\r\n", Pipelined)))),
         ("MULTI without an end", "MULTI", "*1\r\n$5\r\nMULTI\r\n"u8.ToArray()),
     ];
 
@@ -45,7 +48,8 @@ public sealed record RogueClient : NodeFault
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         var abuses = Array.FindAll(Abuses, abuse => abuse.Command is null || !scene.AvoidedCommands.Contains(abuse.Command));
-        var sent = await Task.WhenAll(abuses.Select(abuse => AbuseAsync(scene.Node(node).Redis, abuse.Bytes, scene.Time, cancellationToken)));
+        var sent = await Task.WhenAll(
+            abuses.Select(abuse => AbuseAsync(scene.Node(node).Redis, abuse.Bytes, scene.Time, cancellationToken)));
         EffectWitness.Record(scene, this, node, Effect.RequestsTaken, sent.Count(wasTaken => wasTaken));
         var unsent = abuses.Where((_, number) => !sent[number]).Select(abuse => abuse.Name).ToList();
         return unsent.Count == 0 ? null : $"{node} did not take {string.Join(", ", unsent)}";

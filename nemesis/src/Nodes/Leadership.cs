@@ -13,11 +13,21 @@ internal static class Leadership
 
     /// <summary>Asks the leader to hand over to a node, again and again for a while. Whether that leads in the end.</summary>
     public static async Task<bool> LeadAsync(FaultScene scene, INode node, CancellationToken cancellationToken) =>
-        await Repeat.UntilAsync(stop => LeadsAsync(scene, node, stop), Pause, scene.Profile.ScaleTimeout(Patience), scene.Time, cancellationToken);
+        await Repeat.UntilAsync(
+            stop => LeadsAsync(scene, node, stop),
+            Pause,
+            scene.Profile.ScaleTimeout(Patience),
+            scene.Time,
+            cancellationToken);
 
     /// <summary>Asks a node to hand over, as long as it leads. Whether another leads in the end.</summary>
     public static async Task<bool> FollowAsync(FaultScene scene, INode node, CancellationToken cancellationToken) =>
-        await Repeat.UntilAsync(stop => FollowsAsync(scene, node, stop), Pause, scene.Profile.ScaleTimeout(Patience), scene.Time, cancellationToken);
+        await Repeat.UntilAsync(
+            stop => FollowsAsync(scene, node, stop),
+            Pause,
+            scene.Profile.ScaleTimeout(Patience),
+            scene.Time,
+            cancellationToken);
 
     private static async Task<bool> FollowsAsync(FaultScene scene, INode node, CancellationToken cancellationToken)
     {

@@ -37,7 +37,9 @@ public abstract record NodeFault : Fault
 
     /// <summary>As a rule, starts the node again, and rebuilds its sidecar if that must be.</summary>
     protected virtual async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
-        await scene.Keeper.BringBackAsync(scene.Node(node), scene.Profile.ElectionTimeout(RecoveryLimit), cancellationToken) ? null : $"{node} does not run yet";
+        await scene.Keeper.BringBackAsync(scene.Node(node), scene.Profile.ElectionTimeout(RecoveryLimit), cancellationToken)
+            ? null
+            : $"{node} does not run yet";
 
     private async Task<string?> OnEachAsync(Func<string, Task<string?>> act)
     {

@@ -21,7 +21,12 @@ public sealed class DuplicateForward : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A write that was forwarded takes effect once at most: no replaced value comes back.", ["linearizable", "durable"]) { Needs = PlanCoverage.Forwarding },
+        new(
+            "A write that was forwarded takes effect once at most: no replaced value comes back.",
+            ["linearizable", "durable"])
+        {
+            Needs = PlanCoverage.Forwarding
+        },
         new("What went wrong between nodes is told with a code.", [ErrorCodeChecker.Title]) { Needs = PlanCoverage.Forwarding },
     ];
 

@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Log, sidecar and store are written one after the other, and a node may end between any two of them. It is unsupported on a node that cannot be told to.</summary>
+/// <summary>
+/// Log, sidecar and store are written one after the other, and a node may end between any two of them. It is
+/// unsupported on a node that cannot be told to.
+/// </summary>
 public sealed class KilledAtEachStep : Scenario
 {
     /// <summary>The first are those of the start itself, which writes the sidecar; then come entries.</summary>

@@ -18,7 +18,8 @@ public sealed class LearnerCrashes : Scenario
 
     public override string Name => "learner-crashes";
 
-    public override string Summary => "A learner is killed right after its first snapshot, before any entry follows, and restarted; five times.";
+    public override string Summary =>
+        "A learner is killed right after its first snapshot, before any entry follows, and restarted; five times.";
 
     public override bool NeedsEncryption => false;
 

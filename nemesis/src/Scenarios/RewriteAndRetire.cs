@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Behind the last step nothing may be left that is in clear or sealed under an old key. It is unsupported on a node without such calls.</summary>
+/// <summary>
+/// Behind the last step nothing may be left that is in clear or sealed under an old key. It is unsupported on a node
+/// without such calls.
+/// </summary>
 public sealed class RewriteAndRetire : Scenario
 {
     public override string Name => "rewrite-and-retire";

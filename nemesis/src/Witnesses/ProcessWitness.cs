@@ -38,7 +38,10 @@ internal static class ProcessWitness
     /// <param name="reason">One of <see cref="StartReason"/>.</param>
     /// <param name="moment">By when.</param>
     public static Witness Started(string reason, WitnessMoment moment) => Witness.Of(moment, trace => OnEveryNode(
-        trace, node => Starts(trace, node).Any(start => start.Reason == reason), $"it was started ({reason})", $"was not started ({reason})"));
+        trace,
+        node => Starts(trace, node).Any(start => start.Reason == reason),
+        $"it was started ({reason})",
+        $"was not started ({reason})"));
 
     /// <summary>
     /// The node was started in a way that it must refuse. A refusal counts only if the node does not also refuse once

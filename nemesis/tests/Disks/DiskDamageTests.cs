@@ -34,7 +34,8 @@ public class DiskDamageTests
     }
 
     [Test]
-    public void In_a_pebble_log_the_tag_is_damaged_and_the_checksum_still_fits([Values(DamageKind.Flipped, DamageKind.Zeroed)] DamageKind kind)
+    public void In_a_pebble_log_the_tag_is_damaged_and_the_checksum_still_fits(
+        [Values(DamageKind.Flipped, DamageKind.Zeroed)] DamageKind kind)
     {
         byte[] key = [.. "key"u8, .. Enumerable.Repeat((byte)0xFE, 8)];
         byte[] value = [.. Sealed, .. Enumerable.Range(1, 16).Select(part => (byte)part)];

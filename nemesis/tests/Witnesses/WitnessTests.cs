@@ -141,7 +141,8 @@ public sealed class WitnessTests : IDisposable
         await driver.BeginAsync(new FaultBeginStep { Id = "f1", When = new Trigger(), Fault = injected }, () => { }, default);
 
         var clients = _cluster.Memory.Nodes.Select(node => ((ClientGate)_scene.Clients).PassAsync(node.Id, default)).ToList();
-        foreach (var node in _cluster.Memory.MemoryNodes.Where(node => node.Calls.Count(call => call == "start") > 1 && model is KillAtStep))
+        foreach (var node in _cluster.Memory.MemoryNodes.Where(node =>
+            node.Calls.Count(call => call == "start") > 1 && model is KillAtStep))
             node.Die("kill switch");
         meanwhile?.Invoke();
         await driver.EndAsync("f1", default);

@@ -33,7 +33,8 @@ public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
 
     private readonly string _bank = $"{Kind.Letter}";
 
-    public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "bank-balances") { Initial = OpeningBalance }];
+    public override ImmutableArray<IChecker> Checkers { get; } =
+        [new ModelChecker(Kind.Name, "bank-balances") { Initial = OpeningBalance }];
 
     public override ImmutableArray<Witness> Witnesses { get; } = [Witness.Succeeded("EVAL"), Witness.Succeeded("EXEC", "MULTI", "GET")];
 

@@ -45,7 +45,9 @@ public sealed class Mix : IWorkload
         _codec = new CanaryCodec(seed);
         _random = new SeededRandom(seed);
         _parts = [.. kinds.Select(kind => new MixPart(kind, kind.Create(new WorkloadTools(kind, _random.Fork(), _codec) { ShortLengths = form?.ShortLengths ?? [] })))];
-        _spare = new MixPart(SpareWorkload.Kind, SpareWorkload.Kind.Create(new WorkloadTools(SpareWorkload.Kind, new SeededRandom(seed), _codec)));
+        _spare = new MixPart(
+            SpareWorkload.Kind,
+            SpareWorkload.Kind.Create(new WorkloadTools(SpareWorkload.Kind, new SeededRandom(seed), _codec)));
         _connect = connect;
         _form = form;
         _ready = _parts;
@@ -69,7 +71,8 @@ public sealed class Mix : IWorkload
         var results = _parts.Zip(await Task.WhenAll(_parts.Select(part => setup.SetUpAsync(part, cancellationToken)))).ToList();
         var byName = results.ToImmutableSortedDictionary(one => one.First.Kind.Name, one => one.Second, StringComparer.Ordinal);
         if (results.TrueForAll(one => one.Second.Status == SetupStatus.Unsupported))
-            throw new PlanException($"the nodes speak none of the workloads: {string.Join("; ", ListSkipped(byName))}. Choose others by --workload.");
+            throw new PlanException(
+                $"the nodes speak none of the workloads: {string.Join("; ", ListSkipped(byName))}. Choose others by --workload.");
         var ready = results.FindAll(one => one.Second.Status == SetupStatus.Ready);
         _ready = ready.Count > 0 ? [.. ready.Select(one => one.First)] : [_spare];
         _chooser = new OperationChooser(_ready, _random);
@@ -142,7 +145,11 @@ public sealed class Mix : IWorkload
     private MixClient CreateClient(IRedisClient connection, Func<SeparateWorkload, TimeSpan, IClient> open, double timeoutFactor)
     {
         var limit = (ShortestLimit + (LimitStep * (Interlocked.Increment(ref _clients) % LimitSteps))) * timeoutFactor;
-        return new MixClient(_form is null or { IsPlain: true } ? connection : new FormedClient(connection, _form), limit, WorkloadOf, open);
+        return new MixClient(
+            _form is null or { IsPlain: true } ? connection : new FormedClient(connection, _form),
+            limit,
+            WorkloadOf,
+            open);
     }
 
     private Invocation? Announce(Invocation? invocation, OperationSlot slot)

@@ -31,7 +31,13 @@ internal sealed class PartChecker(MixPart part, IChecker checker, bool isRequest
             SetupStatus.Unsupported when !isRequested => List(Skipped, UntestedReason.Unsupported, Workload, reason),
             SetupStatus.Unsupported => Doubt(Skipped, "unsupported", UntestedReason.Unsupported, $"it is unsupported: {reason}"),
             SetupStatus.Failed => Doubt(Skipped, "setup-failed", UntestedReason.NotReached, $"its setup failed: {reason}"),
-            _ => CheckReady(run, setup, [.. events.OfType<RequestDropped>().Select(drop => drop.Command)], setUp is null, cancellationToken),
+            _ =>
+                CheckReady(
+                    run,
+                    setup,
+                    [.. events.OfType<RequestDropped>().Select(drop => drop.Command)],
+                    setUp is null,
+                    cancellationToken),
         };
     }
 

@@ -16,7 +16,11 @@ namespace Elastickv.Jepsen.Workloads.Queues;
 /// </summary>
 public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("queues", 'q', "Queues (LPUSH and RPOP, RPUSH and BLPOP, ZADD and BZPOPMIN), emptied in the end.", tools => new QueuesWorkload(tools))
+    public static readonly WorkloadKind Kind = new(
+        "queues",
+        'q',
+        "Queues (LPUSH and RPOP, RPUSH and BLPOP, ZADD and BZPOPMIN), emptied in the end.",
+        tools => new QueuesWorkload(tools))
     {
         Stores = CanaryType.ListItem,
     };
@@ -105,7 +109,13 @@ public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
             RespCommand.Of(IsTurned(invocation) ? "RPUSH" : "LPUSH", invocation.Key!, invocation.Value.Text!),
             reply => reply.Kind == RespKind.Integer ? invocation.Value : null,
             cancellationToken),
-        FunctionName.Dequeue when IsTurned(invocation) && _hasBlockingPop => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("BLPOP", invocation.Key!, WaitSeconds), Popped, cancellationToken),
+        FunctionName.Dequeue when IsTurned(invocation) && _hasBlockingPop =>
+            session.SendAsync(
+                invocation,
+                RedisAccess.Write,
+                RespCommand.Of("BLPOP", invocation.Key!, WaitSeconds),
+                Popped,
+                cancellationToken),
         FunctionName.Dequeue when IsTurned(invocation) => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("LPOP", invocation.Key!), Replies.Text, cancellationToken),
         FunctionName.Dequeue => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("RPOP", invocation.Key!), Replies.Text, cancellationToken),
         FunctionName.Drain => session.TransactAsync(

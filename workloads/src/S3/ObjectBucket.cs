@@ -116,7 +116,15 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
         {
             using var body = new MemoryStream(Encoding.ASCII.GetBytes(part));
             return await _client.UploadPartAsync(
-                new UploadPartRequest { BucketName = Bucket, Key = complete.Key, UploadId = upload.UploadId, PartNumber = number, InputStream = body, UseChunkEncoding = false },
+                new UploadPartRequest
+                {
+                    BucketName = Bucket,
+                    Key = complete.Key,
+                    UploadId = upload.UploadId,
+                    PartNumber = number,
+                    InputStream = body,
+                    UseChunkEncoding = false
+                },
                 cancellationToken);
         }
     }

@@ -69,6 +69,11 @@ internal sealed class ObjectClient(IObjectStore store, ConcurrentDictionary<stri
     {
         if (listed.Text is not { } tag)
             return listed;
-        return bodies.TryGetValue(tag, out var body) ? listed with { Text = body } : new ObjectAnswer(OperationType.Fail, $"LIST showed the entity tag {tag}, which no written body has", null);
+        return bodies.TryGetValue(tag, out var body)
+            ? listed with { Text = body }
+            : new ObjectAnswer(
+                OperationType.Fail,
+                $"LIST showed the entity tag {tag}, which no written body has",
+                null);
     }
 }

@@ -103,7 +103,10 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
         if (_large.Select(large => large.TryNext(slot)).FirstOrDefault(next => next is not null) is { } due && tools.Random.NextBoolean())
             return due;
         if (tools.Random.NextBoolean())
-            return Read(_objects.Next()) with { Value = tools.Random.Next(ReadsForOneListing) == 0 ? ObjectClient.Listing : OperationValue.Nil };
+            return Read(_objects.Next()) with
+            {
+                Value = tools.Random.Next(ReadsForOneListing) == 0 ? ObjectClient.Listing : OperationValue.Nil
+            };
         return Write(slot, _takesSmallParts && tools.Random.Next(WritesForOneUpload) == 0 ? 2 + tools.Random.Next(MostParts - 1) : 1);
     }
 

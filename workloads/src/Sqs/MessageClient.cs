@@ -26,7 +26,8 @@ internal sealed class MessageClient(IMessageQueues queues, SharedQueues shared) 
             case FunctionName.Delete:
                 return Done(invocation, await shared.ReceiptsOf(queue).DeleteAsync(queues, value.Text!, cancellationToken));
             case FunctionName.Drain:
-                return await shared.Drains.GetOrAdd(queue, name => new QueueDrain(shared.ReceiptsOf(name))).RunAsync(queues, queue, cancellationToken);
+                return await shared.Drains.GetOrAdd(queue, name => new QueueDrain(shared.ReceiptsOf(name)))
+                    .RunAsync(queues, queue, cancellationToken);
             default:
                 throw new ArgumentException($"queues have no operation {invocation.Function}", nameof(invocation));
         }

@@ -16,7 +16,11 @@ namespace Elastickv.Jepsen.Workloads.Streams;
 /// </summary>
 public sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("streams", 'x', "Streams that entries are added to (XADD), read as a whole (XRANGE) and waited on (XREAD BLOCK).", tools => new StreamsWorkload(tools))
+    public static readonly WorkloadKind Kind = new(
+        "streams",
+        'x',
+        "Streams that entries are added to (XADD), read as a whole (XRANGE) and waited on (XREAD BLOCK).",
+        tools => new StreamsWorkload(tools))
     {
         Stores = CanaryType.StreamEntry,
     };

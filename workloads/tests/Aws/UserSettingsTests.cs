@@ -30,8 +30,12 @@ public sealed class UserSettingsTests
             [inProfile ? "endpoint_discovery_enabled" : "enable_endpoint_discovery"] = "true",
         };
         var file = Path.GetTempFileName();
-        await File.WriteAllLinesAsync(file, ["[profile mine]", .. settings.Where(_ => inProfile).Select(one => $"{one.Key} = {one.Value}")]);
-        var variables = settings.Where(_ => !inProfile).ToDictionary(one => $"AWS_{one.Key.ToUpperInvariant()}", one => one.Value, StringComparer.Ordinal);
+        await File.WriteAllLinesAsync(
+            file,
+            ["[profile mine]", .. settings.Where(_ => inProfile).Select(one => $"{one.Key} = {one.Value}")]);
+        var variables = settings
+            .Where(_ => !inProfile)
+            .ToDictionary(one => $"AWS_{one.Key.ToUpperInvariant()}", one => one.Value, StringComparer.Ordinal);
         variables["AWS_EC2_METADATA_SERVICE_ENDPOINT"] = variables["http_proxy"] = variables["HTTP_PROXY"] = url;
         variables["AWS_EC2_METADATA_DISABLED"] = "false";
         variables["AWS_CONFIG_FILE"] = variables["AWS_SHARED_CREDENTIALS_FILE"] = file;
@@ -65,7 +69,9 @@ public sealed class UserSettingsTests
 
     private static Task<string?[]> CallInFreshSdkAsync(IPEndPoint node)
     {
-        var type = new FreshSdk().LoadFromAssemblyPath(typeof(UserSettingsTests).Assembly.Location).GetType(typeof(UserSettingsTests).FullName!)!;
+        var type = new FreshSdk()
+            .LoadFromAssemblyPath(typeof(UserSettingsTests).Assembly.Location)
+            .GetType(typeof(UserSettingsTests).FullName!)!;
         return (Task<string?[]>)type.GetMethod(nameof(CallAsync), BindingFlags.NonPublic | BindingFlags.Static)!.Invoke(null, [node])!;
     }
 

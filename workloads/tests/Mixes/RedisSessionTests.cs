@@ -55,7 +55,8 @@ public sealed class RedisSessionTests
     }
 
     private static Task<Completion> SendAsync(MemoryRedis server, TimeSpan timeout) =>
-        new RedisSession(new SteadyConnection(server), timeout).SendAsync(Increment, RedisAccess.Write, Command, Replies.Number, CancellationToken.None);
+        new RedisSession(new SteadyConnection(server), timeout)
+            .SendAsync(Increment, RedisAccess.Write, Command, Replies.Number, CancellationToken.None);
 
     private sealed class Refusing(string error, int times) : MemoryRedis
     {

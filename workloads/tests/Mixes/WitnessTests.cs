@@ -82,7 +82,11 @@ public sealed class WitnessTests
     public async Task An_avoided_workload_or_an_unsupported_one_of_the_usual_mix_is_only_listed(
         SetupStatus status, bool isRequested, UntestedReason reason)
     {
-        var verdict = await new WitnessRun(ScansWorkload.Kind) { Setup = new SetupResult(status, "why"), IsRequested = isRequested }.JudgeAsync();
+        var verdict = await new WitnessRun(ScansWorkload.Kind)
+        {
+            Setup = new SetupResult(status, "why"),
+            IsRequested = isRequested
+        }.JudgeAsync();
 
         Assert.That(verdict.Verdict, Is.EqualTo(Verdict.Valid));
         Assert.That(verdict.NotTested, Is.EqualTo(new[] { new Untested(reason, "scans", "why") }));
@@ -91,7 +95,11 @@ public sealed class WitnessTests
     [Test]
     public async Task A_dropped_command_is_listed_with_the_workload_that_needs_it()
     {
-        var verdict = await new WitnessRun(ScansWorkload.Kind) { Refuses = request => request.Name == "SCAN", Dropped = ["SCAN"] }.JudgeAsync();
+        var verdict = await new WitnessRun(ScansWorkload.Kind)
+        {
+            Refuses = request => request.Name == "SCAN",
+            Dropped = ["SCAN"]
+        }.JudgeAsync();
 
         Assert.That(verdict.Results[0].Verdict, Is.EqualTo(Verdict.Valid));
         Assert.That(verdict.NotTested.Select(untested => (untested.Reason, untested.Name)), Is.EquivalentTo(new[]
@@ -133,6 +141,9 @@ public sealed class WitnessTests
     {
         Assert.That(verdict.Results[0].Verdict, Is.EqualTo(Verdict.Unknown), message);
         Assert.That(verdict.Results[0].Findings.Count(finding => finding.IsDoubt && finding.Subject == kind.Name), Is.EqualTo(1), message);
-        Assert.That(verdict.NotTested.Select(untested => (untested.Reason, untested.Name)), Is.EqualTo(new[] { (reason, kind.Name) }), message);
+        Assert.That(
+            verdict.NotTested.Select(untested => (untested.Reason, untested.Name)),
+            Is.EqualTo(new[] { (reason, kind.Name) }),
+            message);
     }
 }

@@ -71,7 +71,8 @@ public sealed class WorkloadSetupTests
         await mix.SetUpAsync(new SetupContext(null!), CancellationToken.None);
         var wanted = mix.MissingWitnesses.Select(kind => kind.Name).ToList();
 
-        var drawn = Enumerable.Range(0, 2 * wanted.Count).SelectMany(index => mix.KindOf(mix.Next(new OperationSlot(index, 0, 0))).Commands);
+        var drawn = Enumerable.Range(0, 2 * wanted.Count)
+            .SelectMany(index => mix.KindOf(mix.Next(new OperationSlot(index, 0, 0))).Commands);
 
         Assert.That(drawn.Distinct().ToList(), Is.SupersetOf(wanted.Distinct()));
     }
@@ -81,10 +82,13 @@ public sealed class WorkloadSetupTests
     {
         using var mix = Create("bank");
 
-        var drawn = Enumerable.Range(0, 100).Select(index => mix.TryNext(new OperationSlot(index, 0, 0) { Lane = index }, kind => !kind.NeedsLeader));
+        var drawn = Enumerable.Range(0, 100)
+            .Select(index => mix.TryNext(new OperationSlot(index, 0, 0) { Lane = index }, kind => !kind.NeedsLeader));
         var probe = mix.TryProbe(default, kind => !kind.NeedsLeader)!;
 
-        Assert.That(drawn.OfType<Invocation>().Select(invocation => invocation.Function).Distinct(), Is.EqualTo(new[] { FunctionName.Read }));
+        Assert.That(
+            drawn.OfType<Invocation>().Select(invocation => invocation.Function).Distinct(),
+            Is.EqualTo(new[] { FunctionName.Read }));
         Assert.That(mix.KindOf(probe).Name, Is.EqualTo("SET"));
     }
 

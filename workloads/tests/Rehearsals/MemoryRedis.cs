@@ -110,8 +110,13 @@ internal class MemoryRedis
 
     private RespReply ReadAfter(string key, int known)
     {
-        var entries = Get<List<string>>(key).Select((value, i) => RespReply.Array([Bulk($"{i + 1}-0"), Array(["v", value])])).Skip(known).ToList();
-        return entries.Count == 0 ? RespReply.Nil(RespKind.Bulk) : RespReply.Array([RespReply.Array([Bulk(key), RespReply.Array([.. entries])])]);
+        var entries = Get<List<string>>(key)
+            .Select((value, i) => RespReply.Array([Bulk($"{i + 1}-0"), Array(["v", value])]))
+            .Skip(known)
+            .ToList();
+        return entries.Count == 0
+            ? RespReply.Nil(RespKind.Bulk)
+            : RespReply.Array([RespReply.Array([Bulk(key), RespReply.Array([.. entries])])]);
     }
 
     private List<string> PopLowest(string key, int count)

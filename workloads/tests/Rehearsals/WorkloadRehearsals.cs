@@ -61,7 +61,11 @@ public class WorkloadRehearsals
         new(StreamsWorkload.Kind, "an entry is lost", "XADD", (_, _) => RespReply.Bulk("1-0"u8)),
         new(StreamsWorkload.Kind, "an entry stands twice", "XADD", Twice),
         new(StreamsWorkload.Kind, "ids fall", "XRANGE", (command, right) => RespReply.Array([.. right(command).Items.Reverse()])),
-        new(StreamsWorkload.Kind, "a blocking read repeats entries", "XREAD", (command, right) => right(command with { Arguments = command.Arguments.SetItem(5, "0-0"u8.ToArray()) })),
+        new(
+            StreamsWorkload.Kind,
+            "a blocking read repeats entries",
+            "XREAD",
+            (command, right) => right(command with { Arguments = command.Arguments.SetItem(5, "0-0"u8.ToArray()) })),
         new(ExpiryWorkload.Kind, "a value does not end", "SET", (command, right) => right(command with { Arguments = command.Arguments[..3] })),
         new(ExpiryWorkload.Kind, "a value ends at once", "SET", (command, right) => right(command with { Arguments = command.Arguments.SetItem(4, "1"u8.ToArray()) })),
         new(ExpiryWorkload.Kind, "values do not end after a restart", () => new RestartedWithoutEnds()),

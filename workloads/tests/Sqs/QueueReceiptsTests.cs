@@ -74,7 +74,8 @@ public sealed class QueueReceiptsTests
 
     private static MessageAnswer Message(string receipt) => new(OperationType.Ok, null, "x") { Receipt = receipt };
 
-    private Task<MessageAnswer> ReceiveAsync(Task<MessageAnswer> reply) => _receipts.ReceiveAsync(new Replying(reply), CancellationToken.None);
+    private Task<MessageAnswer> ReceiveAsync(Task<MessageAnswer> reply) =>
+        _receipts.ReceiveAsync(new Replying(reply), CancellationToken.None);
 
     private async Task<OperationType> DeleteAsync() =>
         (await _receipts.DeleteAsync(new Replying(Task.FromResult(Nothing)), "x", CancellationToken.None)).Type;

@@ -96,7 +96,9 @@ public sealed class SqsServerTests
     {
         await Assert.ThatAsync(() => _client.CreateQueueAsync("plain"), Throws.TypeOf<UnsupportedOperationException>().With.Message.Contains(".fifo"));
         await Assert.ThatAsync(() => _client.GetQueueUrlAsync("none.fifo"), Throws.TypeOf<QueueDoesNotExistException>());
-        await Assert.ThatAsync(() => _client.ListQueueTagsAsync(new ListQueueTagsRequest { QueueUrl = "q" }), Throws.InstanceOf<AmazonSQSException>().With.Message.Contains("ListQueueTags"));
+        await Assert.ThatAsync(
+            () => _client.ListQueueTagsAsync(new ListQueueTagsRequest { QueueUrl = "q" }),
+            Throws.InstanceOf<AmazonSQSException>().With.Message.Contains("ListQueueTags"));
         await Assert.ThatAsync(() => _client.DeleteMessageAsync(_queue, "x"), Throws.TypeOf<ReceiptHandleIsInvalidException>());
     }
 

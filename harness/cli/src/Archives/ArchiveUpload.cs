@@ -40,7 +40,13 @@ internal static class ArchiveUpload
         catch (Exception e)
         {
             var reason = e is OperationCanceledException ? "it was cancelled" : ErrorLine.Of(e.Message);
-            var command = ShellWords.Join([Executable.Name, "archive", run.Folder.Target, .. archive is null ? [] : (string[])["--to", archive.Address]]);
+            var command = ShellWords.Join(
+                [
+                    Executable.Name,
+                    "archive",
+                    run.Folder.Target,
+                    .. archive is null ? [] : (string[])["--to", archive.Address]
+                ]);
             await output.WriteLineAsync($"not archived: {reason}. The run is in its folder; this sends it later: {command}");
         }
     }

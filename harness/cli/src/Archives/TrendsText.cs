@@ -33,13 +33,17 @@ internal static class TrendsText
     {
         var causes = CauseTrend.Of(runs).ToList();
         var unexplained = runs.Where(run => run is { Verdict: Verdict.Invalid, Causes.IsEmpty: true })
-            .Select(run => $"{run.Folder} is invalid, and its verdict is too old to name causes: judge it first with {Executable.Name} judge")
+            .Select(run =>
+                $"{run.Folder} is invalid, and its verdict is too old to name causes: judge it first with {Executable.Name} judge")
             .ToList();
         return causes.Count == 0
             ? unexplained.DefaultIfEmpty("no run showed anything")
             : ColumnText.Lines(
                 ["cause", " runs", "first", "last", " runs since"],
-                causes.Select(cause => (string[])[cause.What, Text(cause.Runs), Place(cause.First), Place(cause.Last), Text(cause.Since)])).Concat(unexplained);
+                causes
+                    .Select(cause =>
+                        (string[])[cause.What, Text(cause.Runs), Place(cause.First), Place(cause.Last), Text(cause.Since)]))
+                    .Concat(unexplained);
     }
 
     /// <summary>Commits stand under each other, so that they can be compared.</summary>

@@ -6,7 +6,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Cli.Audits;
 
 /// <summary>
-/// The report for machines: <c>version verdict violations doubts notAsked notTested disks keys storageCutover raftCutover phases values checkers</c>. A violation or doubt has
+/// The report for machines: <c>version verdict violations doubts notAsked notTested disks keys storageCutover
+/// raftCutover phases values checkers</c>. A violation or doubt has
 /// <c>kind meaning findings</c>, a finding <c>message</c> and where they apply <c>node capture file offset key operations</c>.
 /// </summary>
 internal static class AuditJson

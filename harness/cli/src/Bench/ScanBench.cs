@@ -25,7 +25,8 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         if (!Directory.Exists(options.Folder))
-            throw new BadInputException($"--folder {options.Folder} is no folder: name one with room for four files of {options.Megabytes} MB.");
+            throw new BadInputException(
+                $"--folder {options.Folder} is no folder: name one with room for four files of {options.Megabytes} MB.");
         var folder = Directory.CreateDirectory(Path.Combine(options.Folder, $"elastickv-scan-{Environment.ProcessId}"));
         try
         {

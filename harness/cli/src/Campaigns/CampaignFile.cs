@@ -24,7 +24,9 @@ internal static class CampaignFile
         try
         {
             var definition = JsonSerializer.Deserialize<CampaignDefinition>(File.ReadAllText(path), Options);
-            if (definition is not { Parts.IsDefaultOrEmpty: false, AllowSkip.IsDefault: false } || definition.AllowSkip.Any(string.IsNullOrEmpty) || !definition.Parts.All(IsWhole))
+            if (definition is not { Parts.IsDefaultOrEmpty: false, AllowSkip.IsDefault: false }
+                || definition.AllowSkip.Any(string.IsNullOrEmpty)
+                || !definition.Parts.All(IsWhole))
                 throw new BadInputException($"{path} is no campaign: it needs parts, each with scenarios and seeds; for example {Example}");
             return definition.Parts.Select(FindIgnoredKey).FirstOrDefault(key => key is not null) is { } ignored
                 ? throw new BadInputException($"{path}: \"{ignored}\" applies only to random plans: add \"{CampaignPart.Random}\" to the scenarios of that part, or remove the key.")

@@ -9,7 +9,8 @@ using Elastickv.Jepsen.Workloads;
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
 /// <summary>
-/// Everything that decides what a run is worth: what is run, on which node, judged by which suite. A campaign that was cut off goes on only where all of it is the same; the budget and the waivers may differ.
+/// Everything that decides what a run is worth: what is run, on which node, judged by which suite. A campaign that was
+/// cut off goes on only where all of it is the same; the budget and the waivers may differ.
 /// </summary>
 internal static class CampaignIdentity
 {

@@ -35,7 +35,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
 
     public Argument<string> Argument => _campaign;
 
-    public IEnumerable<Option> All => [_budget, _shard, _seed, .. _subject.All, _defect, .. _setup.All, _allowSkip, .. _known.All, _archive, _store];
+    public IEnumerable<Option> All =>
+        [_budget, _shard, _seed, .. _subject.All, _defect, .. _setup.All, _allowSkip, .. _known.All, _archive, _store];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     public async Task<CampaignOrder> ReadAsync(ParseResult parsed, CancellationToken stop)
@@ -45,10 +46,14 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         var known = _known.Read(parsed);
         var (defect, setup) = (parsed.GetValue(_defect), _setup.Read(parsed));
         var named = await _subject.ReadAsync(parsed, recorded: null, stop);
-        ImmutableArray<CampaignSubject> subjects = [.. named.Select(subject => subject with { Defect = defect, Setup = setup, Known = known })];
+        ImmutableArray<CampaignSubject> subjects =
+            [.. named.Select(subject => subject with { Defect = defect, Setup = setup, Known = known })];
         var budget = Budget(parsed);
         var share = budget * shard.Count / subjects.Length;
-        var planners = subjects.Select(subject => new CampaignPlanner(subject, faults)).Select(planner => (Planner: planner, Definition: source.For(planner, share))).ToList();
+        var planners = subjects
+            .Select(subject => new CampaignPlanner(subject, faults))
+            .Select(planner => (Planner: planner, Definition: source.For(planner, share)))
+            .ToList();
         var definition = planners[0].Definition;
         var (runs, skipped) = CampaignSchedule.Plan(planners, budget, shard.Count);
         return new CampaignOrder

@@ -24,7 +24,11 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
 
     /// <summary>The scenarios that make sense on this subject: without encryption, those that do not test it.</summary>
     private ImmutableArray<string> Scenarios =>
-        [.. ScenarioCatalogue.All.Where(scenario => !(subject.Setup.Unencrypted && scenario.NeedsEncryption)).Select(scenario => scenario.Name)];
+    [
+        .. ScenarioCatalogue.All
+            .Where(scenario => !(subject.Setup.Unencrypted && scenario.NeedsEncryption))
+            .Select(scenario => scenario.Name)
+    ];
 
     /// <summary>The runs of a part that can be attempted on this subject.</summary>
     /// <exception cref="BadInputException">A name is unknown.</exception>
@@ -57,7 +61,9 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     private IEnumerable<CampaignRun> Runs(CampaignPart part)
     {
         var random = part.Scenarios.Contains(CampaignPart.Random);
-        var scenarios = random && part.Scenarios.Length == 1 ? [] : NameChoice.Read("scenario", part.Scenarios.Remove(CampaignPart.Random), AllScenarios);
+        var scenarios = random && part.Scenarios.Length == 1
+            ? []
+            : NameChoice.Read("scenario", part.Scenarios.Remove(CampaignPart.Random), AllScenarios);
         ImmutableArray<string?> workloads = part.Workloads.IsEmpty ? [null] : [.. NameChoice.Read("workload", part.Workloads, Workloads)];
         foreach (var seed in part.Seeds)
         {
@@ -71,7 +77,10 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
 
     private Untested? FindObstacle(CampaignRun run) => run.Plan.Scenario is null ? null : run.Plan.Steps
         .OfType<FaultBeginStep>()
-        .Select(step => step.Fault.ObstacleOn(subject.Machine) is { } obstacle ? new Untested(UntestedReason.Unavailable, step.Fault.Name, $"{obstacle}") : null)
+        .Select(step =>
+            step.Fault.ObstacleOn(subject.Machine) is { } obstacle
+                ? new Untested(UntestedReason.Unavailable, step.Fault.Name, $"{obstacle}")
+                : null)
         .FirstOrDefault(obstacle => obstacle is not null);
 
     private CampaignRun Scenario(string name, ulong seed)

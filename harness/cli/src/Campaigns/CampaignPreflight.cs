@@ -37,7 +37,11 @@ internal static class CampaignPreflight
         return skipped.ToImmutable();
     }
 
-    private static async Task<(NodeAbilities, NodeProfile)> ProbeAsync(CampaignOrder order, CampaignSubject subject, Plan plan, CancellationToken stop)
+    private static async Task<(NodeAbilities, NodeProfile)> ProbeAsync(
+        CampaignOrder order,
+        CampaignSubject subject,
+        Plan plan,
+        CancellationToken stop)
     {
         const string Name = "probe";
         var folder = new RunStore(order.Store).Create(Name, DateTimeOffset.UtcNow);

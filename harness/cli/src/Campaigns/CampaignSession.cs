@@ -24,7 +24,13 @@ internal static class CampaignSession
         using var journal = new Journal<CampaignEntry>(folder.Journal);
         await AnnounceAsync(order, folder, journal, output);
         if (order.Campaign.IsComplete)
-            order = order with { Campaign = order.Campaign with { Unsupported = await CampaignPreflight.FindSkippedAsync(order, output, signals.Stop) } };
+            order = order with
+            {
+                Campaign = order.Campaign with
+                {
+                    Unsupported = await CampaignPreflight.FindSkippedAsync(order, output, signals.Stop)
+                }
+            };
         await AnnounceGapsAsync(order.Campaign, output);
         signals.Answer = again => output.WriteLine(again ? "Giving up." : "\nStopping: the run under way is given up and removed, in a few seconds. What is recorded stays, and the same command goes on from there.");
         var launcher = new CampaignLauncher(order.Store, order.Archive, faults);

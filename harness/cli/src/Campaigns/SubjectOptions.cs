@@ -20,7 +20,10 @@ internal sealed class SubjectOptions
     };
 
     private readonly Option<string?> _nodeBinary = new("--node-binary") { Description = "The node under test, as a program. [default: elastickv-node beside this executable]" };
-    private readonly Option<string?> _image = new("--image") { Description = "The node under test, as an image whose entry point or command is the node." };
+    private readonly Option<string?> _image = new("--image")
+    {
+        Description = "The node under test, as an image whose entry point or command is the node."
+    };
     private readonly Option<string?> _commit = ClusterOptions.Commit();
 
     public IEnumerable<Option> All => [_driver, _nodeBinary, _image, _commit];

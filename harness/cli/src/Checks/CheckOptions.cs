@@ -29,7 +29,10 @@ internal sealed class CheckOptions
 
     private readonly Option<bool> _all = new("--all") { Description = "Judge every key, also once one is proven wrong." };
     private readonly Option<string> _independent = new("--independent") { Description = "Whether values are Jepsen's [key value]: auto, yes, no.", DefaultValueFactory = _ => "auto" };
-    private readonly Option<string?> _initial = new("--initial") { Description = "What each register, counter or bank account begins as, for example 0. [default: see below]" };
+    private readonly Option<string?> _initial = new("--initial")
+    {
+        Description = "What each register, counter or bank account begins as, for example 0. [default: see below]"
+    };
     private readonly Option<bool> _json = new("--json") { Description = "Print all that is known as JSON, a line for each file." };
 
     private readonly TransactionFlags _transactions = new();

@@ -16,7 +16,11 @@ internal static class CheckReportJson
     {
         var result = judgement.Report.Result;
         json.WriteString("model", order.Model.Name);
-        json.WriteString("consistency", judgement.Report.Consistency ?? order.Request.Consistency ?? (order.Model.Consistencies is [var usual, ..] ? usual : null));
+        json.WriteString(
+            "consistency",
+            judgement.Report.Consistency
+                ?? order.Request.Consistency
+                ?? (order.Model.Consistencies is [var usual, ..] ? usual : null));
         json.WriteString("format", CheckOptions.NameOf(input.Format));
         json.WriteNumber("events", judgement.Events);
         json.WriteBoolean("tornTail", input.TornTail);

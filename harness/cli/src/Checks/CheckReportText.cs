@@ -70,5 +70,6 @@ internal sealed class CheckReportText(CheckOrder order, string file, HistoryInpu
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
-    private static Task WriteAsync(TextWriter output, string name, string text) => output.WriteLineAsync($"{name,-9} {PrintableText.Of(text)}");
+    private static Task WriteAsync(TextWriter output, string name, string text) =>
+        output.WriteLineAsync($"{name,-9} {PrintableText.Of(text)}");
 }

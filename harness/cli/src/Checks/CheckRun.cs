@@ -51,12 +51,18 @@ internal static class CheckRun
             var judgement = await JudgeAsync(order, file, input, stop);
             var result = judgement.Report.Result;
             var reason = result.Findings.IsEmpty ? "" : $"  {result.Findings[0].Kind}: {result.Findings[0].Message}";
-            await output.WriteLineAsync(order.IsJson ? CheckReportJson.Of(order, file, input, judgement) : PrintableText.Of($"{VerdictName.Of(result.Verdict),-9} {file}{reason}"));
+            await output.WriteLineAsync(
+                order.IsJson
+                    ? CheckReportJson.Of(order, file, input, judgement)
+                    : PrintableText.Of($"{VerdictName.Of(result.Verdict),-9} {file}{reason}"));
             return ExitCode.Of(result.Verdict);
         }
         catch (BadInputException e)
         {
-            await output.WriteLineAsync(order.IsJson ? CheckReportJson.OfBadInput(file, e.Message) : PrintableText.Of($"{"bad input",-9} {e.Message}"));
+            await output.WriteLineAsync(
+                order.IsJson
+                    ? CheckReportJson.OfBadInput(file, e.Message)
+                    : PrintableText.Of($"{"bad input",-9} {e.Message}"));
             return ExitCode.BadInput;
         }
     }
@@ -72,7 +78,11 @@ internal static class CheckRun
         }
         catch (MalformedInputException e)
         {
-            throw new BadInputException(File.Exists(file) ? $"{e.Message}." : $"{e.Message}: name a history, for example store/latest/histories/registers.jsonl.", e);
+            throw new BadInputException(
+                File.Exists(file)
+                    ? $"{e.Message}."
+                    : $"{e.Message}: name a history, for example store/latest/histories/registers.jsonl.",
+                e);
         }
     }
 

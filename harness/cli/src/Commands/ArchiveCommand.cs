@@ -27,7 +27,12 @@ internal static class ArchiveCommand
     private static async Task<int> ArchiveAsync(string[] folders, IArchive? named, ImmutableArray<Fault> faults, TextWriter output, CancellationToken stop)
     {
         var (added, known, refused) = (0, 0, 0);
-        foreach (var archive in folders.SelectMany(Runs).GroupBy(found => named?.Address ?? (found.Store ?? StoreOf(found.Run)).Archive, found => found.Run, StringComparer.Ordinal))
+        foreach (var archive in folders
+            .SelectMany(Runs)
+            .GroupBy(
+                found => named?.Address ?? (found.Store ?? StoreOf(found.Run)).Archive,
+                found => found.Run,
+                StringComparer.Ordinal))
         {
             var target = named ?? new SqliteArchive(archive.Key);
             var there = await target.ReadIdentitiesAsync(stop);

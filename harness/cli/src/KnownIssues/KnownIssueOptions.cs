@@ -25,7 +25,11 @@ internal sealed class KnownIssueOptions
             var isShipped = file == KnownIssueFile.Shipped;
             var issues = isShipped ? KnownIssueFile.ReadShipped() : KnownIssueFile.Read(file);
             if (!isShipped)
-                KnownIssueValidator.CheckNames(issues, file, [.. ScenarioCatalogue.All.Select(scenario => scenario.Name)], FaultCatalogue.All);
+                KnownIssueValidator.CheckNames(
+                    issues,
+                    file,
+                    [.. ScenarioCatalogue.All.Select(scenario => scenario.Name)],
+                    FaultCatalogue.All);
             return new KnownIssueChoice(issues, accepts) { Source = isShipped ? file : Path.GetFullPath(file) };
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)

@@ -16,11 +16,29 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
     private static readonly PlanSettings Defaults = RandomPlans.Defaults;
 
     private readonly ClusterOptions _cluster = new();
-    private readonly Option<int> _nodes = new("--nodes") { Description = "Nodes of the cluster, 1 to 9.", DefaultValueFactory = _ => Defaults.Nodes };
+    private readonly Option<int> _nodes = new("--nodes")
+    {
+        Description = "Nodes of the cluster, 1 to 9.",
+        DefaultValueFactory = _ => Defaults.Nodes
+    };
     private readonly Option<ulong?> _seed = new("--seed") { Description = "What the plan is made from; the same seed gives the same plan. [default: random]" };
-    private readonly Option<int> _timeLimit = new("--time-limit") { Description = "How many seconds things go wrong for.", DefaultValueFactory = _ => (int)Defaults.TimeLimit.TotalSeconds };
-    private readonly Option<int> _rate = new("--rate") { Description = "Operations per second of all clients together.", DefaultValueFactory = _ => Defaults.Rate };
-    private readonly Option<int> _concurrency = new("--concurrency") { Description = "Clients; they are bound to the nodes in turn.", DefaultValueFactory = _ => Defaults.Concurrency };
+    private readonly Option<int> _timeLimit = new("--time-limit")
+    {
+        Description = "How many seconds things go wrong for.",
+        DefaultValueFactory = _ => (int)Defaults.TimeLimit.TotalSeconds
+    };
+
+    private readonly Option<int> _rate = new("--rate")
+    {
+        Description = "Operations per second of all clients together.",
+        DefaultValueFactory = _ => Defaults.Rate
+    };
+
+    private readonly Option<int> _concurrency = new("--concurrency")
+    {
+        Description = "Clients; they are bound to the nodes in turn.",
+        DefaultValueFactory = _ => Defaults.Concurrency
+    };
     private readonly NodeSetupOptions _setup = new();
     private readonly WorkloadOptions _workload = new();
     private readonly Option<string> _faults = new("--faults")
@@ -40,10 +58,25 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
     private readonly Option<string> _name = new("--name") { Description = "Name of the run's folder in the store.", DefaultValueFactory = _ => "rollout" };
 
     public IEnumerable<Option> All =>
-        [_nodes, _seed, _timeLimit, _rate, _concurrency, .. _workload.All, _faults, _captures, _defect, .. _setup.All, _plan, _name, .. _cluster.All];
+    [
+        _nodes,
+        _seed,
+        _timeLimit,
+        _rate,
+        _concurrency,
+        .. _workload.All,
+        _faults,
+        _captures,
+        _defect,
+        .. _setup.All,
+        _plan,
+        _name,
+        .. _cluster.All
+    ];
 
     /// <summary>What a recorded plan settles, and therefore nobody may give beside it.</summary>
-    private IEnumerable<Option> SettledByPlan => [_nodes, _seed, _timeLimit, _rate, _concurrency, .. _workload.All, _faults, _captures, _defect, .. _setup.All];
+    private IEnumerable<Option> SettledByPlan =>
+        [_nodes, _seed, _timeLimit, _rate, _concurrency, .. _workload.All, _faults, _captures, _defect, .. _setup.All];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     /// <exception cref="PlanException">The plan cannot be read or made.</exception>

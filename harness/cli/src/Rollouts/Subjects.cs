@@ -21,7 +21,12 @@ internal static class Subjects
     {
         var subject = driver == Driver.Docker
             ? new RunSubject(RunSubject.DockerDriver, image ?? DockerClusterOptions.DefaultImage) { IsNamed = image is not null }
-            : new RunSubject(RunSubject.ProcessDriver, binary is { Length: > 0 } ? Path.GetFullPath(binary) : binary ?? NodeBinary.Default) { IsNamed = binary is not null };
+            : new RunSubject(
+                RunSubject.ProcessDriver,
+                binary is { Length: > 0 } ? Path.GetFullPath(binary) : binary ?? NodeBinary.Default)
+            {
+                IsNamed = binary is not null
+            };
         commit ??= driver == Driver.Docker ? NodeCommit.OfImage(subject.Node) : NodeCommit.OfBinary(subject.Node);
         return subject with { Commit = commit, Suite = SuiteVersion };
     }

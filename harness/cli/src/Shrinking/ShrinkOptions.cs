@@ -15,7 +15,10 @@ internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
 {
     private readonly Argument<string> _directory = new("directory") { Description = "Folder of an invalid run, for example store/latest." };
     private readonly Option<string> _budget = new("--budget") { Description = "How long it may take.", DefaultValueFactory = _ => "20m" };
-    private readonly Option<string?> _cause = new("--cause") { Description = "The signature or mechanism that smaller plans must show, as verdict.json has it. [default: that of the first cause]" };
+    private readonly Option<string?> _cause = new("--cause")
+    {
+        Description = "The signature or mechanism that smaller plans must show, as verdict.json has it. [default: that of the first cause]"
+    };
     private readonly SubjectOptions _subject = new();
 
     public Argument<string> Argument => _directory;

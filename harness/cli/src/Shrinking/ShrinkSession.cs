@@ -42,7 +42,9 @@ internal static class ShrinkSession
         async Task<Showing> TryAsync(Plan plan, CancellationToken end)
         {
             var judged = await launcher.RunAsync(order.Subject, plan, Tries.Name, end, run => Tries.Mark(run, order.Journal));
-            var cause = judged.Verdict.Verdict == Verdict.Invalid ? judged.Verdict.Causes.FirstOrDefault(found => IsSame(found, order.Cause)) : null;
+            var cause = judged.Verdict.Verdict == Verdict.Invalid
+                ? judged.Verdict.Causes.FirstOrDefault(found => IsSame(found, order.Cause))
+                : null;
             RunStore.Discard(judged.Folder);
             return new Showing("", cause is not null, cause is null ? null : Moment(cause)?.TotalSeconds);
         }

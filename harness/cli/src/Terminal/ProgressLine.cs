@@ -3,7 +3,10 @@ using Elastickv.Jepsen.Harness.Runs;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>One line about how a run stands: time, phase, operations ok/fail/info per second, the faults that go on, and what the run waits for.</summary>
+/// <summary>
+/// One line about how a run stands: time, phase, operations ok/fail/info per second, the faults that go on, and what
+/// the run waits for.
+/// </summary>
 internal static class ProgressLine
 {
     public static string Of(RunSnapshot before, RunSnapshot now)

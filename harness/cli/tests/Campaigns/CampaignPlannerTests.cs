@@ -31,7 +31,9 @@ internal sealed class CampaignPlannerTests
 
         Assert.Multiple(() =>
         {
-            Assert.That(runs.Select(run => run.Name).Concat(impossible.Select(skipped => skipped.Run.Name)), Is.SupersetOf(ScenarioCatalogue.All.Select(scenario => scenario.Name)));
+            Assert.That(
+                runs.Select(run => run.Name).Concat(impossible.Select(skipped => skipped.Run.Name)),
+                Is.SupersetOf(ScenarioCatalogue.All.Select(scenario => scenario.Name)));
             Assert.That(runs.SelectMany(run => run.Plan.Settings.Workload.Split(',')), Is.SupersetOf(WorkloadCatalogue.All.Select(workload => workload.Name)));
             Assert.That(
                 runs.SelectMany(run => run.Plan.Steps).OfType<FaultBeginStep>().Select(step => step.Fault.Name),
@@ -50,7 +52,9 @@ internal sealed class CampaignPlannerTests
         {
             Assert.That(runs.Select(run => run.Name), Is.EqualTo(["rollout-quiet"]));
             Assert.That(impossible.Single().Run.Name, Is.EqualTo("power-loss-each-step"));
-            Assert.That(impossible.Single().Reason, Has.Property("Name").EqualTo("power-loss").And.Property("Why").Contains("no loop devices"));
+            Assert.That(
+                impossible.Single().Reason,
+                Has.Property("Name").EqualTo("power-loss").And.Property("Why").Contains("no loop devices"));
         });
     }
 
@@ -88,7 +92,9 @@ internal sealed class CampaignPlannerTests
         {
             var (runs, _) = CampaignSchedule.Plan([(planner, new CampaignDefinition([.. parts]))], Timeout.InfiniteTimeSpan, 1);
 
-            Assert.That(runs.Where(run => run.Plan.Settings.Avoid.IsEmpty).Select(run => run.Name), Is.EqualTo(["compaction-then-restart"]));
+            Assert.That(
+                runs.Where(run => run.Plan.Settings.Avoid.IsEmpty).Select(run => run.Name),
+                Is.EqualTo(["compaction-then-restart"]));
             Assert.That(runs.Count(run => run.Plan.Settings.Avoid is [{ Issue: "U-04" }]), Is.EqualTo(parts == named ? 4 : 1));
         }
     }
@@ -152,7 +158,10 @@ internal sealed class CampaignPlannerTests
         });
     }
 
-    private static ImmutableArray<CampaignRun> Plan(CampaignDefinition definition, out List<SkippedRun> impossible, MachineAbilities? machine = null)
+    private static ImmutableArray<CampaignRun> Plan(
+        CampaignDefinition definition,
+        out List<SkippedRun> impossible,
+        MachineAbilities? machine = null)
     {
         var planner = new CampaignPlanner(Subject(machine ?? Able), FaultCatalogue.All);
         ImmutableArray<CampaignRun> runs = [.. definition.Parts.SelectMany(planner.Plan)];
@@ -160,5 +169,9 @@ internal sealed class CampaignPlannerTests
         return runs;
     }
 
-    private static CampaignSubject Subject(MachineAbilities machine) => new(new DriverChoice(Driver.Process, "as asked for"), machine, Subjects.Name(Driver.Process, binary: null, image: null, commit: null));
+    private static CampaignSubject Subject(MachineAbilities machine) =>
+        new(
+            new DriverChoice(Driver.Process, "as asked for"),
+            machine,
+            Subjects.Name(Driver.Process, binary: null, image: null, commit: null));
 }

@@ -60,7 +60,10 @@ public sealed class ArchiveCommandTests : IDisposable
         var run = await CommandLineRun.OfAsync("judge", _run.Root, "--archive", Away);
 
         Assert.That(run.Code, Is.EqualTo(without.Code).And.Not.EqualTo(255));
-        Assert.That(run.Output, Does.Contain($"elastickv-jepsen archive {_run.Root} --to postgres://ann@127.0.0.1:1/runs").And.Not.Contain(":secret"));
+        Assert.That(
+            run.Output,
+            Does.Contain($"elastickv-jepsen archive {_run.Root} --to postgres://ann@127.0.0.1:1/runs")
+                .And.Not.Contain(":secret"));
     }
 
     [Test]

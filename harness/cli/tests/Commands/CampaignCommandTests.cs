@@ -44,7 +44,9 @@ public sealed class CampaignCommandTests : IDisposable
     public async Task Faults_are_read_from_a_string_or_a_list(string faults)
     {
         var file = Path.Combine(_folder, "mine.json");
-        await File.WriteAllTextAsync(file, $$"""{"allow-skip": ["power-loss"], "parts": [{"scenarios": ["random"], "faults": {{faults}}}]}""");
+        await File.WriteAllTextAsync(
+            file,
+            $$"""{"allow-skip": ["power-loss"], "parts": [{"scenarios": ["random"], "faults": {{faults}}}]}""");
 
         var definition = CampaignFile.Read(file);
 
@@ -66,7 +68,9 @@ public sealed class CampaignCommandTests : IDisposable
         {
             Assert.That(run.Code, Is.EqualTo(255), run.Error);
             Assert.That(run.Output, Does.Contain("\nUNKNOWN: of 1 run").And.Contains("again: elastickv-jepsen scenario rollout-quiet --seed 1 --node-binary /bin/false"));
-            Assert.That(Directory.GetFiles(folder).Select(Path.GetFileName), Is.SupersetOf((string[])["verdict.json", "junit.xml", "summary.md", "summary.txt"]));
+            Assert.That(
+                Directory.GetFiles(folder).Select(Path.GetFileName),
+                Is.SupersetOf((string[])["verdict.json", "junit.xml", "summary.md", "summary.txt"]));
         });
     }
 

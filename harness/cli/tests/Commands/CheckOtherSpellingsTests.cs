@@ -57,7 +57,8 @@ public sealed class CheckOtherSpellingsTests : IDisposable
     [TestCase("--rename", "store")]
     [TestCase("--rename", "a=b,a=c")]
     [TestCase("--rename-field", "val=worth")]
-    public async Task A_malformed_mapping_is_bad_input(string option, string pair) => (await CheckAsync(Stale, option, pair)).IsBadInput(option);
+    public async Task A_malformed_mapping_is_bad_input(string option, string pair) =>
+        (await CheckAsync(Stale, option, pair)).IsBadInput(option);
 
     [Test]
     public async Task Transactions_take_an_initial_value_and_other_step_names()

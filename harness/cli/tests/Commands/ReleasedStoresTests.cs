@@ -68,5 +68,7 @@ public sealed class ReleasedStoresTests : IDisposable
     }
 
     private async Task UnpackAsync(string name) =>
-        Assert.That(await Checkout.RunAsync("tar", "-xzf", $"harness/cli/tests/Fixtures/{name}.tar.gz", "-C", _folder), Is.EqualTo((0, "")));
+        Assert.That(
+            await Checkout.RunAsync("tar", "-xzf", $"harness/cli/tests/Fixtures/{name}.tar.gz", "-C", _folder),
+            Is.EqualTo((0, "")));
 }

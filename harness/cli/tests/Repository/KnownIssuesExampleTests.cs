@@ -14,7 +14,10 @@ internal sealed class KnownIssuesExampleTests
     [Test]
     public void The_example_and_the_shipped_list_name_only_what_there_is() => Assert.That(
         () => KnownIssueValidator.CheckNames(
-            [.. KnownIssueFile.Read(Example()), .. KnownIssueFile.ReadShipped()], "lists", [.. ScenarioCatalogue.All.Select(scenario => scenario.Name)], FaultCatalogue.All),
+            [.. KnownIssueFile.Read(Example()), .. KnownIssueFile.ReadShipped()],
+            "lists",
+            [.. ScenarioCatalogue.All.Select(scenario => scenario.Name)],
+            FaultCatalogue.All),
         Throws.Nothing);
 
     [Test]

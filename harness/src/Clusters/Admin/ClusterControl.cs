@@ -69,7 +69,11 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
         bool IsListed(uint key) => known.WriterRegistryForCaller.TryGetValue(key, out var epoch) && !(present.TryGetValue(key, out var own) && own > epoch);
     }
 
-    public async Task<ResyncSidecarResponse?> ResyncSidecarAsync(INode leader, string id, TimeSpan limit, CancellationToken cancellationToken) =>
+    public async Task<ResyncSidecarResponse?> ResyncSidecarAsync(
+        INode leader,
+        string id,
+        TimeSpan limit,
+        CancellationToken cancellationToken) =>
         await Encryption(leader).ResyncSidecarAsync(FullNodeId.Of(id), limit, cancellationToken);
 
     public async Task<bool> ImplementsAsync(INode node, string method, TimeSpan limit, CancellationToken cancellationToken)

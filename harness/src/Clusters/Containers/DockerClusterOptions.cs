@@ -17,7 +17,10 @@ public sealed record DockerClusterOptions
 
     public required EngineAddress Engine { get; init; }
 
-    /// <summary>The node under test: its entry point, or else its default command, takes the node's flags. Nothing else is expected of it, not even a shell.</summary>
+    /// <summary>
+    /// The node under test: its entry point, or else its default command, takes the node's flags. Nothing else is
+    /// expected of it, not even a shell.
+    /// </summary>
     public string Image { get; init; } = DefaultImage;
 
     /// <summary>Where iptables, tc and ss are.</summary>

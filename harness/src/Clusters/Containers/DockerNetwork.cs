@@ -23,7 +23,9 @@ internal sealed class DockerNetwork : INetwork
     {
         // Nodes with a gateway have hosts of their own, whose kernels may differ.
         var probing = Task.WhenAll(toolboxes.Where((toolbox, index) => index == 0 || toolbox.Gateway is not null).Select(
-            toolbox => KernelFeatures.ProbeAsync(async script => (await toolbox.TryAsync(["sh", "-c", script], cancellationToken)).ExitCode == 0)));
+            toolbox =>
+                KernelFeatures.ProbeAsync(async script =>
+                    (await toolbox.TryAsync(["sh", "-c", script], cancellationToken)).ExitCode == 0)));
         var filters = toolboxes.Select(own => new NodeFilter(own, [.. toolboxes.Where(peer => peer != own).Select(peer => new FilterPeer(peer.Node, peer.Address, own.Gateway))])).ToList();
         await Task.WhenAll([probing, .. filters.Select(filter => filter.SetUpAsync(cancellationToken))]);
         return new DockerNetwork(filters, (await probing).Aggregate((all, host) => all with

@@ -98,7 +98,10 @@ public sealed class DockerNode : INode, IDisposable
 
             var command = await BesideToolboxAsync(_parts.CommandLine.Start(settings, changed), cancellationToken);
             return await TrialStart.WatchAsync(
-                stop => _parts.Image.RunAsync($"{Id}-trial", command, limit, stop), ReadinessOf(changed).IsReadyAsync, _time, cancellationToken);
+                stop => _parts.Image.RunAsync($"{Id}-trial", command, limit, stop),
+                ReadinessOf(changed).IsReadyAsync,
+                _time,
+                cancellationToken);
         }
         finally
         {

@@ -44,7 +44,8 @@ internal sealed class KernelProbe : IAsyncDisposable
         (await _engine.Containers.ExecAsync(_id, ["sh", "-c", command], user: null, cancellationToken)).ExitCode == 0;
 
     /// <summary>What the Engine's machine lets be done to nodes, as far as it can be known without any.</summary>
-    public async Task<MachineAbilities> AbilitiesAsync(CancellationToken cancellationToken) => await KernelFeatures.ProbeAsync(script => CanAsync(script, cancellationToken)) with
+    public async Task<MachineAbilities> AbilitiesAsync(
+        CancellationToken cancellationToken) => await KernelFeatures.ProbeAsync(script => CanAsync(script, cancellationToken)) with
     {
         ClockObstacle = await ContainerClock.ObstacleAsync(_engine, _id, cancellationToken),
         PowerObstacle = await VolumeProbe.ObstacleAsync() ?? await SameMachine.ObstacleAsync(_engine, _id, cancellationToken),

@@ -18,7 +18,12 @@ internal sealed class NodeImage
     private readonly EngineImage _info;
     private readonly IReadOnlyList<string> _program;
 
-    private NodeImage(EngineClient engine, RunLabels labels, EngineImage info, ImmutableDictionary<string, string> environment, TimeProvider time)
+    private NodeImage(
+        EngineClient engine,
+        RunLabels labels,
+        EngineImage info,
+        ImmutableDictionary<string, string> environment,
+        TimeProvider time)
     {
         (_engine, _labels, _time) = (engine, labels, time);
         Id = info.Id;

@@ -17,7 +17,13 @@ public sealed class EngineThings
         try
         {
             var image = await _docker.Images.InspectImageAsync(name, cancellationToken);
-            return new EngineImage(image.ID, image.Size, image.Config?.User ?? "", new Dictionary<string, string>(image.Config?.Labels ?? new Dictionary<string, string>(), StringComparer.Ordinal))
+            return new EngineImage(
+                image.ID,
+                image.Size,
+                image.Config?.User ?? "",
+                new Dictionary<string, string>(
+                    image.Config?.Labels ?? new Dictionary<string, string>(),
+                    StringComparer.Ordinal))
             {
                 EntryPoint = [.. image.Config?.Entrypoint ?? []],
                 Command = [.. image.Config?.Cmd ?? []],

@@ -21,7 +21,12 @@ internal sealed class Link(string from, string to, TimeProvider time)
     public bool IsBlocked => _state.IsBlocked;
 
     public LinkTraffic Traffic => new(
-        from, to, Interlocked.Read(ref _forwarded), Interlocked.Read(ref _blocked), Interlocked.Read(ref _held), Interlocked.Read(ref _reset))
+        from,
+        to,
+        Interlocked.Read(ref _forwarded),
+        Interlocked.Read(ref _blocked),
+        Interlocked.Read(ref _held),
+        Interlocked.Read(ref _reset))
     {
         Delayed = Interlocked.Read(ref _delayed),
     };

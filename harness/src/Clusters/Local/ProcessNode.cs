@@ -95,7 +95,10 @@ public sealed class ProcessNode : INode, IAsyncDisposable
             var settings = changed.Apply(_settings);
             var arguments = _commandLine.Start(change.HasOwnKek ? settings with { KekFile = kek } : settings, changed);
             return await TrialStart.WatchAsync(
-                stop => _program.RunAsync(arguments, _folder.Root, limit, stop), ReadinessOf(changed).IsReadyAsync, _time, cancellationToken);
+                stop => _program.RunAsync(arguments, _folder.Root, limit, stop),
+                ReadinessOf(changed).IsReadyAsync,
+                _time,
+                cancellationToken);
         }
         finally
         {

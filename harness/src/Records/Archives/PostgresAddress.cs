@@ -6,7 +6,8 @@ namespace Elastickv.Jepsen.Harness.Records.Archives;
 
 /// <summary>
 /// Understands how people name a PostgreSQL: libpq's URI, <c>postgres://user:password@host:port,host/database?sslmode=require</c>, or a connection string of Npgsql,
-/// <c>Host=…;Username=…</c>. What it leaves out comes from libpq's variables, such as <c>PGHOST</c> and <c>PGPASSWORD</c>, and from <c>~/.pgpass</c>.
+/// <c>Host=…;Username=…</c>. What it leaves out comes from libpq's variables, such as <c>PGHOST</c> and
+/// <c>PGPASSWORD</c>, and from <c>~/.pgpass</c>.
 /// </summary>
 public static class PostgresAddress
 {
@@ -43,7 +44,17 @@ public static class PostgresAddress
 
     /// <summary>The parameters that a printed address has in its query. Passwords are not among them.</summary>
     private static readonly ImmutableArray<string> Printed =
-        ["sslmode", "sslrootcert", "sslcert", "sslkey", "channel_binding", "target_session_attrs", "passfile", "connect_timeout", "options"];
+    [
+        "sslmode",
+        "sslrootcert",
+        "sslcert",
+        "sslkey",
+        "channel_binding",
+        "target_session_attrs",
+        "passfile",
+        "connect_timeout",
+        "options"
+    ];
 
     /// <exception cref="ArchiveException">It is neither.</exception>
     public static NpgsqlConnectionStringBuilder Parse(string text) => Parse(text, Environment.GetEnvironmentVariable);
@@ -75,7 +86,11 @@ public static class PostgresAddress
         // A host that is a folder holds the server's socket.
         var isSocket = connection.Host!.StartsWith('/');
         var parameters = Printed.Where(name => IsSet(connection, name)).Select(name => $"{name}={Format(connection, name)}");
-        var query = string.Join('&', isSocket ? [$"host={Uri.EscapeDataString(connection.Host)}", $"port={connection.Port}", .. parameters] : parameters);
+        var query = string.Join(
+            '&',
+            isSocket
+                ? [$"host={Uri.EscapeDataString(connection.Host)}", $"port={connection.Port}", .. parameters]
+                : parameters);
         return $"postgres://{user}{(isSocket ? "" : Hosts(connection.Host, connection.Port))}{database}{(query.Length > 0 ? "?" : "")}{query}";
     }
 

@@ -35,6 +35,10 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         var plan = outcome.Run.Plan;
         return plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name)
             .Concat(plan.Settings.Workload.Split(','))
-            .Except(judgement.NotTested.Where(item => item.Reason != UntestedReason.NotApplicable).Select(item => item.Name), StringComparer.Ordinal);
+            .Except(
+                judgement.NotTested
+                    .Where(item => item.Reason != UntestedReason.NotApplicable)
+                    .Select(item => item.Name),
+                StringComparer.Ordinal);
     }
 }

@@ -20,7 +20,10 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     public ImmutableArray<KnownIssue> Mended =>
     [
         .. Campaign.KnownIssues
-            .Where(issue => issue.Scenario is { } scenario ? Final.Any(outcome => Tries(outcome, issue, scenario)) : Campaign.IsComplete && Left.IsEmpty)
+            .Where(issue =>
+                issue.Scenario is { } scenario
+                    ? Final.Any(outcome => Tries(outcome, issue, scenario))
+                    : Campaign.IsComplete && Left.IsEmpty)
             .Where(issue => !Final.Any(outcome => outcome.Judgement?.Causes.Any(cause => cause.Known == issue.ToString()) == true)),
     ];
 
@@ -34,7 +37,11 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// The worst verdict of all runs. A campaign without any run is unknown. So is a complete campaign that did not
     /// reach a run, or left something untested without a waiver.
     /// </summary>
-    public Verdict Verdict => Final.Select(outcome => outcome.Verdict).Append(Final.IsEmpty || LacksSomething ? Verdict.Unknown : Verdict.Valid).Max();
+    public Verdict Verdict =>
+        Final
+            .Select(outcome => outcome.Verdict)
+            .Append(Final.IsEmpty || LacksSomething ? Verdict.Unknown : Verdict.Valid)
+            .Max();
 
     private bool LacksSomething =>
         Campaign.IsComplete && !(Left.IsEmpty && Campaign.Impossible.IsEmpty && Gaps.All(gap => gap.IsWaived));

@@ -60,7 +60,9 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
             .Select(gap => gap.Item.Name)
             .ToHashSet(StringComparer.Ordinal);
         return campaign.Runs
-            .Where(run => attempts[run.Id].Count() < MaxAttempts && attempts[run.Id].All(attempt => attempt.IsWorthRepeating || Missed(attempt)))
+            .Where(run =>
+                attempts[run.Id].Count() < MaxAttempts
+                    && attempts[run.Id].All(attempt => attempt.IsWorthRepeating || Missed(attempt)))
             .Where(run => _times.Expect(run.Plan) <= left)
             .OrderBy(run => attempts[run.Id].Count())
             .ThenByDescending(run => _times.Expect(run.Plan))
@@ -68,7 +70,9 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
 
         // A valid random plan may have failed to reach a fault that no other run has.
         bool Missed(CampaignOutcome attempt) =>
-            attempt.Verdict == Verdict.Valid && attempt.NotTested.Any(item => item.Reason == UntestedReason.NotReached && missed.Contains(item.Name));
+            attempt.Verdict == Verdict.Valid
+                && attempt.NotTested.Any(item =>
+                    item.Reason == UntestedReason.NotReached && missed.Contains(item.Name));
     }
 
     /// <summary>Null if it was cut off: then there is nothing to record.</summary>

@@ -24,6 +24,13 @@ public sealed class EarlyFindings
         if (!Telling.Contains(happened.Kind) || _timeline.Exists(earlier => earlier.Data is StoreFull))
             return [];
         var run = new RunRecord { History = new History([]), Timeline = [.. _timeline], Nodes = [], Disks = [] };
-        return [.. Checkers.SelectMany(checker => checker.Check(run, CancellationToken.None).Findings).Where(finding => finding.Time is not null && !finding.IsDoubt).Select(finding => finding.Message).Where(_told.Add)];
+        return
+        [
+            .. Checkers
+                .SelectMany(checker => checker.Check(run, CancellationToken.None).Findings)
+                .Where(finding => finding.Time is not null && !finding.IsDoubt)
+                .Select(finding => finding.Message)
+                .Where(_told.Add)
+        ];
     }
 }

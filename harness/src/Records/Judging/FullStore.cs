@@ -29,7 +29,9 @@ internal static class FullStore
     {
         if (result.Verdict != Verdict.Invalid)
             return result;
-        var findings = result.Findings.Select(finding => IsEarlier(run, finding, from) ? finding : finding with { IsDoubt = true }).ToImmutableArray();
+        var findings = result.Findings
+            .Select(finding => IsEarlier(run, finding, from) ? finding : finding with { IsDoubt = true })
+            .ToImmutableArray();
         return result with { Findings = findings, Verdict = findings.All(finding => finding.IsDoubt) ? Verdict.Unknown : Verdict.Invalid };
     }
 

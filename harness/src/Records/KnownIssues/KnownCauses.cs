@@ -26,14 +26,20 @@ public static class KnownCauses
     /// <summary>What a run avoids, each item with the id of its issue.</summary>
     /// <param name="issues">The known issues.</param>
     /// <param name="node">Text that identifies the node under test: its binary or image, and its commit.</param>
-    /// <param name="scenario">The scenario of the run, or null. The issues that it shows are not avoided, nor those in their <see cref="KnownIssue.Despite"/>.</param>
+    /// <param name="scenario">The scenario of the run, or null. The issues that it shows are not avoided, nor those in
+    /// their <see cref="KnownIssue.Despite"/>.</param>
     public static ImmutableArray<Avoidance> Avoidances(ImmutableArray<KnownIssue> issues, string node, string? scenario)
     {
         var expected = issues.RemoveAll(issue => !issue.IsExpectedOf(node));
         var allowed = expected.Where(issue => scenario is not null && issue.Scenario == scenario)
             .SelectMany(issue => issue.Despite.Add(issue.Id))
             .ToHashSet(StringComparer.Ordinal);
-        return [.. expected.Where(issue => issue.Avoid is not null && !allowed.Contains(issue.Id)).Select(issue => issue.Avoid! with { Issue = issue.Id })];
+        return
+        [
+            .. expected
+                .Where(issue => issue.Avoid is not null && !allowed.Contains(issue.Id))
+                .Select(issue => issue.Avoid! with { Issue = issue.Id })
+        ];
     }
 
     /// <summary>The same for a node as a run records it.</summary>
@@ -42,14 +48,18 @@ public static class KnownCauses
 
     /// <summary>Whether a run is invalid for known issues alone, and none of them has a consequence that its entry does not list.</summary>
     public static bool ShowsOnlyKnown(RunVerdict verdict) =>
-        verdict.Verdict == Verdict.Invalid && !verdict.Causes.IsEmpty && verdict.Causes.All(cause => cause.Known is not null && cause.NotAccepted.IsEmpty);
+        verdict.Verdict == Verdict.Invalid
+            && !verdict.Causes.IsEmpty
+            && verdict.Causes.All(cause => cause.Known is not null && cause.NotAccepted.IsEmpty);
 
     /// <summary>The verdict for those who accept what is known: if there is nothing else, what is left is valid, or unknown where something could not be judged.</summary>
     public static Verdict Accept(RunVerdict verdict)
     {
         if (!ShowsOnlyKnown(verdict))
             return verdict.Verdict;
-        return verdict.Results.Any(result => result.Verdict == Verdict.Unknown || (result.Verdict == Verdict.Invalid && result.Findings.Any(finding => finding.IsDoubt)))
+        return verdict.Results.Any(result =>
+            result.Verdict == Verdict.Unknown
+                || (result.Verdict == Verdict.Invalid && result.Findings.Any(finding => finding.IsDoubt)))
             ? Verdict.Unknown
             : Verdict.Valid;
     }
@@ -60,5 +70,6 @@ public static class KnownCauses
         return cause with { Known = issue?.ToString(), NotAccepted = issue is null ? [] : NotListed(cause, issue) };
     }
 
-    private static ImmutableArray<string> NotListed(Cause cause, KnownIssue issue) => [.. cause.Consequences.Except(issue.Consequences, StringComparer.Ordinal)];
+    private static ImmutableArray<string> NotListed(Cause cause, KnownIssue issue) =>
+        [.. cause.Consequences.Except(issue.Consequences, StringComparer.Ordinal)];
 }

@@ -15,7 +15,11 @@ public static class KnownIssueDraft
 {
     private const int IdDigits = 6;
 
-    private static readonly JsonSerializerOptions Options = new() { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Options = new()
+    {
+        WriteIndented = true,
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping
+    };
 
     /// <summary>Returns a file that is valid as it is. Its author should still give each entry its id and link.</summary>
     /// <param name="causes">The causes, each with a signature.</param>
@@ -30,7 +34,13 @@ public static class KnownIssueDraft
     private static JsonObject Draft(Cause cause, string? scenario, List<string> dropped)
     {
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(cause.Signature!)));
-        var entry = new JsonObject { ["id"] = $"{cause.Mechanism}-{hash[..IdDigits]}", ["link"] = "", ["summary"] = cause.What, ["signature"] = cause.Signature };
+        var entry = new JsonObject
+        {
+            ["id"] = $"{cause.Mechanism}-{hash[..IdDigits]}",
+            ["link"] = "",
+            ["summary"] = cause.What,
+            ["signature"] = cause.Signature
+        };
         if (!cause.Consequences.IsEmpty)
             entry["consequences"] = List(cause.Consequences);
         if (scenario is not null)

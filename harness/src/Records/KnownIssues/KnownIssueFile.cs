@@ -45,7 +45,11 @@ public static class KnownIssueFile
         }
         catch (JsonException exception)
         {
-            throw new MalformedInputException(source, (exception.LineNumber ?? -1) + 1, $"is no list of known issues: {exception.Message}", exception);
+            throw new MalformedInputException(
+                source,
+                (exception.LineNumber ?? -1) + 1,
+                $"is no list of known issues: {exception.Message}",
+                exception);
         }
     }
 }

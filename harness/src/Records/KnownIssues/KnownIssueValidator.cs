@@ -19,7 +19,11 @@ public static class KnownIssueValidator
     /// <param name="scenarios">The name of every scenario.</param>
     /// <param name="faults">Every fault.</param>
     /// <exception cref="MalformedInputException">A name is unknown; the message lists the known ones.</exception>
-    public static void CheckNames(ImmutableArray<KnownIssue> issues, string source, ImmutableArray<string> scenarios, ImmutableArray<Fault> faults)
+    public static void CheckNames(
+        ImmutableArray<KnownIssue> issues,
+        string source,
+        ImmutableArray<string> scenarios,
+        ImmutableArray<Fault> faults)
     {
         foreach (var issue in issues)
         {
@@ -56,7 +60,10 @@ public static class KnownIssueValidator
     private static void Check(KnownIssue issue, string source)
     {
         if (issue.Signature.Concat(issue.Consequences).Concat(issue.Nodes).Any(string.IsNullOrWhiteSpace))
-            throw new MalformedInputException(source, 0, $"has an empty signature, consequence or node for {issue.Id}: complete or remove it");
+            throw new MalformedInputException(
+                source,
+                0,
+                $"has an empty signature, consequence or node for {issue.Id}: complete or remove it");
         _ = MatchesAnything(issue.After, issue, source);
         if (MatchesAnything(issue.Message, issue, source) && issue.Mechanism is null && issue.Signature.IsEmpty)
         {
@@ -80,7 +87,11 @@ public static class KnownIssueValidator
         }
         catch (Exception exception) when (exception is ArgumentException or NotSupportedException)
         {
-            throw new MalformedInputException(source, 0, $"has a pattern for {issue.Id} that cannot be used: {exception.Message}", exception);
+            throw new MalformedInputException(
+                source,
+                0,
+                $"has a pattern for {issue.Id} that cannot be used: {exception.Message}",
+                exception);
         }
     }
 

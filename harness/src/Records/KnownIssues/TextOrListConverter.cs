@@ -7,7 +7,10 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 /// <summary>Reads and writes a list of texts, for which a single text may stand.</summary>
 internal sealed class TextOrListConverter : JsonConverter<ImmutableArray<string>>
 {
-    public override ImmutableArray<string> Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => reader.TokenType switch
+    public override ImmutableArray<string> Read(
+        ref Utf8JsonReader reader,
+        Type typeToConvert,
+        JsonSerializerOptions options) => reader.TokenType switch
     {
         JsonTokenType.String => [reader.GetString()!],
         JsonTokenType.StartArray => [.. JsonSerializer.Deserialize<string[]>(ref reader, options)!],

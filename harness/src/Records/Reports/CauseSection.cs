@@ -22,7 +22,10 @@ internal static class CauseSection
         {
             var cause = shown[i];
             var count = string.Create(CultureInfo.InvariantCulture, $"{cause.Findings} finding{(cause.Findings == 1 ? "" : "s")}");
-            yield return PrintableText.Of(string.Create(CultureInfo.InvariantCulture, $"{i + 1}. {cause.What}{Where(cause)}: {count}{Known(cause)}"));
+            yield return PrintableText.Of(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{i + 1}. {cause.What}{Where(cause)}: {count}{Known(cause)}"));
             foreach (var line in IsCovered(cause) ? [] : Details(cause))
                 yield return PrintableText.Of($"   {line}");
         }

@@ -16,7 +16,8 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
 
     public ExpectationStatus Status =>
         Verdict == Verdict.Invalid ? ExpectationStatus.Violated
-        : NotTested.Any(untested => untested.Reason is UntestedReason.Unsupported or UntestedReason.Unavailable) ? ExpectationStatus.Unsupported
+        : NotTested.Any(untested => untested.Reason is UntestedReason.Unsupported or UntestedReason.Unavailable)
+            ? ExpectationStatus.Unsupported
         : Verdict == Verdict.Unknown || !NotTested.IsEmpty ? ExpectationStatus.NotReached
         : ExpectationStatus.Held;
 

@@ -51,7 +51,9 @@ internal static class FaultSection
         var step = (begin.Data as FaultBegan)?.Step;
         var witnessed = timeline.Where(happened => happened.Kind == FaultWitnessed.Kind)
             .Select(happened => happened.Data).OfType<FaultWitnessed>().FirstOrDefault(result => result.Step == step);
-        var evidence = witnessed is null or { Outcome: FaultOutcome.Witnessed } ? witnessed?.Evidence : $"not witnessed: {witnessed.Evidence}";
+        var evidence = witnessed is null or { Outcome: FaultOutcome.Witnessed }
+            ? witnessed?.Evidence
+            : $"not witnessed: {witnessed.Evidence}";
         var note = (EndOf(timeline, begin)?.Data as FaultEnded)?.Note;
         return string.Join("; ", new[] { evidence, note }.OfType<string>());
     }

@@ -224,7 +224,10 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
             && await WaitIfAsync(trigger.Leader, "a leader that commits", () => _waits.ForLeaderAsync(timeUp))
             && await WaitIfAsync(trigger.Entries > 0, entries, () => _waits.ForEntriesAsync(trigger.Entries, Count, timeUp))
             && await WaitIfAsync(trigger.Snapshot, "a snapshot on every node", () => _waits.ForSnapshotAsync(timeUp))
-            && await WaitIfAsync(trigger.Log is not null, $"the log line \"{trigger.Log}\"", () => _waits.ForLineAsync(trigger.Log!, timeUp));
+            && await WaitIfAsync(
+                trigger.Log is not null,
+                $"the log line \"{trigger.Log}\"",
+                () => _waits.ForLineAsync(trigger.Log!, timeUp));
         if (happened)
             run.Stall.NoteProgress();
         else

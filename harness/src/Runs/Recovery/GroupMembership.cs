@@ -25,7 +25,11 @@ internal sealed class GroupMembership(IClusterControl control, Func<bool> isFuti
     private readonly ConcurrentDictionary<string, string> _addresses = new(StringComparer.Ordinal);
 
     public Task<Outcome> RemoveAsync(string id, TimeSpan limit, CancellationToken cancellationToken) => ReachAsync(
-        id, member => member is null, leader => control.RemoveMemberAsync(leader, id, AskLimit, cancellationToken), limit, cancellationToken);
+        id,
+        member => member is null,
+        leader => control.RemoveMemberAsync(leader, id, AskLimit, cancellationToken),
+        limit,
+        cancellationToken);
 
     /// <summary>Adds a node under an id, unless that is a member already.</summary>
     public Task<Outcome> AddAsync(INode node, string id, bool asLearner, TimeSpan limit, CancellationToken cancellationToken) => ReachAsync(
@@ -58,7 +62,11 @@ internal sealed class GroupMembership(IClusterControl control, Func<bool> isFuti
         }
     }
 
-    private async Task<Outcome> AttemptAsync(string id, Func<Member?, bool> isReached, Func<INode, Task> change, CancellationToken cancellationToken)
+    private async Task<Outcome> AttemptAsync(
+        string id,
+        Func<Member?, bool> isReached,
+        Func<INode, Task> change,
+        CancellationToken cancellationToken)
     {
         try
         {
@@ -74,7 +82,9 @@ internal sealed class GroupMembership(IClusterControl control, Func<bool> isFuti
         }
         catch (GrpcException refusal)
         {
-            return new Outcome($"{refusal.Status}: {refusal.Message}", refusal.Status == GrpcStatus.FailedPrecondition ? RefusalLimit : null);
+            return new Outcome(
+                $"{refusal.Status}: {refusal.Message}",
+                refusal.Status == GrpcStatus.FailedPrecondition ? RefusalLimit : null);
         }
     }
 

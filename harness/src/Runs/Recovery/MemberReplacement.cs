@@ -53,7 +53,10 @@ internal sealed class MemberReplacement(
         return true;
     }
 
-    /// <summary>Starts a removed node. A former writer must not reuse its nonces (spec §5.6), so it asks for its epochs first if it can.</summary>
+    /// <summary>
+    /// Starts a removed node. A former writer must not reuse its nonces (spec §5.6), so it asks for its epochs first if
+    /// it can.
+    /// </summary>
     public async Task<bool> StartAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         if (node.Status.Sidecar == SidecarCondition.Wiped)
@@ -100,7 +103,11 @@ internal sealed class MemberReplacement(
     public static async Task<bool> HasKeysAsync(INode node, CancellationToken cancellationToken) =>
         SidecarContent.Parse(await node.ReadSidecarAsync(cancellationToken)) is { ActiveStorage: not 0 };
 
-    private async Task<GroupMembership.Outcome> AddAsync(SupervisedNode node, MemberRole role, TimeSpan limit, CancellationToken cancellationToken)
+    private async Task<GroupMembership.Outcome> AddAsync(
+        SupervisedNode node,
+        MemberRole role,
+        TimeSpan limit,
+        CancellationToken cancellationToken)
     {
         using var wait = timeline.Waits.Begin($"the leader to add {node.Node.Id}");
         return await _group.AddAsync(node.Node, node.Status.RaftId, role == MemberRole.Learner, limit, cancellationToken);
@@ -132,7 +139,11 @@ internal sealed class MemberReplacement(
         if (hasKeys == false && node.Node.State == NodeState.Running)
         {
             node.Apply(status => status.MissKeys());
-            timeline.RecordData(RunEventKind.Note, JoinedWithoutKeys.Note, [node.Node.Id], new JoinedWithoutKeys(node.Status.RaftId, applied));
+            timeline.RecordData(
+                RunEventKind.Note,
+                JoinedWithoutKeys.Note,
+                [node.Node.Id],
+                new JoinedWithoutKeys(node.Status.RaftId, applied));
         }
 
         return hasKeys == true;

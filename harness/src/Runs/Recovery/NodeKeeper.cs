@@ -220,7 +220,11 @@ public sealed class NodeKeeper : INodeKeeper
             return false;
         if (!_cluster.Abilities.ResyncsSidecar && node.Status.Membership == Membership.Voter && await HasKeysAsync(cancellationToken))
             return await _sidecars.RebuildAndStartAsync(node, limit, cancellationToken);
-        _timeline.Record(RunEventKind.Note, "given-up", [node.Node.Id], "it refuses to start although nothing is wrong with it, and is replaced");
+        _timeline.Record(
+            RunEventKind.Note,
+            "given-up",
+            [node.Node.Id],
+            "it refuses to start although nothing is wrong with it, and is replaced");
         var most = _nodes.Count(other => other.Node.State == NodeState.Running) > _nodes.Count / 2 ? ReplaceLimit : ReplaceLimitOfFew;
         return await _members.RemoveAsync(node, limit < most ? limit : most, cancellationToken)
             && await _members.StartAsync(node, limit, cancellationToken);

@@ -26,7 +26,11 @@ internal sealed class SidecarRepair(
     private static readonly TimeSpan RebuildLimit = TimeSpan.FromSeconds(10);
 
     /// <summary>Makes the one start that the tampering is to test, if it is still due, and then repairs and starts the node.</summary>
-    public async Task<bool> TestAndRepairAsync(SupervisedNode node, Tampering tampering, TimeSpan limit, CancellationToken cancellationToken)
+    public async Task<bool> TestAndRepairAsync(
+        SupervisedNode node,
+        Tampering tampering,
+        TimeSpan limit,
+        CancellationToken cancellationToken)
     {
         if (node.Status.Sidecar == SidecarCondition.Tampered)
         {

@@ -142,7 +142,8 @@ public sealed class ProcessClusterTests
     [Test]
     public async Task A_defect_is_refused_for_a_binary_that_has_none()
     {
-        await using var cluster = await FakeCluster.CreateAsync(FakeCluster.Options(_folder, "bare") with { Defect = "stale-read", NodeCount = 1 });
+        await using var cluster = await FakeCluster.CreateAsync(
+            FakeCluster.Options(_folder, "bare") with { Defect = "stale-read", NodeCount = 1 });
 
         var e = await Assert.ThrowsAsync<ClusterException>(() => cluster.StartAsync(default));
         Assert.That(e.Message, Does.Contain("--defect stale-read"));

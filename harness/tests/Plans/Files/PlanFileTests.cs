@@ -101,7 +101,9 @@ public class PlanFileTests
     [TestCase("""  "avoid": [ { "commands": [ "" ] } ]  """, "command is empty")]
     [TestCase("""  "avoid": [ { "faults": [ { "fault": "kil" } ] } ]  """, "kil is unknown")]
     [TestCase("""  "avoid": [ { "faults": [ { "fault": "kill", "from": "boot" } ] } ]  """, "unknown step boot")]
-    [TestCase("""  "avoid": [ { "faults": [ { "fault": "kill", "from": "rotate-raft", "until": "bootstrap" } ] } ]  """, "before rotate-raft")]
+    [TestCase(
+        """  "avoid": [ { "faults": [ { "fault": "kill", "from": "rotate-raft", "until": "bootstrap" } ] } ]  """,
+        "before rotate-raft")]
     [TestCase("""  "avoid": [ { "faults": [ { "fault": "kill", "entries": 5 } ] } ]  """, "give until")]
     [TestCase("""  "avoid": [ { "faults": [ { "fault": "kill", "until": "bootstrap", "seconds": -1 } ] } ]  """, "seconds from 0")]
     public void A_wrong_setting_of_version_4_is_refused(string setting, string reason)

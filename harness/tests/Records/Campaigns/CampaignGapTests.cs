@@ -50,7 +50,9 @@ public class CampaignGapTests
         {
             Assert.That(result.Verdict, Is.EqualTo(expected));
             Assert.That(json.RootElement.GetProperty("waivers")[0].GetString(), Is.EqualTo(waiver));
-            Assert.That(json.RootElement.GetProperty("not-tested")[0].GetProperty("waived").GetBoolean(), Is.EqualTo(expected == Verdict.Valid));
+            Assert.That(
+                json.RootElement.GetProperty("not-tested")[0].GetProperty("waived").GetBoolean(),
+                Is.EqualTo(expected == Verdict.Valid));
         });
     }
 
@@ -97,7 +99,9 @@ public class CampaignGapTests
     {
         var campaign = new Campaign("gate", IsComplete: true, [Quiet, Other]);
 
-        var result = new CampaignResult(campaign, [Lacking(Quiet, UntestedReason.NotReached), CampaignSample.Outcome(Other, Verdict.Valid)]);
+        var result = new CampaignResult(
+            campaign,
+            [Lacking(Quiet, UntestedReason.NotReached), CampaignSample.Outcome(Other, Verdict.Valid)]);
 
         Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
     }
@@ -106,7 +110,10 @@ public class CampaignGapTests
     [TestCase(UntestedReason.Unsupported, false)]
     public void A_run_is_repeated_unless_the_node_lacks_the_feature(UntestedReason reason, bool expected)
     {
-        var judgement = Judgement(Verdict.Unknown, [new Untested(reason, "rewrap", "why")], [new Finding("kind", "why") { IsDoubt = true, Subject = "rewrap" }]);
+        var judgement = Judgement(
+            Verdict.Unknown,
+            [new Untested(reason, "rewrap", "why")],
+            [new Finding("kind", "why") { IsDoubt = true, Subject = "rewrap" }]);
 
         Assert.That((CampaignSample.Outcome(Quiet, Verdict.Unknown) with { Judgement = judgement }).IsWorthRepeating, Is.EqualTo(expected));
     }
@@ -117,9 +124,17 @@ public class CampaignGapTests
     {
         var issue = new KnownIssue("U-04", "link") { Scenario = scenario };
         var shown = CampaignSample.Judgement(Verdict.Invalid);
-        var cutShort = Judgement(Verdict.Unknown, [new Untested(UntestedReason.NotReached, "kill", "why")], [new Finding("kind", "why") { IsDoubt = true }]);
+        var cutShort = Judgement(
+            Verdict.Unknown,
+            [new Untested(UntestedReason.NotReached, "kill", "why")],
+            [new Finding("kind", "why") { IsDoubt = true }]);
         var judgement = new RunVerdict([.. shown.Results, .. cutShort.Results]) { Causes = [shown.Causes[0] with { Known = $"{issue}" }] };
-        var outcome = CampaignSample.Outcome(Quiet, Verdict.Invalid) with { Judgement = judgement, AcceptsKnown = true, KnownIssues = [issue] };
+        var outcome = CampaignSample.Outcome(Quiet, Verdict.Invalid) with
+        {
+            Judgement = judgement,
+            AcceptsKnown = true,
+            KnownIssues = [issue]
+        };
 
         var result = new CampaignResult(new Campaign("gate", IsComplete: true, [Quiet]) { AcceptsKnown = true }, [outcome]);
 
@@ -132,9 +147,17 @@ public class CampaignGapTests
     [TestCase(Verdict.Unknown, UntestedReason.Unsupported, "skipped", "unsupported: rewrap")]
     public void JUnit_shows_the_status_of_each_expectation(Verdict verdict, UntestedReason? reason, string? element, string? message)
     {
-        var run = Quiet with { Plan = Quiet.Plan with { Scenario = new ScenarioCard("quiet", [], [new Expectation("Keys are rewrapped.", ["coverage"])]) } };
+        var run = Quiet with
+        {
+            Plan = Quiet.Plan with
+            {
+                Scenario = new ScenarioCard("quiet", [], [new Expectation("Keys are rewrapped.", ["coverage"])])
+            }
+        };
         var judgement = Judgement(verdict, reason is { } why ? [new Untested(why, "rewrap", "why")] : [], []);
-        var result = new CampaignResult(new Campaign("gate", IsComplete: true, [run]), [CampaignSample.Outcome(run, verdict) with { Judgement = judgement }]);
+        var result = new CampaignResult(
+            new Campaign("gate", IsComplete: true, [run]),
+            [CampaignSample.Outcome(run, verdict) with { Judgement = judgement }]);
         using var junit = new MemoryStream();
 
         JUnitReport.Write(result, junit);
@@ -146,7 +169,10 @@ public class CampaignGapTests
     }
 
     private static CampaignOutcome Lacking(CampaignRun run, UntestedReason reason) =>
-        CampaignSample.Outcome(run, Verdict.Valid) with { Judgement = Judgement(Verdict.Valid, [new Untested(reason, "registers", "why")], []) };
+        CampaignSample.Outcome(run, Verdict.Valid) with
+        {
+            Judgement = Judgement(Verdict.Valid, [new Untested(reason, "registers", "why")], [])
+        };
 
     private static RunVerdict Judgement(Verdict verdict, ImmutableArray<Untested> untested, ImmutableArray<Finding> findings) =>
         new([new CheckResult("coverage", verdict, findings, ImmutableSortedDictionary<string, long>.Empty) { NotTested = untested }]);

@@ -21,15 +21,24 @@ public sealed class FullStoreTests
     [Test]
     public void What_follows_a_full_store_is_inconclusive_and_has_one_cause()
     {
-        var verdict = Apply(new("died", "") { Time = 19 * Second }, new("lost-version", "") { Capture = CaptureLabel.Final, Time = Second }, new("not-live", ""));
+        var verdict = Apply(
+            new("died", "") { Time = 19 * Second },
+            new("lost-version", "") { Capture = CaptureLabel.Final, Time = Second },
+            new("not-live", ""));
 
         Assert.That(verdict.Verdict, Is.EqualTo(Verdict.Unknown));
-        Assert.That(CauseFinder.Find(Run, verdict.Results).Select(cause => (cause.Mechanism, cause.Findings)), Is.EqualTo([("store-full", 4)]));
+        Assert.That(
+            CauseFinder.Find(Run, verdict.Results).Select(cause => (cause.Mechanism, cause.Findings)),
+            Is.EqualTo([("store-full", 4)]));
     }
 
     [Test]
-    public void An_earlier_violation_stands() => Assert.That(Apply(new Finding("died", "") { Time = Second }).Verdict, Is.EqualTo(Verdict.Invalid));
+    public void An_earlier_violation_stands() =>
+        Assert.That(Apply(new Finding("died", "") { Time = Second }).Verdict, Is.EqualTo(Verdict.Invalid));
 
     private static RunVerdict Apply(params Finding[] findings) =>
-        FullStore.Apply(Run, new RunVerdict([new CheckResult("c", Verdict.Invalid, [.. findings], ImmutableSortedDictionary<string, long>.Empty)]));
+        FullStore.Apply(
+            Run,
+            new RunVerdict(
+                [new CheckResult("c", Verdict.Invalid, [.. findings], ImmutableSortedDictionary<string, long>.Empty)]));
 }

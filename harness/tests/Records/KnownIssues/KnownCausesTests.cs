@@ -45,7 +45,10 @@ internal sealed class KnownCausesTests
     [TestCase("write-twice: queues", false)]
     [TestCase(null, false)]
     public void A_signature_must_be_equal(string? signature, bool isKnown) =>
-        Assert.That(Name(Twice with { Signature = ["write-twice"] }, AfterReset with { Signature = signature })[0].Known is not null, Is.EqualTo(isKnown));
+        Assert.That(
+            Name(Twice with { Signature = ["write-twice"] }, AfterReset with { Signature = signature })[0].Known
+                is not null,
+            Is.EqualTo(isKnown));
 
     [Test]
     public void Findings_of_another_kind_are_accepted_only_if_the_issue_lists_them()
@@ -60,7 +63,11 @@ internal sealed class KnownCausesTests
     [Test]
     public void An_inconclusive_finding_beside_a_known_violation_is_not_accepted_with_it()
     {
-        var result = new CheckResult("c", Verdict.Invalid, [AfterReset.First, new("part-missing", "") { IsDoubt = true }], ImmutableSortedDictionary<string, long>.Empty);
+        var result = new CheckResult(
+            "c",
+            Verdict.Invalid,
+            [AfterReset.First, new("part-missing", "") { IsDoubt = true }],
+            ImmutableSortedDictionary<string, long>.Empty);
 
         Assert.That(KnownCauses.Accept(new RunVerdict([result]) { Causes = Name(Twice, AfterReset) }), Is.EqualTo(Verdict.Unknown));
     }
@@ -71,9 +78,16 @@ internal sealed class KnownCausesTests
     [TestCase("--node-binary", false)]
     public void The_nodes_filter_reads_the_subject_of_the_run(string part, bool isExpected)
     {
-        var subject = new RunSubject(RunSubject.DockerDriver, "elastickv:1.4") { IsNamed = true, Commit = "d9a031d0", Digest = "sha256:abcd" };
+        var subject = new RunSubject(RunSubject.DockerDriver, "elastickv:1.4")
+        {
+            IsNamed = true,
+            Commit = "d9a031d0",
+            Digest = "sha256:abcd"
+        };
 
-        var expected = KnownCauses.Expected([Twice with { Nodes = [part] }], [RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], subject)]);
+        var expected = KnownCauses.Expected(
+            [Twice with { Nodes = [part] }],
+            [RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], subject)]);
 
         Assert.That(expected.IsEmpty, Is.EqualTo(!isExpected));
     }

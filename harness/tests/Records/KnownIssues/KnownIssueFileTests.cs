@@ -85,7 +85,9 @@ public sealed class KnownIssueFileTests : IDisposable
     {
         var issues = Read($$"""[{"id": "a", "link": "b", "signature": "c", {{field}} }]""");
 
-        Assert.That(() => KnownIssueValidator.CheckNames(issues, "file", ["stale-leader"], []), Throws.TypeOf<MalformedInputException>().With.Message.Contains(reason));
+        Assert.That(
+            () => KnownIssueValidator.CheckNames(issues, "file", ["stale-leader"], []),
+            Throws.TypeOf<MalformedInputException>().With.Message.Contains(reason));
     }
 
     [TestCase("null", "no list of known issues")]

@@ -5,7 +5,11 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Reports;
 
 public sealed class CauseSectionTests
 {
-    private static readonly Cause Crash = new("node-died", "a crash", new Finding("died", $"\e{new string('x', 600)} reason") { Frames = ["kv.scan"] }, 1)
+    private static readonly Cause Crash = new(
+        "node-died",
+        "a crash",
+        new Finding("died", $"\e{new string('x', 600)} reason") { Frames = ["kv.scan"] },
+        1)
     {
         Signature = "node-down: panic",
         InFlight = ["read k"],
@@ -18,5 +22,7 @@ public sealed class CauseSectionTests
 
     [Test]
     public void Known_causes_never_push_a_new_one_out() =>
-        Assert.That(CauseSection.Lines([.. Enumerable.Repeat(Crash with { What = "old", Known = "U-01" }, 20), Crash]).First(), Does.StartWith("1. a crash"));
+        Assert.That(
+            CauseSection.Lines([.. Enumerable.Repeat(Crash with { What = "old", Known = "U-01" }, 20), Crash]).First(),
+            Does.StartWith("1. a crash"));
 }

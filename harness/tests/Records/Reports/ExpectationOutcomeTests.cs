@@ -37,7 +37,11 @@ public class ExpectationOutcomeTests
     [TestCase("SCAN", null, false, ExpectationStatus.Held)]
     [TestCase("kill", null, true, ExpectationStatus.NotReached)]
     [TestCase("forwarding", "forwarding", false, ExpectationStatus.NotReached)]
-    public void What_is_avoided_matters_only_if_the_scenario_needs_it(string name, string? needs, bool wasPlanned, ExpectationStatus expected)
+    public void What_is_avoided_matters_only_if_the_scenario_needs_it(
+        string name,
+        string? needs,
+        bool wasPlanned,
+        ExpectationStatus expected)
     {
         var card = new ScenarioCard("s", [], [new("Starts.", ["refusals"]) { Needs = needs }]);
         var coverage = Result("coverage", Verdict.Valid) with { NotTested = [new Untested(UntestedReason.Avoided, name, "so")] };
@@ -49,7 +53,8 @@ public class ExpectationOutcomeTests
         Assert.That(outcomes.Single().Status, Is.EqualTo(expected));
     }
 
-    private static CheckResult Result(string checker, Verdict verdict) => new(checker, verdict, [], ImmutableSortedDictionary<string, long>.Empty);
+    private static CheckResult Result(string checker, Verdict verdict) =>
+        new(checker, verdict, [], ImmutableSortedDictionary<string, long>.Empty);
 
     private static IEnumerable<string> Of(params (string Checker, Verdict Verdict)[] answers)
     {

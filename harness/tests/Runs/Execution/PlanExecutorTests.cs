@@ -152,7 +152,8 @@ public sealed class PlanExecutorTests : IDisposable
 
         await RunAsync(PlanSample.Of(Begin("f1", "kill", "n2"), PlanSample.Capture("f1", "f1-kill"), PlanSample.End("f1", 1)));
 
-        var events = FaultsAndCaptures.Select(happened => $"{happened.Kind} {happened.Name} {string.Join(',', happened.Nodes)} {happened.Detail}");
+        var events = FaultsAndCaptures.Select(happened =>
+            $"{happened.Kind} {happened.Name} {string.Join(',', happened.Nodes)} {happened.Detail}");
         Assert.That(events, Is.EqualTo(new[] { "fault-begin kill n2 f1", "capture f1-kill n2 1 files, 0.0 MB", "fault-end kill n2 f1" }));
     }
 
@@ -245,7 +246,9 @@ public sealed class PlanExecutorTests : IDisposable
         ending.SetResult();
         await running;
 
-        Assert.That(FaultsAndCaptures.Select(happened => happened.Kind), Is.EqualTo(new[] { RunEventKind.FaultBegin, RunEventKind.Capture, RunEventKind.FaultEnd }));
+        Assert.That(
+            FaultsAndCaptures.Select(happened => happened.Kind),
+            Is.EqualTo(new[] { RunEventKind.FaultBegin, RunEventKind.Capture, RunEventKind.FaultEnd }));
     }
 
     [Test]

@@ -31,7 +31,8 @@ public sealed class PlanGuardTests
 
     /// <summary>Faults and steps in the order in which they began and ended.</summary>
     private string Order => string.Join(' ', _events.All
-        .Where(happened => happened.Kind is RunEventKind.FaultBegin or RunEventKind.FaultEnd or RunEventKind.RolloutBegin or RunEventKind.RolloutEnd)
+        .Where(happened => happened.Kind
+            is RunEventKind.FaultBegin or RunEventKind.FaultEnd or RunEventKind.RolloutBegin or RunEventKind.RolloutEnd)
         .Select(happened => happened.Kind));
 
     private IEnumerable<FaultOutcome> Outcomes => Data<FaultWitnessed>().Select(result => result.Outcome);

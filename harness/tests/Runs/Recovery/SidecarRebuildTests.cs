@@ -13,7 +13,8 @@ public class SidecarRebuildTests
     {
         var registered = new Dictionary<uint, uint> { [1] = 5, [2] = 1 };
 
-        var rebuilt = SidecarContent.Parse(SidecarRebuild.Create(Leaders.ToBytes(epoch: 9), Leaders.ToBytes(epoch: 3), registered, applied: 66))!;
+        var rebuilt = SidecarContent.Parse(
+            SidecarRebuild.Create(Leaders.ToBytes(epoch: 9), Leaders.ToBytes(epoch: 3), registered, applied: 66))!;
 
         Assert.That((rebuilt.RaftAppliedIndex, rebuilt.RaftCutover), Is.EqualTo((66UL, 38UL)));
         Assert.That(rebuilt.Keys.Values.Select(key => (int)key.LocalEpoch), Is.EqualTo([5, 3]));
@@ -21,5 +22,11 @@ public class SidecarRebuildTests
 
     [Test]
     public void A_node_that_missed_a_step_gets_none() =>
-        Assert.That(SidecarRebuild.Create(Leaders.ToBytes(), (Leaders with { RaftCutover = 0 }).ToBytes(), new Dictionary<uint, uint>(), 66), Is.Null);
+        Assert.That(
+            SidecarRebuild.Create(
+                Leaders.ToBytes(),
+                (Leaders with { RaftCutover = 0 }).ToBytes(),
+                new Dictionary<uint, uint>(),
+                66),
+            Is.Null);
 }

@@ -28,7 +28,9 @@ public class UnrepairableBuildTests
     }
 
     private IEnumerable<(string, StartResult)> Starts =>
-        _events.All.Where(happened => happened.Data is NodeStarted).Select(happened => (happened.Name, ((NodeStarted)happened.Data!).Result));
+        _events.All
+            .Where(happened => happened.Data is NodeStarted)
+            .Select(happened => (happened.Name, ((NodeStarted)happened.Data!).Result));
 
     [SetUp]
     public Task Start() => _cluster.StartAsync(default);

@@ -118,7 +118,14 @@ public sealed class RunClientsTests
     private async Task<RunClients> SetUpAsync(Avoidance avoid)
     {
         var clients = new RunClients(
-            _cluster, new MemoryControl(_cluster), _workload, Settings with { Avoid = [avoid] }, _history, new ClientGate(), _events.Timeline, TimeProvider.System);
+            _cluster,
+            new MemoryControl(_cluster),
+            _workload,
+            Settings with { Avoid = [avoid] },
+            _history,
+            new ClientGate(),
+            _events.Timeline,
+            TimeProvider.System);
         await clients.SetUpAsync(NodeProfile.Assumed, CancellationToken.None);
         return clients;
     }
@@ -127,7 +134,12 @@ public sealed class RunClientsTests
     {
         using var stop = new CancellationTokenSource();
         var work = clients.WorkAsync(new SeededRandom(7), stop.Token);
-        await Repeat.UntilAsync(_ => Task.FromResult(isDone()), TimeSpan.FromMilliseconds(10), TimeSpan.FromMinutes(1), TimeProvider.System, CancellationToken.None);
+        await Repeat.UntilAsync(
+            _ => Task.FromResult(isDone()),
+            TimeSpan.FromMilliseconds(10),
+            TimeSpan.FromMinutes(1),
+            TimeProvider.System,
+            CancellationToken.None);
         await stop.CancelAsync();
         await work;
     }

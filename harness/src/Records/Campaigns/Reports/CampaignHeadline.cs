@@ -18,7 +18,9 @@ internal static class CampaignHeadline
             parts.Add(Text(unknown, "not decided"));
         if (result.Left.Length is > 0 and var left)
             parts.Add(Text(left, "not reached"));
-        var untested = result.Gaps is { Length: > 0 } gaps ? $"; {gaps.Length} not tested, {gaps.Count(gap => gap.IsWaived)} of them waived" : "";
+        var untested = result.Gaps is { Length: > 0 } gaps
+            ? $"; {gaps.Length} not tested, {gaps.Count(gap => gap.IsWaived)} of them waived"
+            : "";
         return $"of {result.Campaign.Runs.Length} run{(result.Campaign.Runs.Length == 1 ? "" : "s")} {string.Join(", ", parts)}{untested}";
     }
 

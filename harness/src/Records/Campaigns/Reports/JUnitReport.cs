@@ -18,10 +18,27 @@ public static class JUnitReport
     {
         var suites = result.Final.GroupBy(outcome => outcome.Run.Subject, StringComparer.Ordinal).Select(outcomes => Suite(outcomes.Key, [.. outcomes]));
         var reached = result.Final.Select(outcome => outcome.Run.Subject).ToHashSet(StringComparer.Ordinal);
-        var left = result.Left.Select(run => run.Subject).Distinct(StringComparer.Ordinal).Where(subject => !reached.Contains(subject)).Select(subject => Skipped(subject, "the campaign ended before"));
-        var skipped = result.Campaign.Skipped.DistinctBy(run => run.Run.Subject, StringComparer.Ordinal).Select(run => Skipped(run.Run.Subject, run.Reason.Why));
-        var gaps = result.Gaps.Select(gap => Named("not tested", $"{gap.Item.Name} ({GapText.Reason(gap.Item.Reason)})", Skip(GapText.Describe(gap)))).ToList();
-        var root = new XElement("testsuites", new XAttribute("name", result.Campaign.Name), suites, left, skipped, gaps.Count > 0 ? Suite("not tested", gaps, 0) : null);
+        var left = result.Left
+            .Select(run => run.Subject)
+            .Distinct(StringComparer.Ordinal)
+            .Where(subject => !reached.Contains(subject))
+            .Select(subject => Skipped(subject, "the campaign ended before"));
+        var skipped = result.Campaign.Skipped.DistinctBy(run => run.Run.Subject, StringComparer.Ordinal)
+            .Select(run => Skipped(run.Run.Subject, run.Reason.Why));
+        var gaps = result.Gaps
+            .Select(gap =>
+                Named(
+                    "not tested",
+                    $"{gap.Item.Name} ({GapText.Reason(gap.Item.Reason)})",
+                    Skip(GapText.Describe(gap))))
+            .ToList();
+        var root = new XElement(
+            "testsuites",
+            new XAttribute("name", result.Campaign.Name),
+            suites,
+            left,
+            skipped,
+            gaps.Count > 0 ? Suite("not tested", gaps, 0) : null);
         // Not "skipped": some readers, as Jenkins' xUnit, refuse a file that has it here.
         foreach (var count in (string[])["tests", "failures", "errors"])
             root.SetAttributeValue(count, root.Elements().Sum(suite => (int)suite.Attribute(count)!));

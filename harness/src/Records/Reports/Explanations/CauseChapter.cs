@@ -63,7 +63,8 @@ internal static class CauseChapter
     }
 
     private static bool IsAction(RunEvent happened) => happened.Kind
-        is RunEventKind.FaultBegin or RunEventKind.FaultEnd or RunEventKind.RolloutBegin or RunEventKind.RolloutEnd or RunEventKind.NodeStart
+        is RunEventKind.FaultBegin or RunEventKind.FaultEnd or RunEventKind.RolloutBegin or RunEventKind.RolloutEnd
+        or RunEventKind.NodeStart
         or RunEventKind.NodeExit or RunEventKind.Tampered or RunEventKind.ForbiddenCall or RunEventKind.Healed or RunEventKind.FinalReads;
 
     private static void AppendBefore(StringBuilder text, StoredRun run, long time)
@@ -73,7 +74,11 @@ internal static class CauseChapter
             return;
         text.AppendLine("What was done to the cluster before:").AppendLine();
         foreach (var happened in before)
-            text.AppendLine(string.Create(CultureInfo.InvariantCulture, $"- {happened.Time / 1e9:0.00} s: {happened.Kind} {Markdown.Text(happened.Name)} {EventText.Nodes(happened)}").TrimEnd());
+            text.AppendLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"- {happened.Time / 1e9:0.00} s: {happened.Kind} {Markdown.Text(happened.Name)} {EventText.Nodes(happened)}")
+                    .TrimEnd());
         text.AppendLine();
     }
 }

@@ -33,7 +33,8 @@ internal static class Markdown
         return $"{fence}{language}\n{content}\n{fence}";
     }
 
-    private static string OneLine(string? text) => PrintableText.Of((text ?? "").ReplaceLineEndings(" ").Replace("\t", "    ", StringComparison.Ordinal));
+    private static string OneLine(string? text) =>
+        PrintableText.Of((text ?? "").ReplaceLineEndings(" ").Replace("\t", "    ", StringComparison.Ordinal));
 
     private static int LongestRun(string text)
     {

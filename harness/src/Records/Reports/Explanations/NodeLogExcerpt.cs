@@ -31,7 +31,9 @@ internal static class NodeLogExcerpt
 
     /// <summary>The cause shows the frames that matter. The rest of a Go stack would push the panic out of the excerpt.</summary>
     private static bool IsStackFrame(string line) =>
-        line.StartsWith('\t') || line.StartsWith("created by ", StringComparison.Ordinal) || (line.EndsWith(')') && !line.Split('(')[0].Contains(' ', StringComparison.Ordinal));
+        line.StartsWith('\t')
+            || line.StartsWith("created by ", StringComparison.Ordinal)
+            || (line.EndsWith(')') && !line.Split('(')[0].Contains(' ', StringComparison.Ordinal));
 
     private static List<string> Lines(StoredRun run, string node, long time) =>
     [
@@ -39,7 +41,10 @@ internal static class NodeLogExcerpt
            where image.Node == node && image.Label is CaptureLabel.Final or CaptureLabel.LeftBehind
            from file in image.Files
            where Places.Of(file.Path) == Place.NodeLog
-           from line in new NodeLog(node, file, run.Timeline).Read().Where(line => line.Time >= time - Before && line.Time <= time + After && !IsStackFrame(line.Text)).TakeLast(MaxLines)
+           from line in new NodeLog(node, file, run.Timeline)
+               .Read()
+               .Where(line => line.Time >= time - Before && line.Time <= time + After && !IsStackFrame(line.Text))
+               .TakeLast(MaxLines)
            select line.Text,
     ];
 }

@@ -29,7 +29,9 @@ internal sealed record ProvingCall(long Begin, string Row)
     private static ProvingCall New(Operation invocation, Operation? completion)
     {
         var value = completion?.Type == OperationType.Ok ? completion.Value : invocation.Value;
-        var outcome = completion is null ? "no answer" : $"{completion.Type}".ToLowerInvariant() + (completion.Error is { } error ? $": {error}" : "");
+        var outcome = completion is null
+            ? "no answer"
+            : $"{completion.Type}".ToLowerInvariant() + (completion.Error is { } error ? $": {error}" : "");
         var operation = Markdown.Text($"{invocation.Function} {invocation.Key} {value}");
         return new ProvingCall(invocation.Time, string.Create(
             CultureInfo.InvariantCulture,

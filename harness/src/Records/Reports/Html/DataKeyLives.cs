@@ -26,7 +26,9 @@ internal static class DataKeyLives
             .ToList();
         for (var i = 0; i < made.Count; i++)
         {
-            var (id, until) = (made[i].Key!.Value.ToString(CultureInfo.InvariantCulture), i + 1 < made.Count ? made[i + 1].At : (double?)null);
+            var (id, until) = (
+                made[i].Key!.Value.ToString(CultureInfo.InvariantCulture),
+                i + 1 < made.Count ? made[i + 1].At : (double?)null);
             var from = cutover is null || until <= cutover ? null : (double?)Math.Max(made[i].At, cutover.Value);
             yield return new DataKeyLife(purpose, id, made[i].At, from, until, Opened(verdict, string.Create(CultureInfo.InvariantCulture, $"opened-{sealedThings}-key-{id}")));
         }

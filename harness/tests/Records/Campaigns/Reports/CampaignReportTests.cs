@@ -70,7 +70,9 @@ internal sealed class CampaignReportTests
         {
             Assert.That(root.Attributes().Select(count => $"{count}"), Is.EqualTo(["name=\"gate\"", "tests=\"8\"", "failures=\"1\"", "errors=\"1\""]));
             Assert.That(root.Descendants("testcase").Sum(test => (double?)test.Attribute("time") ?? 0), Is.EqualTo(160));
-            Assert.That(root.Descendants("failure").Single().Value, Does.Contain("slow | <b>proof</b> \\u0001\nagain: elastickv-jepsen scenario reset --seed 7"));
+            Assert.That(
+                root.Descendants("failure").Single().Value,
+                Does.Contain("slow | <b>proof</b> \\u0001\nagain: elastickv-jepsen scenario reset --seed 7"));
         });
     }
 

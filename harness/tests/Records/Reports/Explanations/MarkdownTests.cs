@@ -14,5 +14,6 @@ public sealed class MarkdownTests
     public void A_code_span_outlasts_its_backticks(string text, string span) => Assert.That(Markdown.Code(text), Is.EqualTo(span));
 
     [Test]
-    public void A_fence_is_longer_than_any_in_the_text() => Assert.That(Markdown.Block(["\ex", "```"]), Is.EqualTo("````\n\\u001bx\n```\n````"));
+    public void A_fence_is_longer_than_any_in_the_text() =>
+        Assert.That(Markdown.Block(["\ex", "```"]), Is.EqualTo("````\n\\u001bx\n```\n````"));
 }
