@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Harness.Plans;
+
 namespace Elastickv.Jepsen.Cli.Defects;
 
 /// <summary>A defect that the reference node can be given, as the node itself describes it.</summary>
@@ -13,4 +15,13 @@ internal sealed record PlantedDefect(string Name, string Id, string Scenario, st
     public static PlantedDefect Parse(string line) => line.Split('\t') is [var name, var id, var scenario, var checker, var summary]
         ? new PlantedDefect(name, id, scenario, checker, summary)
         : throw new FormatException($"\"{line}\" is no defect");
+
+    /// <summary>Plants the defect. A bug of the real elastickv needs its behaviour too, which is the upstream profile.</summary>
+    public PlanSettings PlantIn(PlanSettings settings) => settings with
+    {
+        Defect = Name,
+        NodeEnv = Id.StartsWith("U-", StringComparison.Ordinal)
+            ? settings.NodeEnv.SetItem("ELASTICKV_PROFILE", "upstream")
+            : settings.NodeEnv,
+    };
 }

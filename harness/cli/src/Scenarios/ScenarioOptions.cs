@@ -56,20 +56,22 @@ internal sealed class ScenarioOptions
         var first = parsed.GetValue(_seed) ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
         var settings = _setup.Read(parsed).ApplyTo(Usual) with
         {
-            Defect = parsed.GetValue(_defect) ?? (_cluster.NamesNode(parsed) ? null : defect),
+            Defect = parsed.GetValue(_defect),
             Avoid = _cluster.Avoidances(parsed, driver, scenario.Name),
         };
+        if (defect is not null && settings.Defect is null && !_cluster.NamesNode(parsed))
+            settings = defect.PlantIn(settings);
         return [.. Enumerable.Range(0, repeat).Select(run => _cluster.Read(parsed, driver, scenario.PlanOf(unchecked(first + (ulong)run), settings), scenario.Name))];
     }
 
     /// <summary>The scenario of this name, or that of a defect of this name with the defect. A node that the user names has it, or has it not, by itself.</summary>
-    private static async Task<(Scenario Scenario, string? Defect)> FindAsync(string name, CancellationToken stop)
+    private static async Task<(Scenario Scenario, PlantedDefect? Defect)> FindAsync(string name, CancellationToken stop)
     {
         if (Find(name) is { } scenario)
             return (scenario, null);
         var defect = File.Exists(NodeBinary.Default) ? (await NodeDefects.AskAsync(NodeBinary.Default, stop)).FirstOrDefault(defect => defect.Name == name) : null;
         return defect is not null && Find(defect.Scenario) is { } shown
-            ? (shown, name)
+            ? (shown, defect)
             : throw new BadInputException($"the scenario {name} is unknown; known are {Names}, and the defects that {Executable.Name} defects lists.");
     }
 
