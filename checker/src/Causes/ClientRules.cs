@@ -64,7 +64,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
             if (!proofs.TryGetValue(key, out var proof))
                 clues.Add(
                     proofs[key] = proof = new Clue(run, clue.Checker, lost[key], isViolation: true)
-                        { IsAdded = true, Title = "an acknowledged append is lost" });
+                    { IsAdded = true, Title = "an acknowledged append is lost" });
             clue.SumUp(proof);
         }
     }

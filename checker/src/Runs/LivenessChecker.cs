@@ -90,7 +90,7 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
         new(
             "not-restored",
             $"{service.Node} did not serve, but the suite had failed to bring back {string.Join(", ", lost)}.")
-            { Node = service.Node, IsDoubt = true };
+        { Node = service.Node, IsDoubt = true };
 
     private static Finding NotTried(Service service, string message) => new("not-tried", message) { Node = service.Node, IsDoubt = true };
 

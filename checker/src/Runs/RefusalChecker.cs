@@ -76,7 +76,8 @@ public sealed class RefusalChecker : IChecker
             About(note, "changed-by-refusal", $"refused to start {At(note)}, and changed its sidecar all the same."),
         JoinedWithoutKeys.Note =>
             About(note, note.Name, $"had caught up with an encrypted cluster {At(note)} and still had no keys.")
-                with { Time = note.Time, Variant = "newcomer" },
+                with
+            { Time = note.Time, Variant = "newcomer" },
         _ => null,
     };
 
@@ -117,7 +118,7 @@ public sealed class RefusalChecker : IChecker
                 yield return new Finding(
                     "no-control",
                     $"A node got a {tampered.Name}, and no start shows what it did about it.")
-                    { Subject = FindFault(run, tampered) };
+                { Subject = FindFault(run, tampered) };
         }
     }
 

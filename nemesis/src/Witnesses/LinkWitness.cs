@@ -22,7 +22,7 @@ internal static class LinkWitness
     private static Witness Counted(Func<LinkTraffic, long?> counter, string what) => Witness.Of(WitnessMoment.Healed, trace =>
         (trace.Growth(counter), trace.Growth(link => link.Forwarded)) switch
         {
-            (> 0 and var count, _) => Observation.Seen($"{count} {what}"),
+            ( > 0 and var count, _) => Observation.Seen($"{count} {what}"),
             (null, > 0) => Observation.Seen("traffic crossed the changed links") with
             {
                 Caveat = $"this driver does not count how many {what}",

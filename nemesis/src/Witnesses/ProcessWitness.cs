@@ -29,7 +29,7 @@ internal static class ProcessWitness
     public static Witness EndedItself { get; } = Witness.Of(WitnessMoment.Healed, trace => OnEveryNode(
         trace,
         node => trace.Events.Any(happened => happened.Nodes.Contains(node.Id) && happened is
-            { Name: StartReason.KillSwitch, Data: NodeStarted { Result: StartResult.Refused } }
+        { Name: StartReason.KillSwitch, Data: NodeStarted { Result: StartResult.Refused } }
             or { Name: ExitReason.Excused, Data: NodeExited }),
         "it ended itself at its step",
         "did not come to that step"));

@@ -93,7 +93,7 @@ public sealed class LinearizableModel
     /// <summary>The same model without its fast procedures, to compare them with the search.</summary>
     public LinearizableModel BySearch() =>
         new(Name, IsReadOnly, IsObservation, [], BeginSearch, FindOrder)
-            { HasKeysInValues = HasKeysInValues, Initial = Initial, Accepts = Accepts };
+        { HasKeysInValues = HasKeysInValues, Initial = Initial, Accepts = Accepts };
 
     /// <summary>The answer of the first fast procedure that applies, or null.</summary>
     internal PartitionOutcome? DecideFast(Partition partition, SearchBudget budget)

@@ -150,7 +150,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
                 Capture = image.Label,
                 File = entry.File,
                 Offset = entry.Offset,
-            Variant = variant,
+                Variant = variant,
             },
             entry));
 }

@@ -91,7 +91,7 @@ public sealed class RegistryChecker : IChecker
         foreach (var late in run.Timeline.Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.NotRegistered }))
             notes.Doubt(
                 new Finding("registry-late", $"{late.Nodes[0]} did not come to be registered as a writer while the run waited for it")
-                    { Node = late.Nodes[0] });
+                { Node = late.Nodes[0] });
     }
 
     /// <summary>The registry in a Pebble store, whose files were each read before.</summary>

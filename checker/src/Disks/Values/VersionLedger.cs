@@ -52,12 +52,12 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
         string why) => notes.ViolationOfKey(kind, state.Node, value.Key, () => new Finding(
         kind, row is null ? $"{state.Node} holds no version of {value.Key} with the value of operation {value.Invoked}, {why}"
             : $"{state.Node} holds the value of operation {value.Invoked} as version {row.CommitTimestamp} of {value.Key}, {why}")
-    {
-        Node = state.Node,
-        Capture = state.Label,
-        File = state.File,
-        Offset = row?.Offset,
-        Key = value.Key,
-        Operations = WrittenValues.OperationsOf(value),
-    });
+        {
+            Node = state.Node,
+            Capture = state.Label,
+            File = state.File,
+            Offset = row?.Offset,
+            Key = value.Key,
+            Operations = WrittenValues.OperationsOf(value),
+        });
 }

@@ -67,7 +67,8 @@ public static class StartupGuards
         {
             if (sidecar.Active(purpose) is not 0 and var active && sidecar.Keys[active].LocalEpoch == ushort.MaxValue)
                 throw new EncryptionException(EncryptionError.LocalEpochExhausted,
-                    $"{purpose.Name()} key_id {active}") { Facts = new ErrorFacts.Key(active, purpose.Name()) };
+                    $"{purpose.Name()} key_id {active}")
+                { Facts = new ErrorFacts.Key(active, purpose.Name()) };
         }
     }
 
@@ -101,7 +102,8 @@ public static class StartupGuards
         var known = sidecar?.RaftEnvelopeCutoverIndex ?? 0;
         if (headerCutover != 0 && headerCutover != known)
             throw new EncryptionException(EncryptionError.EnvelopeCutoverDivergence,
-                $"snapshot {headerCutover}, sidecar {known}") { Facts = new ErrorFacts.Cutovers(headerCutover, known) };
+                $"snapshot {headerCutover}, sidecar {known}")
+            { Facts = new ErrorFacts.Cutovers(headerCutover, known) };
     }
 
     private static byte[] Unwrap(uint keyId, SidecarKey key, KekWrapper kek)

@@ -48,7 +48,8 @@ internal sealed class HttpReplay(UpstreamCluster cluster) : IDisposable
             ? MakeBody((int)made["size"]!, (int)made["seed"]!)
             : Encoding.UTF8.GetBytes(Fill((string?)recorded["body"] ?? ""));
         var request = new HttpRequestMessage(
-            new HttpMethod((string)recorded["method"]!), address) { Content = new ByteArrayContent(body) };
+            new HttpMethod((string)recorded["method"]!), address)
+        { Content = new ByteArrayContent(body) };
         foreach ((string name, JsonNode? value) in recorded["headers"]!.AsObject())
         {
             if (!request.Headers.TryAddWithoutValidation(name, (string?)value))

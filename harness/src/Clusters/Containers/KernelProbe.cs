@@ -46,10 +46,10 @@ internal sealed class KernelProbe : IAsyncDisposable
     /// <summary>What the Engine's machine lets be done to nodes, as far as it can be known without any.</summary>
     public async Task<MachineAbilities> AbilitiesAsync(
         CancellationToken cancellationToken) => await KernelFeatures.ProbeAsync(script => CanAsync(script, cancellationToken)) with
-    {
-        ClockObstacle = await ContainerClock.ObstacleAsync(_engine, _id, cancellationToken),
-        PowerObstacle = await VolumeProbe.ObstacleAsync() ?? await SameMachine.ObstacleAsync(_engine, _id, cancellationToken),
-    };
+        {
+            ClockObstacle = await ContainerClock.ObstacleAsync(_engine, _id, cancellationToken),
+            PowerObstacle = await VolumeProbe.ObstacleAsync() ?? await SameMachine.ObstacleAsync(_engine, _id, cancellationToken),
+        };
 
     /// <summary>Free bytes where the Engine keeps containers and volumes; null if the toolbox cannot tell.</summary>
     public async Task<long?> FreeDiskAsync(CancellationToken cancellationToken)

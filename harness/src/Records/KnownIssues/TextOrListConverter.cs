@@ -11,11 +11,11 @@ internal sealed class TextOrListConverter : JsonConverter<ImmutableArray<string>
         ref Utf8JsonReader reader,
         Type typeToConvert,
         JsonSerializerOptions options) => reader.TokenType switch
-    {
-        JsonTokenType.String => [reader.GetString()!],
-        JsonTokenType.StartArray => [.. JsonSerializer.Deserialize<string[]>(ref reader, options)!],
-        _ => throw new JsonException("A signature must be a text or a list of texts."),
-    };
+        {
+            JsonTokenType.String => [reader.GetString()!],
+            JsonTokenType.StartArray => [.. JsonSerializer.Deserialize<string[]>(ref reader, options)!],
+            _ => throw new JsonException("A signature must be a text or a list of texts."),
+        };
 
     public override void Write(Utf8JsonWriter writer, ImmutableArray<string> value, JsonSerializerOptions options)
     {

@@ -41,7 +41,8 @@ internal readonly ref struct Envelope
     {
         if (bytes.Length < Overhead)
             throw new EncryptionException(EncryptionError.EnvelopeShort,
-                $"{bytes.Length} bytes, want at least {Overhead}") { Facts = new ErrorFacts.Length(bytes.Length) };
+                $"{bytes.Length} bytes, want at least {Overhead}")
+            { Facts = new ErrorFacts.Length(bytes.Length) };
         if (bytes[0] < Version || bytes[0] > newestVersion)
             throw new EncryptionException(EncryptionError.EnvelopeVersion, $"0x{bytes[0]:x2}");
         return Split(bytes);

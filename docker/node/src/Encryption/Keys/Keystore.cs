@@ -44,7 +44,8 @@ public sealed class Keystore
         _keys.TryGetValue(keyId, out var key)
             ? key
             : throw new EncryptionException(
-                EncryptionError.UnknownKeyId, $"{keyId}") { Facts = new ErrorFacts.Key(keyId) };
+                EncryptionError.UnknownKeyId, $"{keyId}")
+            { Facts = new ErrorFacts.Key(keyId) };
 
     /// <summary>Forgets a key; unknown ids are ignored.</summary>
     public void Delete(uint keyId)

@@ -81,7 +81,8 @@ public sealed record Sidecar
         var where = string.Create(CultureInfo.InvariantCulture, $"active.{purpose.Name()}={active}");
         if (!Keys.TryGetValue(active, out var key))
             throw new EncryptionException(
-                EncryptionError.SidecarActiveKeyMissing, where) { Facts = new ErrorFacts.Key(active, purpose.Name()) };
+                EncryptionError.SidecarActiveKeyMissing, where)
+            { Facts = new ErrorFacts.Key(active, purpose.Name()) };
         if (key.Purpose != purpose)
             throw new EncryptionException(EncryptionError.SidecarActivePurposeMismatch, $"{where} is a {key.Purpose.Name()} key");
     }

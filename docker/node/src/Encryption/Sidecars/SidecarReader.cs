@@ -47,7 +47,8 @@ public static class SidecarReader
         var version = root.TryGetProperty("version", out var member) ? member.GetInt32() : 0;
         if (version is < OldestVersion or > SidecarWriter.Version)
             throw new EncryptionException(
-                EncryptionError.SidecarVersion, $"{version}") { Facts = new ErrorFacts.Version(version) };
+                EncryptionError.SidecarVersion, $"{version}")
+            { Facts = new ErrorFacts.Version(version) };
     }
 
     private static ImmutableSortedDictionary<uint, SidecarKey> ReadKeys(JsonElement keys)

@@ -134,7 +134,8 @@ public sealed class RowStore : IRowReader, IDisposable
         catch (IOException error)
         {
             throw new RowStoreException(
-                $"store: {directory} is in use by another process: {error.Message}") { IsLocked = true };
+                $"store: {directory} is in use by another process: {error.Message}")
+            { IsLocked = true };
         }
     }
 }
