@@ -34,7 +34,9 @@ public sealed class ErrorCodeChecker : IChecker
     {
         var end = error.IndexOf(' ', StringComparison.Ordinal);
         var code = error.AsSpan(0, end < 0 ? error.Length : end);
-        return code.Length > 0 && !code.ContainsAnyExcept(CodeLetters);
+
+        // Go words the end of a connection as "EOF", which only looks like a code.
+        return code is not ("" or "EOF") && !code.ContainsAnyExcept(CodeLetters);
     }
 
     private static Finding Explain(Operation operation) =>

@@ -15,7 +15,7 @@ public class ErrorCodeCheckerTests
     [TestCase(null, Verdict.Valid)]
     [TestCase("raft engine: envelope cutover in progress", Verdict.Invalid)]
     [TestCase("dial tcp 127.0.0.1:6379: connect: connection refused", Verdict.Invalid)]
-    [TestCase("EOF", Verdict.Valid)]
+    [TestCase("EOF", Verdict.Invalid)]
     public void An_error_of_a_node_begins_with_a_code(string? error, Verdict expected)
     {
         var operation = new Operation { Index = 1, Time = 5, Process = 0, Type = OperationType.Info, Function = "write", Key = "r1", Node = "n2", Error = error };
