@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Workloads.Banks;
 /// </summary>
 public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("bank", 'b', "Money that scripts (EVAL) move between accounts, counted by transactions (MULTI, GET, EXEC).", tools => new BankWorkload(tools));
+    public static readonly WorkloadKind Kind = new("bank", 'b', "Bank transfers in scripts (EVAL), with all balances read in one transaction (MULTI, GET, EXEC).", tools => new BankWorkload(tools));
 
     private const int Accounts = 6;
     private const int OpeningBalance = 100;

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Workloads.Counters;
 /// <summary>Counters that everyone increments. Each increment returns the sum, so one that is lost or done twice shows at once.</summary>
 public sealed class CountersWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("counters", 'c', "Counters that everyone increments (INCR) and reads (GET).", tools => new CountersWorkload(tools));
+    public static readonly WorkloadKind Kind = new("counters", 'c', "Counters that all clients increment (INCR) and read (GET).", tools => new CountersWorkload(tools));
 
     private readonly HotKeys _keys = new(tools.Random.Fork());
 

@@ -21,7 +21,7 @@ internal sealed class ItemClient(IItemTable table) : IClient
             return new Completion(answer.Type, invocation.Value, answer.Error);
         return answer.Lists.Length == steps.Length
             ? new Completion(OperationType.Ok, OperationValue.Of([.. steps.Zip(answer.Lists, Result)]))
-            : new Completion(OperationType.Info, invocation.Value, $"{steps.Length} items were asked for, {answer.Lists.Length} came");
+            : new Completion(OperationType.Info, invocation.Value, $"requested {steps.Length} items but received {answer.Lists.Length}");
     }
 
     public ValueTask DisposeAsync() => table.DisposeAsync();

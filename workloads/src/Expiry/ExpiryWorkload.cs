@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Workloads.Expiry;
 /// <summary>Values that end by themselves after some seconds, read while they live and after.</summary>
 public sealed class ExpiryWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("expiry", 'e', "Values that end by themselves (SET PX), read before and after (GET).", tools => new ExpiryWorkload(tools));
+    public static readonly WorkloadKind Kind = new("expiry", 'e', "Keys with a TTL (SET PX), read before and after they expire (GET).", tools => new ExpiryWorkload(tools));
 
     /// <summary>Keys from so far back are read: of the newest most values live, of the others most have ended.</summary>
     private const int NewKeys = 10;

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Workloads.Hashes;
 /// </summary>
 public sealed class HashesWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("hashes", 'h', "Hashes of which several fields are written (HSET) and read (HMGET) at once.", tools => new HashesWorkload(tools))
+    public static readonly WorkloadKind Kind = new("hashes", 'h', "Hashes: atomic writes (HSET) and reads (HMGET) of several fields.", tools => new HashesWorkload(tools))
     {
         Stores = CanaryType.HashField,
     };

@@ -72,7 +72,7 @@ public sealed class Mix : IWorkload
         var byName = results.ToImmutableSortedDictionary(one => one.First.Kind.Name, one => one.Second, StringComparer.Ordinal);
         if (results.TrueForAll(one => one.Second.Status == SetupStatus.Unsupported))
             throw new PlanException(
-                $"the nodes speak none of the workloads: {string.Join("; ", ListSkipped(byName))}. Choose others by --workload.");
+                $"the nodes support none of the workloads: {string.Join("; ", ListSkipped(byName))}. Choose others with --workload.");
         var ready = results.FindAll(one => one.Second.Status == SetupStatus.Ready);
         _ready = ready.Count > 0 ? [.. ready.Select(one => one.First)] : [_spare];
         _chooser = new OperationChooser(_ready, _random);

@@ -19,7 +19,7 @@ internal sealed class MixClient(IRedisClient client, TimeSpan limit, Func<Invoca
     {
         RedisWorkload workload => workload.InvokeAsync(_session, invocation, cancellationToken),
         SeparateWorkload workload => ClientOf(workload).InvokeAsync(invocation, cancellationToken),
-        var workload => throw new InvalidOperationException($"nobody knows how {workload} reaches a node"),
+        var workload => throw new InvalidOperationException($"no client is defined for the workload {workload}"),
     };
 
     public async ValueTask DisposeAsync()

@@ -64,7 +64,7 @@ internal sealed class PartChecker(MixPart part, IChecker checker, bool isRequest
         {
             var hasAlternative = part.Workload.Witnesses.Any(witness => witness.HasAlternative && witness.Needs([command]));
             var reason = hasAlternative ? UntestedReason.NotApplicable : UntestedReason.Unsupported;
-            result = List(result, reason, command, $"the node has no such command; the workload {Workload} ran without it");
+            result = List(result, reason, command, $"the node does not support this command; the workload {Workload} ran without it");
         }
 
         ImmutableArray<string> excused = [.. setup.MissingCommands, .. setup.AvoidedCommands, .. dropped];

@@ -36,7 +36,7 @@ public sealed class RedisSession(IRedisClient client, TimeSpan limit)
         if (exchange is RespExchange.Answered answered && answered.Reply.Items.FirstOrDefault(item => item.IsError) is { } error)
             return new Completion(access == RedisAccess.Read ? OperationType.Fail : OperationType.Info, invocation.Value, error.Text);
         return exchange is RespExchange.Answered { Reply: { Kind: RespKind.Array, IsNil: true } }
-            ? new Completion(OperationType.Fail, invocation.Value, "EXEC did nothing")
+            ? new Completion(OperationType.Fail, invocation.Value, "EXEC was aborted (nil reply)")
             : Complete(invocation, access, exchange, "EXEC", reply => reply.Kind == RespKind.Array && reply.Items.Length == commands.Count ? result(reply) : null);
     }
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
 /// <summary>A successful operation that a history must hold for its workload to count as tested.</summary>
-/// <param name="Absence">What it means that it is missing, such as "no listing was answered".</param>
+/// <param name="Absence">What it means that it is missing, such as "no bucket listing succeeded".</param>
 /// <param name="Commands">The commands that the operation sends.</param>
 public sealed record Witness(string Absence, ImmutableArray<string> Commands)
 {

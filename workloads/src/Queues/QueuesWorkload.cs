@@ -19,7 +19,7 @@ public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
     public static readonly WorkloadKind Kind = new(
         "queues",
         'q',
-        "Queues (LPUSH and RPOP, RPUSH and BLPOP, ZADD and BZPOPMIN), emptied in the end.",
+        "Queues (LPUSH and RPOP, RPUSH and BLPOP, ZADD and BZPOPMIN), drained at the end.",
         tools => new QueuesWorkload(tools))
     {
         Stores = CanaryType.ListItem,

@@ -66,7 +66,7 @@ internal ref struct RespReader(ReadOnlySpan<byte> bytes)
             return null;
         var content = _bytes.Slice(_position, length);
         if (!_bytes.Slice(_position + length, 2).SequenceEqual("\r\n"u8))
-            throw new RespProtocolException("a bulk string does not end where it says");
+            throw new RespProtocolException("a bulk string does not match its declared length");
         _position += length + 2;
         return RespReply.Bulk(content);
     }

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Workloads.Registers;
 /// <summary>Many registers, each read and written by everyone for a while. Every written value is a canary: unique, and telling where it comes from.</summary>
 public sealed class RegistersWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("registers", 'r', "Many registers, each read (GET) and written (SET) by everyone for a while.", tools => new RegistersWorkload(tools))
+    public static readonly WorkloadKind Kind = new("registers", 'r', "Registers that all clients read (GET) and write (SET), a few keys at a time.", tools => new RegistersWorkload(tools))
     {
         Weight = 3,
     };

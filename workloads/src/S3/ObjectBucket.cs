@@ -84,7 +84,7 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
         // The key itself comes before all that begin with it.
         return page.Name == Bucket
             ? page.S3Objects?.FirstOrDefault(found => found.Key == key)?.ETag.Trim('"')
-            : throw new AmazonS3Exception("the answer is no listing of the bucket") { StatusCode = page.HttpStatusCode };
+            : throw new AmazonS3Exception("the response is not a bucket listing") { StatusCode = page.HttpStatusCode };
     }, cancellationToken);
 
     public ValueTask DisposeAsync()

@@ -73,7 +73,7 @@ internal sealed class ObjectClient(IObjectStore store, ConcurrentDictionary<stri
             ? listed with { Text = body }
             : new ObjectAnswer(
                 OperationType.Fail,
-                $"LIST showed the entity tag {tag}, which no written body has",
+                $"LIST returned the ETag {tag}, which matches no written object",
                 null);
     }
 }

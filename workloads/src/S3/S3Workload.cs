@@ -18,7 +18,7 @@ namespace Elastickv.Jepsen.Workloads.S3;
 /// </summary>
 public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
 {
-    public static readonly WorkloadKind Kind = new("s3", 'o', "S3: objects that are written as a whole (PutObject) or in parts, read (GetObject) and listed.", tools => new S3Workload(tools))
+    public static readonly WorkloadKind Kind = new("s3", 'o', "S3: object writes (PutObject, multipart uploads), reads (GetObject) and listings.", tools => new S3Workload(tools))
     {
         Stores = CanaryType.ObjectPart,
         IsUsual = false,
@@ -53,7 +53,7 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
     [
         Witness.Succeeded("PutObject"),
         Witness.Succeeded("GetObject"),
-        Witness.Optional("ListObjectsV2") with { Absence = "no listing was answered", IsAbsentFromEarlyRuns = true },
+        Witness.Optional("ListObjectsV2") with { Absence = "no bucket listing succeeded", IsAbsentFromEarlyRuns = true },
         Witness.Optional(UploadCommands) with
         {
             Absence = "no multipart upload completed",

@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Workloads.Scans;
 /// </summary>
 public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("scans", 'k', "Keys that come and stay, while others walk over them (SCAN).", tools => new ScansWorkload(tools));
+    public static readonly WorkloadKind Kind = new("scans", 'k', "Keys that are created (SET) while other clients iterate over the keyspace (SCAN).", tools => new ScansWorkload(tools));
 
     /// <summary>Of so many operations of the run one brings a new key, so that keys come as long as it lasts. Walks return all of them, so there are not too many.</summary>
     private const int OperationsOfAKey = 25;
@@ -84,7 +84,7 @@ public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
                 return page with { Value = OperationValue.Of([.. found.Select(key => OperationValue.Of(key))]) };
         }
 
-        return new Completion(OperationType.Info, invocation.Value, $"SCAN did not end in {MostSteps} steps");
+        return new Completion(OperationType.Info, invocation.Value, $"SCAN did not finish in {MostSteps} calls");
     }
 
     /// <summary>The next cursor, and the keys.</summary>

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Workloads.Sets;
 /// </summary>
 public sealed class SetsWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("sets", 's', "Sets that elements are added to and removed from (SADD, SREM), read as a whole (SMEMBERS).", tools => new SetsWorkload(tools));
+    public static readonly WorkloadKind Kind = new("sets", 's', "Sets: adds and removals (SADD, SREM) and full reads (SMEMBERS).", tools => new SetsWorkload(tools));
 
     /// <summary>Sets are read as a whole, so they stay small.</summary>
     private const int UsesOfKey = 60;

@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Workloads.SortedSets;
 public sealed class SortedSetsWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new(
-        "sorted-sets", 'z', "Sorted sets (ZADD, ZINCRBY, ZREM), read as a whole (ZRANGE) and by score (ZRANGEBYSCORE).", tools => new SortedSetsWorkload(tools));
+        "sorted-sets", 'z', "Sorted sets (ZADD, ZINCRBY, ZREM), read in full (ZRANGE) and by score (ZRANGEBYSCORE).", tools => new SortedSetsWorkload(tools));
 
     private const int Members = 6;
     private const int CountedMembers = 2;

@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Workloads.Sqs;
 /// </summary>
 public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDisposable
 {
-    public static readonly WorkloadKind Kind = new("sqs", 'm', "SQS: messages of FIFO queues that are sent, received and deleted, and all taken out in the end.", tools => new SqsWorkload(tools))
+    public static readonly WorkloadKind Kind = new("sqs", 'm', "SQS: FIFO queues whose messages are sent, received and deleted, drained at the end.", tools => new SqsWorkload(tools))
     {
         Stores = CanaryType.Message,
         IsUsual = false,
@@ -42,7 +42,7 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
             Holds = completion => !completion.Value.IsNil,
         },
         Witness.Succeeded("DeleteMessage") with { Applies = invocation => invocation.Function == FunctionName.Delete },
-        Witness.Succeeded("GetQueueAttributes") with { Absence = "no queue was emptied", IsFinal = true },
+        Witness.Succeeded("GetQueueAttributes") with { Absence = "no queue was drained", IsFinal = true },
     ];
 
     public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateQueue");

@@ -19,7 +19,7 @@ public sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
     public static readonly WorkloadKind Kind = new(
         "streams",
         'x',
-        "Streams that entries are added to (XADD), read as a whole (XRANGE) and waited on (XREAD BLOCK).",
+        "Streams: appends (XADD), full reads (XRANGE) and blocking reads (XREAD BLOCK).",
         tools => new StreamsWorkload(tools))
     {
         Stores = CanaryType.StreamEntry,

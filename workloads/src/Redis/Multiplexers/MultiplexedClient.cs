@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Workloads.Redis.Multiplexers;
 
 /// <summary>
 /// A process that talks to its node as applications do, through StackExchange.Redis, with a multiplexer of its own. What the library says of a command that
-/// failed is believed in one case only: that it had no connection to send it on. Everything else may have left in part, and been executed.
+/// failed is believed in one case only: that it had no connection available. Everything else may have left in part, and been executed.
 /// </summary>
 /// <param name="server">The node.</param>
 /// <param name="settings">How the library connects, and what it does when it loses a connection.</param>
