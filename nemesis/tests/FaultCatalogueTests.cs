@@ -33,7 +33,7 @@ public class FaultCatalogueTests : FaultFixture
         Assert.That(names, Is.Unique.And.No.Member("all").And.No.Member("none"));
     }
 
-    /// <summary>What planted defects of the reference node show, each in a scenario that has the fault (docs/sensitivity.md).</summary>
+    /// <summary>What planted defects of the reference node show, each in a scenario that has the fault (docs/measurements.md).</summary>
     private static readonly Dictionary<string, string> ByDefect = new()
     {
         ["pause"] = "stale-leader",

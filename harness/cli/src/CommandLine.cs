@@ -78,7 +78,7 @@ public static class CommandLine
     }
 
     /// <summary>The command tree: one file a command in <c>Commands</c>.</summary>
-    private static RootCommand CreateRoot(ImmutableArray<Fault> faults, Signals signals)
+    internal static RootCommand CreateRoot(ImmutableArray<Fault> faults, Signals signals)
     {
         var root = new RootCommand(Summary)
         {
