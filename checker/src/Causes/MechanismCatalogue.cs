@@ -20,103 +20,232 @@ internal static class MechanismCatalogue
     public const string WritesKeepFailing = "writes-keep-failing";
     public const string NodeRefused = "node-refused";
 
-    /// <summary>The kinds of violations that are mechanisms of their own, named after the kind.</summary>
-    private static readonly ImmutableArray<string> PlainKinds =
-    [
-        "bytes-unexplained", "dequeued-twice", "duplicate-id", "envelope-compression", "envelope-flag", "envelope-short",
-        "envelope-version", "epoch-behind", "epoch-fell", "foreign-value", "framing-illegal", "framing-sealed",
-        "incompatible-reads", "key-reused", "key-too-early", "key-unknown", "key-unwrap", "left-behind", "nonce-too-early",
-        "not-empty", "opcode-reserved", "rebadged-row", "registry-collision", "registry-epochs", "registry-lost",
-        "registry-malformed", "registry-node", "registry-not-logged", "registry-stray", "row-flags", "row-illegal",
-        "shared-ciphertext", "sidecar-behind", "sidecar-fell", "sidecar-illegal", "sidecar-missing", "sidecar-mode",
-        "sidecar-not-as-logged", "sidecar-version", "tombstone-body", "written-twice",
-    ];
-
     /// <summary>What a stale read is where one node alone served older values; no finding says it by itself.</summary>
-    public static Mechanism NodeBehind { get; } = new("node-behind", "one node served older values than the others", "a node that is behind asks the leader, or does not answer", MechanismScope.Key);
+    public static Mechanism NodeBehind { get; } = new("node-behind", "one node served older values than the others", "a lagging node forwards the read to the leader or returns an error", MechanismScope.Key);
 
     public static ImmutableArray<Mechanism> All { get; } =
     [
-        new(WriteTwice, "a write took effect twice", "a write takes effect once, whatever happens to the connections that it travels on", MechanismScope.Key, "value-twice", "duplicated", "duplicate-elements", "duplicate-element"),
-        new("replicas-differ", "nodes hold different data", "nodes that applied the same log hold the same data", MechanismScope.Replicas, "replica-differs", "snapshot-differs", "log-differs"),
-        new("failed-write-applied", "a write took effect though its client was told that it had failed", "an error that says that a write did not happen is true for ever", MechanismScope.Key, "failed-value", "G1a", "dirty-update"),
-        new(WriteLost, "an acknowledged write is lost", "a write that was acknowledged is read by everyone until another one replaces it", MechanismScope.Key, "lost-write", "lost-version", "lost-value", "lost"),
-        new("future-value", "a value was served that nobody had written yet", "a value is there from its write on, and no other than what was written", MechanismScope.Key, "future-read", "garbage-read", "unexpected"),
-        new(StaleRead, "an older value was served after a newer one", "once a client has seen a value, nobody who asks later is served an older one", MechanismScope.Key, "stale-read", "stale-value", "stale", "went-back"),
-        new("not-atomic", "transactions did not take effect one after the other", "a transaction takes effect as a whole, and after those that were over when it began", MechanismScope.Key,
-            "G0", "G1b", "G1c", "G-single-item", "G-nonadjacent-item", "G2-item", "internal", "lost-update", "fractured-read", "causality-violation", "long-fork", "incompatible-order", "cyclic-versions", "not-consistent", "wrong-total", "wrong-balance", "wrong-accounts", "negative-balance"),
-        new("wrong-order", "what was put in first came out later", "a queue gives things back, and a sorted set lists them, in their order", MechanismScope.Key, "out-of-order", "wrong-order"),
-        new("left-out", "a read of a range left out a member", "a range of a sorted set lists every member whose score is in it", MechanismScope.Key, "left-out"),
-        new("wrong-lifetime", "a value was gone before its end, or served after it", "a value that is to expire lives as long as its client said, as the clocks of both allow", MechanismScope.Key, "gone-before-end", "served-after-end"),
-        new("delivered-twice", "a message was given to two receivers at once", "whoever receives a message has it for himself as long as he was promised", MechanismScope.Key, "delivered-twice"),
+        new(
+            WriteTwice,
+            "a write took effect twice",
+            "a write takes effect at most once, even if its connection fails",
+            MechanismScope.Key,
+            "value-twice", "duplicated", "duplicate-elements", "duplicate-element"),
+        new(
+            "replicas-differ",
+            "nodes hold different data",
+            "nodes that applied the same log hold the same data",
+            MechanismScope.Replicas,
+            "replica-differs", "snapshot-differs", "log-differs"),
+        new(
+            "failed-write-applied",
+            "a write took effect although it was reported as failed",
+            "a write that fails with a definite error never takes effect",
+            MechanismScope.Key,
+            "failed-value", "G1a", "dirty-update"),
+        new(
+            WriteLost,
+            "an acknowledged write is lost",
+            "every read returns an acknowledged write until a later write replaces it",
+            MechanismScope.Key,
+            "lost-write", "lost-version", "lost-value", "lost"),
+        new(
+            "future-value",
+            "a read returned a value that had not been written",
+            "a read returns only values whose write has already begun",
+            MechanismScope.Key,
+            "future-read", "garbage-read", "unexpected"),
+        new(
+            StaleRead,
+            "a stale read returned an older value after a newer one",
+            "once a value is acknowledged or read, no later read returns an older one",
+            MechanismScope.Key,
+            "stale-read", "stale-value", "stale", "went-back"),
+        new(
+            "not-atomic",
+            "transactions are not strictly serializable",
+            "a transaction takes effect atomically, and after every transaction that completed before it began",
+            MechanismScope.Key,
+            "G0", "G1b", "G1c", "G-single-item", "G-nonadjacent-item", "G2-item", "internal", "lost-update",
+            "fractured-read", "causality-violation", "long-fork", "incompatible-order", "cyclic-versions",
+            "not-consistent", "wrong-total", "wrong-balance", "wrong-accounts", "negative-balance"),
+        new(
+            "wrong-order",
+            "elements were returned in the wrong order",
+            "a queue returns elements in FIFO order, and a sorted set in score order",
+            MechanismScope.Key,
+            "out-of-order", "wrong-order"),
+        new(
+            "left-out",
+            "a range read omitted a member",
+            "a range read of a sorted set returns every member whose score is in the range",
+            MechanismScope.Key,
+            "left-out"),
+        new(
+            "wrong-lifetime",
+            "a value expired too early, or was served after its TTL",
+            "a value lives as long as its TTL, within the clock skew between client and node",
+            MechanismScope.Key,
+            "gone-before-end", "served-after-end"),
+        new(
+            "delivered-twice",
+            "a message was delivered to two consumers at once",
+            "a received message stays hidden from other consumers until its visibility timeout expires",
+            MechanismScope.Key,
+            "delivered-twice"),
         new(
             NotLinearizable,
-            "what clients saw has no order",
-            "what clients see can be explained by one order of their operations",
+            "the history is not linearizable",
+            "one order of all operations, consistent with real time, explains every reply",
             MechanismScope.Key,
             "not-linearizable",
             "out-of-bounds"),
         new(
             Cleartext,
-            "values stand in clear where they must be sealed",
-            "from its phase on no value reaches a disk in clear",
+            "values are on disk in cleartext where they must be encrypted",
+            "after a cutover, no new value reaches the files that it covers in cleartext",
             MechanismScope.Itself,
             "canary-leak",
             "clear-after-cutover",
             "clear-above-cutover") { DependsOnPlace = true },
-        new("nonce-reused", "a nonce was used twice", "a nonce seals one value under a key, ever", MechanismScope.Itself, "nonce-reused", "nonce-zero"),
+        new(
+            "nonce-reused",
+            "a nonce was used twice",
+            "a nonce is used only once under each key",
+            MechanismScope.Itself,
+            "nonce-reused", "nonce-zero"),
         new(
             "retired-key",
-            "a key was used after its rotation",
-            "after a rotation only the new key seals",
+            "the old key was still used after a rotation",
+            "after a rotation, only the new key encrypts new data",
             MechanismScope.Itself,
             "rotated-key-used",
             "rotation-without-effect") { DependsOnPlace = true },
-        new("vote-not-stored", "votes are not written to the log", "a vote is on disk before it is sent, or a node that restarts may elect two leaders for one term", MechanismScope.Itself, "vote-not-stored"),
-        new("older-term-committed", "a leader committed an entry of an older term by counting who holds it", "entries of older terms are committed only with one of the leader's own", MechanismScope.Itself, "older-term-committed"),
-        new("log-not-applied", "a node left out a write that the log commits", "a node applies every committed entry, or halts", MechanismScope.Itself, "log-not-applied"),
-        new("row-not-logged", "a store holds a version that no entry of the log wrote", "a store holds what its log says, once, and nothing else", MechanismScope.Itself, "row-not-logged"),
+        new(
+            "vote-not-stored",
+            "Raft votes are not persisted",
+            "a vote is on disk before it is sent, so that a node cannot vote twice in one term after a restart",
+            MechanismScope.Itself,
+            "vote-not-stored"),
+        new(
+            "older-term-committed",
+            "a leader committed an entry of an older term by counting replicas",
+            "an entry of an older term is committed only together with an entry of the leader's current term",
+            MechanismScope.Itself,
+            "older-term-committed"),
+        new(
+            "log-not-applied",
+            "a node did not apply a committed write",
+            "a node applies every committed entry, or halts",
+            MechanismScope.Itself,
+            "log-not-applied"),
+        new(
+            "row-not-logged",
+            "a store holds a version that no Raft entry wrote",
+            "a store holds each write of its Raft log once, and nothing else",
+            MechanismScope.Itself,
+            "row-not-logged"),
         new(
             "envelope-broken",
-            "what was sealed does not open as the format says",
-            "an envelope opens under its key, bound to its purpose, header, row and version",
+            "an envelope does not decrypt as the format specifies",
+            "an envelope decrypts under its key, with its purpose, header, row and version as authenticated data",
             MechanismScope.Itself,
             "envelope-broken") { DependsOnPlace = true },
-        new("double-envelope", "values were sealed twice", "a value has one envelope", MechanismScope.Itself, "double-envelope"),
+        new(
+            "double-envelope",
+            "values were encrypted twice",
+            "a value has exactly one envelope",
+            MechanismScope.Itself,
+            "double-envelope"),
         new(
             "sealed-too-early",
-            "something was sealed before its cutover",
-            "nothing is sealed until every member is known to read it",
+            "data was encrypted before the cutover",
+            "nothing is encrypted until the cutover has confirmed that every member can decrypt it",
             MechanismScope.Itself,
             "sealed-too-early") { DependsOnPlace = true },
-        new("key-purpose", "a key seals what it is not for", "the store and the log each have a key of their own", MechanismScope.Itself, "key-purpose"),
-        new("key-missing", "a node holds data under a key that its sidecar lacks", "a sidecar keeps a key as long as anything on its disk is sealed under it", MechanismScope.Itself, "key-missing"),
-        new("key-leak", "a key stands in clear on a disk", "data keys reach a disk only wrapped, and the KEK never", MechanismScope.Itself, "key-leak"),
-        new("snapshot-header", "the header of a snapshot is wrong about the raft cutover", "a snapshot tells from which entry on the log is sealed", MechanismScope.Itself, "snapshot-header"),
-        new("counter-fell", "the count in a node's nonces went back", "within an epoch every nonce counts higher than the one before", MechanismScope.Itself, "counter-fell"),
-        new("nonce-unregistered", "nonces name a writer or an epoch that was never registered", "a nonce is made of a registered node, its epoch and a count", MechanismScope.Itself, "nonce-unregistered"),
-        new("registry-missing", "a writer is missing from the registry", "every node registers its epoch under each key that it seals with", MechanismScope.Itself, "registry-missing"),
-        new("sidecar-differs", "nodes disagree on keys or cutovers", "nodes that applied the same log have the same keys, flags and cutovers", MechanismScope.Itself, "sidecar-differs"),
-        new("rebuilt-without-key", "a rebuilt sidecar lacks keys", "a sidecar that a node rebuilds from its leader lists every key that it had", MechanismScope.Itself, "rebuilt-without-key"),
+        new(
+            "key-purpose",
+            "a key was used for the wrong purpose",
+            "the store and the Raft log use separate keys",
+            MechanismScope.Itself,
+            "key-purpose"),
+        new(
+            "key-missing",
+            "a node holds data under a key that its sidecar lacks",
+            "a sidecar keeps a key as long as any data on its disk is encrypted under it",
+            MechanismScope.Itself,
+            "key-missing"),
+        new(
+            "key-leak",
+            "an encryption key is on disk in cleartext",
+            "DEKs are written to disk only wrapped, and the KEK is never written",
+            MechanismScope.Itself,
+            "key-leak"),
+        new(
+            "snapshot-header",
+            "a snapshot header has the wrong raft cutover index",
+            "a snapshot records the index from which the Raft log is encrypted",
+            MechanismScope.Itself,
+            "snapshot-header"),
+        new(
+            "counter-fell",
+            "a node's nonce counter decreased",
+            "the nonce counter only increases within an epoch",
+            MechanismScope.Itself,
+            "counter-fell"),
+        new(
+            "nonce-unregistered",
+            "nonces name a writer or an epoch that was never registered",
+            "a nonce consists of a registered node id, its registered epoch and a counter",
+            MechanismScope.Itself,
+            "nonce-unregistered"),
+        new(
+            "registry-missing",
+            "a writer is missing from the registry",
+            "a node registers its epoch under every key that it encrypts with",
+            MechanismScope.Itself,
+            "registry-missing"),
+        new(
+            "sidecar-differs",
+            "nodes disagree on keys or cutovers",
+            "nodes that applied the same log have the same keys, flags and cutovers",
+            MechanismScope.Itself,
+            "sidecar-differs"),
+        new(
+            "rebuilt-without-key",
+            "a rebuilt sidecar lacks keys",
+            "a sidecar that is rebuilt from the leader lists every key that it had before",
+            MechanismScope.Itself,
+            "rebuilt-without-key"),
         new(
             StartedInSpite,
-            "a node started though it had to refuse",
-            "a node whose sidecar lacks what its store has applied refuses to start",
+            "a node started although it had to refuse",
+            "a node refuses to start if its KEK, flags or sidecar do not match the data on its disk",
             MechanismScope.Itself,
             "started-in-spite",
             "hung-in-spite"),
-        new("changed-by-refusal", "a node that refused to start changed its files", "who refuses to start leaves everything as it was", MechanismScope.Itself, "changed-by-refusal"),
+        new(
+            "changed-by-refusal",
+            "a node that refused to start changed its files",
+            "a node that refuses to start leaves its files unchanged",
+            MechanismScope.Itself,
+            "changed-by-refusal"),
         new(
             ForbiddenCallAccepted,
-            "an admin call was accepted that harms the cluster",
-            "a leader refuses what its replicas could not apply",
+            "an unsafe admin call was accepted",
+            "the leader rejects an admin call that a member could not apply",
             MechanismScope.Itself,
             "accepted"),
-        new("error-without-code", "an error reply has no code", "an error begins with a code, by which a client knows whether a write may have happened", MechanismScope.Itself, "bare-error"),
+        new(
+            "error-without-code",
+            "an error reply has no Redis error code",
+            "an error reply starts with a code that tells the client whether the write may have taken effect",
+            MechanismScope.Itself,
+            "bare-error"),
         new(
             KeysMissed,
             "a new member never got the keys",
-            "a member has the cluster's keys before it applies anything sealed",
+            "a member has the cluster's keys before it applies encrypted data",
             MechanismScope.Itself,
             "joined-without-keys"),
         new(
@@ -134,21 +263,21 @@ internal static class MechanismCatalogue
             WritesKeepFailing),
         new(
             Cause.NodeHalted,
-            "a node halted for good",
-            "a node goes on applying what the cluster commits, or resynchronises",
+            "a node halted permanently",
+            "a node keeps applying committed entries, or resynchronizes",
             MechanismScope.Node,
             NodeLogs.HaltKind),
         new(
             NodeRefused,
             "a node refuses to start",
-            "a node that was stopped in good order, or killed, starts again with the files that it has",
+            "a node that was stopped or killed restarts from its own files",
             MechanismScope.Node,
             "refused-without-cause"),
-        new("node-died", "a node ended by itself", "a node runs until it is told to end", MechanismScope.Node, "died"),
+        new("node-died", "a node exited unexpectedly", "a node runs until it is stopped", MechanismScope.Node, "died"),
         new(
             "not-serving",
-            "the cluster does not serve",
-            "once every fault is over and all nodes run, the cluster takes writes again",
+            "the cluster is unavailable",
+            "once all faults are healed and all nodes run, the cluster accepts writes again",
             MechanismScope.Service,
             "not-live",
             "not-restored",
@@ -164,10 +293,13 @@ internal static class MechanismCatalogue
     public static ImmutableSortedSet<string> Names { get; } =
         ImmutableSortedSet.CreateRange(
             StringComparer.Ordinal,
-            All.Append(NodeBehind).Select(mechanism => mechanism.Name).Concat(PlainKinds));
+            All.Append(NodeBehind).Concat(SingleKindMechanisms.All).Select(mechanism => mechanism.Name));
 
     /// <summary>The mechanism that a kind of finding proves; one of its own where the catalogue has none.</summary>
-    public static Mechanism Of(string kind) => All.FirstOrDefault(mechanism => mechanism.Kinds.Contains(kind) || mechanism.Kinds.Contains(WithoutOrder(kind))) ?? new Mechanism(kind, kind.Replace('-', ' '), Expected: null, MechanismScope.Itself, kind);
+    public static Mechanism Of(string kind) =>
+        All.Concat(SingleKindMechanisms.All)
+            .FirstOrDefault(mechanism => mechanism.Kinds.Contains(kind) || mechanism.Kinds.Contains(WithoutOrder(kind)))
+        ?? new Mechanism(kind, kind.Replace('-', ' '), Expected: null, MechanismScope.Itself, kind);
 
     /// <summary>The name of an anomaly without the order that it takes to see it.</summary>
     private static string WithoutOrder(string kind) => kind.Replace("-realtime", "", StringComparison.Ordinal).Replace("-process", "", StringComparison.Ordinal);

@@ -11,6 +11,13 @@ public sealed class MechanismCatalogueTests
         "mechanisms",
         string.Concat(MechanismCatalogue.All.Prepend(MechanismCatalogue.NodeBehind).Select(mechanism => $"{mechanism.Name} ({mechanism.Scope}): {mechanism.What}\n  {mechanism.Expected}\n  {string.Join(' ', mechanism.Kinds)}\n")));
 
+    [Test]
+    public void Every_mechanism_says_what_a_correct_node_does() => Assert.That(
+        MechanismCatalogue.Names.Where(name => name != MechanismCatalogue.NodeBehind.Name)
+            .Select(name => MechanismCatalogue.All.FirstOrDefault(known => known.Name == name) ?? MechanismCatalogue.Of(name))
+            .Select(mechanism => mechanism.Expected),
+        Has.None.Null);
+
     [TestCase("stale-read", "stale-read")]
     [TestCase("G1a", "failed-write-applied")]
     [TestCase("G0-realtime", "not-atomic")]
