@@ -19,6 +19,9 @@ internal static class PrefixedDumps
 
     public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)
     {
+        // Every offset ends with one of these, and base64 has neither.
+        if (!run.ContainsAny((byte)':', (byte)' '))
+            return;
         List<NumberToken>? tokens = null;
         for (var position = 0; FindOffset(run, position, run.Length) is >= 0 and var offset;)
         {
