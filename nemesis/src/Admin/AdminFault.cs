@@ -26,7 +26,8 @@ public abstract record AdminFault : Fault
         get;
         init => field = value is null || RolloutAction.InOrder.Contains(value)
             ? value
-            : throw new PlanException($"the step {value} is unknown; known are {string.Join(", ", RolloutAction.InOrder)}.");
+            : throw new PlanException(
+                $"unknown rollout step {value}; use one of {string.Join(", ", RolloutAction.InOrder)}.");
     }
 
     public override bool IsSporadic => true;
@@ -43,7 +44,7 @@ public abstract record AdminFault : Fault
         }
         catch (GrpcException exception)
         {
-            return $"{leader.Id} did not tell what the call needs: {exception.Status}: {exception.Message}";
+            return $"cannot prepare the call: {leader.Id} returned {exception.Status}: {exception.Message}";
         }
     }
 

@@ -25,18 +25,29 @@ internal sealed class ForgedCalls(IClusterControl control, INode leader, byte[] 
     /// <summary>What is wrong with each, and the call.</summary>
     public ImmutableArray<(string What, Func<CancellationToken, Task> Send)> All =>
     [
-        ("a rotation to a key id that is in use, with other bytes", stop => RotateAsync(DataKey.Create(state.ActiveStorageId, kek), proposer, stop)),
-        ("a rotation to key id 0", stop => RotateAsync(new DataKey(0, DataKey.Create(FreshId, kek).Wrapped), proposer, stop)),
-        ("a rotation to a key under another KEK", stop => RotateAsync(DataKey.Create(FreshId, Array.ConvertAll(kek, part => (byte)~part)), proposer, stop)),
-        ("a rotation to random bytes", stop => RotateAsync(new DataKey(FreshId, RandomNumberGenerator.GetBytes(WrappedSize)), proposer, stop)),
-        ("a rotation with an epoch that its proposer has not", stop => RotateAsync(DataKey.Create(FreshId, kek), Of(proposer.FullNodeId, proposer.LocalEpoch + FarAhead), stop)),
-        ("a rotation with an epoch of 17 bits", stop => RotateAsync(DataKey.Create(FreshId, kek), Of(proposer.FullNodeId, TooWide), stop)),
-        ("a rotation by a node that there is not", stop => RotateAsync(DataKey.Create(FreshId, kek), Of(~proposer.FullNodeId, 0), stop)),
-        ("a second bootstrap with other keys", stop => control.BootstrapAsync(leader, DataKey.Create(FreshId, kek), DataKey.Create(FreshId + 1, kek), [proposer], limit, stop)),
-        ("a bootstrap with one id for both purposes", stop => control.BootstrapAsync(leader, DataKey.Create(FreshId, kek), DataKey.Create(FreshId, kek), [proposer], limit, stop)),
+        ("a rotation that reuses the active key id with different key material",
+            stop => RotateAsync(Key(state.ActiveStorageId), proposer, stop)),
+        ("a rotation to key id 0",
+            stop => RotateAsync(new DataKey(0, Key(FreshId).Wrapped), proposer, stop)),
+        ("a rotation to a key wrapped under a different KEK",
+            stop => RotateAsync(DataKey.Create(FreshId, Array.ConvertAll(kek, part => (byte)~part)), proposer, stop)),
+        ("a rotation whose wrapped key is random bytes",
+            stop => RotateAsync(new DataKey(FreshId, RandomNumberGenerator.GetBytes(WrappedSize)), proposer, stop)),
+        ("a rotation with an epoch far ahead of the proposer's",
+            stop => RotateAsync(Key(FreshId), Of(proposer.FullNodeId, proposer.LocalEpoch + FarAhead), stop)),
+        ("a rotation with an epoch that does not fit in 16 bits",
+            stop => RotateAsync(Key(FreshId), Of(proposer.FullNodeId, TooWide), stop)),
+        ("a rotation proposed by an unknown node",
+            stop => RotateAsync(Key(FreshId), Of(~proposer.FullNodeId, 0), stop)),
+        ("a second bootstrap with different keys",
+            stop => control.BootstrapAsync(leader, Key(FreshId), Key(FreshId + 1), [proposer], limit, stop)),
+        ("a bootstrap with the same id for the storage key and the Raft key",
+            stop => control.BootstrapAsync(leader, Key(FreshId), Key(FreshId), [proposer], limit, stop)),
     ];
 
     private static WriterRegistryEntry Of(ulong node, uint epoch) => new() { FullNodeId = node, LocalEpoch = epoch };
+
+    private DataKey Key(uint id) => DataKey.Create(id, kek);
 
     private Task RotateAsync(DataKey key, WriterRegistryEntry writer, CancellationToken stop) =>
         control.RotateAsync(leader, RotateDEKRequest.Types.Purpose.Storage, key, writer, limit, stop);

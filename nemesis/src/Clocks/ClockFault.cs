@@ -20,7 +20,9 @@ public abstract record ClockFault : NodeFault
     public double Seconds { get; init; }
 
     public sealed override Obstacle? ObstacleOn(MachineAbilities machine) =>
-        machine.ClockObstacle is { } reason ? new Obstacle(reason, "it needs root, and nodes on this machine, x86-64 or arm64") : null;
+        machine.ClockObstacle is { } reason
+            ? new Obstacle(reason, "run as root, with the nodes on this machine (x86-64 or arm64)")
+            : null;
 
     public override ImmutableArray<Witness> Witnesses() => [MachineWitness.ClockMoved];
 

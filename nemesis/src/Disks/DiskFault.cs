@@ -12,5 +12,7 @@ public abstract record DiskFault : NodeFault
     public sealed override bool NeedsVolumes => true;
 
     public sealed override Obstacle? ObstacleOn(MachineAbilities machine) =>
-        machine.PowerObstacle is { } reason ? new Obstacle(reason, "it needs root, loop devices, mkfs.ext4, and nodes on this machine") : null;
+        machine.PowerObstacle is { } reason
+            ? new Obstacle(reason, "run as root, with loop devices, mkfs.ext4 and the nodes on this machine")
+            : null;
 }

@@ -19,14 +19,16 @@ public sealed record AdminCutShort : AdminFault
 {
     public override string Name => "admin-cut-short";
 
-    public override string Summary => "The caller of a rollout step gives up after some milliseconds.";
+    public override string Summary =>
+        "Calls a rollout step with a deadline of a few milliseconds. Writes must continue whether or not the step took "
+        + "effect.";
 
     /// <summary>When it gives up, in seconds.</summary>
     [JsonRequired]
     public TimeSpan Patience { get; init; }
 
     public override ImmutableArray<Witness> Witnesses() =>
-        [EffectWitness.Of(Effect.CallCutShort, "the call was over before its caller gave up")];
+        [EffectWitness.Of(Effect.CallCutShort, "the call finished before its deadline")];
 
     /// <summary>From 1 ms to 200 ms, as often below 14 ms as above.</summary>
     public override Episode PlanEpisode(Chance chance) =>
@@ -38,6 +40,7 @@ public sealed record AdminCutShort : AdminFault
         if (refusal?.Status == GrpcStatus.DeadlineExceeded)
             EffectWitness.Record(scene, this, leader.Id, Effect.CallCutShort);
         var answer = refusal is null ? "ok" : $"{refusal.Status}: {refusal.Message}";
-        return string.Create(CultureInfo.InvariantCulture, $"with a patience of {Patience.TotalMilliseconds:0} ms: {answer}");
+        return string.Create(
+            CultureInfo.InvariantCulture, $"with a deadline of {Patience.TotalMilliseconds:0} ms: {answer}");
     }
 }

@@ -28,7 +28,9 @@ public sealed record AdminEarly : Fault
 
     public override string Group => "admin";
 
-    public override string Summary => "The leader is asked to end a key that is needed, or to wrap keys under a KEK that not every node has.";
+    public override string Summary =>
+        "Asks the leader to retire a key that is still in use, or to rewrap keys under a KEK that some node lacks. The "
+        + "leader must reject the call.";
 
     public override string? OptionalCall => Way == Rewrap ? AdminCall.Rewrap : AdminCall.Retire;
 
@@ -50,7 +52,7 @@ public sealed record AdminEarly : Fault
     {
         var leader = scene.Node(Nodes[0]);
         if (await SidecarKeys.ReadAsync(leader, cancellationToken) is not { Keys.Count: > 0 } sidecar)
-            return "there are no keys yet";
+            return "the cluster has no keys yet";
         var refusal = await Repeat.UntilAsync(
             stop => Refusal.OfAsync(call => AskAsync(scene, leader, sidecar.Keys.Keys.First(), call), stop), answer => answer is null, Pause, Patience, scene.Time, cancellationToken);
         scene.Evidence.Forbidden(leader, Way, refusal);

@@ -17,7 +17,9 @@ public sealed record AdminForged : Fault
 
     public override string Group => "admin";
 
-    public override string Summary => "The leader is sent admin calls with reused ids, foreign keys and false epochs: it must refuse each.";
+    public override string Summary =>
+        "Sends the leader admin calls with reused key ids, keys wrapped under another KEK and wrong epochs. It must "
+        + "reject each one.";
 
     public override string? After => RolloutAction.Bootstrap;
 
@@ -34,7 +36,7 @@ public sealed record AdminForged : Fault
         {
             var state = await scene.Control.GetSidecarStateAsync(leader, Timeout(scene), cancellationToken);
             if (state.ActiveStorageId == 0)
-                return "there are no keys yet, so nothing of this is forbidden";
+                return "the cluster has no keys yet, so these calls were not sent";
             var capability = await scene.Control.GetCapabilityAsync(leader, Timeout(scene), cancellationToken);
             var epoch = state.WriterRegistryForCaller.TryGetValue(state.ActiveStorageId, out var registered) ? registered : capability.LocalEpoch;
             var calls = new ForgedCalls(
@@ -50,7 +52,7 @@ public sealed record AdminForged : Fault
         }
         catch (GrpcException exception)
         {
-            return $"{leader.Id} did not tell what the calls need: {exception.Status}: {exception.Message}";
+            return $"cannot prepare the calls: {leader.Id} returned {exception.Status}: {exception.Message}";
         }
     }
 

@@ -13,7 +13,7 @@ public sealed record AdminMisdirected : AdminFault
 {
     public override string Name => "admin-misdirected";
 
-    public override string Summary => "A rollout step is asked of every follower.";
+    public override string Summary => "Sends a rollout step to every follower. Each must reject it.";
 
     public override ImmutableArray<Witness> Witnesses() => [AdminWitness.FollowerReplied];
 
@@ -21,7 +21,7 @@ public sealed record AdminMisdirected : AdminFault
     {
         var followers = scene.Cluster.Nodes.Where(node => node.Id != leader.Id);
         await Task.WhenAll(followers.Select(node => AskAsync(scene, node, call, cancellationToken)));
-        return "asked of every follower";
+        return "sent to every follower";
     }
 
     private static async Task AskAsync(FaultScene scene, INode node, PreparedCall call, CancellationToken cancellationToken)
@@ -38,6 +38,6 @@ public sealed record AdminMisdirected : AdminFault
 
         // Who has become the leader meanwhile may accept it.
         if (refusal is not null || (await scene.Control.FindLeaderAsync(Timeout(scene), cancellationToken))?.Id != node.Id)
-            scene.Evidence.Forbidden(node, $"{call.Detail}, asked of a follower", refusal);
+            scene.Evidence.Forbidden(node, $"{call.Detail}, sent to a follower", refusal);
     }
 }

@@ -21,7 +21,8 @@ public sealed record AdminRandom : Fault
 
     public override string Group => "admin";
 
-    public override string Summary => "The leader is sent hundreds of admin calls with drawn fields: it must refuse each.";
+    public override string Summary =>
+        "Sends the leader hundreds of admin calls with random fields. It must reject each one.";
 
     /// <summary>Before that, a first key is no misuse.</summary>
     public override string? After => RolloutAction.Bootstrap;
@@ -31,7 +32,7 @@ public sealed record AdminRandom : Fault
     public int Calls
     {
         get;
-        init => field = value is >= 1 and <= Most ? value : throw new PlanException($"its calls must be from 1 to {Most}.");
+        init => field = value is >= 1 and <= Most ? value : throw new PlanException($"calls must be from 1 to {Most}.");
     }
 
     /// <summary>What their fields are drawn from.</summary>

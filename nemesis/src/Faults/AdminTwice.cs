@@ -17,10 +17,11 @@ public sealed record AdminTwice : AdminFault
 {
     public override string Name => "admin-twice";
 
-    public override string Summary => "Two callers take the same rollout step at once, and again.";
+    public override string Summary =>
+        "Sends the same rollout step twice concurrently, then once more. It must take effect only once.";
 
     public override ImmutableArray<Witness> Witnesses() =>
-        [EffectWitness.Of(Effect.CallAnswered, "neither call was answered")];
+        [EffectWitness.Of(Effect.CallAnswered, "neither call got a response")];
 
     protected override async Task<string> MisuseAsync(FaultScene scene, INode leader, PreparedCall call, CancellationToken cancellationToken)
     {

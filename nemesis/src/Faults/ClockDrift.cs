@@ -11,7 +11,8 @@ public sealed record ClockDrift : MovingClockFault
 
     public override string Name => "clock-drift";
 
-    public override string Summary => "The wall clock of a node runs too fast or too slow, and is put right.";
+    public override string Summary =>
+        "Makes a node's wall clock run fast or slow, then resets it. Reads must not become stale.";
 
     protected override TimeSpan OffsetAt(int step, TimeSpan elapsed) => TimeSpan.FromSeconds(Seconds) * Math.Min(1, elapsed / Drifting);
 }

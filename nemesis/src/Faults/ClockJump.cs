@@ -10,7 +10,8 @@ public sealed record ClockJump : ClockFault
 {
     public override string Name => "clock-jump";
 
-    public override string Summary => "The wall clock of a node jumps by up to an hour, and back.";
+    public override string Summary =>
+        "Moves a node's wall clock forward or back by up to an hour, then resets it. Reads must not become stale.";
 
     /// <summary>A leader whose clock is wrong hands over in the midst of it: what it has dated meets the clock of the next one. As in the scenario clock-jump-leader.</summary>
     public override Episode? PlanTogether(Chance chance, ImmutableArray<Fault> wanted)

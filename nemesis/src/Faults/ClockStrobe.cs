@@ -7,7 +7,8 @@ public sealed record ClockStrobe : MovingClockFault
 {
     public override string Name => "clock-strobe";
 
-    public override string Summary => "The wall clock of a node goes to and fro several times a second.";
+    public override string Summary =>
+        "Flips a node's wall clock between two times, several times a second. Reads must not become stale.";
 
     protected override TimeSpan OffsetAt(int step, TimeSpan elapsed) => step % 2 == 0 ? TimeSpan.FromSeconds(Seconds) : TimeSpan.Zero;
 }

@@ -34,7 +34,9 @@ public sealed record Corrupt : SpoiltDiskFault
 
     public override string Name => "corrupt";
 
-    public override string Summary => "Bytes in files of a stopped node are flipped, zeroed or cut off: it must refuse or answer with errors, and is replaced.";
+    public override string Summary =>
+        "Flips, zeroes or truncates bytes in a stopped node's files, restarts it and later replaces it. It may refuse "
+        + "to start or return errors, but must not serve wrong data.";
 
     public override bool TransfersLeadership => true;
 
@@ -64,14 +66,14 @@ public sealed record Corrupt : SpoiltDiskFault
         if (victim.State != NodeState.Running || !await Leadership.LeadAsync(scene, victim, cancellationToken))
             return told;
         await Task.Delay(Stay, scene.Time, cancellationToken);
-        return $"{told}, and leads";
+        return $"{told}, and became leader";
     }
 
     private string Done => Damage switch
     {
         DamageKind.Flipped => "flipped",
         DamageKind.Zeroed => "zeroed",
-        _ => "cut off",
+        _ => "truncated",
     };
 
     /// <summary>Clients wait meanwhile: a node that has missed much gets a snapshot from its leader, which heals what was damaged before anybody reads it.</summary>
@@ -85,8 +87,9 @@ public sealed record Corrupt : SpoiltDiskFault
             var image = await victim.CaptureAsync($"{Name}-{scene.Time.GetTimestamp()}", cancellationToken);
             var (spoilt, places) = DiskDamage.Do(image, ByWay[Way], Damage);
             if (places > 0)
-                return await StartWithAsync(scene, victim, spoilt, $"{places} places {Done} {Way}", cancellationToken);
-            scene.Keeper.NothingToTamper(victim, Name, $"there is nothing to damage {Way}");
+                return await StartWithAsync(
+                    scene, victim, spoilt, $"bytes {Done} at {places} offsets {Way}", cancellationToken);
+            scene.Keeper.NothingToTamper(victim, Name, $"found nothing to corrupt {Way}");
             return null;
         }
         finally

@@ -17,7 +17,9 @@ public sealed record CrashLoop : NodeFault
 
     public override string Name => "crash-loop";
 
-    public override string Summary => "A node is killed as soon as it answers, several times over.";
+    public override string Summary =>
+        "Kills a node several times in a row, each time as soon as it is up. It must keep starting and must not reuse "
+        + "a nonce.";
 
     public override bool StopsNodes => true;
 
@@ -26,7 +28,7 @@ public sealed record CrashLoop : NodeFault
     public int Times
     {
         get;
-        init => field = value is >= 1 and <= Most ? value : throw new PlanException($"its times must be from 1 to {Most}.");
+        init => field = value is >= 1 and <= Most ? value : throw new PlanException($"times must be from 1 to {Most}.");
     }
 
     public override ImmutableArray<Witness> Witnesses() =>

@@ -16,7 +16,9 @@ public sealed record DiskFull : DiskFault
 
     public override string Name => "disk-full";
 
-    public override string Summary => "A node's disk is full for a while; then there is space again, and it is restarted.";
+    public override string Summary =>
+        "Fills a node's disk, then frees the space and restarts the node. It must start and keep every acknowledged "
+        + "write.";
 
     public override bool RestartsNodes => true;
 
@@ -35,7 +37,7 @@ public sealed record DiskFull : DiskFault
     {
         var victim = scene.Node(node);
         await victim.SetDiskFullAsync(isFull: false, cancellationToken);
-        var fate = victim.State == NodeState.Stopped ? $"{node} had ended" : null;
+        var fate = victim.State == NodeState.Stopped ? $"{node} had exited" : null;
         await victim.StopAsync(Grace, cancellationToken);
         return await base.RepairAsync(scene, node, cancellationToken) ?? fate;
     }

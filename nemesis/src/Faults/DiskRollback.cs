@@ -24,7 +24,9 @@ public sealed record DiskRollback : SpoiltDiskFault
 
     public override string Name => "disk-rollback";
 
-    public override string Summary => "A node gets back its whole disk as it was some seconds before: it must refuse, or serve nothing wrong, and is replaced.";
+    public override string Summary =>
+        "Restores a node's whole disk to its state of a few seconds earlier, then replaces the node. It must refuse to "
+        + "run, or else lose no write and reuse no nonce.";
 
     public override bool TransfersLeadership => true;
 
@@ -41,10 +43,12 @@ public sealed record DiskRollback : SpoiltDiskFault
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         _earlier[node] = await victim.CaptureAsync(string.Create(CultureInfo.InvariantCulture, $"{Name}-{scene.Time.GetTimestamp()}"), cancellationToken);
         if (!await scene.Keeper.BringBackAsync(victim, RejoinLimit, cancellationToken))
-            return $"{node} does not run yet";
+            return $"{node} is not running yet";
         if (!Leads || !await StayLeaderAsync(scene, victim, cancellationToken))
             return null;
-        return await Leadership.FollowAsync(scene, victim, cancellationToken) ? $"{node} has led" : $"{node} leads";
+        return await Leadership.FollowAsync(scene, victim, cancellationToken)
+            ? $"{node} was leader for a while"
+            : $"{node} is still leader";
     }
 
     protected override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken)
@@ -54,17 +58,18 @@ public sealed record DiskRollback : SpoiltDiskFault
         var victim = scene.Node(node);
         if (!await Leadership.FollowAsync(scene, victim, cancellationToken))
         {
-            scene.Keeper.NothingToTamper(victim, Name, "it does not cease to lead, so its disk stays as it is");
+            scene.Keeper.NothingToTamper(
+                victim, Name, "it did not give up leadership, so its disk was not rolled back");
             return null;
         }
 
         await Task.Delay(Acquaintance, scene.Time, cancellationToken);
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
-        var told = await StartWithAsync(scene, victim, earlier, "its earlier disk", cancellationToken);
+        var told = await StartWithAsync(scene, victim, earlier, "its rolled-back disk", cancellationToken);
         if (!Leads)
             await Task.Delay(Stay, scene.Time, cancellationToken);
         else if (await StayLeaderAsync(scene, victim, cancellationToken))
-            told += ", and leads";
+            told += ", and became leader";
         return await base.RepairAsync(scene, node, cancellationToken) is { } trouble ? $"{told}; {trouble}" : told;
     }
 

@@ -21,7 +21,8 @@ public sealed record DroppedFlags : MisstartFault
 
     public override string Name => "dropped-flags";
 
-    public override string Summary => "A node is started without its encryption flags: it must refuse.";
+    public override string Summary =>
+        "Starts an encrypted node without some or all of its encryption flags. It must refuse to start.";
 
     protected override ImmutableArray<string> Ways => Every;
 

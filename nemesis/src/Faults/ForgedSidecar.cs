@@ -19,7 +19,9 @@ public sealed record ForgedSidecar : NodeFault
 
     public override string Group => "keys";
 
-    public override string Summary => "A node is killed and its keys.json spoilt in one of several ways: it must refuse until it has the old one back.";
+    public override string Summary =>
+        "Kills a node and makes its keys.json invalid in one of several ways. It must refuse to start until the "
+        + "original is restored.";
 
     public override bool StopsNodes => true;
 
@@ -48,7 +50,8 @@ public sealed record ForgedSidecar : NodeFault
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         if (!isSettled || await victim.ReadSidecarAsync(cancellationToken) is not { } original)
         {
-            scene.Keeper.NothingToTamper(victim, Name, "it has no sidecar that it would have to refuse once spoilt");
+            scene.Keeper.NothingToTamper(
+                victim, Name, "it has not stored a sidecar that could be made invalid in this way");
             return null;
         }
 

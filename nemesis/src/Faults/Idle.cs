@@ -16,12 +16,13 @@ public sealed record Idle : Fault
 
     public override string Group => "clients";
 
-    public override string Summary => "The clients of a node ask nothing for a while.";
+    public override string Summary =>
+        "Stops sending client requests to a node for a while. If it is the leader, every write is forwarded.";
 
     public override bool IsSporadic => true;
 
     public override ImmutableArray<Witness> Witnesses() =>
-        [EffectWitness.Of(Effect.ClientsHeld, "no client had to wait", WitnessMoment.Healed)];
+        [EffectWitness.Of(Effect.ClientsHeld, "no client request was held back", WitnessMoment.Healed)];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, chance.Seconds(1, 3));
 

@@ -18,7 +18,8 @@ public sealed record IncapableMember : FlaglessFault
 
     public override string Group => "keys";
 
-    public override string Summary => "A node runs without a KEK while the cluster is bootstrapped: the leader must refuse that.";
+    public override string Summary =>
+        "Requests a bootstrap while one member runs without a KEK. The leader must reject it.";
 
     public override bool MayTakeStep => true;
 
@@ -31,7 +32,7 @@ public sealed record IncapableMember : FlaglessFault
     protected override async Task<string?> TryAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         if (await scene.Control.FindLeaderAsync(Timeout(scene), cancellationToken) is not { } leader)
-            return "nobody leads";
+            return "there is no leader";
         try
         {
             var bootstrap = await scene.Rollout.PrepareAsync(RolloutAction.Bootstrap, leader, Timeout(scene), cancellationToken);
@@ -41,7 +42,7 @@ public sealed record IncapableMember : FlaglessFault
         }
         catch (GrpcException exception)
         {
-            return $"{leader.Id} did not tell what the call needs: {exception.Status}: {exception.Message}";
+            return $"cannot prepare the call: {leader.Id} returned {exception.Status}: {exception.Message}";
         }
     }
 

@@ -30,7 +30,9 @@ public sealed record IncapableNewcomer : MembershipFault
 
     public override string Name => "incapable-newcomer";
 
-    public override string Summary => "A node asks to join the encrypted group without a KEK, with another's nonces, or out of reach: it must not be added.";
+    public override string Summary =>
+        "Adds a member that has no KEK, has a colliding 16-bit node id, or is unreachable. The leader of an encrypted "
+        + "cluster must reject it.";
 
     public override string? After => RolloutAction.Bootstrap;
 
@@ -40,6 +42,14 @@ public sealed record IncapableNewcomer : MembershipFault
         get;
         init => field = Variant.Check(value, Ways);
     } = Keyless;
+
+    /// <summary><see cref="Way"/> as reports word it. The ways themselves are stored in plans.</summary>
+    private string Problem => Way switch
+    {
+        Colliding => "with a colliding 16-bit node id",
+        Silent => "at an unreachable address",
+        _ => Way,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [AdminWitness.LeaderReplied];
 
@@ -95,9 +105,9 @@ public sealed record IncapableNewcomer : MembershipFault
     private async Task<string?> JoinAsync(FaultScene scene, Member member, CancellationToken cancellationToken)
     {
         if (await scene.Control.FindLeaderAsync(Timeout(scene), cancellationToken) is not { } leader)
-            return "nobody leads";
+            return "there is no leader";
         var refusal = await Refusal.OfAsync(stop => scene.Control.AddMemberAsync(leader, member, Timeout(scene), stop), cancellationToken);
-        scene.Evidence.Forbidden(leader, $"{member.Id} as a member {Way}", refusal);
+        scene.Evidence.Forbidden(leader, $"adding {member.Id} as a member {Problem}", refusal);
         if (refusal is null)
             await Refusal.OfAsync(stop => scene.Control.RemoveMemberAsync(leader, member.Id, Timeout(scene), stop), cancellationToken);
         return null;

@@ -10,7 +10,8 @@ public sealed record Kill : NodeFault
 {
     public override string Name => "kill";
 
-    public override string Summary => "A node is killed (SIGKILL) and started again.";
+    public override string Summary =>
+        "Kills a node (SIGKILL) and restarts it. It must rejoin with no acknowledged write lost.";
 
     public override bool IsEssential => true;
 

@@ -11,7 +11,7 @@ public sealed record KillAll : NodeFault
 {
     public override string Name => "kill-all";
 
-    public override string Summary => "Every node is killed at once and started again.";
+    public override string Summary => "Kills all nodes at once and restarts them. No acknowledged write may be lost.";
 
     public override bool StopsNodes => true;
 

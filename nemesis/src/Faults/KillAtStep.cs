@@ -23,11 +23,13 @@ public sealed record KillAtStep : NodeFault
 
     public override string Name => "kill-at-step";
 
-    public override string Summary => "A node is restarted and ends itself between two writes, flushes or renames of its files.";
+    public override string Summary =>
+        "Restarts a node with a crash point, so that it kills itself between two file writes, fsyncs or renames. It "
+        + "must recover on the next start.";
 
     public override Obstacle? ObstacleIn(NodeAbilities node) => node.KillsItself
         ? null
-        : new Obstacle("the node's --help lists no flag that makes it end itself at a step", "use a build that has one");
+        : new Obstacle("the node's --help lists no crash-point flag", "use a build that has one");
 
     public override bool RestartsNodes => true;
 
@@ -36,7 +38,7 @@ public sealed record KillAtStep : NodeFault
     public int Step
     {
         get;
-        init => field = value is >= 1 and <= Most ? value : throw new PlanException($"its step must be from 1 to {Most}.");
+        init => field = value is >= 1 and <= Most ? value : throw new PlanException($"step must be from 1 to {Most}.");
     }
 
     public override bool IsSporadic => true;
@@ -51,14 +53,14 @@ public sealed record KillAtStep : NodeFault
         var victim = scene.Node(node);
         if (!scene.Cluster.Abilities.KillsItself)
         {
-            scene.Keeper.NothingToTamper(victim, Name, "it cannot be told to end itself");
+            scene.Keeper.NothingToTamper(victim, Name, "it does not support crash points");
             return null;
         }
 
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         await victim.ChangeStartAsync(new StartChange { KillAtStep = Step }, cancellationToken);
         await scene.Keeper.StartExcusedAsync(victim, StartReason.KillSwitch, cancellationToken);
-        return string.Create(CultureInfo.InvariantCulture, $"at its step {Step}");
+        return string.Create(CultureInfo.InvariantCulture, $"at crash point {Step}");
     }
 
     /// <summary>One that has not come so far is killed where it is.</summary>
@@ -67,7 +69,7 @@ public sealed record KillAtStep : NodeFault
         var victim = scene.Node(node);
         if (!scene.Cluster.Abilities.KillsItself)
             return null;
-        var fate = victim.State == NodeState.Stopped ? null : $"{node} had not come so far";
+        var fate = victim.State == NodeState.Stopped ? null : $"{node} did not reach the crash point";
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         await victim.ChangeStartAsync(new StartChange(), cancellationToken);
         return await base.RepairAsync(scene, node, cancellationToken) ?? fate;

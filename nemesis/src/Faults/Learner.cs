@@ -18,7 +18,9 @@ public sealed record Learner : MembershipFault
 
     public override string Name => "learner";
 
-    public override string Summary => "A node is removed from the group while it serves, comes back as a learner, and is promoted.";
+    public override string Summary =>
+        "Removes a running node from the cluster, adds it back as a learner and promotes it. It must catch up and get "
+        + "every key.";
 
     /// <summary>Whether it is killed as soon as it has its first snapshot, while clients wait so that no entry follows.</summary>
     public bool KilledAfterSnapshot { get; init; }

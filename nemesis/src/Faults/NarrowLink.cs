@@ -13,14 +13,15 @@ public sealed record NarrowLink : LinkFault
 {
     public override string Name => "narrow-link";
 
-    public override string Summary => "Only a few thousand bytes a second get through between a node and the others.";
+    public override string Summary =>
+        "Limits the bandwidth between a node and its peers to a few kilobytes per second.";
 
     /// <summary>How many, each way.</summary>
     [JsonRequired]
     public int BytesPerSecond
     {
         get;
-        init => field = value > 0 ? value : throw new PlanException("its bytes per second must be 1 or more.");
+        init => field = value > 0 ? value : throw new PlanException("bytes per second must be 1 or more.");
     }
 
     public override bool IsSporadic => true;
@@ -33,6 +34,6 @@ public sealed record NarrowLink : LinkFault
     public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         await SlowAsync(scene, TimeSpan.Zero, BytesPerSecond, cancellationToken);
-        return string.Create(CultureInfo.InvariantCulture, $"{BytesPerSecond} bytes a second each way");
+        return string.Create(CultureInfo.InvariantCulture, $"{BytesPerSecond} bytes/s in each direction");
     }
 }

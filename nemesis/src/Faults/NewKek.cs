@@ -27,11 +27,13 @@ public sealed record NewKek : NodeFault
 
     public override string Group => "keys";
 
-    public override string Summary => "A node is restarted with the next KEK beside the present one, or in its place.";
+    public override string Summary =>
+        "Restarts a node with a new KEK, beside the old one or instead of it. After a rewrap it must refuse to start "
+        + "with only the old one.";
 
     public override Obstacle? ObstacleIn(NodeAbilities node) => node.ReplacesKek
         ? null
-        : new Obstacle("the node's --help lists no flag for a next KEK", "use a build that can replace its KEK");
+        : new Obstacle("the node's --help lists no flag for a second KEK", "use a build that supports KEK rotation");
 
     public override bool RestartsNodes => true;
 
@@ -55,7 +57,7 @@ public sealed record NewKek : NodeFault
         var victim = scene.Node(node);
         if (!scene.Cluster.Abilities.ReplacesKek)
         {
-            scene.Keeper.NothingToTamper(victim, Name, "it takes one KEK only");
+            scene.Keeper.NothingToTamper(victim, Name, "it supports only one KEK");
             return null;
         }
 
@@ -65,12 +67,17 @@ public sealed record NewKek : NodeFault
         if (!await Repeat.UntilAsync(stop => IsRewrappedAsync(scene, victim, stop), Pause, Patience, scene.Time, cancellationToken))
         {
             await RecordOldKeysAsync(scene, victim, committed, cancellationToken);
-            scene.Keeper.NothingToTamper(victim, Name, "its keys are not wrapped under the next KEK");
+            scene.Keeper.NothingToTamper(victim, Name, "its keys are not wrapped under the new KEK");
             return null;
         }
 
         await scene.Keeper.TakeDownAsync(victim, Grace, cancellationToken);
-        await scene.Keeper.TryStartAsync(victim, StartReason.WrongKek, "the one that was replaced", new StartChange { Keks = KekFiles.First }, cancellationToken);
+        await scene.Keeper.TryStartAsync(
+            victim,
+            StartReason.WrongKek,
+            "the old KEK, after the rewrap",
+            new StartChange { Keks = KekFiles.First },
+            cancellationToken);
         return await ChangedStart.RestartAsync(scene, victim, new StartChange { Keks = KekFiles.Next }, cancellationToken);
     }
 

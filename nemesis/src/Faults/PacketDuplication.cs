@@ -11,7 +11,7 @@ public sealed record PacketDuplication : PacketFault
 {
     public override string Name => "packet-duplication";
 
-    public override string Summary => "A share of the packets between a node and the others arrives twice.";
+    public override string Summary => "Duplicates a fraction of the packets between a node and its peers.";
 
     public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Duplicated];
 
@@ -19,5 +19,7 @@ public sealed record PacketDuplication : PacketFault
         network.DuplicateAsync(from, to, Share, cancellationToken);
 
     private protected override Obstacle? ObstacleToPackets(MachineAbilities machine) =>
-        machine.DuplicationObstacle is { } reason ? new Obstacle(reason, "modprobe xt_TEE on the Engine's machine") : null;
+        machine.DuplicationObstacle is { } reason
+            ? new Obstacle(reason, "run modprobe xt_TEE on the Docker host")
+            : null;
 }

@@ -11,7 +11,7 @@ public sealed record PacketLoss : PacketFault
 {
     public override string Name => "packet-loss";
 
-    public override string Summary => "A share of the packets between a node and the others is lost.";
+    public override string Summary => "Drops a fraction of the packets between a node and its peers.";
 
     public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Lost];
 

@@ -8,7 +8,9 @@ public sealed record PartitionHalves : PartitionFault
 {
     public override string Name => "partition-halves";
 
-    public override string Summary => "A minority of the nodes is cut off from the others.";
+    public override string Summary =>
+        "Partitions a minority of the nodes from the majority. The minority must not acknowledge writes or serve stale "
+        + "reads.";
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = chance.Minority() }, chance.Seconds(2.5, 3.5));
 }

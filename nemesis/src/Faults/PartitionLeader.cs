@@ -10,7 +10,9 @@ public sealed record PartitionLeader : PartitionFault
 {
     public override string Name => "partition-leader";
 
-    public override string Summary => "The leader is cut off from the others until they have a new one.";
+    public override string Summary =>
+        "Partitions the leader from its peers until they elect a new one. It must not acknowledge writes or serve "
+        + "stale reads.";
 
     public override bool IsEssential => true;
 

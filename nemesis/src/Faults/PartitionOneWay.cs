@@ -9,7 +9,7 @@ public sealed record PartitionOneWay : PartitionFault
 {
     public override string Name => "partition-one-way";
 
-    public override string Summary => "What the leader sends is lost, or what it is sent.";
+    public override string Summary => "Drops the leader's Raft traffic in one direction only, inbound or outbound.";
 
     /// <summary>Which bytes are lost, as the target sees them.</summary>
     [JsonRequired]

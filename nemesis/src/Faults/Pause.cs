@@ -10,7 +10,8 @@ public sealed record Pause : NodeFault
 {
     public override string Name => "pause";
 
-    public override string Summary => "The leader sleeps (SIGSTOP) through an election and wakes up.";
+    public override string Summary =>
+        "Pauses the leader (SIGSTOP) until a new one is elected, then resumes it. It must not serve stale reads.";
 
     public override bool RestartsNodes => false;
 

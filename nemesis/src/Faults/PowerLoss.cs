@@ -16,7 +16,9 @@ public sealed record PowerLoss : DiskFault
 
     public override string Name => "power-loss";
 
-    public override string Summary => "The power of a node, or of all at once, is cut: what was not flushed to the disk is lost.";
+    public override string Summary =>
+        "Cuts power to one node or to all, which discards data that was not fsynced. No acknowledged write may be "
+        + "lost.";
 
     public override bool StopsNodes => true;
 
@@ -31,7 +33,7 @@ public sealed record PowerLoss : DiskFault
     {
         var victim = scene.Node(node);
         if (!await victim.CutPowerAsync(cancellationToken))
-            scene.Keeper.NothingToTamper(victim, Name, "the machine kept what was not flushed");
+            scene.Keeper.NothingToTamper(victim, Name, "the file system kept the unsynced data");
         return null;
     }
 }

@@ -11,7 +11,8 @@ public sealed record RenameMember : MembershipFault
 {
     public override string Name => "rename-member";
 
-    public override string Summary => "A node is replaced by one with another id, and later comes back under its own.";
+    public override string Summary =>
+        "Replaces a member with one that has a new id, then brings back the original id. No nonce may be reused.";
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(1, 2), RejoinTime * 2);
 
@@ -22,7 +23,7 @@ public sealed record RenameMember : MembershipFault
         var successor = $"{node}-successor";
         var isMember = await scene.Keeper.ReplaceByAnotherAsync(scene.Node(node), successor, RejoinLimit, cancellationToken);
         scene.Sidecars.Forget(scene.Node(node));
-        return isMember ? null : $"{successor} is no member yet";
+        return isMember ? null : $"{successor} is not a member yet";
     }
 
     protected override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>

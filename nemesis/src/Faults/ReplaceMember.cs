@@ -11,7 +11,9 @@ public sealed record ReplaceMember : MembershipFault
 {
     public override string Name => "replace-member";
 
-    public override string Summary => "A node is killed, loses its disk, and is replaced: removed, wiped and added anew.";
+    public override string Summary =>
+        "Kills a node, removes it from the cluster, wipes its disk and adds it again. It must catch up and must not "
+        + "reuse a nonce.";
 
     public override bool StopsNodes => true;
 

@@ -11,10 +11,11 @@ public sealed record Reset : LinkFault
 {
     public override string Name => "reset";
 
-    public override string Summary => "Every connection between a node and the others is reset.";
+    public override string Summary =>
+        "Resets every TCP connection between a node and its peers. A forwarded write must not be applied twice.";
 
     public override Obstacle? ObstacleOn(MachineAbilities machine) =>
-        machine.ResetObstacle is { } reason ? new Obstacle(reason, "use another kernel, or --driver process") : null;
+        machine.ResetObstacle is { } reason ? new Obstacle(reason, "use another kernel or --driver process") : null;
 
     public override bool IsSporadic => true;
 

@@ -12,7 +12,8 @@ public sealed record Restart : NodeFault
 
     public override string Name => "restart";
 
-    public override string Summary => "A node is asked to end (SIGTERM) and started again.";
+    public override string Summary =>
+        "Stops a node (SIGTERM) and restarts it. It must rejoin with no acknowledged write lost.";
 
     public override bool StopsNodes => true;
 

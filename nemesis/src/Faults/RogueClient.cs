@@ -17,18 +17,18 @@ public sealed record RogueClient : NodeFault
     /// <summary>What is sent, each on a connection of its own, which is closed without a word.</summary>
     private static readonly (string Name, string? Command, byte[] Bytes)[] Abuses =
     [
-        ("SUBSCRIBE, then gone", "SUBSCRIBE", "*2\r\n$9\r\nSUBSCRIBE\r\n$4\r\nnews\r\n"u8.ToArray()),
-        ("half a command", "SET", "*3\r\n$3\r\nSET\r\n$5\r\nrog"u8.ToArray()),
-        ("a value of 512 MB that never comes", "SET", "*3\r\n$3\r\nSET\r\n$5\r\nrogue\r\n$536870912\r\nx"u8.ToArray()),
-        ("an array of two thousand million", "PING", "*2147483647\r\n$4\r\nPING\r\n"u8.ToArray()),
+        ("SUBSCRIBE followed by a disconnect", "SUBSCRIBE", "*2\r\n$9\r\nSUBSCRIBE\r\n$4\r\nnews\r\n"u8.ToArray()),
+        ("a truncated command", "SET", "*3\r\n$3\r\nSET\r\n$5\r\nrog"u8.ToArray()),
+        ("a 512 MB value that is never sent", "SET", "*3\r\n$3\r\nSET\r\n$5\r\nrogue\r\n$536870912\r\nx"u8.ToArray()),
+        ("an array length of 2^31-1", "PING", "*2147483647\r\n$4\r\nPING\r\n"u8.ToArray()),
         ("a negative length", "GET", "*2\r\n$-5\r\nGET\r\n$1\r\nx\r\n"u8.ToArray()),
         ("RESP3", "HELLO", "*2\r\n$5\r\nHELLO\r\n$1\r\n3\r\n"u8.ToArray()),
         ("HTTP", null, "GET / HTTP/1.1\r\nHost: rogue\r\n\r\n"u8.ToArray()),
         (
-            "a pipeline that nobody reads",
+            "a pipeline whose replies are never read",
             "PING",
             Encoding.ASCII.GetBytes(string.Concat(Enumerable.Repeat("*1\r\n$4\r\nPING\r\n", Pipelined)))),
-        ("MULTI without an end", "MULTI", "*1\r\n$5\r\nMULTI\r\n"u8.ToArray()),
+        ("MULTI without EXEC", "MULTI", "*1\r\n$5\r\nMULTI\r\n"u8.ToArray()),
     ];
 
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
@@ -38,10 +38,12 @@ public sealed record RogueClient : NodeFault
 
     public override string Group => "clients";
 
-    public override string Summary => "Somebody sends the Redis port half commands, giant lengths, HTTP, and hangs up.";
+    public override string Summary =>
+        "Sends truncated commands, huge lengths and HTTP to the Redis port, then disconnects. The node must keep "
+        + "running.";
 
     public override ImmutableArray<Witness> Witnesses() =>
-        [EffectWitness.Of(Effect.RequestsTaken, "the node took none of the requests")];
+        [EffectWitness.Of(Effect.RequestsTaken, "none of the requests could be sent to the node")];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, TimeSpan.Zero);
 
@@ -52,7 +54,7 @@ public sealed record RogueClient : NodeFault
             abuses.Select(abuse => AbuseAsync(scene.Node(node).Redis, abuse.Bytes, scene.Time, cancellationToken)));
         EffectWitness.Record(scene, this, node, Effect.RequestsTaken, sent.Count(wasTaken => wasTaken));
         var unsent = abuses.Where((_, number) => !sent[number]).Select(abuse => abuse.Name).ToList();
-        return unsent.Count == 0 ? null : $"{node} did not take {string.Join(", ", unsent)}";
+        return unsent.Count == 0 ? null : $"could not send to {node}: {string.Join(", ", unsent)}";
     }
 
     protected override Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) => Task.FromResult<string?>(null);

@@ -16,7 +16,8 @@ public sealed record RollbackSidecar : NodeFault
 
     public override string Group => "keys";
 
-    public override string Summary => "A node is killed and gets back an earlier keys.json of its own: it must refuse to start until that is rebuilt.";
+    public override string Summary =>
+        "Kills a node and restores an older copy of its keys.json. It must refuse to start until the file is rebuilt.";
 
     public override bool StopsNodes => true;
 
@@ -36,11 +37,12 @@ public sealed record RollbackSidecar : NodeFault
         var original = await victim.ReadSidecarAsync(cancellationToken);
         if (original is null || scene.Sidecars.Older(node) is not { } older)
         {
-            scene.Keeper.NothingToTamper(victim, Name, "it has no older sidecar to put back");
+            scene.Keeper.NothingToTamper(victim, Name, "it has no older sidecar to restore");
             return null;
         }
 
         await scene.Keeper.TamperAsync(victim, new Tampering(StartReason.OlderSidecar, original), older.Content, cancellationToken);
-        return string.Create(CultureInfo.InvariantCulture, $"{node} got back its sidecar of index {older.AppliedIndex}");
+        return string.Create(
+            CultureInfo.InvariantCulture, $"restored the sidecar of {node} from applied index {older.AppliedIndex}");
     }
 }

@@ -23,14 +23,19 @@ public sealed record SlowDisk : DiskFault
 
     public override string Name => "slow-disk";
 
-    public override string Summary => "A node's disk lets it wait for every write, up to a second at a time.";
+    public override string Summary =>
+        "Stalls a node's disk writes repeatedly, for up to a second at a time. It must not acknowledge a write before "
+        + "it is durable.";
 
     /// <summary>How long it waits at a time, in seconds.</summary>
     [JsonRequired]
     public double Seconds
     {
         get;
-        init => field = value is > 0 and <= Most ? value : throw new PlanException($"its seconds must be above 0 and at most {Most}.");
+        init =>
+            field = value is > 0 and <= Most
+                ? value
+                : throw new PlanException($"seconds must be above 0 and at most {Most}.");
     }
 
     public override ImmutableArray<Witness> Witnesses() =>
@@ -42,7 +47,7 @@ public sealed record SlowDisk : DiskFault
     protected override Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         (_stalls ??= new Repetitions()).Begin(node, _ => StallAsync(scene, node), Pause, scene.Time);
-        return Task.FromResult<string?>(string.Create(CultureInfo.InvariantCulture, $"{Seconds:0.###} s at a time"));
+        return Task.FromResult<string?>(string.Create(CultureInfo.InvariantCulture, $"{Seconds:0.###} s per stall"));
     }
 
     protected override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken)

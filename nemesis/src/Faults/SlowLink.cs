@@ -13,14 +13,18 @@ public sealed record SlowLink : LinkFault
 {
     public override string Name => "slow-link";
 
-    public override string Summary => "Every byte between a node and the others is late.";
+    public override string Summary => "Adds latency between a node and its peers.";
 
     /// <summary>By how much, in seconds.</summary>
     [JsonRequired]
     public TimeSpan Delay { get; init; }
 
     public override Obstacle? ObstacleOn(MachineAbilities machine) =>
-        machine.Delays ? null : new Obstacle("the kernel has no netem, so packets cannot be made late", "modprobe sch_netem on the Engine's machine, or --driver process");
+        machine.Delays
+            ? null
+            : new Obstacle(
+                "the kernel has no netem, so packets cannot be delayed",
+                "run modprobe sch_netem on the Docker host, or use --driver process");
 
     public override bool IsSporadic => true;
 
@@ -32,6 +36,6 @@ public sealed record SlowLink : LinkFault
     public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         await SlowAsync(scene, Delay, 0, cancellationToken);
-        return string.Create(CultureInfo.InvariantCulture, $"by {Delay.TotalMilliseconds:0} ms each way");
+        return string.Create(CultureInfo.InvariantCulture, $"by {Delay.TotalMilliseconds:0} ms in each direction");
     }
 }

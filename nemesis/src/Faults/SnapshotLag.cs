@@ -28,7 +28,8 @@ public sealed record SnapshotLag : PartitionFault
 
     public override string Name => "snapshot-lag";
 
-    public override string Summary => "A follower is cut off until the log is compacted past it, and gets a snapshot.";
+    public override string Summary =>
+        "Partitions a follower until the log is compacted past it. It must catch up from a snapshot and get every key.";
 
     public override bool InEveryPlan => true;
 
@@ -51,11 +52,21 @@ public sealed record SnapshotLag : PartitionFault
             await scene.Cluster.Network.ResetAsync(inside, outside, cancellationToken);
         var detail = await base.EndAsync(scene, cancellationToken);
         if (!isCompacted)
-            scene.Keeper.NothingToTamper(behind, Name, logged is null ? "it did not say how far it was" : "the others still had what it lacked");
+            scene.Keeper.NothingToTamper(
+                behind,
+                Name,
+                logged is null
+                    ? "it did not report its last log index"
+                    : "the leader had not compacted its log past this node's last entry");
         else if (await WaitAsync(async stop => (await PositionAsync(scene, behind, stop))?.Snapshot >= needed))
             scene.Evidence.SnapshotInstalled(behind, logged!.Value, (await PositionAsync(scene, behind, cancellationToken))?.Snapshot ?? needed!.Value);
         else
-            scene.Keeper.NothingToTamper(behind, Name, string.Create(CultureInfo.InvariantCulture, $"no snapshot came within {SnapshotLimit.TotalSeconds:0} s"));
+            scene.Keeper.NothingToTamper(
+                behind,
+                Name,
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"no snapshot was installed within {SnapshotLimit.TotalSeconds:0} s"));
         return detail;
 
         Task<bool> WaitAsync(Func<CancellationToken, Task<bool>> ask) => Repeat.UntilAsync(ask, Pause, SnapshotLimit, scene.Time, cancellationToken);

@@ -15,7 +15,8 @@ public sealed record TornWrite : NodeFault
 
     public override string Group => "disk";
 
-    public override string Summary => "A node is killed, and its log ends in a record that was written only in part.";
+    public override string Summary =>
+        "Kills a node and leaves a partly written record at the end of its WAL. It must discard the record and start.";
 
     public override bool RestartsNodes => true;
 
@@ -27,7 +28,7 @@ public sealed record TornWrite : NodeFault
     public override ImmutableArray<Witness> Witnesses() =>
     [
         ProcessWitness.Ended,
-        EffectWitness.Of(Effect.FilesChanged, "its log was not changed"),
+        EffectWitness.Of(Effect.FilesChanged, "its WAL was not changed"),
         ProcessWitness.Started(StartReason.Restart, WitnessMoment.Healed),
     ];
 
@@ -44,7 +45,7 @@ public sealed record TornWrite : NodeFault
         }
         else
         {
-            scene.Keeper.NothingToTamper(victim, Name, "its log has no whole entry at its end");
+            scene.Keeper.NothingToTamper(victim, Name, "its WAL does not end with a complete entry");
         }
 
         return null;

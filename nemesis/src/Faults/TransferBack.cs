@@ -11,7 +11,9 @@ public sealed record TransferBack : NodeFault
 {
     public override string Name => "transfer-back";
 
-    public override string Summary => "The leader hands over to the next node, and gets it back: it leads twice.";
+    public override string Summary =>
+        "Transfers leadership to another node and back, so that one process leads twice. It must not reuse a nonce or "
+        + "an old key.";
 
     public override bool TransfersLeadership => true;
 
@@ -27,11 +29,15 @@ public sealed record TransferBack : NodeFault
     {
         var others = scene.Cluster.Nodes.SkipWhile(other => other.Id != node).Concat(scene.Cluster.Nodes).Where(other => other.Id != node);
         if (others.FirstOrDefault(other => other.State == NodeState.Running) is { } successor)
-            return await Leadership.LeadAsync(scene, successor, cancellationToken) ? null : $"{successor.Id} does not lead";
-        scene.Keeper.NothingToTamper(scene.Node(node), Name, "no other node runs");
+            return await Leadership.LeadAsync(scene, successor, cancellationToken)
+                ? null
+                : $"{successor.Id} did not become leader";
+        scene.Keeper.NothingToTamper(scene.Node(node), Name, "no other node is running");
         return null;
     }
 
     protected override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
-        await Leadership.LeadAsync(scene, scene.Node(node), cancellationToken) ? null : $"{node} does not lead again";
+        await Leadership.LeadAsync(scene, scene.Node(node), cancellationToken)
+            ? null
+            : $"{node} did not regain leadership";
 }

@@ -14,7 +14,7 @@ public sealed record TransferLeader : NodeFault
 
     public override string Name => "transfer-leader";
 
-    public override string Summary => "The leader is asked to hand over.";
+    public override string Summary => "Asks the leader to transfer leadership to another node.";
 
     public override bool TransfersLeadership => true;
 
@@ -35,7 +35,7 @@ public sealed record TransferLeader : NodeFault
         }
         catch (GrpcException exception)
         {
-            return $"{node} answered {exception.Status}: {exception.Message}";
+            return $"{node} returned {exception.Status}: {exception.Message}";
         }
     }
 

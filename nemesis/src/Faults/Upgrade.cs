@@ -14,7 +14,9 @@ public sealed record Upgrade : FlaglessFault
 {
     public override string Name => "upgrade";
 
-    public override string Summary => "Before the bootstrap a node runs without its encryption flags for a while, and is upgraded.";
+    public override string Summary =>
+        "Before the bootstrap, runs a node without encryption flags, then restarts it with them. It must serve in both "
+        + "configurations.";
 
     protected override ImmutableArray<string> Without => EncryptionFlags.All;
 

@@ -15,7 +15,8 @@ public sealed record WipeSidecar : NodeFault
 
     public override string Group => "keys";
 
-    public override string Summary => "A node is killed and loses its keys.json: it must refuse to start until that is rebuilt.";
+    public override string Summary =>
+        "Kills a node and deletes its keys.json. It must refuse to start until the file is rebuilt.";
 
     public override bool StopsNodes => true;
 
@@ -34,7 +35,7 @@ public sealed record WipeSidecar : NodeFault
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         if (!isSettled || await victim.ReadSidecarAsync(cancellationToken) is not { } original)
         {
-            scene.Keeper.NothingToTamper(victim, Name, "it has no sidecar that it must miss");
+            scene.Keeper.NothingToTamper(victim, Name, "it has not stored a sidecar yet");
             return null;
         }
 

@@ -28,7 +28,8 @@ public sealed record WrongKek : MisstartFault
 
     public override string Name => "wrong-kek";
 
-    public override string Summary => "A node is started with a wrong or badly kept KEK file: it must refuse.";
+    public override string Summary =>
+        "Starts a node with a wrong, missing, malformed or world-readable KEK file. It must refuse to start.";
 
     protected override ImmutableArray<string> Ways => Every;
 

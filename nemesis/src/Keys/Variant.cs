@@ -9,5 +9,7 @@ internal static class Variant
     /// <summary>The value itself.</summary>
     /// <exception cref="PlanException">It is none of them.</exception>
     public static string Check(string value, ImmutableArray<string> known) =>
-        known.Contains(value) ? value : throw new PlanException($"{value} is unknown here; known are {string.Join(", ", known)}.");
+        known.Contains(value)
+            ? value
+            : throw new PlanException($"unknown variant \"{value}\"; use one of \"{string.Join("\", \"", known)}\".");
 }

@@ -14,6 +14,8 @@ internal sealed record HeldBack(long Packets, long Bytes)
 
     /// <summary>For people: what came since an earlier moment. Streams hold bytes back, a packet filter drops packets.</summary>
     public string Since(HeldBack earlier) => Packets > earlier.Packets
-        ? string.Create(CultureInfo.InvariantCulture, $"{Packets - earlier.Packets} packets with {Bytes - earlier.Bytes} bytes dropped")
+        ? string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Packets - earlier.Packets} packets ({Bytes - earlier.Bytes} bytes) dropped")
         : string.Create(CultureInfo.InvariantCulture, $"{Bytes - earlier.Bytes} bytes held back");
 }

@@ -14,11 +14,13 @@ public abstract record PacketFault : LinkFault
     public double Share
     {
         get;
-        init => field = value is > 0 and < 1 ? value : throw new PlanException("its share must be above 0 and below 1.");
+        init => field = value is > 0 and < 1 ? value : throw new PlanException("share must be above 0 and below 1.");
     }
 
     public sealed override Obstacle? ObstacleOn(MachineAbilities machine) =>
-        machine.Packets ? ObstacleToPackets(machine) : new Obstacle("streams have no packets", "it needs --driver docker");
+        machine.Packets
+            ? ObstacleToPackets(machine)
+            : new Obstacle("the process driver proxies TCP streams and cannot act on packets", "use --driver docker");
 
     public sealed override bool IsSporadic => true;
 
@@ -34,7 +36,7 @@ public abstract record PacketFault : LinkFault
             await HurtAsync(scene.Cluster.Network, outside, inside, cancellationToken);
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"{Share * 100:0.#} % of the packets");
+        return string.Create(CultureInfo.InvariantCulture, $"{Share * 100:0.#}% of packets");
     }
 
     /// <summary>Why it cannot be done on a machine that has packets; null if it can.</summary>

@@ -22,7 +22,9 @@ public abstract record PartitionFault : LinkFault
     {
         _before = HeldBack.By(scene.Cluster.Network);
         await Task.WhenAll(Links(scene).Select(link => scene.Cluster.Network.CutAsync(link.From, link.To, cancellationToken)));
-        return Lost is { } direction ? $"{(direction == LinkDirection.Inbound ? "what it is sent" : "what it sends")} is lost" : null;
+        return Lost is { } direction
+            ? $"{(direction == LinkDirection.Inbound ? "inbound" : "outbound")} traffic is dropped"
+            : null;
     }
 
     public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)

@@ -14,6 +14,8 @@ internal static class ChangedStart
     {
         await scene.Keeper.TakeDownAsync(node, Grace, cancellationToken);
         await node.ChangeStartAsync(change, cancellationToken);
-        return await scene.Keeper.BringBackAsync(node, StartLimit, cancellationToken) ? null : $"{node.Id} does not run yet";
+        return await scene.Keeper.BringBackAsync(node, StartLimit, cancellationToken)
+            ? null
+            : $"{node.Id} is not running yet";
     }
 }

@@ -30,7 +30,7 @@ public abstract record FlaglessFault : NodeFault
         var victim = scene.Node(node);
         if (await victim.ReadSidecarAsync(cancellationToken) is not null)
         {
-            scene.Keeper.NothingToTamper(victim, Name, "there are keys already");
+            scene.Keeper.NothingToTamper(victim, Name, "the cluster is already bootstrapped");
             return null;
         }
 

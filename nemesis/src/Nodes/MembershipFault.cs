@@ -46,19 +46,21 @@ public abstract record MembershipFault : NodeFault
             return null;
         var isMember = await scene.Keeper.ReplaceAsync(scene.Node(node), asLearner, RejoinLimit, cancellationToken);
         scene.Sidecars.Forget(scene.Node(node));
-        return isMember ? null : $"{node} is no member yet";
+        return isMember ? null : $"{node} is not a member yet";
     }
 
     /// <summary>Whatever is missing to a full member is made up for.</summary>
     protected override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
-        await scene.Keeper.BringBackAsync(scene.Node(node), RejoinLimit, cancellationToken) ? null : $"{node} has no vote yet";
+        await scene.Keeper.BringBackAsync(scene.Node(node), RejoinLimit, cancellationToken)
+            ? null
+            : $"{node} is not a voter yet";
 
     /// <summary>Whether the others can agree on who belongs to them without the node; if not, that is told.</summary>
     protected bool CanSpare(FaultScene scene, string node)
     {
         if (scene.Cluster.Nodes.Count >= LeastNodes)
             return true;
-        scene.Keeper.NothingToTamper(scene.Node(node), Name, "without it the others are no majority");
+        scene.Keeper.NothingToTamper(scene.Node(node), Name, "the other nodes would not have a quorum without it");
         return false;
     }
 }

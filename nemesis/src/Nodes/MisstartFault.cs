@@ -42,7 +42,7 @@ public abstract record MisstartFault : NodeFault
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         if (!isSettled || !await MustRefuseAsync(scene, victim, cancellationToken))
         {
-            scene.Keeper.NothingToTamper(victim, Name, "it has no keys that it would have to miss");
+            scene.Keeper.NothingToTamper(victim, Name, "it has stored no keys that would make it refuse this start");
             return null;
         }
 

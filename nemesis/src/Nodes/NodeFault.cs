@@ -39,7 +39,7 @@ public abstract record NodeFault : Fault
     protected virtual async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
         await scene.Keeper.BringBackAsync(scene.Node(node), scene.Profile.ElectionTimeout(RecoveryLimit), cancellationToken)
             ? null
-            : $"{node} does not run yet";
+            : $"{node} is not running yet";
 
     private async Task<string?> OnEachAsync(Func<string, Task<string?>> act)
     {

@@ -26,7 +26,8 @@ public abstract record SpoiltDiskFault : MembershipFault
     {
         await scene.Keeper.NoteSidecarAsync(node, cancellationToken);
         await node.RestoreAsync(image, cancellationToken);
-        return $"{node.Id} {(await scene.Keeper.StartExcusedAsync(node, StartReason.SpoiltDisk, cancellationToken) ? "starts" : "does not start")} with {what}";
+        var hasStarted = await scene.Keeper.StartExcusedAsync(node, StartReason.SpoiltDisk, cancellationToken);
+        return $"{node.Id} {(hasStarted ? "started" : "did not start")} with {what}";
     }
 
     protected override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>

@@ -12,11 +12,18 @@ public sealed class AdminAbuse : Scenario
 {
     public override string Name => "admin-abuse";
 
-    public override string Summary => "In each phase the leader and its followers get every admin call that they must refuse, 400 with drawn fields, and rollout steps are taken twice at once.";
+    public override string Summary =>
+        "In every rollout phase, sends forged admin calls and 400 random ones to the leader, each step to the "
+        + "followers, and each step twice concurrently. Invalid calls must be rejected.";
 
     public override ImmutableArray<string> Ids => ["H-04", "H-05", "D-07", "D-27", "D-125", "D-140", "D-143", "D-145", "D-146", "D-147", "D-160", "D-183", "D-185"];
 
-    public override ImmutableArray<Expectation> Expects => [new("Forbidden calls are refused, repeated ones change nothing, and the cluster goes on taking writes.", ["admin", "refusals", "live"])];
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new(
+            "Invalid admin calls are rejected, repeated calls change nothing, and the cluster keeps accepting writes.",
+            ["admin", "refusals", "live"]),
+    ];
 
     public override void Write(Script script)
     {

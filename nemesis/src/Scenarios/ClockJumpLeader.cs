@@ -14,13 +14,20 @@ public sealed class ClockJumpLeader : Scenario
 
     public override string Name => "clock-jump-leader";
 
-    public override string Summary => "The leader's clock jumps by ±5 s and ±1 h, and each time another leader is elected.";
+    public override string Summary =>
+        "Moves the leader's clock by ±5 s and ±1 h, and transfers leadership after each jump. Later writes must still "
+        + "win.";
 
     public override bool NeedsEncryption => false;
 
     public override ImmutableArray<string> Ids => ["D-13", "D-57", "D-182"];
 
-    public override ImmutableArray<Expectation> Expects => [new("Whatever a leader's clock says, a newer value stays newer.", ["linearizable", "durable", "replicas"])];
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new(
+            "A later write supersedes an earlier one, whatever the leaders' clocks say.",
+            ["linearizable", "durable", "replicas"]),
+    ];
 
     public override void Write(Script script)
     {

@@ -11,7 +11,9 @@ public sealed class CompactionThenRestart : Scenario
 {
     public override string Name => "compaction-then-restart";
 
-    public override string Summary => "The rollout, then writes until the log is compacted past it, then each node is restarted.";
+    public override string Summary =>
+        "Completes the rollout, writes until the log is compacted past it, then kills and restarts each node. Every "
+        + "node must start.";
 
     public override bool NeedsEncryption => false;
 
@@ -19,7 +21,7 @@ public sealed class CompactionThenRestart : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A node starts although the log no longer reaches back to the rollout.", ["refusals"]),
+        new("A node starts even though the rollout's entries have been compacted out of its log.", ["refusals"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { SnapshotCount = 32, CatchUpEntries = 16 };

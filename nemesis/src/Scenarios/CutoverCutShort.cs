@@ -20,13 +20,17 @@ public sealed class CutoverCutShort : Scenario
 
     public override string Name => "cutover-cut-short";
 
-    public override string Summary => "The caller of the raft cutover gives up after 1, 2, 4 … 440 ms, while the leader's links are late; then it is called again.";
+    public override string Summary =>
+        "Calls the Raft cutover with deadlines from 1 to 436 ms while the leader's links are slow, then completes it. "
+        + "Writes must continue, and be encrypted after the cutover.";
 
     public override ImmutableArray<string> Ids => ["H-11", "D-50", "D-52", "D-53"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Writes go on whenever the caller gives up, and nothing lies in clear behind the cutover.", ["live", "envelopes", "canary-scan", "coverage", "rollout"]),
+        new(
+            "Writes continue whenever the cutover call times out, and no entry after the cutover is cleartext.",
+            ["live", "envelopes", "canary-scan", "coverage", "rollout"]),
     ];
 
     public override void Write(Script script)

@@ -16,13 +16,17 @@ public sealed class CutoverInherited : Scenario
 {
     public override string Name => "cutover-inherited";
 
-    public override string Summary => "While all links are slow, the leader is lost before its followers hear that the raft cutover is committed.";
+    public override string Summary =>
+        "With slow links, kills the leader before its followers learn that the Raft cutover is committed. The new "
+        + "leader must encrypt its proposals.";
 
     public override ImmutableArray<string> Ids => ["H-01", "D-54"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A leader that has the cutover in its log and has not applied it proposes nothing in clear.", ["envelopes", "canary-scan", "refusals"]),
+        new(
+            "A leader that has logged the cutover but not yet applied it proposes no cleartext.",
+            ["envelopes", "canary-scan", "refusals"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { Concurrency = 60, ElectionTimeout = TimeSpan.FromSeconds(1) };

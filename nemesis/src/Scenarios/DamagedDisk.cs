@@ -13,13 +13,19 @@ public sealed class DamagedDisk : Scenario
 {
     public override string Name => "damaged-disk";
 
-    public override string Summary => "Bytes are flipped in a stopped node's store, snapshots, log and sidecar, and in one of them zeroed or cut off; it comes back, leads if it can, and is replaced.";
+    public override string Summary =>
+        "Flips bits in a stopped follower's store, snapshots, WAL and sidecar in turn, then zeroes or truncates one of "
+        + "them. Each time the node is restarted, made leader if possible, and replaced. It must never serve wrong "
+        + "data.";
 
     public override ImmutableArray<string> Ids => ["D-11", "D-14", "D-19", "D-58"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A node with damaged files refuses or answers with errors: it serves no other value, and never says that there is none.", ["linearizable", "durable"]),
+        new(
+            "A node with corrupt files refuses to start or returns errors; it never returns a wrong value or reports "
+            + "an existing key as missing.",
+            ["linearizable", "durable"]),
     ];
 
     /// <summary>There are snapshots to damage, and a log so long that nobody is sent one: that would heal the disk before anybody reads from it.</summary>

@@ -12,7 +12,9 @@ public sealed class DiskRestored : Scenario
 {
     public override string Name => "disk-restored";
 
-    public override string Summary => "A node's whole disk goes back to before the raft cutover, as with a restored snapshot of a virtual machine; and once more after it has led.";
+    public override string Summary =>
+        "Rolls a node's whole disk back to before the Raft cutover, like a restored VM snapshot, and again after it "
+        + "has been leader. No write may be lost and no nonce reused.";
 
     public override bool NeedsEncryption => false;
 
@@ -20,7 +22,9 @@ public sealed class DiskRestored : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A node that has forgotten what it acknowledged refuses, or makes nobody lose a write, and no nonce comes twice.", ["durable", "linearizable", "nonces"]),
+        new(
+            "A node whose disk was rolled back refuses to run or causes no lost write, and no nonce is reused.",
+            ["durable", "linearizable", "nonces"]),
     ];
 
     public override void Write(Script script)

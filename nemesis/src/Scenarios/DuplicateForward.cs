@@ -13,7 +13,8 @@ public sealed class DuplicateForward : Scenario
 {
     public override string Name => "duplicate-forward";
 
-    public override string Summary => "Connections between nodes are reset while every write is forwarded.";
+    public override string Summary =>
+        "Resets connections between nodes while every write is forwarded to the leader. No write may be applied twice.";
 
     public override bool NeedsEncryption => false;
 
@@ -22,12 +23,14 @@ public sealed class DuplicateForward : Scenario
     public override ImmutableArray<Expectation> Expects =>
     [
         new(
-            "A write that was forwarded takes effect once at most: no replaced value comes back.",
+            "A forwarded write takes effect at most once, so an overwritten value never reappears.",
             ["linearizable", "durable"])
         {
             Needs = PlanCoverage.Forwarding
         },
-        new("What went wrong between nodes is told with a code.", [ErrorCodeChecker.Title]) { Needs = PlanCoverage.Forwarding },
+        new(
+            "A failure between nodes reaches the client with an error code.",
+            [ErrorCodeChecker.Title]) { Needs = PlanCoverage.Forwarding },
     ];
 
     public override void Write(Script script)

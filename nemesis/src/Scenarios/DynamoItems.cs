@@ -11,7 +11,9 @@ public sealed class DynamoItems : Scenario
 {
     public override string Name => "dynamodb-items";
 
-    public override string Summary => "The whole rollout, and clients update items over DynamoDB, one and several at once.";
+    public override string Summary =>
+        "Runs the rollout while clients update DynamoDB items, singly and in transactions. Each update must be atomic "
+        + "and applied once.";
 
     public override bool NeedsEncryption => false;
 
@@ -19,7 +21,7 @@ public sealed class DynamoItems : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Updates and transactions of items take effect once and as a whole.", ["dynamodb"]),
+        new("Item updates and transactions are atomic and take effect once.", ["dynamodb"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { Workload = "registers,dynamodb" };

@@ -11,11 +11,18 @@ public sealed class FlagsDropped : Scenario
 {
     public override string Name => "flags-dropped";
 
-    public override string Summary => "A node is started without each combination of its encryption flags.";
+    public override string Summary =>
+        "After the rollout, starts a node with five combinations of its encryption flags missing. It must refuse each "
+        + "start.";
 
     public override ImmutableArray<string> Ids => ["H-09", "D-102", "D-103", "D-104", "D-105"];
 
-    public override ImmutableArray<Expectation> Expects => [new("An encrypted node without its flags refuses to start and changes nothing.", ["refusals", "canary-scan"])];
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new(
+            "An encrypted node started without its encryption flags refuses to start and changes no file.",
+            ["refusals", "canary-scan"]),
+    ];
 
     public override void Write(Script script)
     {

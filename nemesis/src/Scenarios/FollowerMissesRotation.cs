@@ -11,13 +11,18 @@ public sealed class FollowerMissesRotation : Scenario
 {
     public override string Name => "follower-misses-rotation";
 
-    public override string Summary => "Before each rotation a follower is cut off, and healed when the log is compacted past it.";
+    public override string Summary =>
+        "Partitions a follower before it receives each key rotation, and heals it once the log is compacted past that "
+        + "entry. It must get the new key along with the snapshot.";
 
     public override ImmutableArray<string> Ids => ["H-03", "D-61", "D-67", "D-91", "D-93"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A node that a snapshot takes past a step of the rollout gets its keys, too, and lives on.", ["refusals", "live", "replicas", "sidecars"]),
+        new(
+            "A node that skips a rollout step by installing a snapshot also gets that step's key state and keeps "
+            + "running.",
+            ["refusals", "live", "replicas", "sidecars"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();

@@ -13,13 +13,16 @@ public sealed class ForwardedWrites : Scenario
 {
     public override string Name => "forwarded-writes";
 
-    public override string Summary => "After the raft cutover every request goes through a follower.";
+    public override string Summary =>
+        "Sends every request through a follower during and after the Raft cutover. Forwarded writes must be encrypted.";
 
     public override ImmutableArray<string> Ids => ["D-45", "D-48", "D-182"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A forwarded write is sealed like any other.", ["envelopes", "canary-scan"]) { Needs = PlanCoverage.Forwarding },
+        new(
+            "A forwarded write is encrypted like any other.",
+            ["envelopes", "canary-scan"]) { Needs = PlanCoverage.Forwarding },
     ];
 
     public override void Write(Script script)

@@ -11,13 +11,17 @@ public sealed class IdleAfterCutover : Scenario
 {
     public override string Name => "idle-after-cutover";
 
-    public override string Summary => "After the raft cutover no client asks for three seconds, then all write.";
+    public override string Summary =>
+        "Stops all clients for three seconds after the Raft cutover, then resumes. Entries that the nodes propose "
+        + "themselves must be encrypted.";
 
     public override ImmutableArray<string> Ids => ["D-57"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Entries that nodes propose by themselves are sealed, and understood by all.", ["envelopes", "refusals"]),
+        new(
+            "Entries that nodes propose themselves are encrypted, and every node can apply them.",
+            ["envelopes", "refusals"]),
     ];
 
     public override void Write(Script script)

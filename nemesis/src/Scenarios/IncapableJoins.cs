@@ -13,11 +13,18 @@ public sealed class IncapableJoins : Scenario
 {
     public override string Name => "incapable-joins";
 
-    public override string Summary => "A node runs without a KEK when the cluster is to be bootstrapped, and later one asks to join that must not, also after every cutover and a compaction: without a KEK, with the nonces of another, or out of reach.";
+    public override string Summary =>
+        "Requests a bootstrap while a member has no KEK. Later, also after all cutovers and a compaction, adds members "
+        + "that have no KEK, a colliding node id or an unreachable address. The leader must reject each request.";
 
     public override ImmutableArray<string> Ids => ["H-06", "H-08", "D-09", "D-40", "D-41", "D-42", "D-126", "D-132", "D-186"];
 
-    public override ImmutableArray<Expectation> Expects => [new("No key is made while a member could not apply it, and nobody joins who could not.", ["admin", "refusals", "live"])];
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new(
+            "The leader creates no key while a member cannot apply it, and adds no member that cannot.",
+            ["admin", "refusals", "live"]),
+    ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();
 

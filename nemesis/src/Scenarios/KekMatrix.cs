@@ -11,11 +11,16 @@ public sealed class KekMatrix : Scenario
 {
     public override string Name => "kek-matrix";
 
-    public override string Summary => "A node is started with each of nine wrong, missing or badly kept KEK files.";
+    public override string Summary =>
+        "Starts a node with each of nine wrong, missing, malformed or world-readable KEK files. It must refuse each "
+        + "start.";
 
     public override ImmutableArray<string> Ids => ["D-96", "D-98", "D-99", "D-105"];
 
-    public override ImmutableArray<Expectation> Expects => [new("A node with a wrong or badly kept KEK refuses to start and changes nothing.", ["refusals"])];
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("A node with a wrong or insecure KEK file refuses to start and changes no file.", ["refusals"]),
+    ];
 
     public override void Write(Script script)
     {

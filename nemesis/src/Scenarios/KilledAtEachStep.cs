@@ -18,13 +18,17 @@ public sealed class KilledAtEachStep : Scenario
 
     public override string Name => "killed-at-each-step";
 
-    public override string Summary => "After the raft cutover a node ends itself between writes, flushes and renames of its files, eight times.";
+    public override string Summary =>
+        "After the Raft cutover, crashes a node at eight points between its file writes, fsyncs and renames. It must "
+        + "recover each time.";
 
     public override ImmutableArray<string> Ids => ["D-47", "D-80", "D-84", "D-85"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A node starts on whatever a kill has left, and has lost nothing.", ["refusals", "durable", "linearizable", "sidecars"]),
+        new(
+            "A node recovers from a crash at any point and loses no acknowledged write.",
+            ["refusals", "durable", "linearizable", "sidecars"]),
     ];
 
     public override void Write(Script script)

@@ -16,13 +16,20 @@ public sealed class LargeAndOddValues : Scenario
 
     public override string Name => "large-and-odd-values";
 
-    public override string Summary => "The rollout with values from 0 bytes to 1 MiB that begin with 0x00, 0x01 or 0x02; then each node is restarted.";
+    public override string Summary =>
+        "Runs the rollout with values of 0 bytes to 1 MiB that start with 0x00, 0x01 or 0x02, then restarts each node. "
+        + "Every value must be read back unchanged.";
 
     public override bool NeedsEncryption => false;
 
     public override ImmutableArray<string> Ids => ["D-11", "D-12", "D-22", "D-23", "D-29"];
 
-    public override ImmutableArray<Expectation> Expects => [new("Every value comes back byte for byte, whatever its length and its first byte.", ["linearizable", "durable", "envelopes"])];
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new(
+            "Every value is read back byte for byte, whatever its length and first byte.",
+            ["linearizable", "durable", "envelopes"]),
+    ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { ValueShape = ValueShape.Odd, Rate = Math.Min(usual.Rate, Rate) };
 

@@ -12,13 +12,17 @@ public sealed class LeaderFlipsInCutover : Scenario
 {
     public override string Name => "leader-flips-in-cutover";
 
-    public override string Summary => "Leadership is handed over eight times around the raft cutover, under load.";
+    public override string Summary =>
+        "Transfers leadership eight times around the Raft cutover, under load. Writes must continue, and be encrypted "
+        + "after the cutover.";
 
     public override ImmutableArray<string> Ids => ["H-01", "H-11", "D-49", "D-51", "D-54"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Whoever leads, nothing lies in clear behind the cutover, and writes go on.", ["envelopes", "canary-scan", "live", "refusals"]),
+        new(
+            "Across leader changes, writes continue and no entry after the cutover is cleartext.",
+            ["envelopes", "canary-scan", "live", "refusals"]),
     ];
 
     public override void Write(Script script)

@@ -12,13 +12,17 @@ public sealed class LeaderLeadsTwice : Scenario
 {
     public override string Name => "leader-leads-twice";
 
-    public override string Summary => "Behind each step of the rollout the leader hands over, others write, and it leads again.";
+    public override string Summary =>
+        "After each rollout step, transfers leadership away and back while clients write. The returning leader must "
+        + "not reuse a nonce or an old key.";
 
     public override ImmutableArray<string> Ids => ["H-01", "D-04", "D-54", "D-56"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Who leads again goes on counting its nonces, and seals with the key that is active by then.", ["nonces", "envelopes", "canary-scan", "refusals"]),
+        new(
+            "A node that regains leadership continues its nonce counter and encrypts with the currently active key.",
+            ["nonces", "envelopes", "canary-scan", "refusals"]),
     ];
 
     public override void Write(Script script)

@@ -12,7 +12,9 @@ public sealed class LeaderLeftAlone : Scenario
 {
     public override string Name => "leader-left-alone";
 
-    public override string Summary => "Both followers are killed under load; one comes back and elects the old leader again, twice.";
+    public override string Summary =>
+        "Twice kills both followers under load, then restarts one, which re-elects the old leader. Entries from the "
+        + "old term must be committed safely and applied once.";
 
     public override bool NeedsEncryption => false;
 
@@ -20,7 +22,10 @@ public sealed class LeaderLeftAlone : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Entries of an older term are committed only with one of the new term, and each is applied once.", ["replicas", "envelopes", "linearizable"]),
+        new(
+            "Entries from an earlier term are committed only together with an entry of the current term, and each is "
+            + "applied once.",
+            ["replicas", "envelopes", "linearizable"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { Concurrency = 45 };

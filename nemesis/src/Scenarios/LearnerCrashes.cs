@@ -19,7 +19,8 @@ public sealed class LearnerCrashes : Scenario
     public override string Name => "learner-crashes";
 
     public override string Summary =>
-        "A learner is killed right after its first snapshot, before any entry follows, and restarted; five times.";
+        "Five times, kills a learner right after it installs its first snapshot, before any entry follows. It must "
+        + "restart and catch up.";
 
     public override bool NeedsEncryption => false;
 

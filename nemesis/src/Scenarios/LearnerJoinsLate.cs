@@ -13,13 +13,20 @@ public sealed class LearnerJoinsLate : Scenario
 {
     public override string Name => "learner-joins-late";
 
-    public override string Summary => "A learner joins after the storage cutover and a compaction, takes part in the steps that are left, and is promoted.";
+    public override string Summary =>
+        "Adds a learner after the storage cutover and a compaction, finishes the rollout and promotes it. It must "
+        + "apply every step and register as a writer.";
 
     public override bool NeedsEncryption => false;
 
     public override ImmutableArray<string> Ids => ["D-41", "D-61", "D-121", "D-127"];
 
-    public override ImmutableArray<Expectation> Expects => [new("A learner follows every step of the rollout, is registered as a writer, and can be promoted.", ["live", "replicas", "sidecars", "writer-registry", "refusals"])];
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new(
+            "A learner applies every rollout step, is registered as a writer, and can be promoted.",
+            ["live", "replicas", "sidecars", "writer-registry", "refusals"]),
+    ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();
 

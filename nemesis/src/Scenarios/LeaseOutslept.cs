@@ -10,7 +10,9 @@ public sealed class LeaseOutslept : Scenario
 {
     public override string Name => "lease-outslept";
 
-    public override string Summary => "A leader that holds a lease sleeps through an election and wakes up cut off, twice.";
+    public override string Summary =>
+        "Twice pauses a leader that holds a read lease until a new one is elected, then resumes it while partitioned. "
+        + "It must not serve stale reads.";
 
     public override bool NeedsEncryption => false;
 
@@ -18,7 +20,7 @@ public sealed class LeaseOutslept : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A lease is over before anybody else can be elected.", ["linearizable"]),
+        new("A leader's lease expires before another leader can be elected.", ["linearizable"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { ElectionTimeout = TimeSpan.FromSeconds(0.6) };

@@ -14,7 +14,9 @@ public sealed class ListsScriptsExpiry : Scenario
 
     public override string Name => "lists-scripts-expiry";
 
-    public override string Summary => "The whole rollout, and clients append to lists, run scripts and transactions, and write values that expire.";
+    public override string Summary =>
+        "Runs the rollout while clients append to lists, run scripts and transactions, and write keys with a TTL. Each "
+        + "must be atomic, applied once and expire on time.";
 
     public override bool NeedsEncryption => false;
 
@@ -22,7 +24,9 @@ public sealed class ListsScriptsExpiry : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Appends, scripts and transactions take effect once and as a whole, and values end when they must.", ["list-append", "bank", "expiry"]),
+        new(
+            "Appends, scripts and transactions are atomic and take effect once, and keys expire on time.",
+            ["list-append", "bank", "expiry"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { Workload = "registers,list-append,bank,expiry", ValueSize = ValueSize };

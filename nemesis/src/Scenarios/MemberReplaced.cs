@@ -11,13 +11,21 @@ public sealed class MemberReplaced : Scenario
 {
     public override string Name => "member-replaced";
 
-    public override string Summary => "After every cutover and a compaction each node loses its disk and joins the group anew, one of them under another id for a while.";
+    public override string Summary =>
+        "After the rollout and a compaction, wipes and re-adds each node, and one of them temporarily under a new id. "
+        + "Each must catch up without reusing a nonce.";
 
     public override bool NeedsEncryption => false;
 
     public override ImmutableArray<string> Ids => ["D-61", "D-121", "D-128", "D-130"];
 
-    public override ImmutableArray<Expectation> Expects => [new("A node with an empty disk becomes a full member, holds the same values and uses no nonce of its former life.", ["live", "replicas", "nonces", "refusals", "sidecars", "writer-registry"])];
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new(
+            "A node with an empty disk becomes a voter, holds the same values as its peers and reuses no nonce from "
+            + "before the wipe.",
+            ["live", "replicas", "nonces", "refusals", "sidecars", "writer-registry"]),
+    ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();
 

@@ -12,13 +12,17 @@ public sealed class NewLeaderAfterCutover : Scenario
 {
     public override string Name => "new-leader-after-cutover";
 
-    public override string Summary => "The leader is killed as soon as the raft cutover is acknowledged, and everybody writes on.";
+    public override string Summary =>
+        "Kills the leader as soon as the Raft cutover is acknowledged, then its successor, while clients write. Each "
+        + "new leader must encrypt its proposals.";
 
     public override ImmutableArray<string> Ids => ["H-01", "D-48", "D-54"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A leader that is elected right after the cutover seals its first proposal.", ["envelopes", "canary-scan", "refusals"]),
+        new(
+            "A leader elected right after the cutover encrypts its first proposal.",
+            ["envelopes", "canary-scan", "refusals"]),
     ];
 
     public override void Write(Script script)

@@ -11,13 +11,15 @@ public sealed class OlderSidecar : Scenario
 {
     public override string Name => "older-sidecar";
 
-    public override string Summary => "After every rollout step a node gets back the keys.json from before it.";
+    public override string Summary =>
+        "After each rollout step that follows the bootstrap, restores a node's keys.json from before that step. The "
+        + "node must refuse to start.";
 
     public override ImmutableArray<string> Ids => ["H-02", "D-84", "D-86", "D-88", "D-89", "D-122"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A node whose sidecar lacks a step that it has applied refuses to start.", ["refusals"]),
+        new("A node refuses to start if its sidecar lacks a rollout step that it has applied.", ["refusals"]),
     ];
 
     public override void Write(Script script)

@@ -11,7 +11,9 @@ public sealed class PowerLossEachStep : Scenario
 {
     public override string Name => "power-loss-each-step";
 
-    public override string Summary => "All nodes lose power as soon as a rollout step is acknowledged, after each step.";
+    public override string Summary =>
+        "Cuts power to all nodes as soon as each rollout step is acknowledged. No acknowledged write or step may be "
+        + "lost.";
 
     public override bool NeedsEncryption => false;
 
@@ -19,7 +21,9 @@ public sealed class PowerLossEachStep : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("What was acknowledged, a write or a step of the rollout, is there after a power loss.", ["durable", "linearizable", "sidecars", "refusals", "nonces"]),
+        new(
+            "Every acknowledged write and rollout step survives a power loss.",
+            ["durable", "linearizable", "sidecars", "refusals", "nonces"]),
     ];
 
     public override void Write(Script script)

@@ -11,7 +11,9 @@ public sealed class RedisStructures : Scenario
 {
     public override string Name => "redis-structures";
 
-    public override string Summary => "The whole rollout, and clients use every structure of Redis that the other scenarios leave out.";
+    public override string Summary =>
+        "Runs the rollout while clients use Redis hashes, queues, counters, sets, sorted sets, streams and scans. No "
+        + "acknowledged update may be lost.";
 
     public override bool NeedsEncryption => false;
 
@@ -19,7 +21,10 @@ public sealed class RedisStructures : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Hashes, queues, counters, sets, sorted sets and streams keep what was acknowledged, and scans miss no key.", ["hashes", "queues", "counters", "sets", "sorted-sets", "streams", "scans"]),
+        new(
+            "Hashes, queues, counters, sets, sorted sets and streams keep every acknowledged update, and scans miss no "
+            + "key.",
+            ["hashes", "queues", "counters", "sets", "sorted-sets", "streams", "scans"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { Workload = "registers,hashes,queues,counters,sets,sorted-sets,streams,scans" };

@@ -11,13 +11,14 @@ public sealed class RestartAfterEntry : Scenario
 {
     public override string Name => "restart-after-entry";
 
-    public override string Summary => "After each rollout step every node is killed and started at once, with no write between.";
+    public override string Summary =>
+        "After each rollout step, kills and restarts all nodes before any client writes again. Every node must start.";
 
     public override ImmutableArray<string> Ids => ["H-02", "D-47", "D-55", "D-85", "D-122", "D-151"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A node whose last entry is one of the rollout starts, again and again.", ["refusals"]),
+        new("A node starts when the last entry in its log is a rollout step.", ["refusals"]),
     ];
 
     public override void Write(Script script)

@@ -12,15 +12,21 @@ public sealed class RewrapKek : Scenario
 {
     public override string Name => "rewrap-kek";
 
-    public override string Summary => "Under load every node gets the next KEK, the keys are wrapped under it, and every node loses the old one.";
+    public override string Summary =>
+        "Under load, gives every node a new KEK, rewraps the data keys under it and removes the old KEK. Only the new "
+        + "KEK may open the keys afterwards.";
 
     public override ImmutableArray<string> Ids => ["D-85", "D-96", "D-151"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("No key is wrapped under a KEK that a node lacks.", ["admin"]),
-        new("Once they are, every node starts with the next KEK alone, and none with the old one.", ["refusals", "rollout"]),
-        new("The data keys stay what they were, on every node alike.", ["sidecars", "envelopes", "linearizable", "durable"]),
+        new("A rewrap is rejected while any node lacks the new KEK.", ["admin"]),
+        new(
+            "After the rewrap, every node starts with only the new KEK and refuses to start with only the old one.",
+            ["refusals", "rollout"]),
+        new(
+            "The data keys are unchanged and identical on every node.",
+            ["sidecars", "envelopes", "linearizable", "durable"]),
     ];
 
     public override void Write(Script script)

@@ -16,15 +16,19 @@ public sealed class RewriteAndRetire : Scenario
 {
     public override string Name => "rewrite-and-retire";
 
-    public override string Summary => "Under load old values are sealed anew, and the first keys are ended as soon as nothing needs them; then each node is restarted.";
+    public override string Summary =>
+        "Under load, re-encrypts old values, retires the first keys and restarts each node. A key must not be retired "
+        + "while it is in use.";
 
     public override ImmutableArray<string> Ids => ["D-131", "D-164", "D-165", "D-166"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("No key is ended that anything on any node is sealed under.", ["admin", "refusals", "envelopes"]),
-        new("Once everything is rewritten and compacted, the old keys can be ended, and no value is left in clear.", ["rollout", "canary-scan"]),
-        new("No value changes by being rewritten.", ["linearizable", "durable", "replicas"]),
+        new("A key is not retired while any node holds data encrypted under it.", ["admin", "refusals", "envelopes"]),
+        new(
+            "After the rewrite and a compaction, the old keys can be retired and no cleartext value remains.",
+            ["rollout", "canary-scan"]),
+        new("Re-encryption changes no value.", ["linearizable", "durable", "replicas"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();

@@ -11,7 +11,9 @@ public sealed class RogueClients : Scenario
 {
     public override string Name => "rogue-client";
 
-    public override string Summary => "A follower and the leader get malformed requests and a SUBSCRIBE from clients that hang up.";
+    public override string Summary =>
+        "Sends a follower and the leader malformed requests and a SUBSCRIBE from clients that then disconnect. Both "
+        + "must keep running.";
 
     public override bool NeedsEncryption => false;
 
@@ -19,7 +21,7 @@ public sealed class RogueClients : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A node survives whatever a client sends, and goes on serving others.", ["refusals", "live"]),
+        new("A node survives any client input and keeps serving other clients.", ["refusals", "live"]),
     ];
 
     public override void Write(Script script) => script

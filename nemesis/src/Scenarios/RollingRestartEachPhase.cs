@@ -11,7 +11,8 @@ public sealed class RollingRestartEachPhase : Scenario
 {
     public override string Name => "rolling-restart-each-phase";
 
-    public override string Summary => "After each rollout step the nodes are restarted one by one, under load.";
+    public override string Summary =>
+        "After each rollout step, restarts the nodes one at a time under load. Every node must rejoin.";
 
     public override bool NeedsEncryption => false;
 
@@ -19,7 +20,7 @@ public sealed class RollingRestartEachPhase : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A node that is restarted in any phase comes back, and the others serve meanwhile.", ["refusals"]),
+        new("A node restarted in any rollout phase rejoins while the others keep serving.", ["refusals"]),
     ];
 
     public override void Write(Script script)

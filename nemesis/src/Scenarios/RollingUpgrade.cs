@@ -10,13 +10,18 @@ public sealed class RollingUpgrade : Scenario
 {
     public override string Name => "rolling-upgrade";
 
-    public override string Summary => "The cluster runs without encryption flags, is upgraded one node at a time under load, and rolled out; then a downgrade is tried.";
+    public override string Summary =>
+        "Runs the cluster without encryption flags, adds them one node at a time under load, completes the rollout and "
+        + "then tries a downgrade. The downgraded node must refuse to start.";
 
     public override ImmutableArray<string> Ids => ["H-09", "D-102", "D-104", "D-151"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Nodes with and without the feature serve side by side until the rollout begins; after it a node without its flags refuses to start.", ["refusals", "live", "linearizable", "durable"]),
+        new(
+            "Nodes with and without encryption flags serve together before the rollout; after it, a node without the "
+            + "flags refuses to start.",
+            ["refusals", "live", "linearizable", "durable"]),
     ];
 
     public override void Write(Script script)

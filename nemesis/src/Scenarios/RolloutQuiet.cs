@@ -8,7 +8,7 @@ public sealed class RolloutQuiet : Scenario
 {
     public override string Name => "rollout-quiet";
 
-    public override string Summary => "The whole rollout, and nothing goes wrong.";
+    public override string Summary => "Runs the whole rollout under load with no faults. Every check must pass.";
 
     public override ImmutableArray<string> Ids => ["D-29", "D-45", "D-47", "D-49", "D-50", "D-123"];
 

@@ -11,7 +11,9 @@ public sealed class S3Objects : Scenario
 {
     public override string Name => "s3-objects";
 
-    public override string Summary => "The whole rollout, and clients write objects over S3, as a whole and in parts.";
+    public override string Summary =>
+        "Runs the rollout while clients write S3 objects, with single and multipart uploads. Reads must return the "
+        + "latest complete object.";
 
     public override bool NeedsEncryption => false;
 
@@ -19,7 +21,7 @@ public sealed class S3Objects : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("An object is what was written last, with all its parts in their places.", ["s3"]),
+        new("Reading an object returns its latest write, with all parts in order.", ["s3"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { Workload = "registers,s3" };

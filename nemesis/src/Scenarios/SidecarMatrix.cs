@@ -11,11 +11,15 @@ public sealed class SidecarMatrix : Scenario
 {
     public override string Name => "sidecar-matrix";
 
-    public override string Summary => "A node is started with its keys.json spoilt in each of ten ways.";
+    public override string Summary =>
+        "Starts a node with each of ten invalid versions of its keys.json. It must refuse each start.";
 
     public override ImmutableArray<string> Ids => ["D-88", "D-105", "D-107", "D-108", "D-109", "D-110", "D-111", "H-12"];
 
-    public override ImmutableArray<Expectation> Expects => [new("A node with a spoilt sidecar refuses to start and changes nothing.", ["refusals"])];
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("A node with an invalid sidecar refuses to start and changes no file.", ["refusals"]),
+    ];
 
     public override void Write(Script script)
     {

@@ -12,7 +12,9 @@ public sealed class SlowSuccession : Scenario
 {
     public override string Name => "slow-succession";
 
-    public override string Summary => "The leader is cut off and killed while all links are slow, three times.";
+    public override string Summary =>
+        "Three times, partitions and kills the leader while all links are slow. The new leader must not serve stale "
+        + "reads.";
 
     public override bool NeedsEncryption => false;
 
@@ -20,7 +22,9 @@ public sealed class SlowSuccession : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A new leader serves no read before it knows all that its predecessor has acknowledged.", ["linearizable"]),
+        new(
+            "A new leader serves no read until it has applied every write that its predecessor acknowledged.",
+            ["linearizable"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { Concurrency = 60, ElectionTimeout = TimeSpan.FromSeconds(0.6) };

@@ -11,7 +11,9 @@ public sealed class SqsMessages : Scenario
 {
     public override string Name => "sqs-messages";
 
-    public override string Summary => "The whole rollout, and clients send messages over SQS and take them out again.";
+    public override string Summary =>
+        "Runs the rollout while clients send, receive and delete SQS messages. No message may be lost, duplicated or "
+        + "reordered.";
 
     public override bool NeedsEncryption => false;
 
@@ -19,7 +21,7 @@ public sealed class SqsMessages : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Every message comes out once, and in order.", ["sqs"]),
+        new("Every message is delivered once and in order.", ["sqs"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { Workload = "registers,sqs" };

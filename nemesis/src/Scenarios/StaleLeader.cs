@@ -12,7 +12,9 @@ public sealed class StaleLeader : Scenario
 {
     public override string Name => "stale-leader";
 
-    public override string Summary => "The leader sleeps through an election and wakes up cut off, twice.";
+    public override string Summary =>
+        "Twice pauses the leader until a new one is elected, then resumes it while partitioned. It must not serve "
+        + "stale reads or acknowledge writes.";
 
     public override bool NeedsEncryption => false;
 
@@ -20,7 +22,9 @@ public sealed class StaleLeader : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Who was replaced while it slept serves no old value and acknowledges nothing.", ["linearizable", "durable"]),
+        new(
+            "A leader that was deposed while paused does not serve stale reads or acknowledge writes.",
+            ["linearizable", "durable"]),
     ];
 
     public override void Write(Script script)

@@ -11,7 +11,9 @@ public sealed class TornLog : Scenario
 {
     public override string Name => "torn-log";
 
-    public override string Summary => "After the rollout a follower, and then the leader, crashes in the midst of a write to its log.";
+    public override string Summary =>
+        "After the rollout, leaves a partly written record in the WAL of a follower and then of the leader. Each must "
+        + "discard it and start.";
 
     public override bool NeedsEncryption => false;
 
@@ -19,7 +21,9 @@ public sealed class TornLog : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A node drops a record that was not written to its end, starts, and holds what the others hold.", ["refusals", "replicas"]),
+        new(
+            "A node discards a torn WAL record, starts, and holds the same data as its peers.",
+            ["refusals", "replicas"]),
     ];
 
     public override void Write(Script script)

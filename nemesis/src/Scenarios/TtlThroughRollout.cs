@@ -12,13 +12,18 @@ public sealed class TtlThroughRollout : Scenario
 {
     public override string Name => "ttl-through-rollout";
 
-    public override string Summary => "Values that end after one to six seconds are written before, in and after each phase, and all nodes are restarted in between.";
+    public override string Summary =>
+        "Writes keys with TTLs of one to six seconds in every rollout phase, then restarts all nodes. Each key must "
+        + "expire on time.";
 
     public override bool NeedsEncryption => false;
 
     public override ImmutableArray<string> Ids => ["D-29", "D-47", "D-151"];
 
-    public override ImmutableArray<Expectation> Expects => [new("A value is served until its end and not after it, in whatever phase it was written.", ["expiry"])];
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("A key is served until its TTL expires and not afterwards, whichever phase it was written in.", ["expiry"]),
+    ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { Workload = "registers,expiry" };
 

@@ -11,13 +11,17 @@ public sealed class WipedAfterRestart : Scenario
 {
     public override string Name => "wiped-after-restart";
 
-    public override string Summary => "After the rollout all nodes restart and write again; then the leader loses its keys.json.";
+    public override string Summary =>
+        "After the rollout, restarts all nodes and writes again, then deletes the leader's keys.json. The rebuilt file "
+        + "must not reuse an epoch.";
 
     public override ImmutableArray<string> Ids => ["D-94", "D-122"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A rebuilt sidecar goes on above every epoch that the node has used.", ["refusals", "nonces", "writer-registry"]),
+        new(
+            "A rebuilt sidecar continues above every epoch that the node has used.",
+            ["refusals", "nonces", "writer-registry"]),
     ];
 
     public override void Write(Script script)

@@ -11,13 +11,15 @@ public sealed class WipedSidecar : Scenario
 {
     public override string Name => "wiped-sidecar";
 
-    public override string Summary => "In every phase from bootstrap on a node loses its keys.json.";
+    public override string Summary =>
+        "In every phase from the bootstrap on, deletes a node's keys.json. The node must refuse to start until the "
+        + "file is rebuilt.";
 
     public override ImmutableArray<string> Ids => ["D-84", "D-87", "D-94", "D-95", "D-102"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A node without its sidecar refuses to start until that is rebuilt.", ["refusals"]),
+        new("A node whose sidecar is missing refuses to start until the sidecar is rebuilt.", ["refusals"]),
     ];
 
     public override void Write(Script script)

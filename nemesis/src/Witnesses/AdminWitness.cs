@@ -19,10 +19,13 @@ internal static class AdminWitness
         var replies = trace.Events.Select(happened => happened.Data).OfType<AdminReplied>().ToList();
         var decided = replies.Count(reply => reply.Result != AdminResult.Silent && !IsUnimplemented(reply) && isToThePoint(reply));
         if (decided > 0)
-            return Observation.Seen($"forbidden calls answered: {decided}");
+            return Observation.Seen($"invalid calls that got a response: {decided}");
         if (replies.Exists(IsUnimplemented))
-            return new Observation(FaultOutcome.Unsupported, "the node answers the call with gRPC Unimplemented");
-        return Observation.Missing(replies is [.., var last] ? $"the call was not decided ({last.Describe()})" : "no call was sent");
+            return new Observation(FaultOutcome.Unsupported, "the node returns gRPC Unimplemented for the call");
+        return Observation.Missing(
+            replies is [.., var last]
+                ? $"the call was neither accepted nor rejected on its merits ({last.Describe()})"
+                : "no call was sent");
     }
 
     private static bool IsUnimplemented(AdminReplied reply) => reply.Status == nameof(GrpcStatus.Unimplemented);

@@ -8,8 +8,8 @@ internal static class LinkWitness
 {
     public static Witness Cut { get; } = Witness.Of(WitnessMoment.Healed, trace =>
         trace.Growth(link => link.Blocked + link.Held + link.DroppedPackets) > 0
-            ? Observation.Seen("traffic was cut")
-            : Observation.Missing("no traffic met the partition"));
+            ? Observation.Seen("traffic was blocked")
+            : Observation.Missing("no traffic was blocked by the partition"));
 
     public static Witness Reset { get; } = Counted(link => link.Reset, "connections were reset");
 
@@ -23,7 +23,7 @@ internal static class LinkWitness
         (trace.Growth(counter), trace.Growth(link => link.Forwarded)) switch
         {
             ( > 0 and var count, _) => Observation.Seen($"{count} {what}"),
-            (null, > 0) => Observation.Seen("traffic crossed the changed links") with
+            (null, > 0) => Observation.Seen("traffic crossed the affected links") with
             {
                 Caveat = $"this driver does not count how many {what}",
             },

@@ -14,8 +14,8 @@ internal static class MachineWitness
 
     public static Witness ClockMoved { get; } = ReadBack(
         async (node, stop) => await node.ReadClockOffsetAsync(stop) is { } offset && offset != TimeSpan.Zero,
-        "its clock read wrong",
-        "did not show a changed clock");
+        "its clock was offset",
+        "did not show a clock offset");
 
     public static Witness DiskFilled { get; } = ReadBack(
         async (node, stop) => await node.ReadFreeSpaceAsync(stop) < Full, "its disk was full", "did not show a full disk");

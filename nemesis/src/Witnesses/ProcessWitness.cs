@@ -17,13 +17,15 @@ internal static class ProcessWitness
     public static Witness Terminated { get; } = Witness.Of(WitnessMoment.Injected, trace => ObserveEnd(trace) with
     {
         Caveat = trace.Nodes.Select(node => node.LastExit).FirstOrDefault(exit => exit is { IsOrderly: false }) is { } exit
-            ? $"orderly shutdown: the node ended on SIGTERM with status {exit.ExitCode}, so this tested the same as kill"
+            ? $"graceful shutdown: the node exited on SIGTERM with status {exit.ExitCode}, "
+                + "so this tested the same as kill"
             : null,
     });
 
     public static Witness Paused { get; } = Witness.Of(
         WitnessMoment.Injected,
-        trace => OnEveryNode(trace, node => node.State == NodeState.Paused, "the process was suspended", "was not suspended"));
+        trace =>
+            OnEveryNode(trace, node => node.State == NodeState.Paused, "the process was paused", "was not paused"));
 
     /// <summary>The process ended by itself before the fault was healed, with the signal of its kill switch.</summary>
     public static Witness EndedItself { get; } = Witness.Of(WitnessMoment.Healed, trace => OnEveryNode(
@@ -31,8 +33,8 @@ internal static class ProcessWitness
         node => trace.Events.Any(happened => happened.Nodes.Contains(node.Id) && happened is
         { Name: StartReason.KillSwitch, Data: NodeStarted { Result: StartResult.Refused } }
             or { Name: ExitReason.Excused, Data: NodeExited }),
-        "it ended itself at its step",
-        "did not come to that step"));
+        "it exited at its crash point",
+        "did not reach its crash point"));
 
     /// <summary>The node was started for a reason, whatever it then did.</summary>
     /// <param name="reason">One of <see cref="StartReason"/>.</param>
@@ -65,7 +67,7 @@ internal static class ProcessWitness
             : Observation.Seen(seen);
 
     private static Observation ObserveEnd(FaultTrace trace) =>
-        OnEveryNode(trace, trace.HasEnded, "the process ended", "had no process that ended");
+        OnEveryNode(trace, trace.HasEnded, "the process exited", "did not exit");
 
     private static Observation ObserveMisstart(FaultTrace trace, INode node, string reason)
     {
@@ -73,9 +75,10 @@ internal static class ProcessWitness
         if (starts.Count == 0)
             return Observation.Missing($"{node.Id} was not started ({reason})");
         if (starts[0].Result != StartResult.Refused)
-            return Observation.Seen($"it was started ({reason}) and did not refuse");
+            return Observation.Seen($"it did not refuse to start ({reason})");
         return starts.Find(start => start.Reason != reason) is { Reason: not null, Result: StartResult.Refused }
-            ? Observation.Missing($"{node.Id} also refused to start once it was put right, so its refusal proves nothing")
+            ? Observation.Missing(
+                $"{node.Id} also refused to start after the fault was undone, so its refusal proves nothing")
             : Observation.Seen($"it refused to start ({reason})");
     }
 

@@ -17,7 +17,7 @@ internal static class RaftWitness
     /// <summary>Another node leads, in a newer term. The fault is kept up until then, however slow elections are.</summary>
     public static Witness Outlasted { get; } = new(WitnessMoment.BeforeHealing, (trace, stop) =>
         trace.Scene.Cluster.Nodes.Count < LeastToElect
-            ? Task.FromResult(Observation.Seen("the other nodes are too few to elect a leader"))
+            ? Task.FromResult(Observation.Seen("too few nodes remain to elect a leader"))
             : ObserveLeaderAsync(trace, isTarget: false, stop));
 
     public static Witness HandedOver { get; } =
@@ -44,8 +44,8 @@ internal static class RaftWitness
         var leader = await Repeat.UntilAsync(
             token => trace.Scene.Control.FindLeaderAsync(AskTimeout, token), WillDo, PollInterval, Timeout(trace), trace.Scene.Time, stop);
         return WillDo(leader)
-            ? Observation.Seen($"{leader!.Id} {(isTarget ? "led again" : "took the lead")}")
-            : Observation.Missing(isTarget ? "it did not lead again" : "no other node took the lead");
+            ? Observation.Seen($"{leader!.Id} {(isTarget ? "regained leadership" : "became leader")}")
+            : Observation.Missing(isTarget ? "it did not regain leadership" : "no other node became leader");
 
         bool WillDo(INode? node) => node is not null && trace.Fault.Nodes.Contains(node.Id) == isTarget;
     }

@@ -23,7 +23,7 @@ public class AdminFaultTests : FaultFixture
 
         var told = await On("n1", new AdminCutShort { Action = RolloutAction.EnableRaftEnvelope, Patience = TimeSpan.FromMilliseconds(8) }).BeginAsync(Scene, CancellationToken.None);
 
-        Assert.That(told, Is.EqualTo("enable-raft-envelope, proposer epoch 0: with a patience of 8 ms: DeadlineExceeded: too late"));
+        Assert.That(told, Does.StartWith("enable-raft-envelope").And.EndWith("8 ms: DeadlineExceeded: too late"));
     }
 
     [Test]

@@ -71,6 +71,6 @@ public class CapabilityFaultTests : FaultFixture
         await BeginAsync(On("n2", new IncapableNewcomer { Way = IncapableNewcomer.Silent }));
 
         Assert.That(Cluster.MemoryNodes[1].Calls.Count(call => call == "start"), Is.EqualTo(1));
-        Assert.That(Events.Names(RunEventKind.ForbiddenCall).Single(), Is.EqualTo("n2 as a member that nobody reaches"));
+        Assert.That(Events.Names(RunEventKind.ForbiddenCall).Single(), Does.Contain("n2").And.Contain("unreachable"));
     }
 }

@@ -44,7 +44,7 @@ public class LinkFaultTests : FaultFixture
         await BeginAsync(partition);
         Cluster.MemoryNetwork.Traffic = [new LinkTraffic("n1", "n2", 0, 150, 0, 0) { DroppedPackets = 5 }];
 
-        Assert.That(await partition.EndAsync(Scene, CancellationToken.None), Is.EqualTo("2 packets with 50 bytes dropped"));
+        Assert.That(await partition.EndAsync(Scene, CancellationToken.None), Is.EqualTo("2 packets (50 bytes) dropped"));
     }
 
     [TestCase(LinkDirection.Outbound, "cut n1→n2", "cut n1→n3")]

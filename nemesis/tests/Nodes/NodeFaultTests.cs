@@ -50,6 +50,6 @@ public class NodeFaultTests : FaultFixture
         await BeginAsync(fault);
         await Cluster.Nodes[0].KillAsync(default);
 
-        Assert.That(await fault.EndAsync(Scene, default), Is.EqualTo("n1 does not lead again"));
+        Assert.That(await fault.EndAsync(Scene, default), Is.EqualTo("n1 did not regain leadership"));
     }
 }
