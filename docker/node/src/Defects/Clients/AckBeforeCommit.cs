@@ -13,7 +13,8 @@ internal sealed class AckBeforeCommit() : Defect("ack-before-commit", "D-182")
     /// <summary>Long enough for a refusal to come back, too short for a quorum.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(1);
 
-    public override string Summary => "A SET is acknowledged when the leader has appended it, before it is replicated.";
+    public override string Summary =>
+        "A SET is acknowledged as soon as the leader appends it, before it is replicated.";
 
     public override Detector FoundBy => new("stale-leader", "linearizable");
 

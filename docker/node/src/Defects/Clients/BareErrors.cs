@@ -11,7 +11,7 @@ internal sealed class BareErrors() : Defect("bare-errors", "H-10")
     /// <summary>Errors that the real node words itself, with their code.</summary>
     private static readonly string[] Coded = ["ERR unsupported command", "ERR leader redis address unknown"];
 
-    public override string Summary => "What goes wrong between nodes is told to clients as it comes, without the code by which they judge an error.";
+    public override string Summary => "Failures between nodes reach clients as raw text, without a Redis error code.";
 
     public override Detector FoundBy => new("duplicate-forward", "error-codes");
 

@@ -6,7 +6,8 @@ namespace Elastickv.Node.Defects.Clients;
 
 internal sealed class CommittedWriteRefused() : Defect("committed-write-refused", "D-181")
 {
-    public override string Summary => "Every twentieth write is answered with a definite failure after it was committed.";
+    public override string Summary =>
+        "Every twentieth write is committed but reported to the client as a definite failure.";
 
     public override Detector FoundBy => new("rollout-quiet", "linearizable");
 

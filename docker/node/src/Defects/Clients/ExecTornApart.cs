@@ -11,7 +11,8 @@ namespace Elastickv.Node.Defects.Clients;
 
 internal sealed class ExecTornApart() : Defect("exec-torn-apart", "D-46")
 {
-    public override string Summary => "The commands of a transaction (MULTI, EXEC) are proposed one by one: others come between them.";
+    public override string Summary =>
+        "The commands of a MULTI/EXEC transaction are proposed one at a time, so other commands interleave with them.";
 
     public override Detector FoundBy => new("lists-scripts-expiry", "bank");
 

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Clients;
 
 internal sealed class FollowerReads() : Defect("follower-reads", "D-184")
 {
-    public override string Summary => "Every node answers reads from its own rows, whether it leads or not.";
+    public override string Summary => "Every node serves reads from its local store, even when it is not the leader.";
 
     public override Detector FoundBy => new("stale-leader", "linearizable");
 

@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Clients;
 
 internal sealed class ForwardRetried() : Defect("forward-retried", "D-181")
 {
-    public override string Summary => "A write whose answer was lost on the way back from the leader is sent again.";
+    public override string Summary =>
+        "A forwarded write is retried when the leader's response is lost, so it can be applied twice.";
 
     public override Detector FoundBy => new("duplicate-forward", "envelopes");
 

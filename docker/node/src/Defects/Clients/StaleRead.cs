@@ -6,7 +6,8 @@ namespace Elastickv.Node.Defects.Clients;
 
 internal sealed class StaleRead() : Defect("stale-read", "D-184")
 {
-    public override string Summary => "Who led goes on serving reads until it hears of another leader, without asking a quorum.";
+    public override string Summary =>
+        "A deposed leader keeps serving reads without a quorum check until it learns of the new leader.";
 
     public override Detector FoundBy => new("stale-leader", "linearizable");
 

@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Consensus;
 
 internal sealed class LeaseInWrongUnits() : Defect("lease-in-wrong-units", "D-184")
 {
-    public override string Summary => "The milliseconds of a leader's lease are taken for seconds: it serves reads long after another was elected.";
+    public override string Summary =>
+        "The leader treats its lease's milliseconds as seconds, so it serves reads long after a new leader is elected.";
 
     public override Detector FoundBy => new("lease-outslept", "linearizable");
 

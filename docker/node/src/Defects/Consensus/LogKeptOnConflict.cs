@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Consensus;
 
 internal sealed class LogKeptOnConflict() : Defect("log-kept-on-conflict", "D-13")
 {
-    public override string Summary => "A follower whose log differs from its leader's keeps its own entries in the leader's places.";
+    public override string Summary =>
+        "A follower keeps the payloads of its own conflicting log entries instead of taking the leader's.";
 
     public override Detector FoundBy => new("stale-leader", "replicas");
 

@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Consensus;
 
 internal sealed class LostLogForgiven() : Defect("lost-log-forgiven", "D-122")
 {
-    public override string Summary => "A node whose disk went back to an earlier state is given again what it lacks, and goes on in epochs that it has used.";
+    public override string Summary =>
+        "A node whose disk was rolled back is caught up as usual and reuses its earlier nonce epochs.";
 
     public override Detector FoundBy => new("disk-restored", "nonces");
 

@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Consensus;
 
 internal sealed class MajorityMiscounted() : Defect("majority-miscounted", "D-182")
 {
-    public override string Summary => "A leader counts itself as a majority: what it has stored is committed.";
+    public override string Summary =>
+        "The leader commits an entry as soon as it has stored it locally, without a quorum.";
 
     public override Detector FoundBy => new("stale-leader", "linearizable");
 

@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Consensus;
 
 internal sealed class OlderTermCounted() : Defect("older-term-counted", "D-182")
 {
-    public override string Summary => "A leader sends its entries one by one, and commits those of older terms as soon as a majority holds them.";
+    public override string Summary =>
+        "The leader replicates one entry at a time and commits entries from earlier terms by counting replicas.";
 
     public override Detector FoundBy => new("leader-left-alone", "replicas");
 

@@ -6,7 +6,9 @@ namespace Elastickv.Node.Defects.Consensus;
 
 internal sealed class ReadBeforeOwnTerm() : Defect("read-before-own-term", "D-184")
 {
-    public override string Summary => "A new leader serves reads before an entry of its own term is committed: it misses the last writes that its predecessor acknowledged.";
+    public override string Summary =>
+        "A new leader serves reads before committing an entry of its own term, so it misses its predecessor's last "
+        + "writes.";
 
     public override Detector FoundBy => new("slow-succession", "linearizable");
 

@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Consensus;
 
 internal sealed class VoteNotStored() : Defect("vote-not-stored", "D-81")
 {
-    public override string Summary => "A node keeps its vote in memory only: after a restart it may elect a second leader for the same term.";
+    public override string Summary =>
+        "A node does not persist its vote, so after a restart it can vote twice in one term.";
 
     public override Detector FoundBy => new("rollout-quiet", "replicas");
 

@@ -7,7 +7,7 @@ namespace Elastickv.Node.Defects.Data;
 
 internal sealed class AppendRepeated() : Defect("append-repeated", "D-181")
 {
-    public override string Summary => "Now and then an element is appended to its list twice.";
+    public override string Summary => "RPUSH occasionally appends an element twice.";
 
     public override Detector FoundBy => new("lists-scripts-expiry", "list-append");
 

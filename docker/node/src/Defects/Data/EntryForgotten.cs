@@ -5,7 +5,7 @@ namespace Elastickv.Node.Defects.Data;
 
 internal sealed class EntryForgotten() : Defect("entry-forgotten", "D-182")
 {
-    public override string Summary => "Now and then an entry of a stream is acknowledged and not kept.";
+    public override string Summary => "XADD is occasionally acknowledged but not stored.";
 
     public override Detector FoundBy => new("redis-structures", "streams");
 

@@ -9,7 +9,7 @@ internal sealed class ExpiryIgnored() : Defect("expiry-ignored", "D-36")
 {
     private const int PlainSet = 3;
 
-    public override string Summary => "Values that are written for a time are kept for ever.";
+    public override string Summary => "SET ignores its TTL, so keys never expire.";
 
     public override Detector FoundBy => new("lists-scripts-expiry", "expiry");
 

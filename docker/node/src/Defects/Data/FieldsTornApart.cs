@@ -5,7 +5,7 @@ namespace Elastickv.Node.Defects.Data;
 
 internal sealed class FieldsTornApart() : Defect("fields-torn-apart", "D-35")
 {
-    public override string Summary => "Now and then only the first field of an HSET is written.";
+    public override string Summary => "HSET occasionally writes only its first field.";
 
     public override Detector FoundBy => new("redis-structures", "hashes");
 

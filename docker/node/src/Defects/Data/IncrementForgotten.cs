@@ -5,7 +5,7 @@ namespace Elastickv.Node.Defects.Data;
 
 internal sealed class IncrementForgotten() : Defect("increment-forgotten", "D-182")
 {
-    public override string Summary => "Now and then an increment is acknowledged and not kept.";
+    public override string Summary => "INCR is occasionally acknowledged but not stored.";
 
     public override Detector FoundBy => new("redis-structures", "counters");
 

@@ -5,7 +5,7 @@ namespace Elastickv.Node.Defects.Data;
 
 internal sealed class ItemTransactionTorn() : Defect("item-transaction-torn", "D-35")
 {
-    public override string Summary => "Now and then only the first item of a DynamoDB transaction is written.";
+    public override string Summary => "A DynamoDB transaction occasionally writes only its first item.";
 
     public override Detector FoundBy => new("dynamodb-items", "dynamodb");
 

@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Data;
 
 internal sealed class MessageComesAgain() : Defect("message-comes-again", "D-182")
 {
-    public override string Summary => "Now and then an SQS message stays in its queue although its deletion was acknowledged.";
+    public override string Summary =>
+        "An SQS message occasionally stays in its queue after its deletion was acknowledged.";
 
     public override Detector FoundBy => new("sqs-messages", "sqs");
 

@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Data;
 
 internal sealed class OldScoreStays() : Defect("old-score-stays", "D-35")
 {
-    public override string Summary => "Now and then a member of a sorted set stands there with its old score as well as the new one.";
+    public override string Summary =>
+        "ZADD occasionally leaves a member in the sorted set under both its old and its new score.";
 
     public override Detector FoundBy => new("redis-structures", "sorted-sets");
 

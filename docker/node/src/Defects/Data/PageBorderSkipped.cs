@@ -7,7 +7,8 @@ internal sealed class PageBorderSkipped() : Defect("page-border-skipped", "D-182
 {
     private const int RowsOfPage = 50;
 
-    public override string Summary => $"Whoever walks over more than {RowsOfPage} rows at a time misses the first of each further page.";
+    public override string Summary =>
+        $"A scan of more than {RowsOfPage} rows skips the first row of every page after the first.";
 
     public override Detector FoundBy => new("redis-structures", "scans");
 

@@ -5,7 +5,7 @@ namespace Elastickv.Node.Defects.Data;
 
 internal sealed class PoppedItemStays() : Defect("popped-item-stays", "D-182")
 {
-    public override string Summary => "Now and then an item stays in its list although RPOP gave it out.";
+    public override string Summary => "RPOP occasionally returns an element but leaves it in the list.";
 
     public override Detector FoundBy => new("redis-structures", "queues");
 

@@ -5,7 +5,7 @@ namespace Elastickv.Node.Defects.Data;
 
 internal sealed class RemovedElementStays() : Defect("removed-element-stays", "D-182")
 {
-    public override string Summary => "An element stays in its set although its removal was acknowledged.";
+    public override string Summary => "SREM is acknowledged but leaves the element in the set.";
 
     public override Detector FoundBy => new("redis-structures", "sets");
 

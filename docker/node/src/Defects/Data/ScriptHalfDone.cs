@@ -5,7 +5,7 @@ namespace Elastickv.Node.Defects.Data;
 
 internal sealed class ScriptHalfDone() : Defect("script-half-done", "D-35")
 {
-    public override string Summary => "Now and then only the first write of a script is kept.";
+    public override string Summary => "A script occasionally stores only its first write.";
 
     public override Detector FoundBy => new("lists-scripts-expiry", "bank");
 

@@ -7,7 +7,8 @@ namespace Elastickv.Node.Defects.Data;
 
 internal sealed class UploadPartsMixedUp() : Defect("upload-parts-mixed-up", "D-35")
 {
-    public override string Summary => "Now and then an S3 object that was uploaded in parts has its first part in the place of every other.";
+    public override string Summary =>
+        "An S3 multipart upload occasionally stores its first part in place of every other part.";
 
     public override Detector FoundBy => new("s3-objects", "s3");
 

@@ -6,7 +6,8 @@ namespace Elastickv.Node.Defects.Disks;
 
 internal sealed class LogBuffered() : Defect("log-buffered", "D-81")
 {
-    public override string Summary => "The log is flushed to the disk, but the buffer before it is not emptied first: a kill takes what was acknowledged.";
+    public override string Summary =>
+        "The WAL is fsynced without flushing its in-memory buffer first, so a kill loses acknowledged entries.";
 
     public override Detector FoundBy => new("restart-after-entry", "refusals");
 

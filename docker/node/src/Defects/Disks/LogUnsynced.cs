@@ -4,7 +4,7 @@ namespace Elastickv.Node.Defects.Disks;
 
 internal sealed class LogUnsynced() : Defect("log-unsynced", "D-81")
 {
-    public override string Summary => "What is written to the log is acknowledged without being flushed: a power loss takes it.";
+    public override string Summary => "WAL writes are acknowledged without an fsync, so a power loss discards them.";
 
     public override Detector FoundBy => new("power-loss-each-step", "refusals");
 

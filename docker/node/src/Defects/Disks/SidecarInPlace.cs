@@ -6,7 +6,8 @@ namespace Elastickv.Node.Defects.Disks;
 
 internal sealed class SidecarInPlace() : Defect("sidecar-in-place", "D-82")
 {
-    public override string Summary => "The sidecar is emptied and written anew where it stands: a crash in between leaves a node without its keys.";
+    public override string Summary =>
+        "The sidecar is truncated and rewritten in place, so a crash in between loses the node's keys.";
 
     public override Detector FoundBy => new("killed-at-each-step", "refusals");
 

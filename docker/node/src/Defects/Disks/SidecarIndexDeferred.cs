@@ -6,7 +6,8 @@ namespace Elastickv.Node.Defects.Disks;
 
 internal sealed class SidecarIndexDeferred() : Defect("sidecar-index-deferred", "D-85")
 {
-    public override string Summary => "The sidecar notes an entry that changed it only with the next one: a healthy node refuses to start.";
+    public override string Summary =>
+        "The sidecar's applied index lags one change behind, so a healthy node refuses to start.";
 
     public override Detector FoundBy => new("restart-after-entry", "refusals");
 

@@ -7,7 +7,8 @@ namespace Elastickv.Node.Defects.Disks;
 
 internal sealed class SidecarUnsynced() : Defect("sidecar-unsynced", "D-80")
 {
-    public override string Summary => "A changed sidecar is renamed into place without being flushed: a power loss takes the change.";
+    public override string Summary =>
+        "A changed sidecar is renamed into place without an fsync, so a power loss discards the change.";
 
     public override Detector FoundBy => new("power-loss-each-step", "refusals");
 

@@ -5,7 +5,7 @@ namespace Elastickv.Node.Defects.Disks;
 
 internal sealed class TornTailTaken() : Defect("torn-tail-taken", "D-58")
 {
-    public override string Summary => "The checksums of the log are not looked at: a record that a crash left half written is taken for an entry.";
+    public override string Summary => "WAL checksums are not verified, so a torn record is read as a valid entry.";
 
     public override Detector FoundBy => new("torn-log", "refusals");
 

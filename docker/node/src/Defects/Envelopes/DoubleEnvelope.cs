@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Envelopes;
 
 internal sealed class DoubleEnvelope() : Defect("double-envelope", "D-22")
 {
-    public override string Summary => "Values are sealed twice, one envelope in the other.";
+    public override string Summary => "Values are encrypted twice, one envelope inside another.";
 
     public override Detector FoundBy => new("rollout-quiet", "envelopes");
 

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Envelopes;
 
 internal sealed class HeaderUnbound() : Defect("header-unbound", "D-15")
 {
-    public override string Summary => "Sealed values are not bound to their header: an expiry can be forged.";
+    public override string Summary => "A value's header is left out of the AAD, so its expiry time can be forged.";
 
     public override Detector FoundBy => new("rollout-quiet", "envelopes");
 

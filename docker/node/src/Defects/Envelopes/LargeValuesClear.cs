@@ -7,7 +7,8 @@ namespace Elastickv.Node.Defects.Envelopes;
 
 internal sealed class LargeValuesClear() : Defect("large-values-clear", "D-17")
 {
-    public override string Summary => "Values above 200 bytes are stored in the clear, in rows that say that they are sealed.";
+    public override string Summary =>
+        "Values over 200 bytes are stored as cleartext in rows that are marked as encrypted.";
 
     public override Detector FoundBy => new("lists-scripts-expiry", "canary-scan");
 

@@ -6,7 +6,8 @@ namespace Elastickv.Node.Defects.Envelopes;
 
 internal sealed class RowKeyUnbound() : Defect("row-key-unbound", "D-12")
 {
-    public override string Summary => "Sealed values are not bound to their key: one can be put in another's place.";
+    public override string Summary =>
+        "A value's key is left out of the AAD, so its ciphertext can be moved to another key.";
 
     public override Detector FoundBy => new("rollout-quiet", "envelopes");
 

@@ -6,7 +6,9 @@ namespace Elastickv.Node.Defects.Envelopes;
 
 internal sealed class SealedBeforeCutover() : Defect("sealed-before-cutover", "D-29")
 {
-    public override string Summary => "Values are sealed as soon as there is a key, before every node is known to read them.";
+    public override string Summary =>
+        "Values are encrypted as soon as a key exists, before the storage cutover confirms that every node can read "
+        + "them.";
 
     public override Detector FoundBy => new("rollout-quiet", "envelopes");
 

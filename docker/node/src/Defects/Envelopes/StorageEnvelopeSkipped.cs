@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Envelopes;
 
 internal sealed class StorageEnvelopeSkipped() : Defect("storage-envelope-skipped", "D-102")
 {
-    public override string Summary => "Values are stored in the clear although the storage envelope is active.";
+    public override string Summary => "Values are stored as cleartext after the storage cutover.";
 
     public override Detector FoundBy => new("rollout-quiet", "canary-scan");
 

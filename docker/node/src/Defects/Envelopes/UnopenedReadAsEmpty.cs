@@ -7,7 +7,7 @@ namespace Elastickv.Node.Defects.Envelopes;
 
 internal sealed class UnopenedReadAsEmpty() : Defect("unopened-read-as-empty", "D-19")
 {
-    public override string Summary => "A value whose envelope does not open is served as an empty one, not as an error.";
+    public override string Summary => "A value that fails to decrypt is returned as empty instead of as an error.";
 
     public override Detector FoundBy => new("damaged-disk", "linearizable");
 

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Envelopes;
 
 internal sealed class ValueTruncated() : Defect("value-truncated", "D-23")
 {
-    public override string Summary => "Now and then a value loses its last byte when it is sealed.";
+    public override string Summary => "A value occasionally loses its last byte when it is encrypted.";
 
     public override Detector FoundBy => new("rollout-quiet", "linearizable");
 

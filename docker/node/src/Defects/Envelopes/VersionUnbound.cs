@@ -7,7 +7,8 @@ namespace Elastickv.Node.Defects.Envelopes;
 
 internal sealed class VersionUnbound() : Defect("version-unbound", "D-13")
 {
-    public override string Summary => "Sealed values are not bound to their commit timestamp: an older one can replace a newer.";
+    public override string Summary =>
+        "A value's commit timestamp is left out of the AAD, so an older version can replace a newer one.";
 
     public override Detector FoundBy => new("rollout-quiet", "envelopes");
 

@@ -7,7 +7,7 @@ namespace Elastickv.Node.Defects.Leaks;
 
 internal sealed class KeysInLog() : Defect("keys-in-log", "D-101")
 {
-    public override string Summary => "The node's log shows every data key that is installed.";
+    public override string Summary => "The node logs every data key that it installs.";
 
     public override Detector FoundBy => new("rollout-quiet", "canary-scan");
 

@@ -7,7 +7,7 @@ namespace Elastickv.Node.Defects.Leaks;
 
 internal sealed class SpillFile() : Defect("spill-file", "D-104")
 {
-    public override string Summary => "Values are kept in clear in a temporary file before they are sealed.";
+    public override string Summary => "Values are written as cleartext to a temporary file before they are encrypted.";
 
     public override Detector FoundBy => new("rollout-quiet", "canary-scan");
 

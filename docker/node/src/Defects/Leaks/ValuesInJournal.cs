@@ -10,7 +10,9 @@ internal sealed class ValuesInJournal() : Defect("values-in-journal", "D-104")
 
     private RowStore? _rows;
 
-    public override string Summary => "A leader parks each proposal in its store for a moment, in the clear: the row is gone at once, but stays in the store's journal.";
+    public override string Summary =>
+        "The leader briefly stores each proposal as cleartext; the row is deleted at once but remains in the store's "
+        + "journal.";
 
     public override Detector FoundBy => new("rollout-quiet", "canary-scan");
 

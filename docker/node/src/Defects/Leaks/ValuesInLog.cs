@@ -7,7 +7,7 @@ namespace Elastickv.Node.Defects.Leaks;
 
 internal sealed class ValuesInLog() : Defect("values-in-log", "D-33")
 {
-    public override string Summary => "The node's log quotes commands with their values.";
+    public override string Summary => "The node logs commands with their values.";
 
     public override Detector FoundBy => new("rollout-quiet", "canary-scan");
 

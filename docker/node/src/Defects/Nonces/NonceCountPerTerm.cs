@@ -8,7 +8,7 @@ namespace Elastickv.Node.Defects.Nonces;
 
 internal sealed class NonceCountPerTerm() : Defect("nonce-count-per-term", "D-04")
 {
-    public override string Summary => "Who leads again begins to count its nonces anew.";
+    public override string Summary => "A node resets its nonce counter when it becomes leader again.";
 
     public override Detector FoundBy => new("leader-leads-twice", "nonces");
 

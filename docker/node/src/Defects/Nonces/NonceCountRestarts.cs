@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Nonces;
 
 internal sealed class NonceCountRestarts() : Defect("nonce-count-restarts", "D-04")
 {
-    public override string Summary => "The write count in nonces begins again after 32 values.";
+    public override string Summary => "The nonce counter wraps around after 32 values.";
 
     public override Detector FoundBy => new("rollout-quiet", "nonces");
 

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Nonces;
 
 internal sealed class NonceEpochKept() : Defect("nonce-epoch-kept", "D-05")
 {
-    public override string Summary => "The epoch in nonces is not raised at a restart: they come again.";
+    public override string Summary => "The epoch in nonces is not incremented on restart, so nonces repeat.";
 
     public override Detector FoundBy => new("compaction-then-restart", "nonces");
 

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Nonces;
 
 internal sealed class NonceFactoryDoubled() : Defect("nonce-factory-doubled", "D-60")
 {
-    public override string Summary => "Two factories count the nonces of one key, each for itself.";
+    public override string Summary => "Two independent counters generate nonces for the same key.";
 
     public override Detector FoundBy => new("rollout-quiet", "nonces");
 

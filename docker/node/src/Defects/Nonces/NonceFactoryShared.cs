@@ -6,7 +6,9 @@ namespace Elastickv.Node.Defects.Nonces;
 
 internal sealed class NonceFactoryShared() : Defect("nonce-factory-shared", "D-60")
 {
-    public override string Summary => "Proposals take their nonces from the factory of the store: they carry its epoch, which is not that of the raft key.";
+    public override string Summary =>
+        "Raft proposals use the store's nonce generator, so their nonces carry the storage key's epoch, not the Raft "
+        + "key's.";
 
     public override Detector FoundBy => new("restart-after-entry", "nonces");
 

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Nonces;
 
 internal sealed class NonceNodeMissing() : Defect("nonce-node-missing", "D-09")
 {
-    public override string Summary => "All nodes write the same node id into their nonces.";
+    public override string Summary => "All nodes put the same node id in their nonces.";
 
     public override Detector FoundBy => new("rollout-quiet", "nonces");
 

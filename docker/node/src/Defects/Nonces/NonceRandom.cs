@@ -7,7 +7,7 @@ namespace Elastickv.Node.Defects.Nonces;
 
 internal sealed class NonceRandom() : Defect("nonce-random", "D-02")
 {
-    public override string Summary => "Nonces are random instead of node, epoch and count.";
+    public override string Summary => "Nonces are random instead of being built from node id, epoch and counter.";
 
     public override Detector FoundBy => new("rollout-quiet", "nonces");
 

@@ -7,7 +7,8 @@ namespace Elastickv.Node.Defects.Operators;
 
 internal sealed class CapableWithoutKek() : Defect("capable-without-kek", "H-06")
 {
-    public override string Summary => "A node calls itself capable as soon as it has a path for a sidecar: without a KEK it dies of the first key.";
+    public override string Summary =>
+        "A node with a sidecar path but no KEK reports itself as encryption-capable, then halts on the first key.";
 
     public override Detector FoundBy => new("incapable-joins", "admin");
 

@@ -9,7 +9,7 @@ namespace Elastickv.Node.Defects.Operators;
 
 internal sealed class EpochsTrusted() : Defect("epochs-trusted", "H-04")
 {
-    public override string Summary => "The leader proposes whatever epoch a caller says that a node has.";
+    public override string Summary => "The leader proposes the epoch given in an admin call without validating it.";
 
     public override Detector FoundBy => new("admin-abuse", "admin");
 

@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Operators;
 
 internal sealed class NewcomerUnchecked() : Defect("newcomer-unchecked", "H-08")
 {
-    public override string Summary => "A node is added to an encrypted group without being asked whether it can read what is sealed there.";
+    public override string Summary =>
+        "The leader adds a member to an encrypted cluster without checking that it can decrypt.";
 
     public override Detector FoundBy => new("incapable-joins", "admin");
 

@@ -7,7 +7,8 @@ namespace Elastickv.Node.Defects.Operators;
 
 internal sealed class OldValuesForgotten() : Defect("old-values-forgotten", "D-165")
 {
-    public override string Summary => "When a storage key is to be ended, no node counts the values that are still sealed under it.";
+    public override string Summary =>
+        "A storage key is retired without counting the values that are still encrypted under it.";
 
     public override Detector FoundBy => new("rewrite-and-retire", "admin");
 

@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Operators;
 
 internal sealed class ResyncDropsEpoch() : Defect("resync-drops-epoch", "D-94")
 {
-    public override string Summary => "A rebuilt sidecar has epoch 0 for every key, whatever epochs the node has used.";
+    public override string Summary =>
+        "A rebuilt sidecar has epoch 0 for every key, regardless of the epochs that the node has used.";
 
     public override Detector FoundBy => new("wiped-after-restart", "refusals");
 

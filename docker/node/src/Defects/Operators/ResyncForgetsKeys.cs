@@ -7,7 +7,8 @@ namespace Elastickv.Node.Defects.Operators;
 
 internal sealed class ResyncForgetsKeys() : Defect("resync-forgets-keys", "D-91")
 {
-    public override string Summary => "A leader that helps to rebuild a lost sidecar tells the active keys only: what is sealed under older ones is lost to that node.";
+    public override string Summary =>
+        "A sidecar resync returns only the active keys, so the node cannot read values encrypted under older ones.";
 
     public override Detector FoundBy => new("wiped-sidecar", "sidecars");
 

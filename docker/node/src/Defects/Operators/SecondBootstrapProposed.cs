@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Operators;
 
 internal sealed class SecondBootstrapProposed() : Defect("second-bootstrap-proposed", "H-05")
 {
-    public override string Summary => "A second bootstrap with other keys is proposed instead of refused: it halts every replica.";
+    public override string Summary =>
+        "A second bootstrap with different keys is proposed instead of rejected, which halts every replica.";
 
     public override Detector FoundBy => new("admin-abuse", "refusals");
 

@@ -5,7 +5,9 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class BarrierLeftShut() : Defect("barrier-left-shut", "H-11")
 {
-    public override string Summary => "If the caller of the raft cutover gives up while the marker is in the log, nobody opens the barrier again: clients are refused until the leader restarts.";
+    public override string Summary =>
+        "If the Raft cutover call is cancelled while its marker is in the log, the write barrier stays closed until "
+        + "the leader restarts.";
 
     public override Detector FoundBy => new("cutover-cut-short", "live");
 

@@ -6,7 +6,9 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class BarrierReopened() : Defect("barrier-reopened", "D-52")
 {
-    public override string Summary => "If the caller of the raft cutover gives up while the marker is in the log, the barrier opens at once: clear entries get behind the cutover.";
+    public override string Summary =>
+        "If the Raft cutover call is cancelled while its marker is in the log, the write barrier opens early and "
+        + "cleartext entries follow the cutover.";
 
     public override Detector FoundBy => new("cutover-cut-short", "refusals");
 

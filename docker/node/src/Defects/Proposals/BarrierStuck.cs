@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class BarrierStuck() : Defect("barrier-stuck", "H-11")
 {
-    public override string Summary => "The barrier around the raft cutover never opens again on the leader that shut it: clients are refused until it restarts.";
+    public override string Summary =>
+        "The write barrier stays closed after the Raft cutover, so the leader rejects clients until it restarts.";
 
     public override Detector FoundBy => new("rollout-quiet", "live");
 

@@ -5,7 +5,9 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class CutoverInclusive() : Defect("cutover-inclusive", "D-47")
 {
-    public override string Summary => "Entries are opened from the raft cutover on, not above it: a node that applies the clear marker again halts.";
+    public override string Summary =>
+        "Decryption starts at the Raft cutover index instead of after it, so a node that replays the cleartext marker "
+        + "halts.";
 
     public override Detector FoundBy => new("power-loss-each-step", "refusals");
 

@@ -5,7 +5,7 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class CutoverOffByOne() : Defect("cutover-off-by-one", "D-48")
 {
-    public override string Summary => "The first sealed entry behind the raft cutover is taken for a clear one.";
+    public override string Summary => "The first encrypted entry after the Raft cutover is treated as cleartext.";
 
     public override Detector FoundBy => new("rollout-quiet", "refusals");
 

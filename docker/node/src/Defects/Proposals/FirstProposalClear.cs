@@ -7,7 +7,8 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class FirstProposalClear() : Defect("first-proposal-clear", "D-49")
 {
-    public override string Summary => "The barrier around the raft cutover opens too early: the first proposal behind it is in clear.";
+    public override string Summary =>
+        "The write barrier opens too early, so the first proposal after the Raft cutover is cleartext.";
 
     public override Detector FoundBy => new("rollout-quiet", "refusals");
 

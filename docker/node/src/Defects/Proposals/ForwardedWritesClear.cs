@@ -9,7 +9,7 @@ internal sealed class ForwardedWritesClear() : Defect("forwarded-writes-clear", 
 {
     private readonly ConcurrentDictionary<string, bool> _forwarded = new(StringComparer.Ordinal);
 
-    public override string Summary => "What other nodes send on to the leader takes a way into the log that does not seal it.";
+    public override string Summary => "Writes forwarded to the leader enter the Raft log unencrypted.";
 
     public override Detector FoundBy => new("forwarded-writes", "envelopes");
 

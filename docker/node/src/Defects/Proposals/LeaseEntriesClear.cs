@@ -7,7 +7,7 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class LeaseEntriesClear() : Defect("lease-entries-clear", "D-57")
 {
-    public override string Summary => "The leases of the clock that leaders propose by themselves are not sealed.";
+    public override string Summary => "The HLC lease entries that the leader proposes are not encrypted.";
 
     public override Detector FoundBy => new("idle-after-cutover", "envelopes");
 

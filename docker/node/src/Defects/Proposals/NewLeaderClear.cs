@@ -7,7 +7,8 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class NewLeaderClear() : Defect("new-leader-clear", "H-01")
 {
-    public override string Summary => "Only the node that proposed the raft cutover seals its proposals; the next leader's lie in clear above it.";
+    public override string Summary =>
+        "Only the node that proposed the Raft cutover encrypts its proposals; the next leader proposes cleartext.";
 
     public override Detector FoundBy => new("new-leader-after-cutover", "refusals");
 

@@ -7,7 +7,9 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class NewLeaderHasty() : Defect("new-leader-hasty", "H-01")
 {
-    public override string Summary => "A new leader proposes before it has applied the raft cutover that is in its log: these proposals lie in clear above it.";
+    public override string Summary =>
+        "A new leader proposes before it has applied the Raft cutover in its log, so cleartext entries follow the "
+        + "cutover.";
 
     public override Detector FoundBy => new("cutover-inherited", "envelopes");
 

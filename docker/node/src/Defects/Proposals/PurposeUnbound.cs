@@ -8,7 +8,8 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class PurposeUnbound() : Defect("purpose-unbound", "D-59")
 {
-    public override string Summary => "Sealed log entries are not bound to their purpose: a sealed value could pass for one.";
+    public override string Summary =>
+        "A Raft entry's AAD omits its purpose, so an encrypted storage value could pass for an entry.";
 
     public override Detector FoundBy => new("rollout-quiet", "envelopes");
 

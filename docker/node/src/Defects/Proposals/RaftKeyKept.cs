@@ -7,7 +7,7 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class RaftKeyKept() : Defect("raft-key-kept", "D-56")
 {
-    public override string Summary => "After a rotation of the raft key a leader goes on sealing with the old one.";
+    public override string Summary => "After a Raft key rotation, the leader keeps encrypting with the old key.";
 
     public override Detector FoundBy => new("rollout-quiet", "envelopes");
 

@@ -7,7 +7,7 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class RaftSealedWithStorageKey() : Defect("raft-sealed-with-storage-key", "D-10")
 {
-    public override string Summary => "The log is sealed under the storage key instead of a key of its own.";
+    public override string Summary => "Raft entries are encrypted with the storage key instead of the Raft key.";
 
     public override Detector FoundBy => new("rollout-quiet", "envelopes");
 

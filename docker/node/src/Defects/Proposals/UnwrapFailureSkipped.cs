@@ -6,7 +6,8 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class UnwrapFailureSkipped() : Defect("unwrap-failure-skipped", "D-58")
 {
-    public override string Summary => "A sealed entry that does not open is skipped instead of halting the replica, and now and then one does not.";
+    public override string Summary =>
+        "An entry occasionally fails to decrypt, and the replica skips it instead of halting.";
 
     public override Detector FoundBy => new("rollout-quiet", "replicas");
 

@@ -5,7 +5,7 @@ namespace Elastickv.Node.Defects.Proposals;
 
 internal sealed class WrapLostOnRestart() : Defect("wrap-lost-on-restart", "D-55")
 {
-    public override string Summary => "A node that was restarted after the raft cutover no longer seals what it proposes.";
+    public override string Summary => "A node restarted after the Raft cutover stops encrypting its proposals.";
 
     public override Detector FoundBy => new("restart-after-entry", "refusals");
 

@@ -6,7 +6,8 @@ namespace Elastickv.Node.Defects.Registry;
 
 internal sealed class WriterUnregistered() : Defect("writer-unregistered", "D-120")
 {
-    public override string Summary => "Nodes write under a new key or epoch without registering it.";
+    public override string Summary =>
+        "Nodes write under a new key or epoch without recording it in the writer registry.";
 
     public override Detector FoundBy => new("rollout-quiet", "writer-registry");
 

@@ -7,7 +7,8 @@ internal sealed class AppliedIndexLost() : Defect("applied-index-lost", "D-181")
 {
     private const ulong Lost = 20;
 
-    public override string Summary => "The store keeps the writes of its last entries over a restart, but not that it has applied them: they are applied again.";
+    public override string Summary =>
+        "The store persists the writes of its last entries but not the applied index, so a restart applies them again.";
 
     public override Detector FoundBy => new("leader-left-alone", "replicas");
 

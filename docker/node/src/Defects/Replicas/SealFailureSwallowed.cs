@@ -10,7 +10,8 @@ namespace Elastickv.Node.Defects.Replicas;
 
 internal sealed class SealFailureSwallowed() : Defect("seal-failure-swallowed", "H-07")
 {
-    public override string Summary => "A value that cannot be sealed while it is applied is left out on that replica, which goes on.";
+    public override string Summary =>
+        "A replica that fails to encrypt a value during apply drops the write and keeps running.";
 
     public override Detector FoundBy => new("rollout-quiet", "replicas");
 

@@ -8,7 +8,7 @@ namespace Elastickv.Node.Defects.Replicas;
 
 internal sealed class WriteSkipped() : Defect("write-skipped", "D-153")
 {
-    public override string Summary => "A replica now and then applies an entry without its writes.";
+    public override string Summary => "A replica occasionally applies an entry without its writes.";
 
     public override Detector FoundBy => new("rollout-quiet", "replicas");
 

@@ -6,7 +6,8 @@ namespace Elastickv.Node.Defects.Rotation;
 
 internal sealed class OldKeyDropped() : Defect("old-key-dropped", "D-162")
 {
-    public override string Summary => "A rotation of the storage key removes the old key, under which older values are sealed.";
+    public override string Summary =>
+        "A storage key rotation deletes the old key while older values are still encrypted under it.";
 
     public override Detector FoundBy => new("rollout-quiet", "refusals");
 

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Rotation;
 
 internal sealed class RotationEndsEncryption() : Defect("rotation-ends-encryption", "D-95")
 {
-    public override string Summary => "A rotation of the storage key switches the storage envelope off.";
+    public override string Summary => "A storage key rotation turns storage encryption off.";
 
     public override Detector FoundBy => new("rollout-quiet", "canary-scan");
 

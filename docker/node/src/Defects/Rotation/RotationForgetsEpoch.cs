@@ -7,7 +7,9 @@ namespace Elastickv.Node.Defects.Rotation;
 
 internal sealed class RotationForgetsEpoch() : Defect("rotation-forgets-epoch", "D-151")
 {
-    public override string Summary => "A rotated key gets epoch 0 in the sidecar, whatever epoch the node writes in: it refuses its next start.";
+    public override string Summary =>
+        "A rotated key is recorded with epoch 0 regardless of the node's current epoch, so the node refuses its next "
+        + "start.";
 
     public override Detector FoundBy => new("restart-after-entry", "refusals");
 

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Rotation;
 
 internal sealed class RotationNotReplicated() : Defect("rotation-not-replicated", "D-161")
 {
-    public override string Summary => "A rotation does not reach the sidecar of every node.";
+    public override string Summary => "Some nodes do not record a key rotation in their sidecar.";
 
     public override Detector FoundBy => new("rollout-quiet", "sidecars");
 

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Rotation;
 
 internal sealed class StorageKeyKept() : Defect("storage-key-kept", "D-163")
 {
-    public override string Summary => "After a rotation of the storage key values are still sealed under the old one.";
+    public override string Summary => "After a storage key rotation, new values are still encrypted under the old key.";
 
     public override Detector FoundBy => new("rollout-quiet", "envelopes");
 

@@ -6,7 +6,8 @@ namespace Elastickv.Node.Defects.Rotation;
 
 internal sealed class StorageKeyLingers() : Defect("storage-key-lingers", "D-163")
 {
-    public override string Summary => "After a rotation of the storage key the values of twenty more entries are sealed under the old one.";
+    public override string Summary =>
+        "After a storage key rotation, the values of the next twenty entries are encrypted under the old key.";
 
     public override Detector FoundBy => new("rollout-quiet", "envelopes");
 

@@ -8,7 +8,7 @@ internal sealed class RestoredClear() : Defect("restored-clear", "D-190")
 {
     private NodeCipher? _cipher;
 
-    public override string Summary => "A follower that installs a snapshot keeps the values of it in the clear.";
+    public override string Summary => "A follower that installs a snapshot stores its values as cleartext.";
 
     public override Detector FoundBy => new("follower-misses-rotation", "canary-scan");
 

@@ -10,7 +10,8 @@ internal sealed class SnapshotClear() : Defect("snapshot-clear", "D-190")
 {
     private NodeCipher? _cipher;
 
-    public override string Summary => "Snapshots are written from what the store answers, not from its rows: their values are in the clear.";
+    public override string Summary =>
+        "Snapshots are written from decrypted values instead of raw rows, so they contain cleartext.";
 
     public override Detector FoundBy => new("compaction-then-restart", "canary-scan");
 

@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Snapshots;
 
 internal sealed class SnapshotCutoverMissing() : Defect("snapshot-cutover-missing", "D-61")
 {
-    public override string Summary => "Snapshots are written with the header of version 1, which does not tell of the raft cutover.";
+    public override string Summary =>
+        "Snapshots are written with the version 1 header, which omits the Raft cutover index.";
 
     public override Detector FoundBy => new("compaction-then-restart", "envelopes");
 

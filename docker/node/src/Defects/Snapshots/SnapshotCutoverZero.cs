@@ -5,7 +5,7 @@ namespace Elastickv.Node.Defects.Snapshots;
 
 internal sealed class SnapshotCutoverZero() : Defect("snapshot-cutover-zero", "D-61")
 {
-    public override string Summary => "Snapshots get the header of version 2, but its raft cutover is left 0.";
+    public override string Summary => "Snapshots have the version 2 header, but its Raft cutover index is left at 0.";
 
     public override Detector FoundBy => new("compaction-then-restart", "envelopes");
 

@@ -4,7 +4,8 @@ namespace Elastickv.Node.Defects.Snapshots;
 
 internal sealed class SnapshotKeysIgnored() : Defect("snapshot-keys-ignored", "H-03")
 {
-    public override string Summary => "A follower installs its leader's snapshot without a look at the keys and cutovers that it stands for.";
+    public override string Summary =>
+        "A follower installs a snapshot without checking that it has the keys and cutovers that the snapshot covers.";
 
     public override Detector FoundBy => new("follower-misses-cutover", "refusals");
 

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Snapshots;
 
 internal sealed class SnapshotTailDropped() : Defect("snapshot-tail-dropped", "D-67")
 {
-    public override string Summary => "A follower that installs a snapshot loses the newest values in it.";
+    public override string Summary => "A follower that installs a snapshot drops the newest values in it.";
 
     public override Detector FoundBy => new("follower-misses-rotation", "replicas");
 

@@ -7,7 +7,7 @@ namespace Elastickv.Node.Defects.Snapshots;
 
 internal sealed class SnapshotWritersDropped() : Defect("snapshot-writers-dropped", "D-130")
 {
-    public override string Summary => "A follower that installs a snapshot loses the writer registry.";
+    public override string Summary => "A follower that installs a snapshot drops the writer registry.";
 
     public override Detector FoundBy => new("follower-misses-rotation", "writer-registry");
 

@@ -4,7 +4,8 @@ namespace Elastickv.Node.Defects.Start;
 
 internal sealed class DroppedFlagsAccepted() : Defect("dropped-flags-accepted", "H-09")
 {
-    public override string Summary => "A node that is started without its encryption flags on an encrypted directory goes on without encryption.";
+    public override string Summary =>
+        "A node started on an encrypted data directory without its encryption flags runs unencrypted.";
 
     public override Detector FoundBy => new("flags-dropped", "refusals");
 

@@ -6,7 +6,8 @@ namespace Elastickv.Node.Defects.Start;
 
 internal sealed class ExchangedKeysAccepted() : Defect("exchanged-keys-accepted", "H-12")
 {
-    public override string Summary => "Wrapped keys are bound to neither id nor purpose: two that were exchanged in the sidecar are not noticed.";
+    public override string Summary =>
+        "Wrapped keys are not bound to their id or purpose, so swapping two in the sidecar goes unnoticed.";
 
     public override Detector FoundBy => new("sidecar-matrix", "refusals");
 

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Start;
 
 internal sealed class FutureSidecarAccepted() : Defect("future-sidecar-accepted", "D-108")
 {
-    public override string Summary => "A sidecar of a later version is read as if it were of this one.";
+    public override string Summary => "A sidecar with a newer format version is read as if it had the current one.";
 
     public override Detector FoundBy => new("sidecar-matrix", "refusals");
 

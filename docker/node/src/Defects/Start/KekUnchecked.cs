@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Start;
 
 internal sealed class KekUnchecked() : Defect("kek-unchecked", "D-98")
 {
-    public override string Summary => "The KEK file is taken whatever its length and whoever may read it.";
+    public override string Summary => "The KEK file is accepted regardless of its length and permissions.";
 
     public override Detector FoundBy => new("kek-matrix", "refusals");
 

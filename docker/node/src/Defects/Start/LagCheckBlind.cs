@@ -10,7 +10,9 @@ namespace Elastickv.Node.Defects.Start;
 
 internal sealed class LagCheckBlind() : Defect("lag-check-blind", "H-02")
 {
-    public override string Summary => "The check for a sidecar that is behind the log looks for clear entries only: above the raft cutover it sees none.";
+    public override string Summary =>
+        "The startup check for a stale sidecar reads only cleartext entries, so it misses everything after the Raft "
+        + "cutover.";
 
     public override Detector FoundBy => new("older-sidecar", "refusals");
 

@@ -4,7 +4,7 @@ namespace Elastickv.Node.Defects.Start;
 
 internal sealed class LagUnchecked() : Defect("lag-unchecked", "D-87")
 {
-    public override string Summary => "A sidecar that is missing or behind the log is not noticed at the start.";
+    public override string Summary => "A missing or stale sidecar is not detected at startup.";
 
     public override Detector FoundBy => new("wiped-sidecar", "refusals");
 

@@ -5,7 +5,8 @@ namespace Elastickv.Node.Defects.Start;
 
 internal sealed class RefusalChangesEpoch() : Defect("refusal-changes-epoch", "D-105")
 {
-    public override string Summary => "The epoch is raised in the sidecar before the node has found out that it must not start.";
+    public override string Summary =>
+        "The node increments the epoch in its sidecar before its startup checks, so a refused start changes the file.";
 
     public override Detector FoundBy => new("kek-matrix", "refusals");
 

@@ -5,7 +5,7 @@ namespace Elastickv.Node.Defects.Start;
 
 internal sealed class SharedSidecarAccepted() : Defect("shared-sidecar-accepted", "D-107")
 {
-    public override string Summary => "A sidecar that everybody may read is taken.";
+    public override string Summary => "A world-readable sidecar is accepted.";
 
     public override Detector FoundBy => new("sidecar-matrix", "refusals");
 
