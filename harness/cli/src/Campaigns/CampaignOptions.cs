@@ -28,6 +28,12 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         Description = "Faults, workloads or rollout steps that may stay untested, with commas between them. Without it, a gate that skips anything is unknown.",
     };
 
+    private readonly Option<int> _jobs = new("--jobs")
+    {
+        Description = "How many clusters run at the same time. Allow about one core for each.",
+        DefaultValueFactory = _ => 1,
+    };
+
     private readonly NodeSetupOptions _setup = new();
     private readonly SubjectOptions _subject = new();
     private readonly KnownIssueOptions _known = new();
@@ -36,43 +42,52 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     public Argument<string> Argument => _campaign;
 
     public IEnumerable<Option> All =>
-        [_budget, _shard, _seed, .. _subject.All, _defect, .. _setup.All, _allowSkip, .. _known.All, _archive, _store];
+        [_budget, _jobs, _shard, _seed, .. _subject.All, _defect, .. _setup.All, _allowSkip, .. _known.All, _archive, _store];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     public async Task<CampaignOrder> ReadAsync(ParseResult parsed, CancellationToken stop)
     {
         var source = Source(parsed);
         var shard = ReadShard(parsed.GetRequiredValue(_shard));
+        var jobs = CampaignJobs.Check(parsed.GetValue(_jobs));
         var known = _known.Read(parsed);
         var (defect, setup) = (parsed.GetValue(_defect), _setup.Read(parsed));
         var named = await _subject.ReadAsync(parsed, recorded: null, stop);
         ImmutableArray<CampaignSubject> subjects =
             [.. named.Select(subject => subject with { Defect = defect, Setup = setup, Known = known })];
         var budget = Budget(parsed);
-        var share = budget * shard.Count / subjects.Length;
-        var planners = subjects
-            .Select(subject => new CampaignPlanner(subject, faults))
-            .Select(planner => (Planner: planner, Definition: source.For(planner, share)))
-            .ToList();
-        var definition = planners[0].Definition;
-        var (runs, skipped) = CampaignSchedule.Plan(planners, budget, shard.Count);
-        return new CampaignOrder
+        var archive = _archive.Read(parsed);
+        return PlanFor(jobs);
+
+        CampaignOrder PlanFor(int plannedJobs)
         {
-            Campaign = new Campaign(source.Name, definition.Complete, shard.Of(runs))
+            var lanes = shard.Count * plannedJobs;
+            var planners = subjects
+                .Select(subject => new CampaignPlanner(subject, faults))
+                .Select(planner => (Planner: planner, Definition: source.For(planner, budget * lanes / subjects.Length)))
+                .ToList();
+            var definition = planners[0].Definition;
+            var (runs, skipped) = CampaignSchedule.Plan(planners, budget, lanes);
+            return new CampaignOrder
             {
-                Skipped = skipped,
-                Waivers = ReadWaivers([.. parsed.GetValue(_allowSkip) ?? [], .. definition.AllowSkip]),
-                KnownIssues = [.. known.Issues.Where(issue => subjects.Any(subject => issue.IsExpectedOf(subject.Node)))],
-                AcceptsKnown = known.Accepts,
-            },
-            AllRuns = runs,
-            Budget = budget,
-            Shard = shard,
-            Subjects = subjects,
-            KnownIssues = known,
-            Archive = _archive.Read(parsed),
-            Store = parsed.GetRequiredValue(_store),
-        };
+                Campaign = new Campaign(source.Name, definition.Complete, shard.Of(runs))
+                {
+                    Skipped = skipped,
+                    Waivers = ReadWaivers([.. parsed.GetValue(_allowSkip) ?? [], .. definition.AllowSkip]),
+                    KnownIssues = [.. known.Issues.Where(issue => subjects.Any(subject => issue.IsExpectedOf(subject.Node)))],
+                    AcceptsKnown = known.Accepts,
+                },
+                AllRuns = runs,
+                Budget = budget,
+                Shard = shard,
+                Jobs = jobs,
+                ChooseFor = definition.OffersChoice ? PlanFor : null,
+                Subjects = subjects,
+                KnownIssues = known,
+                Archive = archive,
+                Store = parsed.GetRequiredValue(_store),
+            };
+        }
     }
 
     private static Waivers ReadWaivers(IEnumerable<string> lists) =>

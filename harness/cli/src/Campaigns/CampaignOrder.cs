@@ -18,6 +18,12 @@ internal sealed record CampaignOrder
 
     public required Shard Shard { get; init; }
 
+    /// <summary>How many clusters run at the same time.</summary>
+    public int Jobs { get; init; } = 1;
+
+    /// <summary>The same order with the runs that so many jobs have time for; null if the runs are fixed.</summary>
+    public Func<int, CampaignOrder>? ChooseFor { get; init; }
+
     /// <summary>One for each driver.</summary>
     public required ImmutableArray<CampaignSubject> Subjects { get; init; }
 

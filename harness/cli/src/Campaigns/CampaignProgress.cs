@@ -5,21 +5,31 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
-/// <summary>One line for each run: its first half when it begins, so that whoever waits knows for what.</summary>
-internal sealed class CampaignProgress(Campaign campaign, TextWriter output) : ICampaignObserver
+/// <summary>Prints one whole line when a run begins and one when it ends, so that runs can overlap.</summary>
+/// <param name="recorded">The ids of the runs that had an attempt before the campaign was resumed.</param>
+internal sealed class CampaignProgress(Campaign campaign, IEnumerable<string> recorded, TextWriter output)
+    : ICampaignObserver
 {
-    public void Begins(CampaignRun run, int done, TimeSpan expected)
-    {
-        // Once all had their turn, those that were not decided get a second one.
-        var number = done < campaign.Runs.Length ? string.Create(CultureInfo.InvariantCulture, $"{done + 1,3}/{campaign.Runs.Length}") : "again";
-        output.Write(string.Create(CultureInfo.InvariantCulture, $"{number} {run.Id}, about {expected.TotalSeconds:0} s … "));
-        output.Flush();
-    }
+    private readonly HashSet<string> _ended = new(recorded, StringComparer.Ordinal);
+
+    public void Begins(CampaignRun run, int done, TimeSpan expected) => Write(
+        _ended.Contains(run.Id) ? "retry" : "start",
+        string.Create(CultureInfo.InvariantCulture, $"{run.Id} (about {expected.TotalSeconds:0} s)"));
 
     public void Ended(CampaignOutcome outcome)
     {
-        var verdict = outcome.Verdict == Verdict.Invalid ? "INVALID" : VerdictName.Of(outcome.Verdict);
-        var reason = OutcomeText.Reason(outcome);
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{verdict} after {outcome.Entry.Seconds:0} s{(reason.Length > 0 ? ": " : "")}{reason}"));
+        _ended.Add(outcome.Run.Id);
+        var reason = OutcomeText.Reason(outcome) is { Length: > 0 } text ? $": {text}" : "";
+        Write(
+            outcome.Verdict == Verdict.Invalid ? "INVALID" : VerdictName.Of(outcome.Verdict),
+            string.Create(CultureInfo.InvariantCulture, $"{outcome.Run.Id} ({outcome.Entry.Seconds:0} s){reason}"));
+    }
+
+    private void Write(string status, string text)
+    {
+        var total = campaign.Runs.Length.ToString(CultureInfo.InvariantCulture);
+        var ended = _ended.Count.ToString(CultureInfo.InvariantCulture).PadLeft(total.Length);
+        output.WriteLine($"[{ended}/{total}] {status,-7} {text}");
+        output.Flush();
     }
 }

@@ -13,6 +13,7 @@ public sealed class CampaignCommandTests : IDisposable
 
     [TestCase("there is no campaign weekly", "weekly")]
     [TestCase("--budget 30", "gate", "--budget", "30")]
+    [TestCase("--jobs 0 is out of range", "gate", "--jobs", "0")]
     [TestCase("--shard 5/4", "nightly", "--shard", "5/4")]
     [TestCase("--seed is for nightly only", "gate", "--seed", "7")]
     [TestCase("--node-binary", "gate", "--node-binary", "/no/such/node")]

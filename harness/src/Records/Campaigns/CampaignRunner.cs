@@ -24,6 +24,9 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
 
     private readonly CampaignTimes _times = new();
 
+    /// <summary>How many runs go on at the same time. An undecided run is always repeated alone.</summary>
+    public int Jobs { get; init; } = 1;
+
     /// <summary>Until all is done, the budget is spent or a person stops it.</summary>
     public async Task<CampaignResult> RunAsync(Campaign campaign, TimeSpan budget, CancellationToken stop)
     {
@@ -31,20 +34,34 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         var began = time.GetTimestamp();
         using var late = budget == Timeout.InfiniteTimeSpan ? new CancellationTokenSource() : new CancellationTokenSource(budget * Patience, time);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(stop, late.Token);
-        while (!end.IsCancellationRequested && !IsHopeless(outcomes))
+        var running = new Dictionary<Task<CampaignOutcome?>, CampaignRun>();
+        try
         {
-            var left = budget == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : budget - time.GetElapsedTime(began);
-            if (Next(campaign, outcomes, left) is not { } run)
-                break;
-            observer.Begins(run, outcomes.Count, _times.Expect(run.Plan));
-            if (await TryAsync(run, end.Token) is not { } outcome)
-                break;
-            journal.Append(outcome.Entry);
-            outcomes.Add(Within(campaign, outcome));
-            observer.Ended(outcomes[^1]);
-        }
+            while (true)
+            {
+                var left = budget == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : budget - time.GetElapsedTime(began);
+                var hasRoom = running.Count < Jobs && !end.IsCancellationRequested && !IsHopeless(outcomes);
+                if (hasRoom && Next(campaign, outcomes, running.Values, left) is { } run)
+                {
+                    observer.Begins(run, outcomes.Count, _times.Expect(run.Plan));
+                    running.Add(Task.Run(() => TryAsync(run, end.Token), CancellationToken.None), run);
+                    continue;
+                }
 
-        return new CampaignResult(campaign, [.. outcomes]);
+                if (running.Count == 0)
+                    return new CampaignResult(campaign, [.. outcomes]);
+                var ended = await Task.WhenAny(running.Keys);
+                running.Remove(ended);
+                if (await ended is { } outcome)
+                    Record(Within(campaign, outcome), outcomes);
+            }
+        }
+        finally
+        {
+            // If the journal cannot be written, the other clusters must still be removed.
+            await end.CancelAsync();
+            await Task.WhenAll(running.Keys);
+        }
     }
 
     private static CampaignOutcome Within(Campaign campaign, CampaignOutcome outcome) =>
@@ -52,21 +69,42 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
 
     private static bool IsHopeless(List<CampaignOutcome> outcomes) => outcomes.Count >= MaxFailures && outcomes.TrueForAll(outcome => outcome.Judgement is null);
 
-    private CampaignRun? Next(Campaign campaign, List<CampaignOutcome> outcomes, TimeSpan left)
+    private void Record(CampaignOutcome outcome, List<CampaignOutcome> outcomes)
+    {
+        if (outcome.Judgement is not null)
+            _times.Learn(outcome.Run.Plan, TimeSpan.FromSeconds(outcome.Entry.Seconds));
+        journal.Append(outcome.Entry);
+        outcomes.Add(outcome);
+        observer.Ended(outcome);
+    }
+
+    /// <summary>The run to begin now; null if there is none, or if it has to wait for those that are running.</summary>
+    private CampaignRun? Next(
+        Campaign campaign, List<CampaignOutcome> outcomes, IReadOnlyCollection<CampaignRun> running, TimeSpan left)
     {
         var attempts = outcomes.ToLookup(outcome => outcome.Run.Id, StringComparer.Ordinal);
         var missed = CampaignGap.Of(campaign, outcomes)
             .Where(gap => campaign.IsComplete && gap is { IsWaived: false, Item.Reason: UntestedReason.NotReached })
             .Select(gap => gap.Item.Name)
             .ToHashSet(StringComparer.Ordinal);
-        return campaign.Runs
+        var next = campaign.Runs
+            .Where(run => !running.Any(other => other.Id == run.Id))
             .Where(run =>
                 attempts[run.Id].Count() < MaxAttempts
                     && attempts[run.Id].All(attempt => attempt.IsWorthRepeating || Missed(attempt)))
             .Where(run => _times.Expect(run.Plan) <= left)
             .OrderBy(run => attempts[run.Id].Count())
+            .ThenBy(NeedsQuiet)
             .ThenByDescending(run => _times.Expect(run.Plan))
             .FirstOrDefault();
+        if (next is null || !attempts[next.Id].Any())
+            return next;
+
+        // Repeats wait for all first attempts, which may reach what was missed.
+        return running.All(other => attempts[other.Id].Any() && !NeedsQuiet(other) && !NeedsQuiet(next)) ? next : null;
+
+        // Load from other clusters may be what left it undecided.
+        bool NeedsQuiet(CampaignRun run) => attempts[run.Id].Any(attempt => attempt.Verdict == Verdict.Unknown);
 
         // A valid random plan may have failed to reach a fault that no other run has.
         bool Missed(CampaignOutcome attempt) =>
@@ -83,7 +121,6 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         {
             var judged = await carryOut(run, end);
             var took = time.GetElapsedTime(began);
-            _times.Learn(run.Plan, took);
             if (judged.Verdict.Verdict == Verdict.Valid)
                 DiskRemoval.Of(judged.Folder);
             return new CampaignOutcome(run, new CampaignEntry(run.Id, took.TotalSeconds, judged.Folder.Root, Error: null), judged.Verdict);

@@ -32,6 +32,18 @@ public sealed class RunUnderWayTests : IDisposable
     }
 
     [Test]
+    public void Runs_that_were_under_way_together_are_all_recorded()
+    {
+        var other = new RunStore(_store.Path).Create("torn-log", DateTimeOffset.UtcNow);
+        var underWay = new RunUnderWay(_campaign);
+        underWay.Begin("torn-log 1", other);
+        File.WriteAllText(_run.Verdict, "{}");
+        File.WriteAllText(other.Verdict, "{}");
+
+        Assert.That(new[] { underWay.Settle(), underWay.Settle(), underWay.Settle() }, Is.EqualTo(new[] { _run, other, null }));
+    }
+
+    [Test]
     public void One_that_was_not_judged_is_not()
     {
         new RunUnderWay(_campaign).Settle();
