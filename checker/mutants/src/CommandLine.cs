@@ -13,14 +13,14 @@ internal static class CommandLine
     {
         var planted = new Option<DirectoryInfo>("--planted") { Description = "The folder with Stryker's mutated assembly and its reports.", Required = true };
         var tests = new Option<FileInfo>("--tests") { Description = "The assembly of the tests.", Required = true };
-        var reasons = new Option<DirectoryInfo>("--reasons") { Description = "The folder that tells why mutants survive.", Required = true };
-        var folder = new Option<DirectoryInfo>("--output") { Description = "Takes outcomes and reports.", Required = true };
+        var reasons = new Option<DirectoryInfo>("--reasons") { Description = "The folder with the recorded reasons why mutants survive.", Required = true };
+        var folder = new Option<DirectoryInfo>("--output") { Description = "The folder for outcomes and reports.", Required = true };
         var areas = new Option<string[]>("--area") { Description = "Only these folders or files below checker/src.", AllowMultipleArgumentsPerToken = true };
-        var sample = new Option<int>("--sample") { Description = "So many mutants of each part.", DefaultValueFactory = _ => int.MaxValue };
-        var seed = new Option<int>("--seed") { Description = "What the sample is drawn by.", DefaultValueFactory = _ => 1 };
-        var patience = new Option<double>("--patience") { Description = "Processor seconds after which a mutant has survived.", DefaultValueFactory = _ => 1 };
-        var filter = new Option<string>("--filter") { Description = "Only the tests in whose full name this regular expression is found.", DefaultValueFactory = _ => "" };
-        var survivors = new Option<bool>("--survivors") { Description = "Takes what earlier runs have noticed for noticed, and tries only the rest." };
+        var sample = new Option<int>("--sample") { Description = "How many mutants to sample from each part.", DefaultValueFactory = _ => int.MaxValue };
+        var seed = new Option<int>("--seed") { Description = "The seed of the sample.", DefaultValueFactory = _ => 1 };
+        var patience = new Option<double>("--patience") { Description = "CPU seconds after which a mutant counts as survived.", DefaultValueFactory = _ => 1 };
+        var filter = new Option<string>("--filter") { Description = "Only tests whose full name matches this regular expression.", DefaultValueFactory = _ => "" };
+        var survivors = new Option<bool>("--survivors") { Description = "Skip the mutants that earlier runs killed." };
         var workers = new Option<int>("--workers") { Description = "How many mutants are tried at once.", DefaultValueFactory = _ => Environment.ProcessorCount };
         var command = new RootCommand("Runs the checker's tests against its mutants.") { planted, tests, reasons, folder, areas, sample, seed, patience, filter, survivors, workers };
         command.SetAction(parsed =>
@@ -30,7 +30,7 @@ internal static class CommandLine
                 parsed.GetValue(areas) ?? [], parsed.GetValue(sample), parsed.GetValue(seed), parsed.GetValue(patience), new Regex(parsed.GetRequiredValue(filter)), parsed.GetValue(survivors),
                 parsed.GetValue(workers));
             if (settings is not { Sample: > 0, Patience: > 0, Workers: > 0 })
-                throw new InvalidDataException("nothing would be tried: give sample, patience and workers as numbers above 0.");
+                throw new InvalidDataException("nothing would be tried: sample, patience and workers must be above 0.");
             return new MutationRun(settings, output).Run(stop) ? 0 : 1;
         });
 
@@ -38,7 +38,7 @@ internal static class CommandLine
         {
             var parsed = command.Parse(arguments);
             return parsed.Errors is [var first, ..]
-                ? throw new InvalidDataException($"{first.Message} checker/mutants/README.md lists what can be given.")
+                ? throw new InvalidDataException($"{first.Message} checker/mutants/README.md lists the options.")
                 : parsed.Invoke(new InvocationConfiguration { Output = output, EnableDefaultExceptionHandler = false });
         }
         catch (Exception wrong) when (wrong is InvalidDataException or IOException or RegexParseException)
@@ -48,7 +48,7 @@ internal static class CommandLine
         }
         catch (OperationCanceledException)
         {
-            error.WriteLine("ended before every mutant was tried: SURVIVORS=1 goes on with those that are not noticed yet.");
+            error.WriteLine("Interrupted. SURVIVORS=1 continues with the mutants that are not killed yet.");
             return 2;
         }
     }

@@ -32,7 +32,7 @@ internal sealed class MutationRun(Settings settings, TextWriter output)
         var page = File.ReadLines(Path.Combine(settings.Planted, "reports", "mutation-report.html"));
         File.WriteAllLines(Path.Combine(settings.Output, "report.html"), SourceReport.Of(page, report, outcomes, reasons));
         output.WriteLine(string.Join('\n', [.. summary.Survivors(explainedToo: false), .. summary.Contradictions(), "", .. summary.Scores()]));
-        output.WriteLine($"\n{(settings.SurvivorsOnly ? "What earlier runs had noticed was not tried again. " : "")}In a browser: {Path.Combine(settings.Output, "report.html")}");
+        output.WriteLine($"\n{(settings.SurvivorsOnly ? "Mutants that earlier runs killed were skipped. " : "")}Report: {Path.Combine(settings.Output, "report.html")}");
         return summary.KeepsEveryBar;
     }
 

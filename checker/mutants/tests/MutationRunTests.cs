@@ -76,7 +76,7 @@ public sealed class MutationRunTests : IDisposable
     {
         File.WriteAllText(At("reasons.txt"), "\n0123abcd boring: who cares\n");
 
-        Assert.That(Run("--area", "Disks", "--filter", nameof(SpecimenTests)).Told, Does.Contain("reasons.txt:2 is no reason"));
+        Assert.That(Run("--area", "Disks", "--filter", nameof(SpecimenTests)).Told, Does.Contain("reasons.txt:2 is not a valid reason"));
     }
 
     private (int Code, string Told) Run(params string[] more)

@@ -25,6 +25,6 @@ internal sealed record Part(string Area, int Population, IReadOnlyList<Mutant> D
         var shuffled = mutants.OrderBy(mutant => BitConverter.ToUInt64(SHA256.HashData(Encoding.UTF8.GetBytes($"{seed} {mutant.Id}")))).ToList();
         return [.. (areas.Length > 0 ? areas : ["", .. Critical]).Select(area => shuffled.FindAll(mutant => mutant.IsIn(area)) is { Count: > 0 } all
             ? new Part(area, all.Count, [.. all.Take(sample)])
-            : throw new InvalidDataException($"checker/src/{area} has no mutant: name a folder or a file below checker/src, as Disks/Nonces."))];
+            : throw new InvalidDataException($"checker/src/{area} has no mutant: name a folder or a file below checker/src, such as Disks/Nonces."))];
     }
 }

@@ -21,7 +21,7 @@ internal sealed partial record Reason(string Kind, string Text)
             {
                 var parts = Line().Match(line).Groups;
                 if (!Kinds.Contains(parts["kind"].Value))
-                    throw new InvalidDataException($"{file}:{number + 1} is no reason: write ID [ID …] {string.Join('|', Kinds)}: TEXT.");
+                    throw new InvalidDataException($"{file}:{number + 1} is not a valid reason: write ID [ID …] {string.Join('|', Kinds)}: TEXT.");
                 foreach (var id in parts["id"].Captures.Select(capture => capture.Value))
                     reasons[id] = new Reason(parts["kind"].Value, parts["text"].Value);
             }

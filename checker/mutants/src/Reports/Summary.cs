@@ -14,7 +14,7 @@ internal sealed class Summary(IReadOnlyList<Part> parts, IReadOnlyDictionary<Mut
     /// <summary>A table in Markdown.</summary>
     public IEnumerable<string> Scores() =>
     [
-        $"| part | mutants | tried | noticed | score | bar | {string.Join(" | ", Reason.Kinds)} | no reason yet |",
+        $"| part | mutants | tried | killed | score | required | {string.Join(" | ", Reason.Kinds)} | no reason yet |",
         "|---|---|---|---|---|---|---|---|---|---|",
         .. parts.Select(Row),
     ];
@@ -28,7 +28,7 @@ internal sealed class Summary(IReadOnlyList<Part> parts, IReadOnlyDictionary<Mut
 
     /// <summary>Mutants that have a reason to survive and did not: the reason is out of date, or the test fails for something else.</summary>
     public IEnumerable<string> Contradictions() =>
-        outcomes.Values.Where(outcome => outcome.IsNoticed && reasons.ContainsKey(outcome.Id)).Select(outcome => $"{outcome.Id} is listed as {reasons[outcome.Id].Kind}, but {outcome.By} notices it");
+        outcomes.Values.Where(outcome => outcome.IsNoticed && reasons.ContainsKey(outcome.Id)).Select(outcome => $"{outcome.Id} is listed as {reasons[outcome.Id].Kind}, but {outcome.By} kills it");
 
     private string Told(Mutant mutant) =>
         $"  {mutant.Id} :{mutant.Line}{(outcomes[mutant].Fate == Fate.NoCoverage ? " not reached" : "")}  {mutant.Change}{(reasons.TryGetValue(mutant.Id, out var reason) ? $"\n      {reason}" : "")}";
@@ -37,7 +37,7 @@ internal sealed class Summary(IReadOnlyList<Part> parts, IReadOnlyDictionary<Mut
     {
         var score = ScoreOf(part);
         var kinds = Surviving(part.Drawn).ToLookup(mutant => reasons.GetValueOrDefault(mutant.Id)?.Kind ?? "");
-        return $"| {(part.Area.Length > 0 ? part.Area : "all of the checker")} | {score.Population} | {score.Tried} | {score.Noticed} | {score} | {part.Bar * 100:0} %{(score.Keeps(part.Bar) ? "" : ", **missed**")} | "
+        return $"| {(part.Area.Length > 0 ? part.Area : "the whole checker")} | {score.Population} | {score.Tried} | {score.Noticed} | {score} | {part.Bar * 100:0} %{(score.Keeps(part.Bar) ? "" : ", **missed**")} | "
             + $"{string.Join(" | ", Reason.Kinds.Append("").Select(kind => kinds[kind].Count()))} |";
     }
 

@@ -19,10 +19,10 @@ internal sealed record Coverage(CoveringTest[] Tests, HashSet<int> AtLoad)
         var survey = crew.First.Ask(new Request(Test: null));
         var names = survey.Tests.Where(test => filter.IsMatch(test.FullName)).ToList();
         if (names.Count == 0)
-            throw new InvalidDataException($"none of {survey.Tests.Length} tests has \"{filter}\" in its name: give a part of one, or none.");
+            throw new InvalidDataException($"none of {survey.Tests.Length} tests has \"{filter}\" in its name: use part of a test's name, or no filter.");
         var replies = new ConcurrentDictionary<TestName, Reply>();
         crew.Do("tests", names, (worker, name) => replies[name] = worker.Ask(new Request(name, Steps: MostSteps) { Covers = true }));
-        var failures = names.Where(name => replies[name].Ending is Ending.Failed or Ending.Hung).Select(name => $"{name.FullName} fails without a mutant, mend that first: {replies[name].Message?.Trim()}").ToList();
+        var failures = names.Where(name => replies[name].Ending is Ending.Failed or Ending.Hung).Select(name => $"{name.FullName} fails without a mutant; fix that first: {replies[name].Message?.Trim()}").ToList();
         return failures.Count == 0
             ? new Coverage([.. names.Select(name => new CoveringTest(name, replies[name].Steps, replies[name].Seconds, replies[name].Reached, replies[name].Ending == Ending.CutOff))], [.. survey.Reached])
             : throw new InvalidDataException(string.Join('\n', failures));

@@ -47,6 +47,6 @@ public static class MutantSwitch
     private static bool CutOff()
     {
         WasCutOff = true;
-        throw new TimeoutException("the test has used up its steps");
+        throw new TimeoutException("the test exceeded its step limit");
     }
 }

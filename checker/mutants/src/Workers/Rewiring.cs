@@ -18,7 +18,7 @@ internal static class Rewiring
         var questions = module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody).SelectMany(method => method.Body.Instructions)
             .Where(instruction => instruction.Operand is MethodReference { Name: "IsActive", DeclaringType.Name: "MutantControl" }).ToList();
         if (questions.Count == 0)
-            throw new InvalidDataException($"{mutated} holds no mutant: remove its folder to have them planted again.");
+            throw new InvalidDataException($"{mutated} holds no mutant: delete its folder so that they are generated again.");
         questions.ForEach(question => question.Operand = ours);
 
         // Stryker marks it for a debugger, so that the runtime would optimize none of it.

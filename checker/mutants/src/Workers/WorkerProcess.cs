@@ -71,7 +71,7 @@ internal sealed class WorkerProcess(string tests, string mutated, CancellationTo
     {
         Reset();
         stop.ThrowIfCancellationRequested();
-        return new Reply(ending) { Message = "its process ended, or had to be ended" };
+        return new Reply(ending) { Message = "the worker process exited or was killed" };
     }
 
     private Process Start()
