@@ -15,9 +15,10 @@ internal sealed partial record FlagRejection(string Node, string Reason)
 
     /// <summary>It is the user's error if the user has added arguments, and the suite's otherwise.</summary>
     public Exception ToException(bool hasUserArguments) => hasUserArguments
-        ? new ClusterException($"{Node} rejects its command line ({Reason}): correct --node-arg or --defect")
+        ? new ClusterException($"{Node} rejected its command line ({Reason}): fix --node-arg or --defect")
         : new NodeFlagsException(
-            $"{Node} rejects the command line that the suite made for it ({Reason}): this suite cannot drive that build");
+            $"{Node} rejected the command line that the suite generated ({Reason}): this suite does not support that "
+            + "build");
 
     [GeneratedRegex(
         @"flag provided but not defined: -|flag needs an argument: -|bad flag syntax: |invalid (boolean )?value .*for (flag )?-\w"

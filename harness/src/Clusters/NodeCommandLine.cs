@@ -57,7 +57,8 @@ public sealed class NodeCommandLine
             throw new ClusterException($"{program} has no planted defects: it cannot run with --defect {defect}");
         var known = _help.Split([' ', ',', '|', '(', ')', '[', ']', '"', '\'', '\t', '\r', '\n']);
         if (defect.Split(',').FirstOrDefault(name => !known.Contains(name, StringComparer.Ordinal)) is { } unknown)
-            throw new ClusterException($"{program} has no defect named {unknown}: its --help lists those that it has for --defect");
+            throw new ClusterException(
+                $"{program} has no defect named {unknown}: its --help lists the values of --defect");
     }
 
     /// <summary>First start and every restart alike.</summary>

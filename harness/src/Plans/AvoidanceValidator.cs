@@ -23,7 +23,8 @@ public static class AvoidanceValidator
             .. faults.Select(fault => fault.Name),
         ];
         if (avoidance.Faults.FirstOrDefault(rule => !known.Contains(rule.Fault, StringComparer.Ordinal)) is { } unknown)
-            throw new PlanException($"the avoided fault {unknown.Fault} is unknown; known are {string.Join(", ", known)}.");
+            throw new PlanException(
+                $"the avoided fault {unknown.Fault} is unknown; use one of {string.Join(", ", known)}.");
     }
 
     /// <summary>Checks everything but the names of faults.</summary>
@@ -43,14 +44,15 @@ public static class AvoidanceValidator
         foreach (var step in new[] { rule.From, rule.Until }.OfType<string>())
         {
             if (RolloutAction.Position(step) < 0)
-                throw new PlanException($"{subject} names the unknown step {step}; known are {steps}.");
+                throw new PlanException($"{subject} names the unknown step {step}; use one of {steps}.");
         }
 
         if (rule.Last < rule.First)
-            throw new PlanException($"{subject} ends with {rule.Until}, before {rule.From}; the order is {steps}.");
+            throw new PlanException(
+                $"{subject} has until {rule.Until}, which comes before from {rule.From}; the order is {steps}.");
         if (rule.Entries is < 0 or > MaxEntries || rule.Seconds is not (>= 0 and <= MaxSeconds))
             throw new PlanException($"{subject} must have entries from 0 to {MaxEntries} and seconds from 0 to {MaxSeconds}.");
         if (rule.Until is null && (rule.Registered || rule.Entries > 0 || rule.Seconds > 0 || rule.Spaced))
-            throw new PlanException($"{subject} waits after a step but names none; give until.");
+            throw new PlanException($"{subject} waits after a step but does not name the step; set until.");
     }
 }

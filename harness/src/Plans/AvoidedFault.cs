@@ -63,7 +63,7 @@ public sealed record AvoidedFault(string Fault)
             return "never injected";
         var from = From is null ? "" : $" from the start of {From}";
         if (Until is null)
-            return $"not injected{from} on";
+            return $"not injected{from} onwards";
         var waits = Registered || Entries > 0 || Seconds > 0;
         return $"not injected{from} until {(waits ? "shortly after " : "")}the end of {Until}"
             + (Spaced ? ", nor in quick succession" : "");

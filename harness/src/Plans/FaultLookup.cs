@@ -9,5 +9,6 @@ public static class FaultLookup
     /// <exception cref="PlanException">No fault is called so.</exception>
     public static Fault Named(this ImmutableArray<Fault> faults, string name) =>
         faults.FirstOrDefault(fault => fault.Name == name)
-        ?? throw new PlanException($"the fault {name} is unknown; known are {string.Join(", ", faults.Select(fault => fault.Name))}.");
+        ?? throw new PlanException(
+            $"the fault {name} is unknown; use one of {string.Join(", ", faults.Select(fault => fault.Name))}.");
 }

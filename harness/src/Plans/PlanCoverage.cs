@@ -66,13 +66,14 @@ public static class PlanCoverage
         foreach (var command in avoidance.ForwardedCommands)
             yield return new AvoidedSubject(command, "never sent through a follower");
         if (!avoidance.NodeArgs.IsEmpty)
-            yield return new AvoidedSubject("node-args", $"nodes never run without {string.Join(' ', avoidance.NodeArgs)}");
+            yield return new AvoidedSubject(
+                "node-args", $"nodes always run with {string.Join(' ', avoidance.NodeArgs)}");
         foreach (var (name, value) in avoidance.NodeEnv)
-            yield return new AvoidedSubject(name, $"nodes never run with another value than {value}");
+            yield return new AvoidedSubject(name, $"always set to {value}");
     }
 
     private static Untested? FindMissingCall(string name, string call, NodeProfile profile) =>
         profile.UnimplementedCalls.Contains(call)
-            ? new Untested(UntestedReason.Unsupported, name, $"the node answers {call} with gRPC Unimplemented")
+            ? new Untested(UntestedReason.Unsupported, name, $"the node returns gRPC Unimplemented for {call}")
             : null;
 }

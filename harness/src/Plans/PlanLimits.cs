@@ -34,13 +34,15 @@ public static class PlanLimits
     internal static void CheckNodeSettings(ImmutableArray<string> arguments, IReadOnlyDictionary<string, string> variables)
     {
         if (arguments.Any(argument => argument is null || argument.Contains('\0', StringComparison.Ordinal)))
-            throw new PlanException("a node argument is null or contains a NUL character; give plain text.");
+            throw new PlanException("a node argument is null or contains a NUL character; use plain text.");
         foreach (var (name, value) in variables)
         {
             if (name.Length == 0 || name.AsSpan().ContainsAny('=', '\0'))
-                throw new PlanException("a node variable has an empty name, or one with '=' or NUL; give NAME=VALUE.");
+                throw new PlanException(
+                    "a node environment variable's name is empty or contains '=' or NUL; use NAME=VALUE.");
             if (value is null || value.Contains('\0', StringComparison.Ordinal))
-                throw new PlanException($"the node variable {name} is null or contains a NUL character; give plain text.");
+                throw new PlanException(
+                    $"the node environment variable {name} is null or contains a NUL character; use plain text.");
         }
     }
 

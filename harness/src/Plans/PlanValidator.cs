@@ -43,13 +43,13 @@ public static partial class PlanValidator
         foreach (var step in plan.Steps)
         {
             if (step.When.Awaited.FirstOrDefault(awaited => !seen.ContainsKey(awaited)) is { } missing)
-                throw new PlanException($"step {step.Id} waits for {missing}, which does not stand before it.");
+                throw new PlanException($"step {step.Id} waits for {missing}, which is not an earlier step.");
             if (!seen.TryAdd(step.Id, step))
                 throw new PlanException($"two steps have the id {step.Id}.");
             if (step is FaultBeginStep begin)
                 CheckFault(begin, plan.Settings, seen, open);
             else if (step is FaultEndStep end && !open.Remove(end.Fault))
-                throw new PlanException($"step {end.Id} ends {end.Fault}, which is no fault that has begun and not ended.");
+                throw new PlanException($"step {end.Id} ends {end.Fault}, which is not an active fault at that point.");
             else if (step is RolloutStep action)
                 rollout = CheckRollout(action, rollout);
             else if (step is CaptureStep capture)
@@ -72,7 +72,9 @@ public static partial class PlanValidator
                 || (FaultTarget.SameAsFault(target) is { } other && seen.GetValueOrDefault(other) is FaultBeginStep)
                 || NodeIds.All(settings.Nodes).Contains(target);
             if (!known)
-                throw new PlanException($"step {step.Id} has the unknown target {target}; known are leader, follower-1, n1 and same-as:<an earlier fault>.");
+                throw new PlanException(
+                    $"step {step.Id} has the unknown target {target}; use leader, follower-1, n1 or same-as:<an "
+                    + "earlier fault>.");
         }
 
         open.Add(step.Id);
@@ -81,13 +83,16 @@ public static partial class PlanValidator
     private static void CheckCapture(CaptureStep step, Dictionary<string, Step> seen, HashSet<string> open, HashSet<string> labels)
     {
         if (!open.Contains(step.Fault) || seen[step.Fault] is not FaultBeginStep fault)
-            throw new PlanException($"step {step.Id} captures what {step.Fault} stopped, which is no fault that has begun and not ended.");
+            throw new PlanException(
+                $"step {step.Id} captures disks during {step.Fault}, which is not an active fault at that point.");
         if (!fault.Fault.StopsNodes)
-            throw new PlanException($"step {step.Id} captures during {step.Fault}, a {fault.Fault.Name}, which stops no node.");
+            throw new PlanException(
+                $"step {step.Id} captures disks during {step.Fault} ({fault.Fault.Name}), which stops no node.");
         if (!FolderName().IsMatch(step.Label))
-            throw new PlanException($"step {step.Id} has the label '{step.Label}', which cannot name a folder: use letters, digits and '-', at most 64.");
+            throw new PlanException(
+                $"step {step.Id} has the invalid label '{step.Label}': use at most 64 letters, digits and '-'.");
         if (!labels.Add(step.Label))
-            throw new PlanException($"step {step.Id} has the label {step.Label}, which is taken.");
+            throw new PlanException($"step {step.Id} has the label {step.Label}, which is already in use.");
     }
 
     [GeneratedRegex("^[A-Za-z0-9][A-Za-z0-9-]{0,63}\\z", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
@@ -98,7 +103,8 @@ public static partial class PlanValidator
         var known = RolloutAction.All;
         var position = known.IndexOf(step.Action);
         if (position < 0)
-            throw new PlanException($"step {step.Id} has the unknown action {step.Action}; known are {string.Join(", ", known)}.");
+            throw new PlanException(
+                $"step {step.Id} has the unknown action {step.Action}; use one of {string.Join(", ", known)}.");
         if (position < taken)
             throw new PlanException($"step {step.Id} takes {step.Action} out of order; the order is {string.Join(", ", known)}.");
         return position + 1;

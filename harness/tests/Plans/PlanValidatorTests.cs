@@ -43,26 +43,30 @@ public class PlanValidatorTests
     [Test]
     public void A_capture_needs_a_fault_that_has_begun_and_not_ended()
     {
-        Refuses(Of(Capture("f1", "x") with { When = new Trigger() }), "f1 stopped, which is no fault");
-        Refuses(Of(Kill("f1", "leader"), End("f1"), Capture("f1", "x")), "f1 stopped, which is no fault");
+        Refuses(Of(Capture("f1", "x") with { When = new Trigger() }), "f1, which is not an active fault");
+        Refuses(Of(Kill("f1", "leader"), End("f1"), Capture("f1", "x")), "f1, which is not an active fault");
     }
 
     [Test]
     public void A_capture_needs_a_fault_that_stops_a_node() =>
-        Refuses(Of(Begin("f1", new FakeDelay(), "leader"), Capture("f1", "x"), End("f1")), "during f1, a delay, which stops no node");
+        Refuses(
+            Of(Begin("f1", new FakeDelay(), "leader"), Capture("f1", "x"), End("f1")),
+            "during f1 (delay), which stops no node");
 
     [TestCase("")]
     [TestCase("..")]
     [TestCase("a/b")]
     [TestCase("f1\n")]
     public void A_label_that_is_no_folder_is_refused(string label) =>
-        Refuses(Of(Kill("f1", "leader"), Capture("f1", label), End("f1")), "cannot name a folder");
+        Refuses(Of(Kill("f1", "leader"), Capture("f1", label), End("f1")), "invalid label");
 
     [TestCase("final")]
     [TestCase("left-behind")]
     [TestCase("twice")]
     public void A_label_that_is_taken_is_refused(string label) =>
-        Refuses(Of(Kill("f1", "leader"), Capture("f1", "twice"), Capture("f1", label) with { Id = "again" }, End("f1")), $"label {label}, which is taken");
+        Refuses(
+            Of(Kill("f1", "leader"), Capture("f1", "twice"), Capture("f1", label) with { Id = "again" }, End("f1")),
+            $"label {label}, which is already in use");
 
     [TestCase(-1)]
     [TestCase(51)]

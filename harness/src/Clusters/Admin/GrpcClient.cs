@@ -44,7 +44,10 @@ public sealed class GrpcClient(IPEndPoint server, TimeProvider? time = null)
         {
             cancellationToken.ThrowIfCancellationRequested();
             throw deadline.IsCancellationRequested || e.Status is { StatusCode: StatusCode.DeadlineExceeded, Detail: "" }
-                ? new GrpcException(GrpcStatus.DeadlineExceeded, $"{method} on {server}: no answer within {limit.TotalSeconds:0.###} s", e)
+                ? new GrpcException(
+                    GrpcStatus.DeadlineExceeded,
+                    $"{method} on {server}: no response within {limit.TotalSeconds:0.###} s",
+                    e)
                 : Translate(e, $"{method} on {server}");
         }
     }

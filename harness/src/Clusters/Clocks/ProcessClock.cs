@@ -20,7 +20,8 @@ internal sealed class ProcessClock
     /// <summary>Why it cannot be done on this machine; null if it can.</summary>
     public static string? Obstacle => Stub is not null
         ? null
-        : $"a process's clock can be set on Linux with x86-64 or arm64 only, and this is {RuntimeInformation.RuntimeIdentifier}";
+        : "changing a process's clock needs Linux on x86-64 or arm64, but this machine is "
+            + $"{RuntimeInformation.RuntimeIdentifier}";
 
     /// <summary>Takes hold of the clock of a process that is stopped (SIGSTOP) meanwhile, so that it is not asking for the time while the answer is replaced.</summary>
     /// <exception cref="IOException">Its memory cannot be written, or its vDSO is not as expected.</exception>
@@ -32,10 +33,12 @@ internal sealed class ProcessClock
         using var memory = Open(path);
         var content = new byte[length];
         if (RandomAccess.Read(memory, content, start) != length)
-            throw new IOException($"the vDSO of process {pid} cannot be read");
+            throw new IOException($"cannot read the vDSO of process {pid}");
         var image = new VdsoImage(content);
         if (image.Find(stub.Function) is not { } function || image.Room < stub.Size)
-            throw new IOException($"the vDSO of process {pid} has no {stub.Function}, or no room");
+            throw new IOException(
+                $"cannot patch the vDSO of process {pid}: {stub.Function} is missing or there is no room for the "
+                + "patch");
         RandomAccess.Write(memory, stub.Create(), start + image.Tail);
         RandomAccess.Write(memory, stub.Jump(image.Tail - function), start + function);
         return new ProcessClock(path, start + image.Tail);
@@ -58,7 +61,7 @@ internal sealed class ProcessClock
         var (place, bytes) = Stub!.Offset(TimeSpan.Zero);
         return RandomAccess.Read(memory, bytes, _stub + place) == bytes.Length
             ? ClockStub.ParseOffset(bytes)
-            : throw new IOException($"{_memory} cannot be read");
+            : throw new IOException($"cannot read {_memory}");
     }
 
     private static SafeFileHandle Open(string memory) => File.OpenHandle(memory, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);

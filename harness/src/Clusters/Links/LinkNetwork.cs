@@ -61,10 +61,10 @@ public sealed class LinkNetwork : INetwork, IAsyncDisposable
         ChangeAsync(from, to, state => state with { Delay = delay, BytesPerSecond = bytesPerSecond });
 
     public Task LoseAsync(string from, string to, double share, CancellationToken cancellationToken) =>
-        throw new NotSupportedException("a stream has no packets to lose");
+        throw new NotSupportedException("the process driver cannot drop packets");
 
     public Task DuplicateAsync(string from, string to, double share, CancellationToken cancellationToken) =>
-        throw new NotSupportedException("a stream has no packets to double");
+        throw new NotSupportedException("the process driver cannot duplicate packets");
 
     public Task ResetAsync(string from, string to, CancellationToken cancellationToken)
     {

@@ -13,10 +13,10 @@ internal sealed class NodeCapture(string root)
     public async Task<DiskImage> TakeAsync(string node, string label, string folder, int? pid, CancellationToken cancellationToken)
     {
         if (label.Length == 0 || label is "." or ".." || label.Contains('/'))
-            throw new ArgumentException($"'{label}' cannot name a capture", nameof(label));
+            throw new ArgumentException($"'{label}' is not a valid capture label", nameof(label));
         var copy = Path.Combine(root, label, node);
         if (Directory.Exists(copy))
-            throw new InvalidOperationException($"there is a capture '{label}' of {node} already");
+            throw new InvalidOperationException($"{node} already has a capture named '{label}'");
         await CaptureFolder.FillAsync(copy, () => CopyAllAsync(folder, copy, pid, cancellationToken));
         return FolderImage.Read(node, label, copy);
     }

@@ -26,12 +26,14 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         string path, ProcessRegistry registry, ImmutableDictionary<string, string> environment, TimeProvider time)
     {
         if (Directory.Exists(path))
-            throw new ClusterException($"node binary {path} is a folder: name the program in it with --node-binary");
+            throw new ClusterException($"node binary {path} is a directory: pass the executable to --node-binary");
         if (!File.Exists(path))
-            throw new ClusterException($"node binary {path} does not exist: build it or name another with --node-binary");
+            throw new ClusterException(
+                $"node binary {path} does not exist: build it or pass another path to --node-binary");
         const UnixFileMode Executable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
         if ((File.GetUnixFileMode(path) & Executable) == UnixFileMode.None)
-            throw new ClusterException($"node binary {path} is not executable: chmod +x it or name another with --node-binary");
+            throw new ClusterException(
+                $"node binary {path} is not executable: run chmod +x on it or pass another path to --node-binary");
         return new NodeProgram(Path.GetFullPath(path), registry, environment, time);
     }
 

@@ -46,7 +46,10 @@ public sealed class ProcessCluster : ICluster
 
     public ImmutableSortedSet<string> Flags { get; }
 
-    public MachineAbilities Machine { get; private set; } = MachineAbilities.OfProcesses with { PowerObstacle = "the nodes' files are on the machine's own file system" };
+    public MachineAbilities Machine { get; private set; } = MachineAbilities.OfProcesses with
+    {
+        PowerObstacle = "the nodes' data directories are not on separate file systems",
+    };
 
     /// <summary>Never: this machine carries it.</summary>
     public CancellationToken Lost => CancellationToken.None;
@@ -70,7 +73,7 @@ public sealed class ProcessCluster : ICluster
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new ClusterException($"the run's folder {options.RunDirectory} cannot be prepared: {e.Message}", e);
+            throw new ClusterException($"cannot prepare the run directory {options.RunDirectory}: {e.Message}", e);
         }
     }
 

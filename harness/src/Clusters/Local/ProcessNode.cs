@@ -72,7 +72,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     /// <summary>What it is told at its next start.</summary>
     private NodeSettings Settings => _change.Apply(_settings);
 
-    private NodeVolume Volume => _volume ?? throw new InvalidOperationException($"{Id} has no disk of its own");
+    private NodeVolume Volume => _volume ?? throw new InvalidOperationException($"{Id} has no dedicated file system");
 
     private NodeLife? Living => _life is { Ended.IsCompleted: false } life ? life : null;
 
@@ -86,7 +86,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     public async Task<NodeStart> TryStartAsync(StartChange change, TimeSpan limit, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
-        RequireStopped("it is stopped before it is started in another way");
+        RequireStopped("stop it before changing how it starts");
         var kek = $"{_settings.KekFile}-of-{Id}";
         try
         {
@@ -115,7 +115,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     public async Task WipeAsync(CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
-        RequireStopped("its files are removed once it is stopped");
+        RequireStopped("stop it before deleting its files");
         _folder.Wipe();
         _isWiped = true;
     }
@@ -139,7 +139,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     public async Task RestoreAsync(DiskImage image, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
-        RequireStopped("its files are replaced once it is stopped");
+        RequireStopped("stop it before replacing its files");
         await _folder.RestoreAsync(image, cancellationToken);
         await FlushAsync();
     }
@@ -206,7 +206,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     public async Task<CommandResult> ResyncSidecarAsync(CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
-        RequireStopped("a sidecar is rebuilt offline");
+        RequireStopped("stop it before rebuilding its sidecar");
         if (!_commandLine.Abilities.ResyncsSidecar)
             throw new InvalidOperationException("this node has no command to rebuild a sidecar");
         return await _program.RunAsync(_commandLine.ResyncSidecar(Settings), _folder.Root, ResyncLimit, cancellationToken);
@@ -249,7 +249,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     private void RequireStopped(string reason)
     {
         if (Living is not null)
-            throw new InvalidOperationException($"{Id} runs: {reason}");
+            throw new InvalidOperationException($"{Id} is running: {reason}");
     }
 
     /// <summary>A later loss of power must not take away files that the suite wrote.</summary>

@@ -18,7 +18,9 @@ internal static partial class UnlockedFile
         if (handle >= 0)
             return new FileStream(new SafeFileHandle(handle, ownsHandle: true), FileAccess.Read, bufferSize: 0);
         var error = Marshal.GetLastPInvokeError();
-        throw error == NoSuchFile ? new FileNotFoundException($"{path} is not there", path) : new IOException($"{path} cannot be opened: {new Win32Exception(error).Message}");
+        throw error == NoSuchFile
+            ? new FileNotFoundException($"{path} does not exist", path)
+            : new IOException($"cannot open {path}: {new Win32Exception(error).Message}");
     }
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]

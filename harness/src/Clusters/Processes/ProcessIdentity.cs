@@ -12,7 +12,8 @@ public sealed record ProcessIdentity(int Pid, ulong StartTime)
     private const int StateField = 3;
     private const int StartTimeField = 22;
 
-    public static ProcessIdentity Own { get; } = Of(Environment.ProcessId) ?? throw new InvalidOperationException("/proc does not know this process");
+    public static ProcessIdentity Own { get; } = Of(Environment.ProcessId)
+        ?? throw new InvalidOperationException("this process is not listed in /proc");
 
     /// <summary>Whether it still runs. A zombie does not.</summary>
     public bool IsAlive => Of(Pid) == this;

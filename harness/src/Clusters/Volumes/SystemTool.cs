@@ -16,7 +16,7 @@ internal static class SystemTool
         }
         catch (System.ComponentModel.Win32Exception exception)
         {
-            throw new IOException($"{tool} cannot be run: {exception.Message}", exception);
+            throw new IOException($"cannot run {tool}: {exception.Message}", exception);
         }
 
         var output = process.StandardOutput.ReadToEndAsync();

@@ -17,7 +17,7 @@ public static class VolumeProbe
         {
             var shown = Directory.CreateDirectory(Path.Combine(folder.Path, "data")).FullName;
             await using var volume = await NodeVolume.CreateAsync(folder.Path, "n0", shown);
-            return await volume.CutPowerAsync() ? null : "this machine's loop devices keep what was not flushed";
+            return await volume.CutPowerAsync() ? null : "loop devices on this machine do not lose unsynced writes";
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

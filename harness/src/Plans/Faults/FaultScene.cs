@@ -31,7 +31,8 @@ public sealed record FaultScene(
 
     /// <exception cref="ArgumentException">There is no such node.</exception>
     public INode Node(string id) =>
-        Cluster.Nodes.FirstOrDefault(node => node.Id == id) ?? throw new ArgumentException($"no node is called {id}", nameof(id));
+        Cluster.Nodes.FirstOrDefault(node => node.Id == id)
+            ?? throw new ArgumentException($"there is no node {id}", nameof(id));
 
     /// <summary>Every pair of one of the nodes and one of the others.</summary>
     public IEnumerable<(string Inside, string Outside)> Border(IReadOnlyCollection<string> inside) =>

@@ -101,7 +101,7 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
         var needed = settings.TimeLimit + (fixedPart + (Cost(episodes) - fixedPart) * LeastScale - budget) / PlannedShare;
         throw new PlanException(
             $"a time limit of {settings.TimeLimit.TotalSeconds:0} s is too short for {episodes.Count} kinds of faults: "
-            + $"give --time-limit {Math.Ceiling(needed.TotalSeconds):0} or more, or fewer --faults.");
+            + $"use --time-limit {Math.Ceiling(needed.TotalSeconds):0} or more, or fewer --faults.");
     }
 
     private static TimeSpan FixedPart(List<Episode> episodes) =>

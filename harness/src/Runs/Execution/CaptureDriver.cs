@@ -27,7 +27,7 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
     {
         var nodes = cluster.Nodes.Where(node => faults.HurtNow(step.Fault).Contains(node.Id)).ToList();
         if (nodes.Count == 0)
-            Skip(step.Label, [], $"{step.Fault} hurts nobody");
+            Skip(step.Label, [], $"{step.Fault} affects no node");
         else if (WindowOf(step.Fault).TryBegin(givenUp => Task.WhenAll(nodes.Select(node => TakeAsync(step.Label, node, givenUp))), out var running))
         {
             begun();
@@ -35,7 +35,7 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
         }
         else
         {
-            nodes.ForEach(node => GiveUp(step.Label, node, $"{step.Fault} was over before it could begin"));
+            nodes.ForEach(node => GiveUp(step.Label, node, $"{step.Fault} ended before the capture could start"));
         }
     }
 
@@ -54,7 +54,7 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
     {
         if (node.State == NodeState.Running)
         {
-            Skip(label, [node.Id], "it was not down");
+            Skip(label, [node.Id], "the node was still running");
             return;
         }
 
@@ -67,7 +67,7 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
         }
         catch (OperationCanceledException) when (givenUp.IsCancellationRequested)
         {
-            GiveUp(label, node, "it was not done when the fault was to end");
+            GiveUp(label, node, "the capture was still running when the fault had to end");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or InvalidDataException or HttpRequestException or EngineException)
         {

@@ -57,7 +57,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 
         if (missing.FirstOrDefault(node => !nodes.Contains(node)) is { } absent)
         {
-            var reason = $"{absent} is not back, and a second node is not taken down";
+            var reason = $"{absent} is still down, so a second node was not taken down";
             Skip(step, nodes, RunNote.FaultWithoutEffect, FaultOutcome.NotReached, reason);
             return;
         }
@@ -124,7 +124,12 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         if (earlier is not null && _avoided.TryGetValue(earlier, out var reason))
             Avoid(step, $"it shares its target with {earlier}, which was {reason}");
         else
-            Skip(step, [], RunNote.FaultWithoutEffect, FaultOutcome.NotReached, "there was no leader to find its target by");
+            Skip(
+                step,
+                [],
+                RunNote.FaultWithoutEffect,
+                FaultOutcome.NotReached,
+                "its target depends on the leader, and there was none");
     }
 
     private void Skip(FaultBeginStep step, ImmutableArray<string> nodes, string note, FaultOutcome outcome, string reason)

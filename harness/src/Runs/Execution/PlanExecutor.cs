@@ -120,7 +120,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         if (admission is null)
         {
             if (!run.Interruption.Stop.IsCancellationRequested)
-                faults.Drop(step, "the time was up");
+                faults.Drop(step, "the time limit was reached");
         }
         else if (admission.AvoidedBecause is { } reason)
         {
@@ -137,7 +137,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     {
         try
         {
-            var awaited = $"a moment for {step.Fault.Name} that no known issue rules out";
+            var awaited = $"a window for {step.Fault.Name} that no known issue excludes";
             return await run.Gate.EnterAsync(step, () => _awaited[step.Id] = awaited, run.TimeUp);
         }
         catch (OperationCanceledException) when (run.TimeUp.IsCancellationRequested)
@@ -221,7 +221,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         var entries = $"{trigger.Entries} more log entries";
         var happened =
             await WaitIfAsync(trigger.NoLeader, "the leader to step down", () => _waits.ForStepDownAsync(timeUp))
-            && await WaitIfAsync(trigger.Leader, "a leader that commits", () => _waits.ForLeaderAsync(timeUp))
+            && await WaitIfAsync(trigger.Leader, "a leader that can commit", () => _waits.ForLeaderAsync(timeUp))
             && await WaitIfAsync(trigger.Entries > 0, entries, () => _waits.ForEntriesAsync(trigger.Entries, Count, timeUp))
             && await WaitIfAsync(trigger.Snapshot, "a snapshot on every node", () => _waits.ForSnapshotAsync(timeUp))
             && await WaitIfAsync(

@@ -62,7 +62,7 @@ internal sealed class WitnessCheck
         if (_witnesses.IsEmpty)
             return new FaultWitnessed(step, FaultOutcome.NotReached, "the fault declares no witness");
         if (_observations.Count < _witnesses.Length)
-            return new FaultWitnessed(step, FaultOutcome.NotReached, "its injection broke off");
+            return new FaultWitnessed(step, FaultOutcome.NotReached, "its injection was interrupted");
         return new FaultWitnessed(step, FaultOutcome.Witnessed, string.Join("; ", _observations.Select(seen => seen.Evidence)))
         {
             Caveat = _observations.Select(seen => seen.Caveat).FirstOrDefault(caveat => caveat is not null),

@@ -56,7 +56,9 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
         if (applied >= committed || node.State != NodeState.Running)
             return true;
         timeline.Record(RunEventKind.Note, RunNote.NotCaughtUp, [node.Id], string.Create(
-            CultureInfo.InvariantCulture, $"after {time.GetElapsedTime(start).TotalSeconds:0} s it has applied {applied?.ToString(CultureInfo.InvariantCulture) ?? "nothing that it tells"} of {committed}"));
+            CultureInfo.InvariantCulture,
+            $"after {time.GetElapsedTime(start).TotalSeconds:0} s its applied index is "
+            + $"{applied?.ToString(CultureInfo.InvariantCulture) ?? "unknown"}, and the commit index is {committed}"));
         return false;
     }
 

@@ -78,7 +78,7 @@ internal sealed class GroupMembership(IClusterControl control, Func<bool> isFuti
             if (isReached(members.FirstOrDefault(member => member.Id == id)))
                 return Outcome.Done;
             await change(leader);
-            return new Outcome("the members do not show it yet");
+            return new Outcome("the member list does not show the change yet");
         }
         catch (GrpcException refusal)
         {

@@ -36,7 +36,7 @@ internal sealed class MemberReplacement(
         if (!await WaitForOthersAsync(node, limit, cancellationToken))
         {
             var missing = string.Join(" and ", Absent(node).Select(other => other.Node.Id));
-            return Record(node, MemberRole.Removed, new GroupMembership.Outcome($"{missing} must be back first"));
+            return Record(node, MemberRole.Removed, new GroupMembership.Outcome($"{missing} must recover first"));
         }
 
         using var wait = timeline.Waits.Begin($"the removal of {node.Node.Id}");
@@ -92,7 +92,7 @@ internal sealed class MemberReplacement(
         {
             outcome = await WaitForKeysAsync(node, limit, cancellationToken)
                 ? await _group.PromoteAsync(node.Status.RaftId, limit, cancellationToken)
-                : new GroupMembership.Outcome("it has not got the cluster's keys");
+                : new GroupMembership.Outcome("it has not received the cluster's keys");
         }
 
         if (outcome.IsDone)
@@ -118,7 +118,7 @@ internal sealed class MemberReplacement(
     /// <summary>Removing a node that is lost anyway costs no quorum, so there a majority will do.</summary>
     private async Task<bool> WaitForOthersAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
-        using var wait = timeline.Waits.Begin($"the other nodes to be back before {node.Node.Id} is removed");
+        using var wait = timeline.Waits.Begin($"the other nodes to recover before {node.Node.Id} is removed");
         await Repeat.UntilAsync(
             _ => Task.FromResult(CanRemove() || Absent(node).Any(other => other.Status.IsMissing)), Pause, limit, time, cancellationToken);
         return CanRemove();

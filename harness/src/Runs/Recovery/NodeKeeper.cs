@@ -224,7 +224,7 @@ public sealed class NodeKeeper : INodeKeeper
             RunEventKind.Note,
             "given-up",
             [node.Node.Id],
-            "it refuses to start although nothing is wrong with it, and is replaced");
+            "it refuses to start although no fault is active on it, so it is being replaced");
         var most = _nodes.Count(other => other.Node.State == NodeState.Running) > _nodes.Count / 2 ? ReplaceLimit : ReplaceLimitOfFew;
         return await _members.RemoveAsync(node, limit < most ? limit : most, cancellationToken)
             && await _members.StartAsync(node, limit, cancellationToken);

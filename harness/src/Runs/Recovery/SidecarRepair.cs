@@ -145,8 +145,8 @@ internal sealed class SidecarRepair(
         if (rebuilt is null && !tampering.PutsBack)
         {
             timeline.Record(RunEventKind.Note, RunNote.SidecarPutBack, [node.Node.Id], canAsk
-                ? "no leader was at the same step of the rollout to rebuild it from"
-                : "without the node the others have no leader to rebuild it from");
+                ? "no leader at the same rollout step was available to rebuild it from"
+                : "the other nodes cannot elect a leader to rebuild it from");
         }
 
         return true;

@@ -33,7 +33,12 @@ public sealed class WriterRegistrations(ICluster cluster, IClusterControl contro
             if (answer == true)
                 registered.Add(node.Id);
             else if (answer == false)
-                timeline.Record(RunEventKind.Note, RunNote.NotRegistered, [node.Id], $"after {Limit.TotalSeconds:0} s its leader does not know it as a writer in its present epoch");
+                timeline.Record(
+                    RunEventKind.Note,
+                    RunNote.NotRegistered,
+                    [node.Id],
+                    $"after {Limit.TotalSeconds:0} s the leader's writer registry does not list it with its current "
+                    + "epoch");
         }
 
         if (registered.Count > 0)

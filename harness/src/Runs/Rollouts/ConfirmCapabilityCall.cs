@@ -15,7 +15,9 @@ internal sealed class ConfirmCapabilityCall(ICluster cluster, IClusterControl co
     public bool HasTakenEffect(SidecarStateReport? state) => false;
 
     public Task<PreparedCall> PrepareAsync(INode leader, SidecarStateReport? state, TimeSpan limit, CancellationToken cancellationToken) =>
-        Task.FromResult(new PreparedCall($"{cluster.Nodes.Count} members are capable", (_, time, stop) => AskAsync(time, stop)));
+        Task.FromResult(
+            new PreparedCall(
+                $"{cluster.Nodes.Count} members are encryption-capable", (_, time, stop) => AskAsync(time, stop)));
 
     private async Task AskAsync(TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -23,7 +25,9 @@ internal sealed class ConfirmCapabilityCall(ICluster cluster, IClusterControl co
         foreach (var (node, report) in cluster.Nodes.Zip(reports))
         {
             if (!report.EncryptionCapable || report.FullNodeId != FullNodeId.Of(node.Id))
-                throw new GrpcException(GrpcStatus.FailedPrecondition, $"{node.Id} says capable={report.EncryptionCapable}, full_node_id={report.FullNodeId}");
+                throw new GrpcException(
+                    GrpcStatus.FailedPrecondition,
+                    $"{node.Id} reports capable={report.EncryptionCapable}, full_node_id={report.FullNodeId}");
         }
     }
 }

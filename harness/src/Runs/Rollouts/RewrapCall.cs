@@ -15,5 +15,5 @@ internal sealed class RewrapCall(ICluster cluster, IClusterControl control) : IR
         state is { WrappedDeksById.Count: > 0 } && state.WrappedDeksById.Values.All(wrapped => KeyWrap.Unwrap(cluster.Kek.Span, wrapped.Span) is null);
 
     public Task<PreparedCall> PrepareAsync(INode leader, SidecarStateReport? state, TimeSpan limit, CancellationToken cancellationToken) =>
-        Task.FromResult(new PreparedCall("every key under the next KEK", control.RewrapAsync));
+        Task.FromResult(new PreparedCall("all keys, under the new KEK", control.RewrapAsync));
 }

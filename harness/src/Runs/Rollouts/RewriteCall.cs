@@ -22,7 +22,9 @@ internal sealed class RewriteCall(ICluster cluster, IClusterControl control) : I
         foreach (var (node, answer) in cluster.Nodes.Zip(answers))
         {
             if (!answer.Finished)
-                throw new GrpcException(GrpcStatus.Aborted, $"{node.Id} has rewritten {answer.Rewritten} values and not finished {answer.Error}");
+                throw new GrpcException(
+                    GrpcStatus.Aborted,
+                    $"{node.Id} has rewritten {answer.Rewritten} values but has not finished {answer.Error}");
         }
     }
 }

@@ -31,7 +31,8 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
         var running = cluster.Nodes.Count(node => node.State == NodeState.Running);
         var areFew = running <= cluster.Nodes.Count / 2;
         if (areFew)
-            timeline.Record(RunEventKind.Note, RunNote.NoMajority, $"of {cluster.Nodes.Count} nodes {running} ran");
+            timeline.Record(
+                RunEventKind.Note, RunNote.NoMajority, $"only {running} of {cluster.Nodes.Count} nodes were running");
         var limit = running == 0 ? TimeSpan.Zero : areFew ? LimitOfFew : Limit;
         using var overrun = new CancellationTokenSource(limit + Overrun, time);
         using var abort = CancellationTokenSource.CreateLinkedTokenSource(overrun.Token, cancellationToken);

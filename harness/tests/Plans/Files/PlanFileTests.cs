@@ -104,7 +104,7 @@ public class PlanFileTests
     [TestCase(
         """  "avoid": [ { "faults": [ { "fault": "kill", "from": "rotate-raft", "until": "bootstrap" } ] } ]  """,
         "before rotate-raft")]
-    [TestCase("""  "avoid": [ { "faults": [ { "fault": "kill", "entries": 5 } ] } ]  """, "give until")]
+    [TestCase("""  "avoid": [ { "faults": [ { "fault": "kill", "entries": 5 } ] } ]  """, "set until")]
     [TestCase("""  "avoid": [ { "faults": [ { "fault": "kill", "until": "bootstrap", "seconds": -1 } ] } ]  """, "seconds from 0")]
     public void A_wrong_setting_of_version_4_is_refused(string setting, string reason)
     {
@@ -153,7 +153,7 @@ public class PlanFileTests
         Assert.That(() => PlanFile.Read(_file, PlanSample.Faults), Throws.TypeOf<PlanException>().With.Message.Contains("speed"));
     }
 
-    [TestCase("""{ "kind": "earthquake", "targets": ["leader"] }""", "the fault earthquake is unknown; known are kill, delay.")]
+    [TestCase("""{ "kind": "earthquake", "targets": ["leader"] }""", "the fault earthquake is unknown; use one of kill, delay.")]
     [TestCase("""{ "targets": ["leader"] }""", "it lacks kind.")]
     [TestCase("""{ "kind": "delay", "targets": ["leader"] }""", "it lacks by.")]
     [TestCase("""{ "kind": "delay", "by": "long", "targets": ["leader"] }""", "at $.by: the value is of another kind")]

@@ -166,7 +166,8 @@ public sealed class PlanExecutorTests : IDisposable
         {
             Assert.That(_cluster.MemoryNodes[1].Calls, Does.Not.Contain("capture"));
             Assert.That(_events.Names(RunEventKind.Note), Is.EqualTo(new[] { RunNote.CaptureSkipped }));
-            Assert.That(_events.Details(RunEventKind.Note), Is.EqualTo(new[] { "f1-kill: it was not down" }));
+            Assert.That(
+                _events.Details(RunEventKind.Note), Is.EqualTo(new[] { "f1-kill: the node was still running" }));
         });
     }
 
@@ -177,7 +178,7 @@ public sealed class PlanExecutorTests : IDisposable
 
         await RunAsync(PlanSample.Of(Begin("f1", "kill", "n2"), PlanSample.Capture("f1", "late", seconds: 5), PlanSample.End("f1", 0.1)));
 
-        Assert.That(_events.Details(RunEventKind.Note), Is.EqualTo(new[] { "late: f1 hurts nobody" }));
+        Assert.That(_events.Details(RunEventKind.Note), Is.EqualTo(new[] { "late: f1 affects no node" }));
     }
 
     [Test]
@@ -188,7 +189,7 @@ public sealed class PlanExecutorTests : IDisposable
 
         await RunAsync(PlanSample.Of(Begin("f1", "pause", FaultTarget.Leader), PlanSample.Capture("f1", "f1-pause"), PlanSample.End("f1")));
 
-        Assert.That(_events.Details(RunEventKind.Note), Does.Contain("f1-pause: f1 hurts nobody"));
+        Assert.That(_events.Details(RunEventKind.Note), Does.Contain("f1-pause: f1 affects no node"));
     }
 
     [Test]
