@@ -62,7 +62,7 @@ public sealed class CommandLineTests : IDisposable
 
         Assert.Multiple(async () =>
         {
-            Assert.That(all, Does.Contain("Judge a recorded history").And.Not.Contain("list-append"));
+            Assert.That(all, Does.Contain("Check a recorded history").And.Not.Contain("list-append"));
             Assert.That((await CommandLineRun.OfAsync("check", "--help")).Output, Does.Contain("--model").And.Contain("list-append").And.Contain("PL-SI"));
             Assert.That((await CommandLineRun.OfAsync("audit", "--help")).Output, Does.Contain("--disk n1=copy/n1"));
         });

@@ -42,7 +42,8 @@ internal sealed class BenchCluster(ProcessCluster cluster, NodeBenchOptions opti
         foreach (var action in RolloutAction.InOrder)
         {
             if (!await driver.TakeAsync(action, StepLimit, () => { }, cancellationToken))
-                throw new ClusterException($"the step {action} of the rollout did not work: look at it with elastickv-jepsen rollout --faults none.");
+                throw new ClusterException(
+                    $"the rollout step {action} failed: investigate with elastickv-jepsen rollout --faults none.");
         }
     }
 
@@ -59,7 +60,8 @@ internal sealed class BenchCluster(ProcessCluster cluster, NodeBenchOptions opti
     private async Task<LoadResult> LoadAsync(Func<int, RespCommand> next, TimeSpan lasts, ClientKind? kind, CancellationToken cancellationToken)
     {
         var leader = await _control.FindLeaderAsync(LeaderLimit, cancellationToken)
-            ?? throw new ClusterException("the cluster has no leader: look at it with elastickv-jepsen rollout --faults none.");
+            ?? throw new ClusterException(
+                "the cluster has no leader: investigate with elastickv-jepsen rollout --faults none.");
         if (kind is { } library)
             return await new ClientLoad(leader.Redis, library, options.Clients, lasts).RunAsync(next, cancellationToken);
         return await Task.Run(() => new ClosedLoad(leader.Redis, options.Clients, lasts).Run(next, cancellationToken), cancellationToken);

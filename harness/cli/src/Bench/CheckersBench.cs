@@ -27,7 +27,7 @@ internal sealed class CheckersBench(TextWriter output)
 
     public async Task RunAsync(int transactions, CancellationToken cancellationToken)
     {
-        await output.WriteLineAsync($"{MachineLoad.Now()}; times are only worth something on a machine that does nothing else");
+        await output.WriteLineAsync($"{MachineLoad.Now()}; timings are reliable only on an idle machine");
         await output.WriteLineAsync("history, parsing excluded                        events  verdict    first      best   history     check   limit");
         await MeasureAsync("1,000,000 operations, 1,000 registers", new(Seed) { Operations = 1_000_000, Keys = 1_000, Clients = 50 }, 0.5, cancellationToken);
         await MeasureAsync("100,000 operations, 1 register, 20 clients", new(Seed) { Operations = 100_000 }, 0.1, cancellationToken);
@@ -63,7 +63,9 @@ internal sealed class CheckersBench(TextWriter output)
 
     private async Task MeasureFilesAsync(int transactions, CancellationToken cancellationToken)
     {
-        await output.WriteLineAsync("file                                             events  verdict    parse     check      size      rate   process at most   wanted");
+        await output.WriteLineAsync(
+            "file                                             events  verdict    parse     check      size      rate   "
+            + "    peak memory   target");
         await MeasureFileAsync("rw-register", HistoryFormat.JsonLines, Snapshots(10_000, registers: true), "5 s", Snapshot, cancellationToken);
         await MeasureFileAsync("rw-register", HistoryFormat.JsonLines, Snapshots(100_000, registers: true), "60 s", Snapshot, cancellationToken);
         await MeasureFileAsync("list-append", HistoryFormat.JsonLines, Snapshots(300_000, registers: false), "10 s", Snapshot, cancellationToken);
@@ -119,11 +121,20 @@ internal sealed class CheckersBench(TextWriter output)
 
     private async Task CompareAsync(CancellationToken cancellationToken)
     {
-        await output.WriteLineAsync("the same history decided in two ways                     zones      other   ratio");
+        await output.WriteLineAsync(
+            "zone check compared with general search                  zones     search   ratio");
         var search = new LinearizabilityChecker(LinearizableModel.Register().BySearch(), Limits);
-        await CompareAsync("2,000 operations, 8 clients: the search", Stale(2_000, clients: 8), table => search.Check(table, cancellationToken).Verdict, cancellationToken);
+        await CompareAsync(
+            "2,000 operations, 8 clients: backtracking search",
+            Stale(2_000, clients: 8),
+            table => search.Check(table, cancellationToken).Verdict,
+            cancellationToken);
         var small = new SyntheticRegisters(Seed) { Operations = 24, Clients = 7, PlantStaleRead = true };
-        await CompareAsync("24 operations, 7 clients: every order", small, table => new EveryOrder(table).IsLinearizable() ? Verdict.Valid : Verdict.Invalid, cancellationToken);
+        await CompareAsync(
+            "24 operations, 7 clients: all permutations",
+            small,
+            table => new EveryOrder(table).IsLinearizable() ? Verdict.Valid : Verdict.Invalid,
+            cancellationToken);
     }
 
     private async Task CompareAsync(string name, SyntheticRegisters registers, Func<CallTable, Verdict> other, CancellationToken cancellationToken)
@@ -133,7 +144,8 @@ internal sealed class CheckersBench(TextWriter output)
         var (slow, otherVerdict) = Time(() => other(table));
         var (fast, verdict) = Enumerable.Range(0, Runs).Select(_ => Time(() => zones.Check(table, cancellationToken).Verdict)).MinBy(run => run.Time);
         if (verdict != otherVerdict)
-            throw new InvalidOperationException($"{name}: zones say {verdict}, the other way {otherVerdict}");
+            throw new InvalidOperationException(
+                $"{name}: the zone check gives {verdict}, but the search gives {otherVerdict}");
         await LineAsync($"{name,-50} {fast.TotalMilliseconds,8:0.00} ms {slow.TotalMilliseconds,8:0.0} ms {slow / fast,7:0} x");
     }
 

@@ -59,5 +59,7 @@ internal sealed class ClientLoad(IPEndPoint server, ClientKind kind, int clients
         };
 
     private BadInputException BrokeOff(string reason) =>
-        new($"the node at {server} broke off under load ({reason}): look at it with elastickv-jepsen rollout --faults none.");
+        new(
+            $"the node at {server} failed under load ({reason}): investigate with elastickv-jepsen rollout --faults "
+            + "none.");
 }

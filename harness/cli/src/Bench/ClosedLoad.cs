@@ -31,7 +31,10 @@ internal sealed class ClosedLoad(IPEndPoint server, int clients, TimeSpan lasts)
         }
         catch (Exception e) when (e is SocketException or IOException)
         {
-            throw new BadInputException($"the node at {server} broke off under load ({e.Message}): look at it with elastickv-jepsen rollout --faults none.", e);
+            throw new BadInputException(
+                $"the node at {server} failed under load ({e.Message}): investigate with elastickv-jepsen rollout "
+                + "--faults none.",
+                e);
         }
         finally
         {
@@ -53,7 +56,7 @@ internal sealed class ClosedLoad(IPEndPoint server, int clients, TimeSpan lasts)
             ready.AddRange(waiting);
             Socket.Select(ready, null, null, AnswerLimit);
             if (ready.Count == 0)
-                throw new IOException($"no answer within {AnswerLimit.TotalSeconds:0} s");
+                throw new IOException($"no response within {AnswerLimit.TotalSeconds:0} s");
             var isOver = Stopwatch.GetElapsedTime(started) >= lasts;
             foreach (var socket in ready)
             {

@@ -16,12 +16,14 @@ internal sealed class EnvelopeBench(NodeBenchOptions options, TextWriter output)
         var fields = await MeasureAsync(cancellationToken);
         if (fields is null)
         {
-            await output.WriteLineAsync("  envelope           this node cannot measure it");
+            await output.WriteLineAsync("  envelope           this node has no envelope benchmark");
             return;
         }
 
         await output.WriteLineAsync(
-            $"  envelope           {fields("seal_open_per_second")} seals and opens per second, {fields("ratio")} of raw AesGcm's speed ({Goal:0.0} wanted), {fields("ratio_without_aad")} of it without associated data");
+            $"  envelope           {fields("seal_open_per_second")} encrypt/decrypt pairs per second, "
+            + $"{fields("ratio")} of raw AesGcm (target {Goal:0.0}), {fields("ratio_without_aad")} of raw AesGcm "
+            + "without AAD");
     }
 
     /// <summary>The values of the node's answer by their names, or null if it gives none.</summary>

@@ -24,7 +24,8 @@ internal sealed record LoadResult(ImmutableArray<long> Times, TimeSpan Elapsed, 
     {
         var ordered = times.Order().ToImmutableArray();
         return ordered.IsEmpty
-            ? throw new BadInputException("the node acknowledged nothing: look at it with elastickv-jepsen rollout --faults none.")
+            ? throw new BadInputException(
+                "the node acknowledged no request: investigate with elastickv-jepsen rollout --faults none.")
             : new LoadResult(ordered, elapsed, refused);
     }
 

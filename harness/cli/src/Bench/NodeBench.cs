@@ -20,7 +20,9 @@ internal sealed class NodeBench(NodeBenchOptions options, TextWriter output)
             await using var clear = await BenchCluster.StartAsync(options, Path.Combine(folder.FullName, "clear"), cancellationToken);
             await using var encrypted = await BenchCluster.StartAsync(options, Path.Combine(folder.FullName, "encrypted"), cancellationToken);
             await encrypted.EncryptAsync(cancellationToken);
-            await output.WriteLineAsync($"3 nodes, {options.Clients} clients at the leader, {options.ValueBytes} byte values, {options.Lasts.TotalSeconds:0} s each in {Rounds} turns");
+            await output.WriteLineAsync(
+                $"3 nodes, {options.Clients} clients on the leader, {options.ValueBytes}-byte values, "
+                + $"{options.Lasts.TotalSeconds:0} s per load in {Rounds} rounds");
             await MeasureAsync(clear, encrypted, cancellationToken);
             await MeasureClientsAsync(clear, cancellationToken);
             await new EnvelopeBench(options, output).RunAsync(cancellationToken);

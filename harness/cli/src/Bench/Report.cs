@@ -12,10 +12,11 @@ internal static class Report
     public static async Task WriteClearAsync(TextWriter output, LoadResult sets, LoadResult gets)
     {
         await output.WriteLineAsync("                     per second   median       p99   refused   ratio");
-        await WriteAsync(output, "SET in the clear", sets, $"{sets.PerSecond / UpstreamSets:0.0} x upstream's {UpstreamSets:0}");
+        await WriteAsync(
+            output, "SET unencrypted", sets, $"{sets.PerSecond / UpstreamSets:0.0} x upstream's {UpstreamSets:0}");
         await WriteAsync(
             output,
-            "GET in the clear",
+            "GET unencrypted",
             gets,
             $"{gets.PerSecond / UpstreamGetsMost:0.0} to {gets.PerSecond / UpstreamGetsLeast:0.0} x upstream's {UpstreamGetsMost:0} to {UpstreamGetsLeast:0}");
     }
@@ -30,12 +31,13 @@ internal static class Report
     {
         await WriteAsync(output, "SET, raw client", raw.Sets, "");
         await WriteAsync(output, "GET, raw client", raw.Gets, "");
-        await WriteAsync(output, "SET, StackExchange", library.Sets, Ratio(library.Sets, raw.Sets, "of the raw client"));
-        await WriteAsync(output, "GET, StackExchange", library.Gets, Ratio(library.Gets, raw.Gets, "of the raw client"));
+        await WriteAsync(output, "SET, StackExchange", library.Sets, Ratio(library.Sets, raw.Sets, "raw client's"));
+        await WriteAsync(output, "GET, StackExchange", library.Gets, Ratio(library.Gets, raw.Gets, "raw client's"));
     }
 
-    private static string Ratio(LoadResult result, LoadResult other, string of = "in the clear") => string.Create(
-        CultureInfo.InvariantCulture, $"{result.PerSecond / other.PerSecond:P0} of the throughput {of}, p99 {result.P99 / other.P99:P0}");
+    private static string Ratio(LoadResult result, LoadResult other, string of = "unencrypted") => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{result.PerSecond / other.PerSecond:P0} of the {of} throughput, p99 {result.P99 / other.P99:P0}");
 
     private static Task WriteAsync(TextWriter output, string name, LoadResult result, string ratio) => output.WriteLineAsync(string.Create(
         CultureInfo.InvariantCulture,

@@ -26,7 +26,8 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
     {
         if (!Directory.Exists(options.Folder))
             throw new BadInputException(
-                $"--folder {options.Folder} is no folder: name one with room for four files of {options.Megabytes} MB.");
+                $"--folder {options.Folder} is not a directory: use one with room for four files of "
+                + $"{options.Megabytes} MB.");
         var folder = Directory.CreateDirectory(Path.Combine(options.Folder, $"elastickv-scan-{Environment.ProcessId}"));
         try
         {
@@ -79,14 +80,15 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
 
         var table = new ScanReport(options, ScanTime.Best(cat), ScanTime.Best(grep));
         await output.WriteAsync(table.Head());
-        await output.WriteAsync(table.Line(Count(OwnValues, "values of a run"), ScanTime.Best(ownScan), 1, ownMemory));
+        await output.WriteAsync(table.Line(Count(OwnValues, "canary values"), ScanTime.Best(ownScan), 1, ownMemory));
         await output.WriteAsync(table.Line(Count(ArbitraryValues, "arbitrary values"), ScanTime.Best(arbitraryScan), 0.25, arbitraryMemory));
-        await output.WriteAsync(table.Line("K1, a run's values in a log", ScanTime.Best(logScan)));
-        await output.WriteAsync(table.Line("K1, a run's values in base64", ScanTime.Best(dumpScan)));
-        await output.WriteAsync(table.Line("K1, one repeated letter", ScanTime.Best(letterScan), ScanTime.Best(logScan)));
+        await output.WriteAsync(table.Line("canary values, log text", ScanTime.Best(logScan)));
+        await output.WriteAsync(table.Line("canary values, base64 text", ScanTime.Best(dumpScan)));
+        await output.WriteAsync(table.Line("one repeated letter", ScanTime.Best(letterScan), ScanTime.Best(logScan)));
     }
 
-    private static string Count(int values, string what) => string.Create(CultureInfo.InvariantCulture, $"K1, {values:N0} {what}");
+    private static string Count(int values, string what) =>
+        string.Create(CultureInfo.InvariantCulture, $"{values:N0} {what}");
 
     private static ScanTime Scan(RunRecord run, CancellationToken cancellationToken)
     {

@@ -24,7 +24,7 @@ internal static class ToolTime
         await process.WaitForExitAsync(cancellationToken);
         var words = text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
         if (words.Length != 3)
-            throw new BadInputException($"'{command}' cannot be timed here: {text.Split('\n')[0]}");
+            throw new BadInputException($"cannot time '{command}': {text.Split('\n')[0]}");
         var seconds = Array.ConvertAll(words, word => double.Parse(word, CultureInfo.InvariantCulture));
         return new ScanTime(TimeSpan.FromSeconds(seconds[0]), TimeSpan.FromSeconds(seconds[1] + seconds[2]));
     }

@@ -19,25 +19,51 @@ internal sealed class CheckOptions
         ["jepsen-log"] = HistoryFormat.JepsenLog,
     };
 
-    private readonly Option<string?> _model = new("--model") { Description = "What the store claims to be." };
-    private readonly Option<string?> _assembly = new("--model-assembly") { Description = "A class library with a model of your own." };
-    private readonly Option<string?> _consistency = new("--consistency") { Description = "The consistency model it claims. [default: the model's strongest]" };
+    private readonly Option<string?> _model = new("--model")
+    {
+        Description = "The model to check the history against; see the list below.",
+    };
+    private readonly Option<string?> _assembly = new("--model-assembly")
+    {
+        Description = "A .NET assembly that contains your own model.",
+    };
+    private readonly Option<string?> _consistency = new("--consistency")
+    {
+        Description = "The consistency model to check. [default: the model's strongest]",
+    };
     private readonly LimitOptions _limits = new(defaultSeconds: 60, defaultMegabytes: 4096);
     private readonly RenameOptions _renames = new();
     private readonly Option<string> _format = new("--format") { Description = $"{string.Join(", ", Formats.Keys)}.", DefaultValueFactory = _ => "auto" };
-    private readonly Option<string?> _svg = new("--svg") { Description = "Where to write the explanation as a picture, if the history is wrong." };
+    private readonly Option<string?> _svg = new("--svg")
+    {
+        Description = "If the history is invalid, write a diagram of the violation to this SVG file.",
+    };
 
-    private readonly Option<bool> _all = new("--all") { Description = "Judge every key, also once one is proven wrong." };
-    private readonly Option<string> _independent = new("--independent") { Description = "Whether values are Jepsen's [key value]: auto, yes, no.", DefaultValueFactory = _ => "auto" };
+    private readonly Option<bool> _all = new("--all")
+    {
+        Description = "Check every key instead of stopping at the first invalid one.",
+    };
+    private readonly Option<string> _independent = new("--independent")
+    {
+        Description = "Whether values are [key value] pairs, as jepsen.independent writes them: auto, yes or no.",
+        DefaultValueFactory = _ => "auto",
+    };
     private readonly Option<string?> _initial = new("--initial")
     {
-        Description = "What each register, counter or bank account begins as, for example 0. [default: see below]"
+        Description = "Initial value of each register, counter or bank account, for example 0. [default: see below]"
     };
-    private readonly Option<bool> _json = new("--json") { Description = "Print all that is known as JSON, a line for each file." };
+    private readonly Option<bool> _json = new("--json")
+    {
+        Description = "Print the full result as JSON, one line per file.",
+    };
 
     private readonly TransactionFlags _transactions = new();
 
-    public Argument<string[]> Files { get; } = new("file") { Description = "The histories; packed with gzip or not.", Arity = ArgumentArity.OneOrMore };
+    public Argument<string[]> Files { get; } = new("file")
+    {
+        Description = "History files, optionally gzip-compressed.",
+        Arity = ArgumentArity.OneOrMore,
+    };
 
     public IEnumerable<Option> All =>
     [
@@ -75,7 +101,9 @@ internal sealed class CheckOptions
     private string[] ReadFiles(ParseResult parsed)
     {
         var files = parsed.GetRequiredValue(Files);
-        return files.Length == 1 || parsed.GetValue(_svg) is null ? files : throw new BadInputException("--svg draws one history: give one file.");
+        return files.Length == 1 || parsed.GetValue(_svg) is null
+            ? files
+            : throw new BadInputException("--svg draws a single history: pass one file.");
     }
 
     private static Independence ReadIndependence(string name) => name switch
@@ -91,17 +119,18 @@ internal sealed class CheckOptions
         if (text is null)
             return OperationValue.Nil;
         if (!model.HasInitial)
-            throw new BadInputException($"--initial means nothing to {model.Name}: leave it out.");
+            throw new BadInputException($"--initial does not apply to {model.Name}: leave it out.");
         try
         {
             var initial = OperationValue.Parse(text);
             return model.AcceptsInitial(initial)
                 ? initial
-                : throw new BadInputException($"--initial {text} does not fit {model.Name}: give a whole number.");
+                : throw new BadInputException($"--initial {text} is invalid for {model.Name}: use an integer.");
         }
         catch (FormatException e)
         {
-            throw new BadInputException($"--initial {text} is no value: {e.Message}; give a number, a text or a keyword.", e);
+            throw new BadInputException(
+                $"--initial {text} cannot be parsed: {e.Message}; use a number, a string or a keyword.", e);
         }
     }
 
@@ -131,7 +160,7 @@ internal sealed class CheckOptions
         if (name is null || model.Consistencies.Contains(name, StringComparer.Ordinal))
             return name;
         throw new BadInputException(model.Consistencies.Count == 0
-            ? $"--consistency means nothing to {model.Name}: leave it out."
+            ? $"--consistency does not apply to {model.Name}: leave it out."
             : $"--consistency {name} is unknown to {model.Name}: use {string.Join(", ", model.Consistencies)}.");
     }
 

@@ -24,9 +24,12 @@ internal sealed class CheckReportText(CheckOrder order, string file, HistoryInpu
             await WriteAsync(output, "ignored", $"the fields {string.Join(", ", ignored)}");
         await WriteAsync(output, "parse", $"{Seconds(judgement.ParseTime)}{ParseRate()}");
         await WriteAsync(output, "check", Seconds(judgement.CheckTime));
-        await WriteAsync(output, "memory", Text($"{PeakBytes() / (1 << 20)} MiB at the peak"));
+        await WriteAsync(output, "memory", Text($"{PeakBytes() / (1 << 20)} MiB peak"));
         if (!result.Looked.IsEmpty)
-            await WriteAsync(output, "looked at", string.Join(", ", result.Looked.Select(entry => Text($"{entry.Key} {entry.Value}"))));
+            await WriteAsync(
+                output,
+                "examined",
+                string.Join(", ", result.Looked.Select(entry => Text($"{entry.Key} {entry.Value}"))));
         await WriteReasonsAsync(output, result);
     }
 
@@ -49,8 +52,8 @@ internal sealed class CheckReportText(CheckOrder order, string file, HistoryInpu
 
     private string History()
     {
-        var torn = input.TornTail ? "; its last line broke off and was left out" : "";
-        var unknown = input.UnknownReads > 0 ? Text($"; {input.UnknownReads} reads of nil taken for unknown") : "";
+        var torn = input.TornTail ? "; its last line is truncated and was skipped" : "";
+        var unknown = input.UnknownReads > 0 ? Text($"; {input.UnknownReads} reads of nil treated as unknown") : "";
         return Text($"{file}, {CheckOptions.NameOf(input.Format)}, {judgement.Events} events{torn}{unknown}");
     }
 

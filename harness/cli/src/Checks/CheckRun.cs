@@ -12,7 +12,9 @@ namespace Elastickv.Jepsen.Cli.Checks;
 /// <summary>One check from its files to its exit code.</summary>
 internal static class CheckRun
 {
-    private const string OrderRemedy = "a process must complete what it began, with the same steps, before its next operation; is the file whole, in order, and of this model?";
+    private const string OrderRemedy =
+        "each process must complete an operation, with the same micro-operations, before it invokes the next; check "
+        + "that the file is complete, in order and meant for this model.";
 
     public static async Task<int> RunAsync(CheckOrder order, TextWriter output, CancellationToken stop)
     {
@@ -81,7 +83,7 @@ internal static class CheckRun
             throw new BadInputException(
                 File.Exists(file)
                     ? $"{e.Message}."
-                    : $"{e.Message}: name a history, for example store/latest/histories/registers.jsonl.",
+                    : $"{e.Message}: pass a history file, for example store/latest/histories/registers.jsonl.",
                 e);
         }
     }
@@ -98,7 +100,10 @@ internal static class CheckRun
         }
         catch (MalformedInputException e) when (e.Line > 0 && !e.Reason.Contains("--rename-field", StringComparison.Ordinal))
         {
-            throw new BadInputException($"{e.Message}. It was read as {CheckOptions.NameOf(input.Format)}: if it is not that, say so with --format.", e);
+            throw new BadInputException(
+                $"{e.Message}. The file was read as {CheckOptions.NameOf(input.Format)}; if that is wrong, set "
+                + "--format.",
+                e);
         }
         catch (MalformedInputException e)
         {

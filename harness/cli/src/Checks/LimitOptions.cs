@@ -16,13 +16,13 @@ internal sealed class LimitOptions(double? defaultSeconds, int? defaultMegabytes
 
     public Option<double?> Timeout { get; } = new("--timeout")
     {
-        Description = "Seconds for reading and judging together; then unknown.",
+        Description = "Time limit in seconds for reading and checking; the verdict is unknown if it is exceeded.",
         DefaultValueFactory = defaultSeconds is null ? null : _ => defaultSeconds,
     };
 
     public Option<int?> Memory { get; } = new("--memory")
     {
-        Description = "Megabytes the process may take; then unknown.",
+        Description = "Memory limit in megabytes; the verdict is unknown if it is exceeded.",
         DefaultValueFactory = defaultMegabytes is null ? null : _ => defaultMegabytes,
     };
 

@@ -9,13 +9,14 @@ internal sealed class RenameOptions
 {
     private readonly Option<string[]> _operations = new("--rename")
     {
-        Description = "Read an operation or a transaction step under another name, as in insert=add. May be repeated.",
+        Description =
+            "Map an operation or micro-operation name to the model's, for example insert=add. May be repeated.",
         HelpName = "THEIRS=OURS",
     };
 
     private readonly Option<string[]> _fields = new("--rename-field")
     {
-        Description = "Read a field under another name, as in val=value. May be repeated.",
+        Description = "Map a field name to the standard one, for example val=value. May be repeated.",
         HelpName = "THEIRS=OURS",
     };
 

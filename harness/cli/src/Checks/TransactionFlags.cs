@@ -12,11 +12,31 @@ internal sealed class TransactionFlags
 {
     private static readonly string[] Orders = ["none", "process", "realtime"];
 
-    private readonly Option<string?> _anomalies = new("--anomalies") { Description = "Transactions: what is wrong, as G1a,G-single; without --consistency nothing else is." };
-    private readonly Option<bool> _sequential = new("--sequential-keys") { Description = "Transactions: versions of a key follow the order of each process." };
-    private readonly Option<bool> _linearizable = new("--linearizable-keys") { Description = "Transactions: versions of a key follow time." };
-    private readonly Option<bool> _writesFollowReads = new("--wfr-keys") { Description = "Transactions: who reads a key and writes it leaves the later version; always so here." };
-    private readonly Option<string> _order = new("--transaction-order") { Description = $"Transactions: the order they must keep besides: {string.Join(", ", Orders)}.", DefaultValueFactory = _ => Orders[0] };
+    private readonly Option<string?> _anomalies = new("--anomalies")
+    {
+        Description =
+            "Transactions: anomalies to prohibit, for example G1a,G-single. Without --consistency, only these are "
+            + "checked.",
+    };
+    private readonly Option<bool> _sequential = new("--sequential-keys")
+    {
+        Description = "Transactions: assume that each key is sequentially consistent.",
+    };
+    private readonly Option<bool> _linearizable = new("--linearizable-keys")
+    {
+        Description = "Transactions: assume that each key is linearizable.",
+    };
+    private readonly Option<bool> _writesFollowReads = new("--wfr-keys")
+    {
+        Description =
+            "Transactions: assume that writes follow reads within a transaction. Always on; accepted for compatibility "
+            + "with Elle.",
+    };
+    private readonly Option<string> _order = new("--transaction-order")
+    {
+        Description = $"Transactions: an additional order that they must respect: {string.Join(", ", Orders)}.",
+        DefaultValueFactory = _ => Orders[0],
+    };
 
     public IEnumerable<Option> All => [_anomalies, _sequential, _linearizable, _writesFollowReads, _order];
 
@@ -24,7 +44,8 @@ internal sealed class TransactionFlags
     public TransactionOptions Read(ParseResult parsed, IHistoryModel model, bool hasConsistency)
     {
         if (!model.HasTransactions && All.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } given)
-            throw new BadInputException($"{given.Name} means nothing to {model.Name}: leave it out, or judge transactions.");
+            throw new BadInputException(
+                $"{given.Name} does not apply to {model.Name}: leave it out, or use a transactional model.");
         var anomalies = parsed.GetValue(_anomalies)?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
         return new TransactionOptions
         {

@@ -15,15 +15,39 @@ internal static class BenchCommand
     private const int MaxRounds = 100;
     private const int MaxTransactions = 10_000_000;
 
-    public static Command Create() => new("bench", "Measure, with ratios in one run.") { CreateNode(), CreateCheckers(), ScanCommand() };
+    public static Command Create() =>
+        new(
+            "bench",
+            "Run a benchmark. Results are given as ratios to a baseline measured in the same run.")
+            { CreateNode(), CreateCheckers(), ScanCommand() };
 
     private static Command CreateNode()
     {
-        var clients = new Option<int>("--clients") { Description = "Clients, each with one connection.", DefaultValueFactory = _ => 50 };
-        var valueBytes = new Option<int>("--value-bytes") { Description = "Length of each value.", DefaultValueFactory = _ => 1024 };
-        var seconds = new Option<int>("--seconds") { Description = "How long each of the eight loads lasts.", DefaultValueFactory = _ => 12 };
-        var binary = new Option<string>("--node-binary") { Description = "The node to measure. [default: elastickv-node beside this executable]", DefaultValueFactory = _ => NodeBinary.Default };
-        var command = new Command("node", "SET and GET per second of a three-node cluster, in the clear and after the whole rollout, with StackExchange.Redis and without; seals and opens per second of its envelope.") { clients, valueBytes, seconds, binary };
+        var clients = new Option<int>("--clients")
+        {
+            Description = "Number of clients, each with one connection.",
+            DefaultValueFactory = _ => 50,
+        };
+        var valueBytes = new Option<int>("--value-bytes")
+        {
+            Description = "Size of each value in bytes.",
+            DefaultValueFactory = _ => 1024,
+        };
+        var seconds = new Option<int>("--seconds")
+        {
+            Description = "Duration of each of the eight loads, in seconds.",
+            DefaultValueFactory = _ => 12,
+        };
+        var binary = new Option<string>("--node-binary")
+        {
+            Description = "The node executable to measure. [default: elastickv-node beside this executable]",
+            DefaultValueFactory = _ => NodeBinary.Default,
+        };
+        var command = new Command(
+            "node",
+            "Measure SET and GET throughput on a three-node cluster, unencrypted and after the rollout, with a raw "
+            + "client and with StackExchange.Redis. Also measure envelope encryption and decryption.")
+            { clients, valueBytes, seconds, binary };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var options = new NodeBenchOptions
@@ -41,10 +65,25 @@ internal static class BenchCommand
 
     private static Command ScanCommand()
     {
-        var megabytes = new Option<int>("--megabytes") { Description = "Size of the file that is searched; it must fit into the page cache.", DefaultValueFactory = _ => 1024 };
-        var rounds = new Option<int>("--rounds") { Description = "How often everything is measured, in turns; the best counts.", DefaultValueFactory = _ => 5 };
-        var folder = new Option<string>("--folder") { Description = "Where the file is made. [default: the system's folder of temporary files]", DefaultValueFactory = _ => Path.GetTempPath() };
-        var command = new Command("scan", "How fast disks are searched for values, against grep for one string and cat.") { megabytes, rounds, folder };
+        var megabytes = new Option<int>("--megabytes")
+        {
+            Description = "Size of the file to scan; it must fit in the page cache.",
+            DefaultValueFactory = _ => 1024,
+        };
+        var rounds = new Option<int>("--rounds")
+        {
+            Description = "Number of rounds; the best one is reported.",
+            DefaultValueFactory = _ => 5,
+        };
+        var folder = new Option<string>("--folder")
+        {
+            Description = "Directory for the test files. [default: the system's temporary directory]",
+            DefaultValueFactory = _ => Path.GetTempPath(),
+        };
+        var command = new Command(
+            "scan",
+            "Measure how fast disks are scanned for cleartext values, compared with grep and cat.")
+            { megabytes, rounds, folder };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var options = new ScanBenchOptions
@@ -61,8 +100,15 @@ internal static class BenchCommand
 
     private static Command CreateCheckers()
     {
-        var transactions = new Option<int>("--transactions") { Description = "Length of the history of transactions.", DefaultValueFactory = _ => 1_000_000 };
-        var command = new Command("checkers", "Time and memory of the checkers on histories of known size, and what they gain over the general ways.") { transactions };
+        var transactions = new Option<int>("--transactions")
+        {
+            Description = "Number of transactions in the generated history.",
+            DefaultValueFactory = _ => 1_000_000,
+        };
+        var command = new Command(
+            "checkers",
+            "Measure the checkers' time and memory on generated histories, and their speedup over general search.")
+            { transactions };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var length = InRange(parsed.GetRequiredValue(transactions), MaxTransactions, transactions.Name);

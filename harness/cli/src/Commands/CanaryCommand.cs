@@ -15,9 +15,11 @@ internal static class CanaryCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var value = new Argument<string>("value") { Description = "The value, beginning with CNRY." };
+        var value = new Argument<string>("value") { Description = "The canary value, which starts with CNRY." };
         var plan = new Option<string>("--plan") { Description = "The plan.json of the run that wrote it.", Required = true };
-        var command = new Command("canary", "Say which operation of a run wrote a value, to which key and in which phase.") { value, plan };
+        var command = new Command(
+            "canary",
+            "Decode a canary value: print the operation, key and rollout phase that wrote it.") { value, plan };
         command.SetAction(parsed => Explain(parsed.GetRequiredValue(value), PlanFile.Read(parsed.GetRequiredValue(plan), faults), parsed.InvocationConfiguration.Output));
         return command;
     }
@@ -26,7 +28,9 @@ internal static class CanaryCommand
     {
         using var codec = new CanaryCodec(plan.Seed);
         if (codec.Decode(value) is not { } content)
-            throw new BadInputException($"{value} is no canary of this plan: give all {codec.Encode(default).Length} characters and the plan of the run that wrote it.");
+            throw new BadInputException(
+                $"{value} is not a canary of this plan: pass all {codec.Encode(default).Length} characters and the "
+                + "plan of the run that wrote it.");
         var phase = content.Phase < RolloutPhase.InOrder.Length ? RolloutPhase.InOrder[content.Phase] : "unknown";
         output.WriteLine(string.Create(
             CultureInfo.InvariantCulture, $"operation {content.Operation}, key {(content.Letter == 0 ? 'r' : content.Letter)}{content.Key}, phase {phase}, process {content.Process}"));

@@ -14,7 +14,10 @@ internal static class CheckCommand
     public static Command Create()
     {
         var options = new CheckOptions();
-        var command = new DetailedCommand("check", "Judge a recorded history. Ends with 0 valid, 1 invalid, 2 unknown, 254 wrong input.", Models());
+        var command = new DetailedCommand(
+            "check",
+            "Check a recorded history against a model. Exit codes: 0 valid, 1 invalid, 2 unknown, 254 bad input.",
+            Models());
         command.Add(options.Files);
         foreach (var option in options.All)
             command.Add(option);
@@ -31,11 +34,14 @@ internal static class CheckCommand
                 "Models:",
                 .. models,
                 "",
-                "Without --initial, registers begin as missing and counters at 0; the opening balances of a bank are",
-                "inferred from its reads. Sets, queues, lists and texts begin empty. Each key is an object of its own.",
-                "An operation that the model does not know makes its key unknown: map its name with --rename.",
+                "Without --initial, registers start as missing and counters at 0; a bank's opening balances are "
+                + "inferred",
+                "from its reads. Sets, queues, lists and strings start empty. Each key is checked as a separate "
+                + "object.",
+                "An operation that the model does not know makes its key's verdict unknown: map its name with "
+                + "--rename.",
                 "",
-                "Consistency models of transactions, weaker ones first, with their other names:",
+                "Consistency models for transactions, weakest first, with their aliases:",
                 .. ConsistencyModels.All.Select(model => $"  {string.Join(", ", model.Aliases.Insert(0, model.Name))}"),
             ]);
     }
@@ -44,6 +50,6 @@ internal static class CheckCommand
     {
         < 2 => "",
         <= ShownChoices => $" (--consistency {string.Join('|', model.Consistencies)})",
-        _ => $" (--consistency, see below; {model.Consistencies[0]} if not said)",
+        _ => $" (--consistency: see below; default {model.Consistencies[0]})",
     };
 }

@@ -9,7 +9,10 @@ internal static class DefectsCommand
 {
     public static Command Create()
     {
-        var command = new Command("defects", "List the defects that can be planted in the reference node: what it does wrong, and the scenario and checker that find it. The command scenario runs one by its name.");
+        var command = new Command(
+            "defects",
+            "List the defects that can be planted in the reference node, with the checker and scenario that find each. "
+            + "To run one, pass its name to the scenario command.");
         command.SetAction(async (parsed, stop) =>
         {
             foreach (var defect in await NodeDefects.AskAsync(NodeBinary.Default, stop))

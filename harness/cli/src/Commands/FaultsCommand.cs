@@ -10,17 +10,21 @@ internal static class FaultsCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var command = new Command("faults", "List what can go wrong: the names and groups that rollout --faults takes.");
+        var command = new Command("faults", "List the faults, with the names and groups that --faults accepts.");
         command.SetAction(parsed =>
         {
             foreach (var fault in faults)
-                parsed.InvocationConfiguration.Output.WriteLine($"{fault.Name,-20} {fault.Group,-8} {fault.Summary}{Limits(fault)}");
+                parsed.InvocationConfiguration.Output.WriteLine(
+                    $"{fault.Name,-20} {fault.Group,-10} {fault.Summary}{Limits(fault)}");
         });
         return command;
     }
 
     /// <summary>Why <c>--faults all</c> may lack it.</summary>
     private static string Limits(Fault fault) =>
-        (fault.OnlyByName ? " Only by its name." : "")
-        + (fault.ObstacleOn(MachineAbilities.OfProcesses) is { } obstacle ? $" Not with --driver process: {obstacle.Reason}." : "");
+        (fault.OnlyByName ? " Injected only when named." : "")
+        + (
+            fault.ObstacleOn(MachineAbilities.OfProcesses) is { } obstacle
+                ? $" Unavailable with --driver process: {obstacle.Reason}."
+                : "");
 }

@@ -13,18 +13,43 @@ namespace Elastickv.Jepsen.Cli.Commands;
 /// <summary><c>sensitivity</c>: shows that every planted defect is found by the checker that must find it, and that a sound node is not blamed.</summary>
 internal static class SensitivityCommand
 {
-    private const string Summary = "Run the reference node with each of its planted defects in the scenario that shows it, and a sound one in every scenario, and print who found what. "
-        + "Ends with 1 if a defect is missed too often or found by another checker, or if the sound node is blamed; with 2 if a scenario never came to a verdict on it. Runs that went as expected are removed from the store.";
+    private const string Summary =
+        "Measure how reliably the suite detects bugs: run the reference node with each planted defect in that defect's "
+        + "scenario, and without defects in every scenario. "
+        + "Exits with 1 if the expected checker misses a defect too often or the correct node gets an invalid verdict, "
+        + "and with 2 if all of a scenario's runs on the correct node are unknown. Runs that went as expected are "
+        + "deleted from the store.";
 
     public static Command Create(ImmutableArray<Fault> faults, Signals signals)
     {
-        var seeds = new Option<string>("--seeds") { Description = "The seeds of each row's runs, as \"1 2 3\".", DefaultValueFactory = _ => "1 2 3 4 5 6 7 8 9 10" };
-        var shard = new Option<string?>("--shard") { Description = "Only this part of all rows, as 1/4." };
-        var only = new Option<string?>("--only") { Description = "Only these defects: names, ids or scenarios, as \"stale-read H-01\"." };
-        var report = new Option<string?>("--report") { Description = "Writes the matrix to this file, too." };
-        var results = new Option<string?>("--results") { Description = "Keeps in this file what each run came to, and runs none again that it tells of: a matrix goes on where it ended, and those of several machines can be put together." };
-        var defectsOnly = new Option<bool>("--defects-only") { Description = "Runs no sound node." };
-        var recorded = new Option<bool>("--recorded") { Description = "Runs nothing: the matrix is that of what --results tells." };
+        var seeds = new Option<string>("--seeds")
+        {
+            Description = "Seeds to run for each defect and scenario, for example \"1 2 3\".",
+            DefaultValueFactory = _ => "1 2 3 4 5 6 7 8 9 10",
+        };
+        var shard = new Option<string?>("--shard")
+        {
+            Description = "Run only one shard of the defects and scenarios, for example 1/4.",
+        };
+        var only = new Option<string?>("--only")
+        {
+            Description = "Run only these defects, given by name, id or scenario, for example \"stale-read H-01\".",
+        };
+        var report = new Option<string?>("--report")
+        {
+            Description = "Also write the results table to this Markdown file.",
+        };
+        var results = new Option<string?>("--results")
+        {
+            Description =
+                "Append each run's result to this file and skip the runs already in it. Use it to resume, or "
+                + "concatenate the files of several machines to merge them.",
+        };
+        var defectsOnly = new Option<bool>("--defects-only") { Description = "Skip the runs without a defect." };
+        var recorded = new Option<bool>("--recorded")
+        {
+            Description = "Run nothing; report only the results already in --results.",
+        };
         var cluster = new ClusterOptions();
         var command = new Command("sensitivity", Summary) { seeds, shard, only, defectsOnly, results, recorded, report };
         foreach (var option in cluster.All)

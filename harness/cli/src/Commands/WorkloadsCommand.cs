@@ -8,7 +8,7 @@ internal static class WorkloadsCommand
 {
     public static Command Create()
     {
-        var command = new Command("workloads", "List what clients can do.");
+        var command = new Command("workloads", "List the client workloads, with the names that --workload accepts.");
         command.SetAction(parsed =>
         {
             foreach (var workload in WorkloadCatalogue.All)

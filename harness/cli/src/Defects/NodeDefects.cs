@@ -29,6 +29,8 @@ internal static class NodeDefects
             // Said below.
         }
 
-        throw new BadInputException($"{binary} does not tell which defects it can be given: build the reference node with make build.");
+        throw new BadInputException(
+            $"cannot list the planted defects of {binary}: build the reference node with make build, or reinstall the "
+            + "suite.");
     }
 }

@@ -14,7 +14,7 @@ internal sealed record PlantedDefect(string Name, string Id, string Scenario, st
     /// <exception cref="FormatException">It is no such line.</exception>
     public static PlantedDefect Parse(string line) => line.Split('\t') is [var name, var id, var scenario, var checker, var summary]
         ? new PlantedDefect(name, id, scenario, checker, summary)
-        : throw new FormatException($"\"{line}\" is no defect");
+        : throw new FormatException($"\"{line}\" is not a defect description");
 
     /// <summary>Plants the defect. A bug of the real elastickv needs its behaviour too, which is the upstream profile.</summary>
     public PlanSettings PlantIn(PlanSettings settings) => settings with

@@ -53,10 +53,13 @@ internal sealed class Matrix
     {
         var runs = _defects.SelectMany(row => row.Outcomes).OrderBy(outcome => outcome.Lasted).ToList();
         output.WriteLine();
-        output.WriteLine($"{runs.Count(run => run.IsExpected)} of {runs.Count} runs found their defect. From the start of the cluster to the verdict: median {Seconds(runs[runs.Count / 2].Lasted)}, "
-            + $"at most {Seconds(runs[^1].Lasted)} ({runs[^1].Trial.Row}).");
+        output.WriteLine(
+            $"{runs.Count(run => run.IsExpected)} of {runs.Count} runs found their defect. Time from cluster start to "
+            + $"verdict: median {Seconds(runs[runs.Count / 2].Lasted)}, "
+            + $"maximum {Seconds(runs[^1].Lasted)} ({runs[^1].Trial.Row}).");
         output.WriteLine();
-        output.WriteLine("| defect | id | scenario | must be found by | was in | alarms | median | |");
+        output.WriteLine(
+            "| defect | id | scenario | expected checker | found in | checkers that failed (runs) | median time | |");
         output.WriteLine("|---|---|---|---|---|---|---|---|");
         foreach (var row in _defects)
         {
@@ -68,7 +71,9 @@ internal sealed class Matrix
     private void WriteSound(TextWriter output)
     {
         output.WriteLine();
-        output.WriteLine("| sound node in | not blamed | unknown | alarms | median | |");
+        output.WriteLine(
+            "| scenario without defects | runs without a false positive | unknown | checkers that failed (runs) | "
+            + "median time | |");
         output.WriteLine("|---|---|---|---|---|---|");
         foreach (var row in _sound)
             output.WriteLine($"| {row.Trial.Scenario.Name} | {row.Expected} of {row.Outcomes.Length} | {row.Unknown} | {string.Join(", ", row.Alarms)} | {Seconds(row.Median)} | {Mark(row)} |");
@@ -76,5 +81,6 @@ internal sealed class Matrix
 
     private static string Seconds(TimeSpan time) => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0} s");
 
-    private static string Mark(MatrixRow row) => row.Holds ? "" : row.Trial.Defect is null ? "**blamed**" : "**missed**";
+    private static string Mark(MatrixRow row) =>
+        row.Holds ? "" : row.Trial.Defect is null ? "**false positive**" : "**missed**";
 }

@@ -44,34 +44,34 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
 
         var matrix = new Matrix(known, outcomes);
         matrix.Write(output);
+        // Scripts match the start of these three lines.
         if (matrix.Missed.Length > 0)
             await output.WriteLineAsync($"\nmissed: {matrix.Missed}");
         if (matrix.Blamed.Length > 0)
-            await output.WriteLineAsync($"\nblamed in: {matrix.Blamed}");
+            await output.WriteLineAsync($"\nblamed in: {matrix.Blamed}\n(invalid although no defect was planted)");
         if (matrix.Undecided.Length > 0)
-            await output.WriteLineAsync($"\nundecided in: {matrix.Undecided}");
+            await output.WriteLineAsync($"\nundecided in: {matrix.Undecided}\n(every run there was unknown)");
         if (trials.IsEmpty)
-            await output.WriteLineAsync("No run was chosen, so nothing is known.");
+            await output.WriteLineAsync("No runs were selected, so nothing was measured.");
         else if (report is not null)
-            Write(matrix, outcomes, outcomes.Select(outcome => records[(outcome.Trial.Row, outcome.Trial.Seed)].Build), report);
+            Write(matrix, outcomes, report);
         if (outcomes.Count < trials.Length)
             return ExitCode.Unknown;
         return !matrix.Holds ? ExitCode.Invalid : matrix.IsDecided ? ExitCode.Valid : ExitCode.Unknown;
     }
 
-    private void Write(Matrix matrix, List<TrialOutcome> outcomes, IEnumerable<string> builds, string report)
+    private void Write(Matrix matrix, List<TrialOutcome> outcomes, string report)
     {
         var seeds = outcomes.Select(outcome => outcome.Trial.Seed).Distinct().Order().ToList();
         using var file = new StreamWriter(report);
         file.WriteLine("# Sensitivity");
         file.WriteLine();
-        file.WriteLine($"What `make sensitivity` printed on {string.Join(", ", builds.Distinct(StringComparer.Ordinal).Select(CommitOf))}, with {Environment.ProcessorCount} cores. `make repro-NAME` shows one.");
-        file.WriteLine($"{outcomes.Count} runs, {(seeds.Count == 1 ? "one" : $"up to {seeds.Count}")} a row, with the {(seeds.Count == 1 ? "seed" : "seeds")} {string.Join(", ", seeds)}.");
+        file.WriteLine($"Measured by `elastickv-jepsen sensitivity` on {Environment.ProcessorCount} cores.");
+        file.WriteLine($"Runs: {outcomes.Count}. Seeds: {string.Join(", ", seeds)}.");
+        file.WriteLine("To reproduce a row, run `elastickv-jepsen scenario NAME` with the name in its first column.");
         matrix.Write(file);
         var left = known.Where(defect => !outcomes.Exists(outcome => outcome.Trial.Defect == defect)).Select(defect => defect.Name).ToList();
         if (left.Count > 0)
             file.WriteLine($"\nNot run: {string.Join(", ", left)}.");
     }
-
-    private static string CommitOf(string build) => build.Split('+') is [_, { Length: > 7 } commit] ? commit[..7] : build;
 }

@@ -28,7 +28,7 @@ internal sealed record TrialChoice(string Seeds, string? Shard, string? Only)
         var (part, parts) = ReadShard();
         var seeds = Split(Seeds).Select(ReadSeed).Distinct().ToList();
         if (seeds.Count == 0)
-            throw new BadInputException("--seeds names none: give some as \"1 2 3\".");
+            throw new BadInputException("--seeds is empty: list some, for example \"1 2 3\".");
         return [.. rows.Where((_, place) => place % parts == part - 1).SelectMany(row => seeds.Select(seed => new Trial(ScenarioOf(row.Scenario), row.Defect, seed)))];
     }
 
@@ -40,7 +40,9 @@ internal sealed record TrialChoice(string Seeds, string? Shard, string? Only)
         var stranger = names.Find(name => !known.Any(defect => Fits(defect, name)));
         return stranger is null
             ? [.. known.Where(defect => names.Exists(name => Fits(defect, name)))]
-            : throw new BadInputException($"--only {stranger} fits no defect: {Executable.Name} defects lists their names, ids and scenarios.");
+            : throw new BadInputException(
+                $"--only {stranger} matches no defect: {Executable.Name} defects lists their names, ids and "
+                + "scenarios.");
     }
 
     private static bool Fits(PlantedDefect defect, string name) => name == defect.Name || name == defect.Id || name == defect.Scenario;
@@ -52,11 +54,13 @@ internal sealed record TrialChoice(string Seeds, string? Shard, string? Only)
         return Shard.Split('/') is [var first, var second] && int.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out var part)
             && int.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out var parts) && part >= 1 && part <= parts
             ? (part, parts)
-            : throw new BadInputException($"--shard {Shard} is no part: give one as 1/4.");
+            : throw new BadInputException($"--shard {Shard} is invalid: use INDEX/COUNT, for example 1/4.");
     }
 
     private static ulong ReadSeed(string text) =>
-        ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed) ? seed : throw new BadInputException($"--seeds {text} is no number: give some as \"1 2 3\".");
+        ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed)
+            ? seed
+            : throw new BadInputException($"--seeds {text} is not a number: list seeds like \"1 2 3\".");
 
     private static Harness.Plans.Scenarios.Scenario ScenarioOf(string name) => ScenarioCatalogue.All.Single(scenario => scenario.Name == name);
 

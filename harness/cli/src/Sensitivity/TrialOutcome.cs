@@ -17,7 +17,9 @@ internal sealed record TrialOutcome(Trial Trial, Verdict Verdict, ImmutableArray
     {
         var seconds = string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{Lasted.TotalSeconds:0} s");
         var said = Alarms.IsEmpty ? VerdictName.Of(Verdict) : string.Join(", ", Alarms);
-        var wanted = IsExpected ? "" : Trial.Defect is { } defect ? $"; {defect.Checker} had to find it" : "; nothing is wrong with this node";
+        var wanted = IsExpected
+            ? ""
+            : Trial.Defect is { } defect ? $"; missed by {defect.Checker}" : "; false positive, no defect was planted";
         return $"{said} in {seconds}{wanted}";
     }
 }

@@ -37,5 +37,5 @@ public sealed class CanaryCommandTests : IDisposable
     }
 
     [Test]
-    public async Task What_is_no_canary_is_bad_input() => (await CommandLineRun.OfAsync("canary", "CNRYnonsense", "--plan", _plan)).IsBadInput("no canary");
+    public async Task What_is_no_canary_is_bad_input() => (await CommandLineRun.OfAsync("canary", "CNRYnonsense", "--plan", _plan)).IsBadInput("not a canary");
 }

@@ -124,7 +124,7 @@ public sealed class CheckCommandTests : IDisposable
     [TestCase("--timeout", "0", "--timeout")]
     [TestCase("--timeout", "soon", "--timeout")]
     [TestCase("--memory", "1", "--memory")]
-    [TestCase("--transaction-order", "process", "means nothing to register")]
+    [TestCase("--transaction-order", "process", "does not apply to register")]
     public async Task An_option_that_cannot_be_used_is_bad_input(string option, string value, string reason)
     {
         string[] options = option == "--model" ? [option, value] : ["--model", "register", option, value];
@@ -137,7 +137,7 @@ public sealed class CheckCommandTests : IDisposable
 
     [Test]
     public async Task A_file_that_is_not_there_is_bad_input() =>
-        (await CommandLineRun.OfAsync("check", "--model", "register", Path.Combine(_folder, "none"))).IsBadInput("name a history");
+        (await CommandLineRun.OfAsync("check", "--model", "register", Path.Combine(_folder, "none"))).IsBadInput("pass a history file");
 
     [Test]
     public async Task A_malformed_line_is_bad_input_with_its_number() => (await CheckAsync(Fresh + "{}\n")).IsBadInput(":5: ");

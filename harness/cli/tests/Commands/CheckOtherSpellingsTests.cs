@@ -75,7 +75,7 @@ public sealed class CheckOtherSpellingsTests : IDisposable
 
     [Test]
     public async Task A_counter_begins_as_a_number() =>
-        (await CommandLineRun.OfAsync("check", "--model", "counter", "--initial", "x", Write(Stale))).IsBadInput("whole number");
+        (await CommandLineRun.OfAsync("check", "--model", "counter", "--initial", "x", Write(Stale))).IsBadInput("use an integer");
 
     [Test]
     public async Task Too_deep_a_value_is_named_as_such_and_a_deep_unknown_field_is_skipped()

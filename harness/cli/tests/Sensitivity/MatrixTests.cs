@@ -69,7 +69,7 @@ public sealed class MatrixTests
 
         new Matrix(Known, [found, slow, found with { Lasted = TimeSpan.FromSeconds(3) }, Outcome(null, Verdict.Valid) with { Lasted = TimeSpan.FromSeconds(99) }]).Write(table);
 
-        Assert.That(table.ToString(), Does.Contain("2 of 3 runs found their defect. From the start of the cluster to the verdict: median 12 s, at most 40 s (grave-0)."));
+        Assert.That(table.ToString(), Does.Contain("2 of 3 runs").And.Contain("median 12 s, maximum 40 s (grave-0)"));
     }
 
     private static Matrix Of(PlantedDefect defect, int found, int of) =>

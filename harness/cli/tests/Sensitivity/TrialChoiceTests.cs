@@ -51,7 +51,7 @@ public sealed class TrialChoiceTests
     }
 
     [TestCase("one", null, null, "--seeds one")]
-    [TestCase(" ", null, null, "--seeds names none")]
+    [TestCase(" ", null, null, "--seeds is empty")]
     [TestCase("1", "3/2", null, "--shard 3/2")]
     [TestCase("1", "all", null, "--shard all")]
     [TestCase("1", null, "nonsense", "--only nonsense")]
