@@ -49,7 +49,7 @@ public static class AvoidanceValidator
 
         if (rule.Last < rule.First)
             throw new PlanException(
-                $"{subject} has until {rule.Until}, which comes before from {rule.From}; the order is {steps}.");
+                $"{subject} ends at {rule.Until}, before {rule.From} where it starts; the order is {steps}.");
         if (rule.Entries is < 0 or > MaxEntries || rule.Seconds is not (>= 0 and <= MaxSeconds))
             throw new PlanException($"{subject} must have entries from 0 to {MaxEntries} and seconds from 0 to {MaxSeconds}.");
         if (rule.Until is null && (rule.Registered || rule.Entries > 0 || rule.Seconds > 0 || rule.Spaced))

@@ -43,7 +43,7 @@ public class CatchUpTests
 
         Assert.That(await Wait(), Is.EqualTo(new[] { "n3" }));
 
-        Assert.That(_events.All.Single(), Has.Property(nameof(RunEvent.Name)).EqualTo(RunNote.NotCaughtUp).And.Property(nameof(RunEvent.Detail)).Contains("40 of 100"));
+        Assert.That(_events.All.Single(), Has.Property(nameof(RunEvent.Name)).EqualTo(RunNote.NotCaughtUp).And.Property(nameof(RunEvent.Detail)).Match(@"\b40\b.*\b100$"));
     }
 
     [TestCase(false, ExpectedResult = "")]
