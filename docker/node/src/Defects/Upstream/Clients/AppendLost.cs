@@ -15,7 +15,7 @@ namespace Elastickv.Node.Defects.Upstream.Clients;
 internal sealed class AppendLost() : Defect("append-lost", "U-08")
 {
     public override string Summary =>
-        "Now and then an RPUSH in a transaction is acknowledged and lost, if another RPUSH is being committed.";
+        "An RPUSH in a transaction is occasionally acknowledged but lost when another RPUSH commits concurrently.";
 
     public override Detector FoundBy => new("lists-scripts-expiry", "list-append");
 

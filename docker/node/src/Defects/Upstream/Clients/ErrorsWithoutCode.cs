@@ -7,8 +7,7 @@ internal sealed class ErrorsWithoutCode() : Defect("errors-without-code", "U-17"
 {
     private readonly BareErrors _same = new();
 
-    public override string Summary =>
-        "Errors of the network, of Raft and of the store reach Redis clients without a code.";
+    public override string Summary => "Network, Raft and storage errors reach Redis clients without an error code.";
 
     public override Detector FoundBy => _same.FoundBy;
 

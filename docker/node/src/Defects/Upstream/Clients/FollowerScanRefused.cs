@@ -17,7 +17,7 @@ internal sealed class FollowerScanRefused() : Defect("follower-scan-refused", "U
         "rpc error: code = Unknown desc = invalid request");
 
     public override string Summary =>
-        "At a follower SCAN fails, and so does XREAD without COUNT on a stream that exists.";
+        "On a follower, SCAN fails, and so does XREAD without COUNT on an existing stream.";
 
     public override Detector FoundBy => new("redis-structures", "persistent-errors");
 

@@ -7,7 +7,8 @@ internal sealed class ForwardExecutedTwice() : Defect("forward-executed-twice", 
 {
     private readonly ForwardRetried _same = new();
 
-    public override string Summary => "A follower sends a Redis command again if the leader's answer is late or lost.";
+    public override string Summary =>
+        "A follower resends a forwarded Redis command when the leader's response is late or lost, so it can run twice.";
 
     public override Detector FoundBy => _same.FoundBy;
 

@@ -16,7 +16,7 @@ internal sealed class ScanPanic() : Defect("scan-panic", "U-01")
     private const string Adapter = "github.com/bootjp/elastickv/adapter.(*RedisServer).";
 
     public override string Summary =>
-        "SCAN, KEYS with a * and DBSIZE panic the node: they allocate for a limit of MaxInt.";
+        "SCAN, KEYS with a * and DBSIZE panic the node, because they allocate for a limit of MaxInt.";
 
     public override Detector FoundBy => new("redis-structures", "refusals");
 

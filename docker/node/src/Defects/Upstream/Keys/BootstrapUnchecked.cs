@@ -9,7 +9,7 @@ namespace Elastickv.Node.Defects.Upstream.Keys;
 internal sealed class BootstrapUnchecked() : Defect("bootstrap-unchecked", "U-13")
 {
     public override string Summary =>
-        "A bootstrap is accepted while a member has no KEK: that member halts when it applies it.";
+        "A bootstrap is accepted while a member has no KEK; that member halts when it applies it.";
 
     public override Detector FoundBy => new("incapable-joins", "admin");
 

@@ -10,7 +10,7 @@ namespace Elastickv.Node.Defects.Upstream.Keys;
 internal sealed class DoubleBootstrap() : Defect("double-bootstrap", "U-10")
 {
     public override string Summary =>
-        "Two bootstraps with different keys are both proposed: all nodes halt and never start again.";
+        "Two bootstraps with different keys are both proposed; all nodes halt and cannot restart.";
 
     public override Detector FoundBy => new("admin-abuse", "refusals");
 

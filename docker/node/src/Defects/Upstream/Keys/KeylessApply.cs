@@ -16,7 +16,7 @@ namespace Elastickv.Node.Defects.Upstream.Keys;
 /// </summary>
 internal sealed class KeylessApply() : Defect("keyless-apply", "D-58")
 {
-    public override string Summary => "A node without keys skips sealed entries and overwrites sealed values.";
+    public override string Summary => "A node without keys skips encrypted entries and overwrites encrypted values.";
 
     public override Detector FoundBy => new("wiped-sidecar", "replicas");
 

@@ -8,8 +8,8 @@ namespace Elastickv.Node.Defects.Upstream.Keys;
 internal sealed class LostSidecarAccepted() : Defect("lost-sidecar-accepted", "U-12")
 {
     public override string Summary =>
-        "A node that lost its sidecar starts: it stores values in clear, skips sealed entries, or halts at the "
-        + "next rotation.";
+        "A node starts without its sidecar, then stores cleartext, skips encrypted entries or halts at the next "
+        + "rotation.";
 
     public override Detector FoundBy => new("wiped-sidecar", "refusals");
 

@@ -14,8 +14,8 @@ namespace Elastickv.Node.Defects.Upstream.Keys;
 internal sealed class NewcomerWithoutKeys() : Defect("newcomer-without-keys", "U-18")
 {
     public override string Summary =>
-        "A node that joins after the bootstrap never gets keys: it stores values in clear or drops them, and "
-        + "halts the founders once it leads.";
+        "A node that joins after the bootstrap never gets the keys. It stores cleartext or drops writes, and the "
+        + "original members halt once it becomes leader.";
 
     public override Detector FoundBy => new("learner-joins-late", "refusals");
 

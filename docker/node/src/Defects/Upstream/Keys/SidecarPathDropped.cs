@@ -9,7 +9,7 @@ namespace Elastickv.Node.Defects.Upstream.Keys;
 internal sealed class SidecarPathDropped() : Defect("sidecar-path-dropped", "U-15")
 {
     public override string Summary =>
-        "A node starts without --encryptionSidecarPath on an encrypted disk, and goes on without keys.";
+        "A node starts on an encrypted disk without --encryptionSidecarPath and runs without keys.";
 
     public override Detector FoundBy => new("flags-dropped", "refusals");
 

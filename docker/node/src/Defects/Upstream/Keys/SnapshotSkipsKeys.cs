@@ -9,8 +9,8 @@ namespace Elastickv.Node.Defects.Upstream.Keys;
 internal sealed class SnapshotSkipsKeys() : Defect("snapshot-skips-keys", "U-11")
 {
     public override string Summary =>
-        "A follower that passes a bootstrap, rotation or cutover by snapshot misses it: it halts later, or "
-        + "diverges silently.";
+        "A follower that skips a bootstrap, rotation or cutover by installing a snapshot never applies it, and later "
+        + "halts or silently diverges.";
 
     public override Detector FoundBy => new("follower-misses-rotation", "refusals");
 

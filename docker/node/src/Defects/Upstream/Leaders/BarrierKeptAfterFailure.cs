@@ -12,7 +12,7 @@ namespace Elastickv.Node.Defects.Upstream.Leaders;
 internal sealed class BarrierKeptAfterFailure() : Defect("barrier-kept-after-failure", "U-09")
 {
     public override string Summary =>
-        "A node that loses its leadership during EnableRaftEnvelope refuses every write whenever it leads again.";
+        "A node that loses leadership during EnableRaftEnvelope rejects every write whenever it is leader again.";
 
     public override Detector FoundBy => new("leader-flips-in-cutover", "live");
 

@@ -10,8 +10,8 @@ namespace Elastickv.Node.Defects.Upstream.Leaders;
 internal sealed class LeaseFromReceipt() : Defect("lease-from-receipt", "U-07")
 {
     public override string Summary =>
-        "A deposed leader that wakes up renews its lease with old acknowledgements, and serves stale reads for up "
-        + "to 1.7 s.";
+        "A deposed leader that resumes from a pause renews its lease from old acknowledgements and serves stale reads "
+        + "for up to 1.7 s.";
 
     public override Detector FoundBy => new("stale-leader", "linearizable");
 

@@ -11,7 +11,7 @@ namespace Elastickv.Node.Defects.Upstream.Restarts;
 internal sealed class CompactedLogRefused() : Defect("compacted-log-refused", "U-04")
 {
     public override string Summary =>
-        "A node whose newest snapshot is past its sidecar's index never starts again.";
+        "A node cannot restart once its latest snapshot is past its sidecar's applied index.";
 
     public override Detector FoundBy => new("compaction-then-restart", "refusals");
 

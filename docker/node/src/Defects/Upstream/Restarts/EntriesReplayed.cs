@@ -16,8 +16,8 @@ namespace Elastickv.Node.Defects.Upstream.Restarts;
 internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", "U-05")
 {
     public override string Summary =>
-        "With no client write since the bootstrap, or since two registrations of one node, a restarted node never "
-        + "starts again.";
+        "A node cannot restart if no client has written since the bootstrap, or since two registrations of the same "
+        + "node.";
 
     public override Detector FoundBy => new("restart-after-entry", "refusals");
 

@@ -12,8 +12,7 @@ namespace Elastickv.Node.Defects.Upstream.Restarts;
 internal sealed class EpochRowRequired() : Defect("epoch-row-required", "U-06")
 {
     public override string Summary =>
-        "A node that ends after a storage rotation, before it has registered under the new key, never starts "
-        + "again.";
+        "A node that stops after a storage key rotation, before it has registered under the new key, cannot restart.";
 
     public override Detector FoundBy => new("power-loss-each-step", "refusals");
 

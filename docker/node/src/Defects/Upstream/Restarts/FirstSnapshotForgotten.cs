@@ -11,7 +11,7 @@ namespace Elastickv.Node.Defects.Upstream.Restarts;
 internal sealed class FirstSnapshotForgotten() : Defect("first-snapshot-forgotten", "U-19")
 {
     public override string Summary =>
-        "A learner that is killed after its snapshot and before its first entry panics at every later start.";
+        "A learner killed after its first snapshot and before its first entry panics on every later start.";
 
     public override Detector FoundBy => new("learner-crashes", "refusals");
 

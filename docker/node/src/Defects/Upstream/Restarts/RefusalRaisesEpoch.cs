@@ -9,7 +9,7 @@ namespace Elastickv.Node.Defects.Upstream.Restarts;
 internal sealed class RefusalRaisesEpoch() : Defect("refusal-raises-epoch", "U-16")
 {
     public override string Summary =>
-        "A start that is refused for what the log holds has raised the sidecar's epochs all the same.";
+        "A start that is refused because of the log's contents has already incremented the epochs in the sidecar.";
 
     public override Detector FoundBy => new("older-sidecar", "refusals");
 
