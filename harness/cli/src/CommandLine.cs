@@ -101,6 +101,7 @@ public static class CommandLine
             FaultsCommand.Create(faults),
             WorkloadsCommand.Create(),
             BenchCommand.Create(),
+            DocsCommand.Create(faults),
             DoctorCommand.Create(faults),
             CleanCommand.Create(),
         };

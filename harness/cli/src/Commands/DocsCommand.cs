@@ -1,0 +1,28 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+using Elastickv.Jepsen.Cli.Manual;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis;
+
+namespace Elastickv.Jepsen.Cli.Commands;
+
+/// <summary><c>docs</c>: writes the pages of the manual that are generated from the catalogues.</summary>
+internal static class DocsCommand
+{
+    public static Command Create(ImmutableArray<Fault> faults)
+    {
+        var folder = new Argument<string>("folder") { Description = "An existing folder. The two files are replaced." };
+        var command = new Command("docs", "Write the reference pages faults.md and scenarios.md.") { folder };
+        command.SetAction(parsed =>
+        {
+            var path = parsed.GetRequiredValue(folder);
+            if (!Directory.Exists(path))
+                throw new BadInputException($"{path} is not a folder: create it, or name another one.");
+            File.WriteAllText(Path.Combine(path, "faults.md"), CataloguePages.FormatFaults(faults));
+            File.WriteAllText(Path.Combine(path, "scenarios.md"), CataloguePages.FormatScenarios(ScenarioCatalogue.All));
+            parsed.InvocationConfiguration.Output.WriteLine($"Wrote faults.md and scenarios.md in {path}.");
+        });
+        return command;
+    }
+}
