@@ -1,0 +1,51 @@
+using Elastickv.Jepsen.Cli.Tests.Repository;
+using Markdig;
+using Markdig.Extensions.AutoIdentifiers;
+using Markdig.Renderers.Html;
+using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
+
+namespace Elastickv.Jepsen.Cli.Tests.Manual;
+
+/// <summary>A Markdown page of the manual.</summary>
+/// <param name="name">Its path in the checkout.</param>
+/// <param name="text">Its source.</param>
+internal sealed class ManualPage(string name, string text)
+{
+    private static readonly MarkdownPipeline Pipeline =
+        new MarkdownPipelineBuilder().UsePipeTables().UseAutoIdentifiers(AutoIdentifierOptions.GitHub).Build();
+
+    private readonly MarkdownDocument _document = Markdown.Parse(text, Pipeline);
+
+    public static IEnumerable<string> Names =>
+    [
+        "README.md",
+        "docker/node/README.md",
+        "checker/mutants/README.md",
+        .. Directory.GetFiles(Path.Combine(Checkout.Root, "docs"), "*.md")
+            .Select(file => Path.GetRelativePath(Checkout.Root, file)).Order(StringComparer.Ordinal),
+    ];
+
+    /// <summary>Code blocks in the shell's language or in none.</summary>
+    public IEnumerable<string> Scripts => _document.Descendants<CodeBlock>()
+        .Where(block => block is not FencedCodeBlock { Info: not (null or "" or "sh" or "bash" or "shell") })
+        .Select(block => block.Lines.ToString());
+
+    public IEnumerable<string> InlineCode => _document.Descendants<CodeInline>().Select(code => code.Content);
+
+    public IEnumerable<string> Anchors =>
+        _document.Descendants<HeadingBlock>().Select(heading => heading.GetAttributes().Id!);
+
+    /// <summary>Links and images within the checkout. The anchor is empty if there is none.</summary>
+    public IEnumerable<(string File, string Anchor)> Links => _document.Descendants<LinkInline>()
+        .Select(link => link.Url ?? "")
+        .Where(url => !url.Contains("://", StringComparison.Ordinal))
+        .Select(url => url.Split('#'))
+        .Select(parts => (Resolve(parts[0]), parts.ElementAtOrDefault(1) ?? ""));
+
+    public static ManualPage Read(string name) => new(name, File.ReadAllText(Path.Combine(Checkout.Root, name)));
+
+    private string Resolve(string target) => target.Length == 0
+        ? name
+        : Path.GetRelativePath(Checkout.Root, Path.Combine(Checkout.Root, Path.GetDirectoryName(name)!, target));
+}
