@@ -10,7 +10,7 @@ internal sealed class DocumentedCommandsTests
     private static readonly string[] QuickCommands =
     [
         "--help", "--version", "faults", "scenarios", "workloads", "check", "audit", "canary", "explain", "known-issue",
-        "trends", "archive", "judge", "prune",
+        "trends", "archive", "judge", "compact", "prune",
     ];
 
     [TestCaseSource(typeof(ManualPage), nameof(ManualPage.Names))]
