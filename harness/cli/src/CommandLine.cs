@@ -87,6 +87,7 @@ public static class CommandLine
             ScenarioCommand.Create(faults, signals),
             ScenariosCommand.Create(),
             CampaignCommand.Create(faults, signals),
+            MergeCommand.Create(faults),
             ShrinkCommand.Create(faults, signals),
             DefectsCommand.Create(),
             SensitivityCommand.Create(faults, signals),

@@ -16,7 +16,7 @@ internal static partial class Budget
         var time = TimeSpan.FromHours(Part("h")) + TimeSpan.FromMinutes(Part("m")) + TimeSpan.FromSeconds(Part("s"));
         return match.Success && time > TimeSpan.Zero && time <= Longest
             ? time
-            : throw new BadInputException($"--budget {text} is no time from 1s to {Longest.TotalHours:0}h: write, for example, 90s, 30m or 1h30m.");
+            : throw new BadInputException($"--budget {text} is not a duration from 1s to {Longest.TotalHours:0}h: write, for example, 90s, 30m or 1h30m.");
 
         int Part(string unit) => match.Groups[unit] is { Success: true, Value: var value } ? int.Parse(value, CultureInfo.InvariantCulture) : 0;
     }

@@ -8,6 +8,8 @@ internal static class CampaignCatalogue
 {
     public const string Nightly = "nightly";
     public const string Gate = "gate";
+    public const string PullRequest = "pull-request";
+    public const string Names = $"{PullRequest}, {Nightly}, {Gate}";
 
     /// <summary>More rounds than any night has time for.</summary>
     private const int MaxRounds = 50;
@@ -17,6 +19,30 @@ internal static class CampaignCatalogue
 
     /// <summary>In seconds: room for several kinds of faults besides what every plan has.</summary>
     private const int GateTimeLimit = 120;
+
+    /// <summary>A run that is late may overrun a budget by a tenth, and must then be removed: 10 minutes in all.</summary>
+    public static readonly TimeSpan PullRequestBudget = TimeSpan.FromSeconds(510);
+
+    /// <summary>The scenarios that catch the most planted defects for their time, and need no root.</summary>
+    private static readonly string[] PullRequestScenarios =
+    [
+        "rollout-quiet",
+        "restart-after-entry",
+        "compaction-then-restart",
+        "follower-misses-rotation",
+        "new-leader-after-cutover",
+        "stale-leader",
+        "duplicate-forward",
+        "redis-structures",
+        "lists-scripts-expiry",
+    ];
+
+    /// <summary>Short and always the same: the default rollout and a few scenarios. Known issues add no runs to it.</summary>
+    public static CampaignDefinition PullRequestOf(CampaignPlanner planner) =>
+        new([new CampaignPart { Scenarios = [CampaignPart.Random, .. PullRequestScenarios.Where(planner.Scenarios.Contains)] }])
+        {
+            AddsReproductions = false,
+        };
 
     /// <summary>New plans every night, round after round, as many as the budget has room for: every scenario, and random plans of different lengths with every workload.</summary>
     /// <param name="seed">The first seed: all shards of a night must have the same.</param>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
@@ -14,4 +15,8 @@ internal sealed record CampaignDefinition(ImmutableArray<CampaignPart> Parts)
 
     /// <summary>Whether there is more than can be done, of which as much is chosen as the budget has room for.</summary>
     public bool OffersChoice { get; init; }
+
+    /// <summary>Whether the scenario of each avoided known issue is added if the parts lack it.</summary>
+    [JsonIgnore]
+    public bool AddsReproductions { get; init; } = true;
 }

@@ -27,18 +27,18 @@ internal static class CampaignFile
             if (definition is not { Parts.IsDefaultOrEmpty: false, AllowSkip.IsDefault: false }
                 || definition.AllowSkip.Any(string.IsNullOrEmpty)
                 || !definition.Parts.All(IsWhole))
-                throw new BadInputException($"{path} is no campaign: it needs parts, each with scenarios and seeds; for example {Example}");
+                throw new BadInputException($"{path} is not a campaign file: it needs parts, each with scenarios and seeds; for example {Example}");
             return definition.Parts.Select(FindIgnoredKey).FirstOrDefault(key => key is not null) is { } ignored
                 ? throw new BadInputException($"{path}: \"{ignored}\" applies only to random plans: add \"{CampaignPart.Random}\" to the scenarios of that part, or remove the key.")
                 : definition;
         }
         catch (JsonException exception)
         {
-            throw new BadInputException($"{path} is no campaign: {exception.Message} Write, for example, {Example}", exception);
+            throw new BadInputException($"{path} is not a campaign file: {exception.Message} Write, for example, {Example}", exception);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new BadInputException($"there is no campaign {path}: use nightly, gate or a file that can be read ({exception.Message})", exception);
+            throw new BadInputException($"there is no campaign {path}: use {CampaignCatalogue.Names} or a readable file ({exception.Message})", exception);
         }
     }
 

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
@@ -21,7 +22,7 @@ internal static class CampaignIdentity
             ["version"] = $"{CampaignFolder.CurrentVersion}",
             ["campaign"] = order.Campaign.Name,
             ["shard"] = $"{order.Shard}",
-            ["runs"] = Digest(JsonSerializer.SerializeToUtf8Bytes(order.Campaign.Runs.Select(run => run.Command))),
+            ["runs"] = Digest(order.Campaign.Runs, run => run.Command),
             ["known-issues"] = Digest(JsonSerializer.SerializeToUtf8Bytes(order.KnownIssues.Issues)),
             ["suite"] = string.Join(' ', new[] { typeof(CampaignIdentity), typeof(Campaign), typeof(Verdict), typeof(FaultCatalogue), typeof(WorkloadCatalogue) }.Select(type => type.Module.ModuleVersionId)),
         };
@@ -29,6 +30,55 @@ internal static class CampaignIdentity
             identity[$"node {subject.DriverName}"] = await Subjects.DigestAsync(subject.Node, engine: null, stop) ?? "";
         return identity;
     }
+
+    /// <summary>
+    /// What all shards of a campaign have in common. It holds no paths, and nothing that differs where each machine
+    /// builds the same commit of the suite and its reference node.
+    /// </summary>
+    public static IReadOnlyDictionary<string, string> SharedByShards(CampaignOrder order, IReadOnlyDictionary<string, string> identity)
+    {
+        var shared = new SortedDictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["planned runs (seed, files, options, or what the machines can do)"] = Digest(order.AllRuns, run => run.Id),
+            ["completeness"] = $"{order.Campaign.IsComplete}",
+            ["known issues"] = $"{identity["known-issues"]} {order.Campaign.AcceptsKnown}",
+            ["suite version"] = Subjects.SuiteVersion,
+        };
+        foreach (var subject in order.Subjects)
+            shared[$"node build ({subject.DriverName})"] = subject.Node.IsNamed ? identity[$"node {subject.DriverName}"] : "reference";
+        return shared;
+    }
+
+    /// <summary>Says what has changed if the last campaign of this name and shard is unfinished; otherwise null.</summary>
+    public static string? WhyNotResumed(string store, IReadOnlyDictionary<string, string> identity)
+    {
+        foreach (var folder in CampaignFolder.All(store))
+        {
+            var earlier = ReadOrder(folder);
+            var changed = identity.Keys.Where(key => earlier.GetValueOrDefault(key) != identity[key]).ToList();
+            if (!changed.Contains("campaign") && !changed.Contains("shard"))
+                return folder.IsOver ? null : $"not resuming {folder.Root}, because these have changed: {string.Join(", ", changed)}";
+        }
+
+        return null;
+    }
+
+    private static Dictionary<string, string> ReadOrder(CampaignFolder folder)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<Dictionary<string, string>>(File.ReadAllText(folder.Order)) ?? [];
+        }
+        catch (JsonException)
+        {
+            // A suite that was killed while it wrote the file had not begun any run.
+            return [];
+        }
+    }
+
+    /// <summary>The plans are part of it, so that a changed scenario file is noticed.</summary>
+    private static string Digest(IEnumerable<CampaignRun> runs, Func<CampaignRun, string> name) =>
+        Digest(JsonSerializer.SerializeToUtf8Bytes(runs.Select(run => $"{name(run)} {Digest(PlanFile.Bytes(run.Plan))}")));
 
     private static string Digest(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));
 }

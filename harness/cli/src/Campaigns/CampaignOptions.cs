@@ -14,18 +14,17 @@ namespace Elastickv.Jepsen.Cli.Campaigns;
 /// <param name="faults">Everything that can go wrong.</param>
 internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
 {
-    private const int MaxShards = 1_000;
     private static readonly TimeSpan NightlyBudget = TimeSpan.FromHours(1);
 
-    private readonly Argument<string> _campaign = new("campaign") { Description = $"{CampaignCatalogue.Nightly}, {CampaignCatalogue.Gate}, or a JSON file." };
-    private readonly Option<string?> _budget = new("--budget") { Description = "How long it may take: 90s, 30m, 1h30m. [default: 1h for nightly, otherwise until all is done]" };
-    private readonly Option<string> _shard = new("--shard") { Description = "The part that this machine does: 2/4 is the second of four.", DefaultValueFactory = _ => $"{Shard.Whole}" };
-    private readonly Option<ulong?> _seed = new("--seed") { Description = "The first seed of nightly. [default: the day]" };
+    private readonly Argument<string> _campaign = new("campaign") { Description = $"{CampaignCatalogue.Names}, or a JSON file." };
+    private readonly Option<string?> _budget = new("--budget") { Description = "Time limit, such as 90s, 30m or 1h30m. [default: 1h for nightly, 8m30s for pull-request, otherwise none]" };
+    private readonly Option<string> _shard = new("--shard") { Description = "The part that this machine runs: 2/4 is the second of four. The merge command combines the parts.", DefaultValueFactory = _ => $"{Shard.Whole}" };
+    private readonly Option<ulong?> _seed = new("--seed") { Description = "The first seed of nightly. [default: derived from the date]" };
     private readonly Option<string?> _defect = new("--defect") { Description = "Plants a defect in the reference node, to show that it is found." };
     private readonly Option<string> _store = new("--store") { Description = "Folder of all runs and campaigns.", DefaultValueFactory = _ => "store" };
     private readonly Option<string[]> _allowSkip = new("--allow-skip")
     {
-        Description = "Faults, workloads or rollout steps that may stay untested, with commas between them. Without it, a gate that skips anything is unknown.",
+        Description = "Comma-separated faults, workloads or rollout steps that may stay untested. Without it, a gate that skips anything is unknown.",
     };
 
     private readonly Option<int> _jobs = new("--jobs")
@@ -38,11 +37,12 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly SubjectOptions _subject = new();
     private readonly KnownIssueOptions _known = new();
     private readonly ArchiveOption _archive = new();
+    private readonly BaselineOption _baseline = new();
 
     public Argument<string> Argument => _campaign;
 
     public IEnumerable<Option> All =>
-        [_budget, _jobs, _shard, _seed, .. _subject.All, _defect, .. _setup.All, _allowSkip, .. _known.All, _archive, _store];
+        [_budget, _jobs, _shard, _seed, .. _subject.All, _defect, .. _setup.All, _allowSkip, .. _known.All, _baseline, _archive, _store];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     public async Task<CampaignOrder> ReadAsync(ParseResult parsed, CancellationToken stop)
@@ -50,6 +50,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         var source = Source(parsed);
         var shard = ReadShard(parsed.GetRequiredValue(_shard));
         var jobs = CampaignJobs.Check(parsed.GetValue(_jobs));
+        var baseline = _baseline.Read(parsed, faults);
         var known = _known.Read(parsed);
         var (defect, setup) = (parsed.GetValue(_defect), _setup.Read(parsed));
         var named = await _subject.ReadAsync(parsed, recorded: null, stop);
@@ -85,6 +86,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 Subjects = subjects,
                 KnownIssues = known,
                 Archive = archive,
+                Baseline = baseline,
                 Store = parsed.GetRequiredValue(_store),
             };
         }
@@ -97,11 +99,13 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     {
         var name = parsed.GetRequiredValue(_campaign);
         if (parsed.GetValue(_seed) is not null && name != CampaignCatalogue.Nightly)
-            throw new BadInputException($"--seed is for {CampaignCatalogue.Nightly} only: {CampaignCatalogue.Gate} is always the same, and a file names its seeds.");
+            throw new BadInputException($"--seed is for {CampaignCatalogue.Nightly} only: the other built-in campaigns are always the same, and a file names its seeds.");
         if (name == CampaignCatalogue.Nightly)
             return new CampaignSource(name, (planner, budget) => CampaignCatalogue.NightlyOf(parsed.GetValue(_seed) ?? Today(), planner, budget));
         if (name == CampaignCatalogue.Gate)
             return new CampaignSource(name, (planner, _) => CampaignCatalogue.GateOf(planner));
+        if (name == CampaignCatalogue.PullRequest)
+            return new CampaignSource(name, (planner, _) => CampaignCatalogue.PullRequestOf(planner));
         var definition = CampaignFile.Read(name);
         return new CampaignSource(Path.GetFileNameWithoutExtension(name), (_, _) => definition);
     }
@@ -109,13 +113,13 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private TimeSpan Budget(ParseResult parsed) =>
         parsed.GetValue(_budget) is { } text ? Campaigns.Budget.Parse(text)
         : parsed.GetRequiredValue(_campaign) == CampaignCatalogue.Nightly ? NightlyBudget
+        : parsed.GetRequiredValue(_campaign) == CampaignCatalogue.PullRequest ? CampaignCatalogue.PullRequestBudget
         : Timeout.InfiniteTimeSpan;
 
     /// <summary>The same for every shard of a night, and with room for the rounds until the next.</summary>
     private static ulong Today() => ulong.Parse(DateTime.UtcNow.ToString("yyyyMMdd000", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     private static Shard ReadShard(string text) =>
-        text.Split('/') is [var number, var count] && int.TryParse(number, CultureInfo.InvariantCulture, out var i) && int.TryParse(count, CultureInfo.InvariantCulture, out var n) && i >= 1 && i <= n && n <= MaxShards
-            ? new Shard(i, n)
-            : throw new BadInputException($"--shard {text} is no part of a campaign: write, for example, 2/4 for the second of four.");
+        Shard.TryParse(text)
+        ?? throw new BadInputException($"--shard {text} is not valid: write, for example, 2/4 for the second of four.");
 }

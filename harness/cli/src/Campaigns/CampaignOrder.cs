@@ -33,5 +33,8 @@ internal sealed record CampaignOrder
     /// <summary>Where the runs are kept besides the store; null for the archive of the store.</summary>
     public IArchive? Archive { get; init; }
 
+    /// <summary>The earlier campaign that the reports compare it with; null for none.</summary>
+    public Baseline? Baseline { get; init; }
+
     public required string Store { get; init; }
 }

@@ -23,7 +23,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     public ImmutableArray<string> Faults => FaultNames.Parse(FaultNames.Everything, subject.Driver.Driver, faults);
 
     /// <summary>The scenarios that make sense on this subject: without encryption, those that do not test it.</summary>
-    private ImmutableArray<string> Scenarios =>
+    public ImmutableArray<string> Scenarios =>
     [
         .. ScenarioCatalogue.All
             .Where(scenario => !(subject.Setup.Unencrypted && scenario.NeedsEncryption))

@@ -9,7 +9,7 @@ internal static class CampaignSchedule
 {
     /// <param name="subjects">The definition for each subject, with the planner of that subject.</param>
     /// <param name="budget">The time of each shard.</param>
-    /// <exception cref="BadInputException">The budget has no room for any run.</exception>
+    /// <exception cref="BadInputException">The budget is too short for any run.</exception>
     public static (ImmutableArray<CampaignRun> Runs, ImmutableArray<SkippedRun> Skipped) Plan(
         IReadOnlyList<(CampaignPlanner Planner, CampaignDefinition Definition)> subjects, TimeSpan budget, int shards)
     {
@@ -17,7 +17,7 @@ internal static class CampaignSchedule
         foreach (var (planner, definition) in subjects)
         {
             ImmutableArray<CampaignRun> planned = [.. definition.Parts.SelectMany(planner.Plan).DistinctBy(run => run.Id)];
-            var reproductions = planner.Reproductions(planned);
+            var reproductions = definition.AddsReproductions ? planner.Reproductions(planned) : [];
             required.AddRange(reproductions);
             others.AddRange(planned.Where(run => !reproductions.Any(reproduction => reproduction.Name == run.Name)));
             skipped.AddRange(definition.Parts.SelectMany(planner.Skipped).DistinctBy(run => run.Run.Subject));

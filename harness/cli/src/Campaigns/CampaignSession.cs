@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
@@ -12,9 +14,6 @@ namespace Elastickv.Jepsen.Cli.Campaigns;
 /// <summary>A campaign from its order to its exit code.</summary>
 internal static class CampaignSession
 {
-    /// <summary>The file that a step of GitHub's CI shows on the page of its job.</summary>
-    private const string StepSummary = "GITHUB_STEP_SUMMARY";
-
     private const string Stopping = "\nStopping: the running clusters are removed, which takes a few seconds. "
         + "Finished runs are kept, and the same command resumes the campaign.";
 
@@ -22,74 +21,69 @@ internal static class CampaignSession
     {
         // The number of jobs is no part of the identity: a campaign can be resumed with another.
         var identity = await CampaignIdentity.OfAsync(order.ChooseFor?.Invoke(1) ?? order, signals.Stop);
+        var refusal = CampaignIdentity.WhyNotResumed(order.Store, identity);
         var folder = CampaignFolder.Open(order.Store, identity, DateTimeOffset.UtcNow);
         order = order.ChooseFor?.Invoke(CampaignJobs.Planned(folder, order.Jobs)) ?? order;
         CampaignJobs.ReserveThreads(order.Jobs);
         var underWay = new RunUnderWay(folder);
         while (underWay.Settle() is { } judged)
+        {
+            ShardFile.KeepVerdict(folder, judged);
             await ArchiveUpload.SendAsync(order.Archive, judged, faults, output, signals.Stop);
+        }
+
         using var journal = new Journal<CampaignEntry>(folder.Journal);
         await AnnounceAsync(order, folder, journal, output);
-        if (order.Campaign.IsComplete)
-            order = order with
-            {
-                Campaign = order.Campaign with
-                {
-                    Unsupported = await CampaignPreflight.FindSkippedAsync(order, output, signals.Stop)
-                }
-            };
-        await AnnounceGapsAsync(order.Campaign, output);
-        signals.Answer = again => output.WriteLine(again ? "Giving up." : Stopping);
+        if (!folder.IsResumed && refusal is not null)
+            await output.WriteLineAsync(refusal);
+        var campaign = await PrepareAsync(order, output, signals.Stop);
+        ShardFile.Write(folder, campaign, order.Shard, CampaignIdentity.SharedByShards(order, identity));
+        signals.Answer = again => output.WriteLine(again ? "Aborting." : Stopping);
         var launcher = new CampaignLauncher(order.Store, order.Archive, faults);
-        var runner = new CampaignRunner(
-            (run, end) => launcher.RunAsync(order.Subjects.First(subject => subject.DriverName == run.Driver), run.Plan, run.Name, end, made => underWay.Begin(run.Id, made)),
-            journal,
-            new CampaignProgress(order.Campaign, journal.Entries.Select(entry => entry.Id), output),
-            TimeProvider.System)
-        {
-            Jobs = order.Jobs,
-        };
-        var result = await runner.RunAsync(order.Campaign, order.Budget, signals.Stop);
+        var progress = new CampaignProgress(campaign, journal.Entries.Select(entry => entry.Id), output);
+        var runner = new CampaignRunner(CarryOutAsync, journal, progress, TimeProvider.System) { Jobs = order.Jobs };
+        var result = await runner.RunAsync(campaign, order.Budget, signals.Stop);
         // A complete campaign that lacks runs goes on where it ended; any other begins anew.
-        if (!signals.Stop.IsCancellationRequested && (result.Left.IsEmpty || !order.Campaign.IsComplete))
+        if (!signals.Stop.IsCancellationRequested && (result.Left.IsEmpty || !campaign.IsComplete))
             folder.Close();
-        await ReportAsync(result, folder, output);
+        await output.WriteLineAsync();
+        await CampaignReports.WriteAsync(result with { Baseline = order.Baseline }, folder, output);
         return result.IsFailure ? ExitCode.Failure : ExitCode.Of(result.Verdict);
+
+        async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken end)
+        {
+            var subject = order.Subjects.First(candidate => candidate.DriverName == run.Driver);
+            var judged = await launcher.RunAsync(subject, run.Plan, run.Name, end, made => underWay.Begin(run.Id, made));
+            ShardFile.KeepVerdict(folder, judged.Folder);
+            return judged;
+        }
     }
 
     private static async Task AnnounceAsync(CampaignOrder order, CampaignFolder folder, Journal<CampaignEntry> journal, TextWriter output)
     {
-        var time = order.Campaign.Runs.Aggregate(TimeSpan.Zero, (sum, run) => sum + CampaignTimes.Usual(run.Plan)) / order.Jobs;
+        var runs = order.Campaign.Runs;
+        var minutes = Math.Ceiling(runs.Sum(run => CampaignTimes.Usual(run.Plan).TotalMinutes) / order.Jobs);
         var jobs = order.Jobs > 1 ? $", {order.Jobs} at a time" : "";
         var budget = order.Budget == Timeout.InfiniteTimeSpan ? "" : string.Create(CultureInfo.InvariantCulture, $"; the budget is {order.Budget.TotalMinutes:0.#} min");
-        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"campaign {order.Campaign.Name}, shard {order.Shard}: {order.Campaign.Runs.Length} runs{jobs}, about {time.TotalMinutes:0} min{budget}"));
+        await output.WriteLineAsync(string.Create(
+            CultureInfo.InvariantCulture,
+            $"campaign {order.Campaign.Name}, shard {order.Shard}: {runs.Length} run{(runs.Length == 1 ? "" : "s")}{jobs}, about {minutes} min{budget}"));
         foreach (var subject in order.Subjects)
             await output.WriteLineAsync($"{subject.Driver}");
-        await output.WriteLineAsync(folder.IsResumed ? $"going on with {folder.Root}: {journal.Entries.Count} runs are recorded" : $"folder {folder.Root}");
+        await output.WriteLineAsync(folder.IsResumed ? $"resuming {folder.Root}: {journal.Entries.Count} finished so far" : $"folder {folder.Root}");
     }
 
-    private static async Task AnnounceGapsAsync(Campaign campaign, TextWriter output)
+    /// <summary>Finds out what the campaign will not be able to test, and says so.</summary>
+    private static async Task<Campaign> PrepareAsync(CampaignOrder order, TextWriter output, CancellationToken stop)
     {
+        var campaign = order.Campaign.IsComplete
+            ? order.Campaign with { Unsupported = await CampaignPreflight.FindSkippedAsync(order, output, stop) }
+            : order.Campaign;
         var gaps = CampaignGap.Of(campaign, []);
         foreach (var gap in gaps)
             await output.WriteLineAsync($"will not be tested: {GapText.Describe(gap)}");
         if (GapText.Remedy(campaign, gaps) is { } remedy)
             await output.WriteLineAsync(remedy);
-    }
-
-    private static async Task ReportAsync(CampaignResult result, CampaignFolder folder, TextWriter output)
-    {
-        var (summary, markdown) = (CampaignSummary.Of(result), MarkdownSummary.Of(result));
-        await File.WriteAllTextAsync(folder.Summary, summary);
-        await File.WriteAllTextAsync(folder.Markdown, markdown);
-        await using (var verdict = File.Create(folder.Verdict))
-            CampaignVerdictFile.Write(result, verdict);
-        await using (var junit = File.Create(folder.JUnit))
-            JUnitReport.Write(result, junit);
-        if (Environment.GetEnvironmentVariable(StepSummary) is { Length: > 0 } page)
-            await File.AppendAllTextAsync(page, markdown);
-        await output.WriteLineAsync();
-        await output.WriteAsync(summary);
-        await output.WriteLineAsync($"\n{folder.Root} has verdict.json, junit.xml and summary.md");
+        return campaign;
     }
 }

@@ -16,10 +16,10 @@ internal sealed class SubjectOptions
 {
     private readonly Option<string?> _driver = new("--driver")
     {
-        Description = "How nodes are started: docker or process; a campaign takes both, with a comma. [default: docker where an Engine answers that has the images of this build]",
+        Description = "How nodes are started: docker or process; a campaign also takes docker,process. [default: docker if a Docker Engine has this build's images]",
     };
 
-    private readonly Option<string?> _nodeBinary = new("--node-binary") { Description = "The node under test, as a program. [default: elastickv-node beside this executable]" };
+    private readonly Option<string?> _nodeBinary = new("--node-binary") { Description = "The node under test, as an executable. [default: elastickv-node beside this executable]" };
     private readonly Option<string?> _image = new("--image")
     {
         Description = "The node under test, as an image whose entry point or command is the node."

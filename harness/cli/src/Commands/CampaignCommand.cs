@@ -8,18 +8,23 @@ namespace Elastickv.Jepsen.Cli.Commands;
 /// <summary><c>campaign NAME</c>: many runs, one verdict.</summary>
 internal static class CampaignCommand
 {
-    private const string Summary = "Run scenarios and random plans one after the other, within a budget, and give one verdict for all. One that was cut off goes on where it ended.";
+    private const string Summary = "Run many scenarios and random plans within a budget, and give one verdict for all. "
+        + "The same command resumes an interrupted campaign.";
 
     private const string Details = $"""
-        Nightly has new plans every day. Gate is always the same and complete: every scenario, every workload, every fault; if the budget does not suffice, it is unknown.
-        A complete campaign is also unknown while anything is untested, unless --allow-skip or "allow-skip" in its file names it. An undecided run is repeated once.
-        With known issues, each issue's own scenario runs once, and all other runs avoid the issue.
-        Ends with 0 valid, 1 invalid, 2 unknown; 255 if no run at all could be carried out. Of valid runs the disks are not kept.
+        pull-request  The default rollout and the scenarios that find the most bugs, in at most 10 minutes.
+        nightly       New plans every day, as many as fit the budget.
+        gate          Every scenario, workload and fault, always the same. It is unknown if the budget runs out.
 
-        A file names its parts, each of scenarios (or "random" for random plans), workloads and seeds:
+        The gate, and a file with "complete": true, is also unknown while anything is untested, unless --allow-skip or
+        "allow-skip" in the file names it. An undecided run is repeated once. The disks of valid runs are removed.
+        With known issues, each issue's own scenario runs once, and all other runs avoid the issue.
+        Exit codes: 0 valid, 1 invalid, 2 unknown; 255 if no run could be carried out.
+
+        A campaign file lists parts, each with scenarios (names, scenario files, or "random"), workloads and seeds:
           {CampaignFile.Example}
 
-        Where GITHUB_STEP_SUMMARY is set, the summary is added to that file.
+        If GITHUB_STEP_SUMMARY is set, the summary is appended to that file.
         """;
 
     public static DetailedCommand Create(ImmutableArray<Fault> faults, Signals signals)

@@ -100,6 +100,20 @@ internal sealed class CampaignPlannerTests
     }
 
     [Test]
+    public void Known_issues_add_no_runs_to_the_pull_request_campaign()
+    {
+        var issue = new KnownIssue("U-12", "link") { Scenario = "wiped-sidecar", Avoid = new Avoidance { Commands = ["SCAN"] } };
+        var planner = new CampaignPlanner(Subject(Able) with { Known = new KnownIssueChoice([issue], Accepts: true) }, FaultCatalogue.All);
+        var budget = CampaignCatalogue.PullRequestBudget;
+
+        var (runs, skipped) = CampaignSchedule.Plan([(planner, CampaignCatalogue.PullRequestOf(planner))], budget, 1);
+
+        Assert.That(runs.Select(run => run.Name), Has.Exactly(10).Items.And.Contain(CampaignPart.Random).And.Not.Contain("wiped-sidecar"));
+        Assert.That(skipped, Is.Empty);
+        Assert.That(runs.Sum(run => CampaignTimes.Usual(run.Plan).TotalSeconds), Is.LessThan(budget.TotalSeconds * 0.7));
+    }
+
+    [Test]
     public void Nights_have_plans_of_their_own_and_as_many_as_there_is_time_for()
     {
         var planner = new CampaignPlanner(Subject(Able), FaultCatalogue.All);

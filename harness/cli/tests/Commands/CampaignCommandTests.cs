@@ -14,6 +14,7 @@ public sealed class CampaignCommandTests : IDisposable
     [TestCase("there is no campaign weekly", "weekly")]
     [TestCase("--budget 30", "gate", "--budget", "30")]
     [TestCase("--jobs 0 is out of range", "gate", "--jobs", "0")]
+    [TestCase("--baseline: there is no campaign in /no/such", "gate", "--baseline", "/no/such")]
     [TestCase("--shard 5/4", "nightly", "--shard", "5/4")]
     [TestCase("--seed is for nightly only", "gate", "--seed", "7")]
     [TestCase("--node-binary", "gate", "--node-binary", "/no/such/node")]
@@ -31,7 +32,7 @@ public sealed class CampaignCommandTests : IDisposable
     [TestCase("""{"parts": [{"scenarios": ["random"], "faults": ["kill", "kil"]}]}""", "kil is unknown")]
     [TestCase("""{"parts": [{"scenarios": [""]}]}""", "it needs parts")]
     [TestCase("""{"parts": [null]}""", "it needs parts")]
-    [TestCase("nonsense", "is no campaign")]
+    [TestCase("nonsense", "is not a campaign file")]
     public async Task A_file_that_is_no_campaign_is_bad_input(string text, string reason)
     {
         var file = Path.Combine(_folder, "mine.json");
@@ -68,7 +69,10 @@ public sealed class CampaignCommandTests : IDisposable
         Assert.Multiple(() =>
         {
             Assert.That(run.Code, Is.EqualTo(255), run.Error);
-            Assert.That(run.Output, Does.Contain("\nUNKNOWN: of 1 run").And.Contains("again: elastickv-jepsen scenario rollout-quiet --seed 1 --node-binary /bin/false"));
+            Assert.That(run.Output, Does.EndWith("\nUNKNOWN: 1 run (1 undecided).\n"));
+            Assert.That(
+                File.ReadAllText(Path.Combine(folder, "summary.txt")),
+                Does.Contain("replay: elastickv-jepsen scenario rollout-quiet --seed 1 --node-binary /bin/false"));
             Assert.That(
                 Directory.GetFiles(folder).Select(Path.GetFileName),
                 Is.SupersetOf((string[])["verdict.json", "junit.xml", "summary.md", "summary.txt"]));

@@ -35,7 +35,7 @@ public sealed class KilledCampaignTests : IDisposable
         var entries = JournalFile.Read<CampaignEntry>(journal);
         Assert.Multiple(() =>
         {
-            Assert.That(again.Output, Does.Contain($"going on with {Path.GetDirectoryName(journal)}: 1 runs are recorded").And.Contain(": of 2 runs "), again.Error);
+            Assert.That(again.Output, Does.Contain($"resuming {Path.GetDirectoryName(journal)}: 1 finished").And.Contain(": 2 runs ("), again.Error);
             Assert.That(entries[0], Is.EqualTo(recorded));
             // A busy machine may leave a run undecided, which is then tried once more.
             Assert.That(entries.Count(entry => entry.Id == recorded.Id), Is.EqualTo(VerdictOf(recorded) == Verdict.Unknown ? 2 : 1));

@@ -17,9 +17,15 @@ public static class PlanFile
     /// <param name="path">The file.</param>
     /// <param name="faults">Every fault that there is.</param>
     /// <exception cref="PlanException">The file cannot be read, or is not a plan that this suite can run.</exception>
-    public static Plan Read(string path, ImmutableArray<Fault> faults)
+    public static Plan Read(string path, ImmutableArray<Fault> faults) => Parse(ReadBytes(path), path, faults);
+
+    /// <param name="json">What the file of a plan holds.</param>
+    /// <param name="path">Where it comes from, for errors.</param>
+    /// <param name="faults">Every fault that there is.</param>
+    /// <exception cref="PlanException">It is not a plan that this suite can run.</exception>
+    public static Plan Parse(ReadOnlySpan<byte> json, string path, ImmutableArray<Fault> faults)
     {
-        var plan = Parse(ReadBytes(path), path, Options(faults));
+        var plan = Parse(json, path, Options(faults));
         PlanValidator.Validate(plan, path);
         try
         {

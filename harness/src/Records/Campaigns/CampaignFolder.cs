@@ -5,7 +5,8 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>
 /// Where a campaign keeps what it knows, <c>store/campaigns/&lt;time&gt;</c>: <c>order.json</c>, what it was asked for; <c>runs.jsonl</c>, its journal;
-/// <c>under-way.json</c>, the runs that were begun; and once it is over <c>verdict.json</c>, <c>junit.xml</c>,
+/// <c>under-way.json</c>, the runs that were begun; <c>shard.json</c> and <c>verdicts/</c>, what a merge needs;
+/// and once it is over <c>verdict.json</c>, <c>junit.xml</c>,
 /// <c>summary.md</c> and <c>summary.txt</c>.
 /// </summary>
 /// <param name="Root">The folder.</param>

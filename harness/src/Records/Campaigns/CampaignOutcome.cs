@@ -37,7 +37,7 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
     /// <summary>What the run did not test. What an accepted bug kept it from reaching counts as avoided.</summary>
     internal IEnumerable<Untested> NotTested => (Judgement?.NotTested ?? []).Select(item =>
         item.Reason == UntestedReason.NotReached && IsAcceptedReproduction
-            ? item with { Reason = UntestedReason.Avoided, Why = $"a known issue cut {Run.Name} short" }
+            ? item with { Reason = UntestedReason.Avoided, Why = $"a known issue ended {Run.Name} early" }
             : item);
 
     /// <summary>The judgement without the findings that only report something waived.</summary>

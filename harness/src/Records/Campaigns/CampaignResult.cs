@@ -13,6 +13,17 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     public ImmutableArray<CampaignOutcome> Final { get; } =
         [.. Outcomes.GroupBy(outcome => outcome.Run.Id, StringComparer.Ordinal).Select(attempts => attempts.FirstOrDefault(attempt => attempt.Verdict == Verdict.Invalid) ?? attempts.Last())];
 
+    /// <summary>Why a merged campaign is not whole, such as a missing shard. Any of it makes the verdict unknown.</summary>
+    internal ImmutableArray<string> Incomplete { get; init; } = [];
+
+    /// <summary>The folders that were merged; empty if it was not merged.</summary>
+    internal ImmutableArray<(Shard Shard, string Folder)> Sources { get; init; } = [];
+
+    /// <summary>The causes of the campaign that it is compared with; null if there is none.</summary>
+    public Baseline? Baseline { get; init; }
+
+    internal IEnumerable<CampaignOutcome> Undecided => Final.Where(outcome => outcome.Verdict == Verdict.Unknown);
+
     /// <summary>The runs that were not carried out.</summary>
     public ImmutableArray<CampaignRun> Left => [.. Campaign.Runs.Where(run => !Final.Any(outcome => outcome.Run.Id == run.Id))];
 
@@ -40,7 +51,7 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     public Verdict Verdict =>
         Final
             .Select(outcome => outcome.Verdict)
-            .Append(Final.IsEmpty || LacksSomething ? Verdict.Unknown : Verdict.Valid)
+            .Append(Final.IsEmpty || LacksSomething || !Incomplete.IsEmpty ? Verdict.Unknown : Verdict.Valid)
             .Max();
 
     private bool LacksSomething =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -7,7 +8,18 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <param name="Count">How many parts there are.</param>
 public sealed record Shard(int Number, int Count)
 {
+    private const int MaxCount = 1_000;
+
     public static readonly Shard Whole = new(1, 1);
+
+    /// <summary>Reads <c>2/4</c>; null if the text is no shard.</summary>
+    public static Shard? TryParse(string text) =>
+        text.Split('/') is [var first, var second]
+        && int.TryParse(first, CultureInfo.InvariantCulture, out var number)
+        && int.TryParse(second, CultureInfo.InvariantCulture, out var count)
+        && number >= 1 && number <= count && count <= MaxCount
+            ? new Shard(number, count)
+            : null;
 
     public override string ToString() => $"{Number}/{Count}";
 

@@ -7,24 +7,46 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 /// <param name="Cause">As the quickest of these runs shows it.</param>
 /// <param name="Quickest">That run: who repeats it sees the cause soonest.</param>
 /// <param name="Runs">How many runs show it.</param>
-internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int Runs)
+/// <param name="Record">What is compared with a baseline.</param>
+/// <param name="Status">"new" or "still there"; null without a baseline.</param>
+internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int Runs, CauseRecord Record, string? Status)
 {
-    /// <summary>What nobody knows yet comes first, then what most runs show.</summary>
+    private const string New = "new";
+
+    /// <summary>What is no known issue comes first, then what the baseline lacks, then what most runs show.</summary>
     public static ImmutableArray<CampaignCause> Of(CampaignResult result) =>
     [
-        .. from outcome in result.Final
+        .. from outcome in result.Outcomes
            where outcome.Judgement?.Verdict == Verdict.Invalid
            from cause in outcome.Judgement!.Causes
-           group (Cause: cause, Outcome: outcome) by (Bug: cause.Known ?? cause.Signature ?? cause.Mechanism, cause.Known) into shown
-           let quickest = shown.MinBy(entry => entry.Outcome.Entry.Seconds)
-           let runs = shown.Select(entry => entry.Outcome.Run.Id).Distinct(StringComparer.Ordinal).Count()
-           orderby shown.Key.Known is not null, runs descending
-           select new CampaignCause(quickest.Cause, quickest.Outcome, runs),
+           group (Cause: cause, Outcome: outcome) by (Bug: Identify(cause), cause.Known) into shown
+           let found = Create([.. shown], result.Baseline)
+           orderby shown.Key.Known is not null, found.Status != New, found.Runs descending
+           select found,
     ];
 
     /// <summary>One line.</summary>
-    public string Title => $"{Cause.What}{(Runs == 1 ? "" : $", in {Runs} runs")}{(Cause.Known is { } issue ? $"; known: {issue}" : "")}";
+    public string Title => (Status is null ? "" : $"[{Status}] ")
+        + ShortText.Of(Cause.What)
+        + (Runs == 1 ? "" : $", in {Runs} runs")
+        + (Cause.Known is { } issue ? $"; known issue {ShortText.Of(issue)}" : "");
 
     /// <summary>Its first evidence, and what preceded it.</summary>
-    public string Evidence => $"{(Cause.After is { } after ? $"after {after}: " : "")}{ShortText.Of(Cause.First.Message)}";
+    public string Evidence => $"{(Cause.After is { } after ? $"after {ShortText.Of(after)}: " : "")}{ShortText.Of(Cause.First.Message)}";
+
+    private static string Identify(Cause cause) =>
+        cause.Known ?? cause.Signature ?? (cause.Mechanism == CauseRecord.NoMechanism ? cause.What : cause.Mechanism);
+
+    private static CampaignCause Create(List<(Cause Cause, CampaignOutcome Outcome)> shown, Baseline? baseline)
+    {
+        var (cause, quickest) = shown.MinBy(entry => entry.Outcome.Entry.Seconds);
+        var outcomes = shown.Select(entry => entry.Outcome).DistinctBy(outcome => outcome.Run.Id, StringComparer.Ordinal).ToList();
+        var record = new CauseRecord(cause.What, cause.Mechanism)
+        {
+            Signatures = [.. shown.Select(entry => entry.Cause.Signature).OfType<string>().Distinct(StringComparer.Ordinal)],
+            ShownBy = [.. outcomes.Select(CauseSighting.Of)],
+        };
+        var status = baseline is null ? null : baseline.Causes.Any(record.IsSameAs) ? "still there" : New;
+        return new CampaignCause(cause, quickest, outcomes.Count, record, status);
+    }
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -6,23 +5,30 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 /// <summary>The verdict of a campaign as a sentence, with what it rests on.</summary>
 internal static class CampaignHeadline
 {
-    public static string Of(CampaignResult result) => $"{VerdictName.Of(result.Verdict).ToUpperInvariant()}: {Counts(result)}.";
-
-    private static string Counts(CampaignResult result)
+    public static string Of(CampaignResult result)
     {
-        int Count(Verdict verdict) => result.Final.Count(outcome => outcome.Verdict == verdict);
-        var parts = new List<string> { Text(Count(Verdict.Valid), "valid") };
-        if (Count(Verdict.Invalid) is > 0 and var invalid)
-            parts.Insert(0, Text(invalid, "invalid"));
-        if (Count(Verdict.Unknown) is > 0 and var unknown)
-            parts.Add(Text(unknown, "not decided"));
-        if (result.Left.Length is > 0 and var left)
-            parts.Add(Text(left, "not reached"));
-        var untested = result.Gaps is { Length: > 0 } gaps
-            ? $"; {gaps.Length} not tested, {gaps.Count(gap => gap.IsWaived)} of them waived"
-            : "";
-        return $"of {result.Campaign.Runs.Length} run{(result.Campaign.Runs.Length == 1 ? "" : "s")} {string.Join(", ", parts)}{untested}";
+        var parts = new List<string> { Runs(result) };
+        if (result.Gaps is { IsEmpty: false } gaps)
+            parts.Add($"{Plural(gaps.Length, "item")} not tested ({gaps.Count(gap => gap.IsWaived)} waived)");
+        if (result.Incomplete is [var first, ..])
+            parts.Add(result.Incomplete.Length == 1 ? first : $"{result.Incomplete.Length} shards are missing or unfinished");
+        return $"{VerdictName.Of(result.Verdict).ToUpperInvariant()}: {string.Join("; ", parts)}.";
     }
 
-    private static string Text(int count, string what) => string.Create(CultureInfo.InvariantCulture, $"{count} {what}");
+    public static string Plural(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
+
+    private static string Runs(CampaignResult result)
+    {
+        (int Count, string Status)[] counts =
+        [
+            (Count(Verdict.Invalid), "invalid"),
+            (Count(Verdict.Valid), "valid"),
+            (Count(Verdict.Unknown), "undecided"),
+            (result.Left.Length, "not run"),
+        ];
+        var listed = string.Join(", ", counts.Where(item => item.Count > 0).Select(item => $"{item.Count} {item.Status}"));
+        return listed.Length == 0 ? "no runs" : $"{Plural(result.Campaign.Runs.Length, "run")} ({listed})";
+
+        int Count(Verdict verdict) => result.Final.Count(outcome => outcome.Verdict == verdict);
+    }
 }

@@ -7,22 +7,26 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 /// <summary>Writes a campaign's <c>verdict.json</c>.</summary>
 public static class CampaignVerdictFile
 {
-    private static readonly JsonSerializerOptions Options = new()
+    internal static readonly JsonSerializerOptions Options = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        RespectRequiredConstructorParameters = true,
         WriteIndented = true,
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
     };
 
     public static void Write(CampaignResult result, Stream stream)
     {
+        var change = BaselineChange.Of(result);
         var content = new
         {
             Version = CampaignFolder.CurrentVersion,
             Campaign = result.Campaign.Name,
             Verdict = VerdictName.Of(result.Verdict),
             Complete = result.Campaign.IsComplete,
+            Shards = result.Sources.IsEmpty ? null : result.Sources.Select(source => new { Shard = $"{source.Shard}", source.Folder }),
+            result.Incomplete,
             Waivers = result.Campaign.Waivers.Names,
             NotTested = result.Gaps.Select(gap => new { gap.Item.Name, gap.Item.Reason, gap.Item.Why, Waived = gap.IsWaived }),
             Causes = CampaignCause.Of(result).Select(found => new
@@ -34,7 +38,10 @@ public static class CampaignVerdictFile
                 found.Runs,
                 Replay = found.Quickest.Run.Command,
                 found.Quickest.Entry.Folder,
+                found.Record.Signatures,
+                found.Record.ShownBy,
             }),
+            Baseline = change is null ? null : new { result.Baseline!.Path, change.New, change.StillThere, change.Gone, change.NotRetested },
             Runs = result.Outcomes.Select(outcome => new
             {
                 outcome.Run.Id,

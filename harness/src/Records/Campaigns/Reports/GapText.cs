@@ -19,6 +19,9 @@ public static class GapText
         return $"This campaign cannot be valid while these are untested. To accept that, run it with --allow-skip {names}";
     }
 
+    internal static string Name(CampaignGap gap) =>
+        $"{gap.Item.Name} ({Reason(gap.Item.Reason)}{(gap.IsWaived ? ", waived" : "")})";
+
     internal static IEnumerable<string> Lines(CampaignResult result)
     {
         var gaps = result.Gaps;

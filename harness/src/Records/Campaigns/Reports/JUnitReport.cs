@@ -22,7 +22,7 @@ public static class JUnitReport
             .Select(run => run.Subject)
             .Distinct(StringComparer.Ordinal)
             .Where(subject => !reached.Contains(subject))
-            .Select(subject => Skipped(subject, "the campaign ended before"));
+            .Select(subject => Skipped(subject, "the campaign ended before this run started"));
         var skipped = result.Campaign.Skipped.DistinctBy(run => run.Run.Subject, StringComparer.Ordinal)
             .Select(run => Skipped(run.Run.Subject, run.Reason.Why));
         var gaps = result.Gaps
@@ -38,12 +38,34 @@ public static class JUnitReport
             suites,
             left,
             skipped,
-            gaps.Count > 0 ? Suite("not tested", gaps, 0) : null);
+            gaps.Count > 0 ? Suite("not tested", gaps, 0) : null,
+            Completeness(result),
+            Changes(result));
         // Not "skipped": some readers, as Jenkins' xUnit, refuse a file that has it here.
         foreach (var count in (string[])["tests", "failures", "errors"])
             root.SetAttributeValue(count, root.Elements().Sum(suite => (int)suite.Attribute(count)!));
         using var xml = XmlWriter.Create(stream, new XmlWriterSettings { Indent = true });
         root.Save(xml);
+    }
+
+    /// <summary>An error for each reason why a merged campaign is not whole, so that the file does not pass.</summary>
+    private static XElement? Completeness(CampaignResult result)
+    {
+        const string Subject = "shards";
+        if (result.Sources.IsEmpty)
+            return null;
+        var reasons = result.Incomplete.Concat(GapText.Remedy(result.Campaign, result.Gaps) is { } remedy ? [remedy] : []).ToList();
+        var problem = new XElement("error", new XAttribute("type", "incomplete"), new XAttribute("message", Legal(string.Join("; ", reasons))));
+        return Suite(Subject, [Named(Subject, "complete", reasons.Count == 0 ? null : problem)], 0);
+    }
+
+    /// <summary>A case for each cause, named after its status. None fails: the checkers' cases do that.</summary>
+    private static XElement? Changes(CampaignResult result)
+    {
+        const string Subject = "baseline";
+        return BaselineChange.Of(result) is { } change
+            ? Suite(Subject, [.. change.Lines.Prepend(change.Counts).Distinct(StringComparer.Ordinal).Select(line => Named(Subject, line, Skip("for information")))], 0)
+            : null;
     }
 
     private static XElement Suite(string subject, ImmutableArray<CampaignOutcome> outcomes)
@@ -123,11 +145,11 @@ public static class JUnitReport
             kind,
             new XAttribute("type", answer.Findings.FirstOrDefault()?.Kind ?? VerdictName.Of(answer.Verdict)),
             new XAttribute("message", Legal(OutcomeText.Reason(outcome))),
-            Legal($"{findings}\nagain: {outcome.Run.Command}\nrun: {outcome.Entry.Folder}"));
+            Legal($"{findings}\nreplay: {outcome.Run.Command}\nrun: {outcome.Entry.Folder}"));
     }
 
     private static XElement Error(CampaignOutcome outcome) =>
-        new("error", new XAttribute("type", "suite"), new XAttribute("message", Legal(OutcomeText.Reason(outcome))), $"again: {outcome.Run.Command}");
+        new("error", new XAttribute("type", "suite"), new XAttribute("message", Legal(OutcomeText.Reason(outcome))), $"replay: {outcome.Run.Command}");
 
     /// <summary>Nodes may say what XML cannot.</summary>
     private static string Legal(string text) => string.Concat(text.Select(letter => XmlConvert.IsXmlChar(letter) ? letter : '?'));

@@ -9,31 +9,23 @@ public static class MarkdownSummary
 {
     public static string Of(CampaignResult result)
     {
-        var text = new StringBuilder().AppendLine(CultureInfo.InvariantCulture, $"## {result.Campaign.Name}: {Escape(CampaignHeadline.Of(result))}");
+        var text = new StringBuilder().AppendLine(CultureInfo.InvariantCulture, $"## {Escape(result.Campaign.Name)}: {Escape(CampaignHeadline.Of(result))}");
         foreach (var cause in CampaignCause.Of(result))
         {
             text.AppendLine().AppendLine(CultureInfo.InvariantCulture, $"### {Escape(cause.Title)}").AppendLine().AppendLine(Escape(cause.Evidence));
-            text.AppendLine().AppendLine(CultureInfo.InvariantCulture, $"    {cause.Quickest.Run.Command}");
+            text.AppendLine().AppendLine(CultureInfo.InvariantCulture, $"    {cause.Quickest.Run.Command.ReplaceLineEndings("\n    ")}");
         }
 
-        AppendList(text, "Not decided", result.Final.Where(outcome => outcome.Verdict == Verdict.Unknown).Select(outcome => $"{outcome.Run.Id}: {OutcomeText.Reason(outcome)}"));
-        AppendList(text, "Not reached", result.Left.Select(run => run.Id));
-        AppendList(text, "Not tested", GapText.Lines(result));
-        AppendList(text, "Waivers", result.Campaign.Waivers.Names);
-        AppendList(text, "Repeated", OutcomeText.Repeats(result));
-        AppendList(text, "Known issues that no longer show", result.Mended.Select(issue => $"{issue}"));
-        AppendList(text, "Not possible on this machine", result.Campaign.Impossible);
+        foreach (var (title, lines) in SummarySections.Of(result))
+            AppendList(text, title, lines);
         AppendRuns(text, result);
         return text.ToString();
     }
 
-    private static void AppendList(StringBuilder text, string title, IEnumerable<string> lines)
+    private static void AppendList(StringBuilder text, string title, List<string> lines)
     {
-        var all = lines.ToList();
-        if (all.Count == 0)
-            return;
         text.AppendLine().AppendLine(CultureInfo.InvariantCulture, $"### {title}").AppendLine();
-        all.ForEach(line => text.AppendLine(CultureInfo.InvariantCulture, $"- {Escape(line)}"));
+        lines.ForEach(line => text.AppendLine(CultureInfo.InvariantCulture, $"- {Escape(line)}"));
     }
 
     private static void AppendRuns(StringBuilder text, CampaignResult result)
@@ -49,7 +41,7 @@ public static class MarkdownSummary
     private static string Escape(string value)
     {
         var escaped = new StringBuilder();
-        foreach (var letter in value)
+        foreach (var letter in value.ReplaceLineEndings(" "))
         {
             if (letter is '<')
                 escaped.Append("&lt;");

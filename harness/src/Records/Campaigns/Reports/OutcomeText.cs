@@ -13,10 +13,12 @@ public static class OutcomeText
         if (judgement.Verdict == Verdict.Valid)
             return "";
         if (judgement.Verdict == Verdict.Invalid && !judgement.Causes.IsEmpty)
-            return string.Join("; ", judgement.Causes.Select(cause => cause.What).Distinct(StringComparer.Ordinal));
+            return string.Join("; ", judgement.Causes.Select(cause => ShortText.Of(cause.What)).Distinct(StringComparer.Ordinal));
         var worst = judgement.Results.First(result => result.Verdict == judgement.Verdict);
-        return $"{worst.Checker}: {ShortText.Of(worst.Findings.FirstOrDefault()?.Message ?? "it does not say why")}";
+        return $"{worst.Checker}: {ShortText.Of(worst.Findings.FirstOrDefault()?.Message ?? "no reason given")}";
     }
+
+    internal static string Describe(CampaignOutcome outcome) => $"{outcome.Run.Id}: {Reason(outcome)}";
 
     /// <summary>One line for each run that was attempted more than once.</summary>
     internal static IEnumerable<string> Repeats(CampaignResult result) => result.Outcomes

@@ -29,18 +29,35 @@ internal sealed class CampaignReportTests
         CampaignSummary.Of(Result).Split('\n'),
         Is.SupersetOf((string[])
         [
-            "INVALID: of 5 runs 2 invalid, 1 valid, 1 not decided, 1 not reached.",
+            "INVALID: 5 runs (2 invalid, 1 valid, 1 undecided, 1 not run).",
             "1. an older value was served after a newer one, in 2 runs",
             "   quick proof",
-            "   again: elastickv-jepsen scenario reset --seed 8",
-            "  broken registers process seed 1: the suite failed: no room",
+            "   replay: elastickv-jepsen scenario reset --seed 8",
+            "  broken registers process seed 1: the suite failed: no room; replay: elastickv-jepsen scenario broken --seed 1",
             "  left registers process seed 1",
             "  clock-jump: no stub",
         ]));
 
     [Test]
     public void A_campaign_without_a_mistake_says_only_that() =>
-        Assert.That(CampaignSummary.Of(new CampaignResult(new Campaign("gate", IsComplete: true, [Good]), [CampaignSample.Outcome(Good, Verdict.Valid)])), Is.EqualTo("VALID: of 1 run 1 valid.\n"));
+        Assert.That(CampaignSummary.Of(new CampaignResult(new Campaign("gate", IsComplete: true, [Good]), [CampaignSample.Outcome(Good, Verdict.Valid)])), Is.EqualTo("VALID: 1 run (1 valid).\n"));
+
+    [Test]
+    public void The_conclusion_has_at_most_25_lines_and_the_verdict_last([Values(1, 6, 9, 40)] int causes)
+    {
+        var runs = Enumerable.Range(0, 60).Select(number => CampaignSample.Run($"s{number}")).ToList();
+        var outcomes = runs.Take(50).Select((run, number) => CampaignSample.Outcome(run, Verdict.Unknown) with
+        {
+            Judgement = CampaignSample.Judgement(number < causes ? Verdict.Invalid : Verdict.Unknown, "two\nlines", $"bug-{number}"),
+        });
+        var result = new CampaignResult(new Campaign("gate", IsComplete: true, [.. runs]), [.. outcomes]);
+
+        var lines = CampaignConclusion.Of(result, "folder").TrimEnd().Split('\n');
+
+        Assert.That(lines, Has.Length.AtMost(25).And.Contain("   replay: elastickv-jepsen scenario s0 --seed 1"));
+        Assert.That(lines[^1], Does.StartWith($"INVALID: 60 runs ({causes} invalid"));
+        Assert.That(lines.Any(line => line.EndsWith("more causes", StringComparison.Ordinal)), Is.EqualTo(causes == 40));
+    }
 
     [Test]
     public void JUnit_has_a_case_for_each_scenario_and_checker_whatever_the_seed()
@@ -72,7 +89,7 @@ internal sealed class CampaignReportTests
             Assert.That(root.Descendants("testcase").Sum(test => (double?)test.Attribute("time") ?? 0), Is.EqualTo(160));
             Assert.That(
                 root.Descendants("failure").Single().Value,
-                Does.Contain("slow | <b>proof</b> \\u0001\nagain: elastickv-jepsen scenario reset --seed 7"));
+                Does.Contain("slow | <b>proof</b> \\u0001\nreplay: elastickv-jepsen scenario reset --seed 7"));
         });
     }
 
@@ -94,7 +111,7 @@ internal sealed class CampaignReportTests
         ImmutableArray<CampaignOutcome> outcomes = [CampaignSample.Outcome(Bad, Verdict.Invalid, "slow | <b>proof</b>")];
         var markdown = MarkdownSummary.Of(new CampaignResult(new Campaign("nightly", IsComplete: false, [Bad]), outcomes));
 
-        Assert.That(markdown, Does.StartWith("## nightly: INVALID: of 1 run").And.Contains("slow \\| &lt;b>proof&lt;/b>").And.Contains("\n    elastickv-jepsen scenario reset --seed 7\n"));
+        Assert.That(markdown, Does.StartWith("## nightly: INVALID: 1 run").And.Contains("slow \\| &lt;b>proof&lt;/b>").And.Contains("\n    elastickv-jepsen scenario reset --seed 7\n"));
     }
 
     private static XElement ReadJUnit()

@@ -1,0 +1,25 @@
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+
+namespace Elastickv.Jepsen.Cli.Campaigns;
+
+/// <summary>Writes the reports of <c>campaign</c> and <c>merge</c>, and prints the conclusion.</summary>
+internal static class CampaignReports
+{
+    /// <summary>The file that a step of GitHub's CI shows on the page of its job.</summary>
+    private const string StepSummary = "GITHUB_STEP_SUMMARY";
+
+    public static async Task WriteAsync(CampaignResult result, CampaignFolder folder, TextWriter output)
+    {
+        var markdown = MarkdownSummary.Of(result);
+        await File.WriteAllTextAsync(folder.Summary, CampaignSummary.Of(result));
+        await File.WriteAllTextAsync(folder.Markdown, markdown);
+        await using (var verdict = File.Create(folder.Verdict))
+            CampaignVerdictFile.Write(result, verdict);
+        await using (var junit = File.Create(folder.JUnit))
+            JUnitReport.Write(result, junit);
+        if (Environment.GetEnvironmentVariable(StepSummary) is { Length: > 0 } page)
+            await File.AppendAllTextAsync(page, markdown);
+        await output.WriteAsync(CampaignConclusion.Of(result, folder.Root));
+    }
+}

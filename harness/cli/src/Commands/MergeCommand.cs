@@ -1,0 +1,63 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Commands;
+
+/// <summary><c>merge PATH... --out DIR</c>: one verdict for all shards of a campaign.</summary>
+internal static class MergeCommand
+{
+    private const string Summary = "Merge the shards of a campaign into one verdict, JUnit file and summary.";
+
+    private const string Details = """
+        A missing or unfinished shard makes the verdict unknown, unless another shard found a violation.
+        If a shard is there twice, the runs of both count. Shards of different campaigns or builds are refused.
+        Exit codes: 0 valid, 1 invalid, 2 unknown.
+
+        If GITHUB_STEP_SUMMARY is set, the summary is appended to that file.
+        """;
+
+    public static DetailedCommand Create(ImmutableArray<Fault> faults)
+    {
+        var paths = new Argument<string[]>("path")
+        {
+            Description = "Campaign folders, or any folders above them, such as downloaded CI artifacts.",
+            Arity = ArgumentArity.OneOrMore,
+        };
+        var target = new Option<string>("--out")
+        {
+            Description = "The folder for verdict.json, junit.xml, summary.md and summary.txt.",
+            HelpName = "dir",
+            Required = true,
+        };
+        var baseline = new BaselineOption();
+        var command = new DetailedCommand("merge", Summary, Details) { paths, target, baseline };
+        command.SetAction(async (parsed, _) =>
+        {
+            var result = CampaignMerge.Read(parsed.GetRequiredValue(paths), faults) with { Baseline = baseline.Read(parsed, faults) };
+            await CampaignReports.WriteAsync(result, CreateFolder(parsed.GetRequiredValue(target)), parsed.InvocationConfiguration.Output);
+            return ExitCode.Of(result.Verdict);
+        });
+        return command;
+    }
+
+    private static CampaignFolder CreateFolder(string path)
+    {
+        try
+        {
+            var folder = new CampaignFolder(Directory.CreateDirectory(path).FullName, IsResumed: false);
+            return File.Exists(folder.Order) || File.Exists(new RunFolder(folder.Root).Plan)
+                ? throw new BadInputException($"--out {path} holds a campaign or a run, whose reports would be overwritten: name another folder.")
+                : folder;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new BadInputException($"cannot create --out {path}: {exception.Message} Name another folder.", exception);
+        }
+    }
+}

@@ -1,0 +1,22 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns;
+
+/// <summary>What a later campaign needs to know of a cause, to recognize it and to tell whether it was retested.</summary>
+/// <param name="What">The cause in words.</param>
+/// <param name="Mechanism">Identifies it where there are no signatures, as in old verdicts.</param>
+internal sealed record CauseRecord(string What, string Mechanism)
+{
+    /// <summary>The mechanism of a cause of which only the words are left.</summary>
+    public const string NoMechanism = "unrecorded";
+
+    /// <summary>More than one only for a known issue.</summary>
+    public ImmutableArray<string> Signatures { get; init; } = [];
+
+    public ImmutableArray<CauseSighting> ShownBy { get; init; } = [];
+
+    public bool IsSameAs(CauseRecord other) =>
+        Mechanism == NoMechanism || other.Mechanism == NoMechanism ? What == other.What
+        : Signatures.IsEmpty || other.Signatures.IsEmpty ? Mechanism == other.Mechanism
+        : Signatures.Intersect(other.Signatures, StringComparer.Ordinal).Any();
+}

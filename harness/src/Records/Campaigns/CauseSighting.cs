@@ -1,0 +1,26 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns;
+
+/// <summary>A run that showed a cause.</summary>
+/// <param name="Run">The subject of a scenario, which any seed repeats; the id of a random plan.</param>
+/// <param name="LeftOut">What the run did not test, and the known issues that it avoided.</param>
+internal sealed record CauseSighting(string Run, ImmutableArray<string> LeftOut)
+{
+    public static CauseSighting Of(CampaignOutcome outcome) => new(
+        outcome.Run.Plan.Scenario is null ? outcome.Run.Id : outcome.Run.Subject,
+        [
+            .. (outcome.Judgement?.NotTested ?? [])
+                .Where(item => item.Reason != UntestedReason.NotApplicable)
+                .Select(item => item.Name)
+                .Union(outcome.Run.Plan.Settings.Avoid.Select(avoided => avoided.Issue), StringComparer.Ordinal),
+        ]);
+
+    /// <summary>Whether an outcome is of the same run, left out no more than it, and was decided by every checker.</summary>
+    public bool IsRepeatedBy(CampaignOutcome outcome) =>
+        (Run == outcome.Run.Id || Run == outcome.Run.Subject)
+        && outcome.Counted is { Results.IsDefaultOrEmpty: false } judgement
+        && judgement.Results.All(result => result.Verdict != Verdict.Unknown)
+        && Of(outcome).LeftOut.All(LeftOut.Contains);
+}

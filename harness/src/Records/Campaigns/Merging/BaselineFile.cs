@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+
+/// <summary>Reads what <c>--baseline</c> names.</summary>
+public static class BaselineFile
+{
+    private const string VerdictName = "verdict.json";
+
+    /// <param name="path">The output of a merge, a campaign's <c>verdict.json</c>, or whatever a merge accepts.</param>
+    /// <param name="faults">Every fault that there is.</param>
+    /// <exception cref="StoreException">It holds no campaign, or several.</exception>
+    public static Baseline Read(string path, ImmutableArray<Fault> faults)
+    {
+        try
+        {
+            if (FindVerdict(path) is { } file)
+                return new Baseline(path, [.. Causes(file, "causes"), .. Causes(file, "baseline", "not-retested")]);
+            var result = CampaignMerge.Read([path], faults);
+
+            // A shard compared itself with the whole baseline, so what it did not retest says little.
+            var carried = result.Sources is [var (shard, folder)] && shard == Shard.Whole
+                ? Causes(Path.Combine(folder, VerdictName), "baseline", "not-retested")
+                : [];
+            return new Baseline(path, [.. CampaignCause.Of(result).Select(cause => cause.Record), .. carried]);
+        }
+        catch (StoreException exception)
+        {
+            throw new StoreException($"--baseline: {exception.Message}", exception);
+        }
+        catch (Exception exception) when (ShardSearch.IsDamage(exception))
+        {
+            throw new StoreException(
+                $"--baseline {path} is not a campaign's verdict: {exception.Message} Name a campaign folder or the output of merge.", exception);
+        }
+    }
+
+    /// <summary>The file that is named, or the only verdict of a merge below a folder.</summary>
+    private static string? FindVerdict(string path)
+    {
+        if (File.Exists(path))
+            return Has(path, "campaign") ? path : throw new JsonException("it has no field campaign.");
+        var merged = ShardSearch.Files(path, VerdictName).Where(file => !IsOfRun(file) && Has(file, "shards")).ToList();
+        return merged.Count <= 1
+            ? merged.FirstOrDefault()
+            : throw new StoreException($"{path} holds several merged campaigns, such as {merged[0]} and {merged[1]}: name one.");
+
+        static bool IsOfRun(string file) => File.Exists(new RunFolder(Path.GetDirectoryName(file)!).Plan);
+    }
+
+    private static bool Has(string file, string field)
+    {
+        using var document = JsonDocument.Parse(File.ReadAllText(file));
+        return document.RootElement.TryGetProperty(field, out _);
+    }
+
+    private static ImmutableArray<CauseRecord> Causes(string file, params string[] fields)
+    {
+        if (!File.Exists(file))
+            return [];
+        using var document = JsonDocument.Parse(File.ReadAllText(file));
+        var element = document.RootElement;
+        foreach (var field in fields)
+        {
+            if (!element.TryGetProperty(field, out element))
+                return [];
+        }
+
+        return element.Deserialize<ImmutableArray<CauseRecord>>(CampaignVerdictFile.Options);
+    }
+}

@@ -1,0 +1,83 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+
+/// <summary>
+/// Reads a campaign folder from before <c>shard.json</c>. The CI artifacts of those versions lack the verdicts of the
+/// runs, and no file says whether known issues were accepted, so <see cref="OldSummary"/> fills in both.
+/// </summary>
+internal static class OldShard
+{
+    /// <exception cref="JsonException">A file is damaged.</exception>
+    /// <exception cref="FormatException">The shard or the id of a run is malformed.</exception>
+    public static StoredShard Read(CampaignFolder folder, ImmutableArray<Fault> faults)
+    {
+        var order = JsonSerializer.Deserialize<Dictionary<string, string>>(File.ReadAllText(folder.Order))!;
+        var summary = new OldSummary(folder);
+        ImmutableArray<CampaignOutcome> outcomes = [.. RunPlaces.Entries(folder).Select(entry => Outcome(folder, entry, summary, faults))];
+        var runs = outcomes.Select(outcome => outcome.Run).Concat(summary.NotRun.Select(Outline)).DistinctBy(run => run.Id, StringComparer.Ordinal);
+
+        // Those versions asked only that a complete campaign had all its runs, and it was not over before it had.
+        var campaign = new Campaign(order["campaign"], IsComplete: false, [.. runs]) { Impossible = summary.Impossible };
+        var shard = Shard.TryParse(order["shard"]) ?? throw new FormatException($"{order["shard"]} is not a shard.");
+        var shared = order.Where(item => item.Key is not ("campaign" or "shard" or "runs" or "version")).ToDictionary(StringComparer.Ordinal);
+        return new StoredShard(folder, new ShardOrigin(shard, shared), new CampaignResult(campaign, outcomes))
+        {
+            RunsDigest = order.GetValueOrDefault("runs"),
+            Reported = summary.Verdict,
+        };
+    }
+
+    private static CampaignOutcome Outcome(CampaignFolder folder, CampaignEntry entry, OldSummary summary, ImmutableArray<Fault> faults)
+    {
+        var run = Outline(entry.Id);
+        if (entry.Folder is not { } recorded)
+            return new CampaignOutcome(run, entry, Judgement: null);
+        var plan = new RunFolder(RunPlaces.Locate(folder, recorded)).Plan;
+        run = run with
+        {
+            Plan = File.Exists(plan) ? PlanFile.Read(plan, faults) : run.Plan,
+            Command = summary.CommandOf(recorded) ?? ReplayCommand.Rollout(plan, subject: null),
+        };
+        var outcome = RunPlaces.Outcome(folder, run, entry);
+        if (summary.RowOf(entry) is not var (verdict, why))
+            return outcome;
+        return outcome.Judgement is null
+            ? outcome with { Judgement = Rebuild(verdict, why) }
+            : outcome with { AcceptsKnown = verdict < outcome.Verdict };
+    }
+
+    private static RunVerdict Rebuild(Verdict verdict, string why)
+    {
+        var finding = new Finding(CauseRecord.NoMechanism, why) { IsDoubt = verdict == Verdict.Unknown };
+        var result = new CheckResult("verdict", verdict, verdict == Verdict.Valid ? [] : [finding], ImmutableSortedDictionary<string, long>.Empty);
+        var causes = verdict == Verdict.Invalid ? why.Split("; ") : [];
+        return new RunVerdict([result])
+        {
+            Causes = [.. causes.Select(what => new Cause(CauseRecord.NoMechanism, what, finding with { Message = "see the run's summary.txt" }, 1))],
+        };
+    }
+
+    /// <summary>A run of which only the id is known: its plan has the workload and the seed, and no steps.</summary>
+    private static CampaignRun Outline(string id)
+    {
+        if (id.Split(' ') is not [var name, var workload, var driver, "seed", var seed])
+            throw new FormatException($"{id} is not the id of a run.");
+        var plan = new Plan
+        {
+            Version = Plan.OldestVersion,
+            Seed = ulong.Parse(seed, CultureInfo.InvariantCulture),
+            Settings = new PlanSettings { Nodes = 0, TimeLimit = default, Rate = 0, Concurrency = 0, Workload = workload, Faults = [], SnapshotCount = 0 },
+            Steps = [],
+        };
+        return new CampaignRun(name, driver, plan, Command: "(not recorded)");
+    }
+}

@@ -1,0 +1,100 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+
+/// <summary>
+/// <c>shard.json</c> and <c>verdicts/</c> of a campaign folder. With the journal they hold all that the campaign's
+/// reports are made from, so that the folder can be merged on another machine and without its runs.
+/// </summary>
+public static class ShardFile
+{
+    private const int CurrentVersion = 1;
+
+    private static readonly JsonSerializerOptions Options = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
+    };
+
+    /// <param name="folder">The campaign's.</param>
+    /// <param name="campaign">What this shard runs.</param>
+    /// <param name="shard">Which part it is.</param>
+    /// <param name="shared">What must be the same in all shards, by a name that a message can use.</param>
+    public static void Write(CampaignFolder folder, Campaign campaign, Shard shard, IReadOnlyDictionary<string, string> shared)
+    {
+        var content = new Content(
+            CurrentVersion,
+            campaign.Name,
+            new ShardOrigin(shard, shared),
+            campaign.IsComplete,
+            campaign.AcceptsKnown,
+            [.. campaign.Waivers.Names],
+            [.. campaign.KnownIssues.Select(issue => new Issue(issue.Id, issue.Link, issue.Scenario))],
+            campaign.Unsupported,
+            [.. campaign.Runs.Select(run => Store(run, null)), .. campaign.Skipped.Select(run => Store(run.Run, run.Reason))]);
+        AtomicFile.Write(PathIn(folder), stream => JsonSerializer.Serialize(stream, content, Options));
+    }
+
+    /// <summary>Copies the verdict of a run into the campaign's folder.</summary>
+    public static void KeepVerdict(CampaignFolder folder, RunFolder run)
+    {
+        var copy = RunPlaces.VerdictCopy(folder, run.Root);
+        Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+        AtomicFile.Write(copy, stream => stream.Write(File.ReadAllBytes(run.Verdict)));
+    }
+
+    internal static string PathIn(CampaignFolder folder) => Path.Combine(folder.Root, "shard.json");
+
+    /// <exception cref="JsonException">The file is damaged, or of a later version.</exception>
+    internal static StoredShard Read(CampaignFolder folder, ImmutableArray<Fault> faults)
+    {
+        var path = PathIn(folder);
+        using var document = JsonDocument.Parse(File.ReadAllText(path));
+        if (document.RootElement.GetProperty("version").GetInt32() > CurrentVersion)
+            throw new JsonException("a newer suite wrote it.");
+        var content = document.Deserialize<Content>(Options)!;
+        var campaign = new Campaign(content.Name, content.Complete, [.. content.Runs.Where(run => run.Skipped is null).Select(Restore)])
+        {
+            Skipped = [.. content.Runs.Where(run => run.Skipped is not null).Select(run => new SkippedRun(Restore(run), run.Skipped!))],
+            Unsupported = content.Unsupported,
+            Waivers = new Waivers([.. content.Waivers]),
+            KnownIssues = [.. content.KnownIssues.Select(issue => new KnownIssue(issue.Id, issue.Link) { Scenario = issue.Scenario })],
+            AcceptsKnown = content.AcceptsKnown,
+        };
+        var outcomes =
+            from entry in RunPlaces.Entries(folder)
+            join run in campaign.Runs on entry.Id equals run.Id
+            select RunPlaces.Outcome(folder, run, entry) with { AcceptsKnown = campaign.AcceptsKnown };
+        return new StoredShard(folder, content.Origin, new CampaignResult(campaign, [.. outcomes]));
+
+        CampaignRun Restore(Run run) =>
+            new(run.Name, run.Driver, PlanFile.Parse(JsonSerializer.SerializeToUtf8Bytes(run.Plan), path, faults), run.Command);
+    }
+
+    private static Run Store(CampaignRun run, Untested? skipped) =>
+        new(run.Name, run.Driver, run.Command, skipped, JsonSerializer.Deserialize<JsonElement>(PlanFile.Bytes(run.Plan)));
+
+    private sealed record Content(
+        int Version,
+        string Name,
+        ShardOrigin Origin,
+        bool Complete,
+        bool AcceptsKnown,
+        ImmutableArray<string> Waivers,
+        ImmutableArray<Issue> KnownIssues,
+        ImmutableArray<Untested> Unsupported,
+        ImmutableArray<Run> Runs);
+
+    private sealed record Issue(string Id, string Link, string? Scenario);
+
+    private sealed record Run(string Name, string Driver, string Command, Untested? Skipped, JsonElement Plan);
+}

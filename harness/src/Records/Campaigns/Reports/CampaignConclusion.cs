@@ -1,0 +1,69 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+
+/// <summary>What a campaign prints last: at most 25 lines, the verdict at the end.</summary>
+public static class CampaignConclusion
+{
+    private const int MaxLines = 25;
+    private const int MaxNames = 8;
+
+    /// <summary>For each list below the causes.</summary>
+    private const int MaxListLines = 3;
+
+    /// <param name="result">The campaign.</param>
+    /// <param name="folder">Where its reports are.</param>
+    public static string Of(CampaignResult result, string folder)
+    {
+        List<string> rest =
+        [
+            .. Changes(result),
+            .. Shorten([.. result.Undecided.Select(outcome => $"Undecided: {OutcomeText.Describe(outcome)}")], MaxListLines),
+            .. Untested(result),
+            $"Details: {Path.Combine(folder, "summary.txt")} (also summary.md, junit.xml and verdict.json)",
+            CampaignHeadline.Of(result),
+        ];
+        var lines = Causes([.. CampaignCause.Of(result)], MaxLines - rest.Count).Concat(rest);
+        return string.Concat(lines.Select(line => $"{PrintableText.Of(line.ReplaceLineEndings(" "))}\n"));
+    }
+
+    /// <summary>The first causes get their evidence and replay command while there is room, the others one line.</summary>
+    private static List<string> Causes(List<CampaignCause> causes, int room)
+    {
+        const int AlwaysDetailed = 2;
+        var detailed = Math.Max((room - causes.Count) / 2, AlwaysDetailed);
+        var lines = new List<string>();
+        foreach (var (index, cause) in causes.Index())
+        {
+            string[] details = index < detailed ? [$"   {cause.Evidence}", $"   replay: {cause.Quickest.Run.Command}"] : [];
+            if (lines.Count + 1 + details.Length + (index + 1 < causes.Count ? 1 : 0) > room)
+                return [.. lines, $"... and {CampaignHeadline.Plural(causes.Count - index, "more cause")}"];
+            lines.AddRange([$"{index + 1}. {cause.Title}", .. details]);
+        }
+
+        return lines;
+    }
+
+    private static List<string> Changes(CampaignResult result) => BaselineChange.Of(result) is { } change
+        ? [$"Since the baseline: {change.Counts}", .. Shorten([.. change.Absent.Select(line => $"   {line}")], MaxListLines)]
+        : [];
+
+    private static IEnumerable<string> Untested(CampaignResult result)
+    {
+        var gaps = result.Gaps;
+        (string Title, List<string> Names)[] lists =
+        [
+            ("Known issues that did not reproduce", [.. result.Mended.Select(issue => issue.Id)]),
+            ("Incomplete", [.. result.Incomplete]),
+            ("Not run", [.. result.Left.Select(run => run.Id)]),
+            ("Not tested", [.. gaps.OrderBy(gap => gap.IsWaived).Select(GapText.Name), .. result.Campaign.Impossible]),
+        ];
+        foreach (var (title, names) in lists.Where(list => list.Names.Count > 0))
+            yield return $"{title}: {string.Join(", ", Shorten(names, MaxNames))}";
+        if (GapText.Remedy(result.Campaign, gaps) is { } remedy)
+            yield return remedy;
+    }
+
+    private static List<string> Shorten(List<string> items, int max) =>
+        items.Count <= max ? items : [.. items.Take(max - 1), $"... and {items.Count - max + 1} more"];
+}

@@ -1,0 +1,195 @@
+using System.Collections.Immutable;
+using System.Text;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Tests.Plans;
+
+namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Merging;
+
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+public sealed class CampaignMergeTests : IDisposable
+{
+    private readonly TestFolder _folder = new();
+    private int _stores;
+
+    public void Dispose() => _folder.Dispose();
+
+    [Test]
+    public void Shards_that_were_moved_without_their_runs_give_one_verdict()
+    {
+        Store("1/2", Valid("a"));
+        Store("2/2", Valid("b"));
+
+        var result = Merge();
+
+        Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(result.Final.Select(outcome => outcome.Run.Name), Is.EqualTo(["a", "b"]));
+    }
+
+    [TestCase(Verdict.Valid, Verdict.Unknown)]
+    [TestCase(Verdict.Invalid, Verdict.Invalid)]
+    public void A_missing_shard_makes_it_unknown_unless_there_is_a_violation(Verdict found, Verdict merged)
+    {
+        Store("1/2", CampaignSample.Outcome(CampaignSample.Run("a"), found));
+
+        var result = CampaignMerge.Read([_folder.Path, _folder.At("never-uploaded")], PlanSample.Faults);
+
+        using var junit = new MemoryStream();
+        JUnitReport.Write(result, junit);
+        Assert.That(result.Verdict, Is.EqualTo(merged));
+        Assert.That(Encoding.UTF8.GetString(junit.ToArray()), Does.Contain("<error type=\"incomplete\" message=\"shard 2/2 is missing\""));
+    }
+
+    [Test]
+    public void An_unfinished_shard_makes_it_unknown()
+    {
+        Store("1/2", Valid("a"));
+        File.Delete(Path.Combine(Store("2/2", Valid("b")).Root, "over"));
+
+        Assert.That(Merge().Verdict, Is.EqualTo(Verdict.Unknown));
+        Assert.That(Merge().Incomplete, Is.EqualTo(["shard 2/2 did not finish"]));
+    }
+
+    [Test]
+    public void A_run_whose_verdict_is_lost_is_undecided()
+    {
+        Directory.Delete(Path.Combine(Store("1/1", Valid("a")).Root, "verdicts"), recursive: true);
+
+        Assert.That(Merge().Verdict, Is.EqualTo(Verdict.Unknown));
+    }
+
+    [Test]
+    public void A_shard_that_was_run_again_keeps_its_violation()
+    {
+        Store("1/1", Invalid("a", "stale"));
+        Store("1/1", Valid("a"));
+
+        Assert.That(Merge().Verdict, Is.EqualTo(Verdict.Invalid));
+    }
+
+    [TestCase("1/3", "x", "number of shards (2, 3)")]
+    [TestCase("2/2", "y", "differ in their node build")]
+    public void Shards_of_different_campaigns_are_refused(string shard, string build, string reason)
+    {
+        Store("1/2", Valid("a"));
+        Store(shard, Valid("b"), build);
+
+        Assert.That(Merge, Throws.TypeOf<StoreException>().With.Message.Contains(reason));
+    }
+
+    [Test]
+    public void A_damaged_shard_is_refused_with_its_folder()
+    {
+        var folder = Store("1/1", Valid("a"));
+        File.WriteAllText(ShardFile.PathIn(folder), """{"version": 1""");
+
+        Assert.That(Merge, Throws.TypeOf<StoreException>().With.Message.Contains(folder.Root));
+    }
+
+    [TestCase(true, null, Verdict.Valid)]
+    [TestCase(false, null, Verdict.Unknown)]
+    [TestCase(false, "kill", Verdict.Valid)]
+    public void A_fault_that_one_shard_missed_needs_a_witness_or_waiver_in_any_shard(bool isWitnessed, string? waiver, Verdict verdict)
+    {
+        var other = Valid("b");
+        Step[] kill = [PlanSample.Kill("f1", "leader"), PlanSample.End("f1")];
+        Store("1/2", Missing(Valid("a"), "kill"));
+        Store("2/2", isWitnessed ? other with { Run = other.Run with { Plan = PlanSample.Of(kill) } } : other, waiver: waiver);
+
+        Assert.That(Merge().Verdict, Is.EqualTo(verdict));
+    }
+
+    [TestCase("valid", "", Verdict.Valid)]
+    [TestCase("invalid", @"a \_value\_ was lost", Verdict.Invalid)]
+    public void A_shard_of_the_first_release_is_read_from_its_summary(string verdict, string why, Verdict expected)
+    {
+        var folder = new CampaignFolder(Directory.CreateDirectory(_folder.At("campaigns/20261201T000000.000Z")).FullName, IsResumed: true);
+        File.WriteAllText(folder.Order, """{"campaign":"gate","known-issues":"4f","node process":"9a","runs":"c1","shard":"1/1","suite":"7e"}""");
+        File.WriteAllText(folder.Journal, """{"id":"random-120s mixed process seed 4","seconds":9.6,"folder":"/gone/random-120s/1","error":null}""" + "\n");
+        File.WriteAllText(folder.Markdown, $"| run | verdict | seconds | why |\n| random-120s mixed process seed 4 | {verdict} | 10 | {why} |\n");
+        folder.Close();
+
+        var result = Merge();
+
+        Assert.That(result.Verdict, Is.EqualTo(expected));
+        Assert.That(result.Final.Single().Run.Id, Is.EqualTo("random-120s mixed process seed 4"));
+        Assert.That(CampaignCause.Of(result).Select(cause => cause.Title), Is.EqualTo(why.Length == 0 ? [] : (string[])["a _value_ was lost"]));
+    }
+
+    [Test]
+    public void A_cause_is_gone_only_if_a_run_that_showed_it_was_repeated_in_full()
+    {
+        string[] names = ["kept", "fixed", "skipped", "undecided", "missed"];
+        foreach (var (index, name) in names.Index())
+            Store($"{index + 1}/5", Invalid(name, name));
+        var undecided = CampaignSample.Outcome(CampaignSample.Run("undecided"), Verdict.Unknown);
+
+        var result = Compare(_folder.Path, Invalid("other", "kept"), Invalid("kept", "fresh"), Valid("fixed"), undecided, Missing(Valid("missed"), "kill"));
+
+        var change = BaselineChange.Of(result)!;
+        Assert.Multiple(() =>
+        {
+            Assert.That(Signatures(change.New), Is.EqualTo(["fresh"]));
+            Assert.That(Signatures(change.StillThere), Is.EqualTo(["kept"]));
+            Assert.That(Signatures(change.Gone), Is.EqualTo(["fixed"]));
+            Assert.That(Signatures(change.NotRetested), Is.EquivalentTo(["skipped", "undecided", "missed"]));
+        });
+    }
+
+    [Test]
+    public void A_cause_that_was_not_retested_is_not_new_the_night_after()
+    {
+        var first = Store("1/1", Invalid("a", "stale"));
+        using (var second = File.Create(_folder.At("verdict.json")))
+            CampaignVerdictFile.Write(Compare(first.Root, Valid("b")), second);
+
+        Assert.That(Signatures(BaselineChange.Of(Compare(_folder.At("verdict.json"), Invalid("a", "stale")))!.StillThere), Is.EqualTo(["stale"]));
+        Assert.That(Signatures(BaselineChange.Of(Compare(_folder.At("verdict.json"), Valid("a")))!.Gone), Is.EqualTo(["stale"]));
+    }
+
+    private static IEnumerable<string> Signatures(ImmutableArray<CauseRecord> causes) => causes.SelectMany(cause => cause.Signatures);
+
+    private static CampaignResult Compare(string baseline, params CampaignOutcome[] outcomes) =>
+        new(new Campaign("nightly", IsComplete: false, [.. outcomes.Select(outcome => outcome.Run)]), [.. outcomes])
+        {
+            Baseline = BaselineFile.Read(baseline, PlanSample.Faults),
+        };
+
+    private static CampaignOutcome Valid(string name) => CampaignSample.Outcome(CampaignSample.Run(name), Verdict.Valid);
+
+    private static CampaignOutcome Invalid(string name, string signature)
+    {
+        var judgement = CampaignSample.Judgement(Verdict.Invalid);
+        return Valid(name) with { Judgement = judgement with { Causes = [judgement.Causes[0] with { Signature = signature }] } };
+    }
+
+    private static CampaignOutcome Missing(CampaignOutcome outcome, string fault) => outcome with
+    {
+        Judgement = new RunVerdict([outcome.Judgement!.Results[0] with { NotTested = [new(UntestedReason.NotReached, fault, "no exit")] }]),
+    };
+
+    private CampaignResult Merge() => CampaignMerge.Read([_folder.Path], PlanSample.Faults);
+
+    /// <summary>Stores a finished shard of one run, and removes the run's folder.</summary>
+    private CampaignFolder Store(string shard, CampaignOutcome outcome, string build = "x", string? waiver = null)
+    {
+        var (store, time) = (_folder.At($"artifact-{++_stores}/store"), DateTimeOffset.UnixEpoch.AddHours(_stores));
+        var shared = new Dictionary<string, string>(StringComparer.Ordinal) { ["node build"] = build };
+        var folder = CampaignFolder.Open(store, shared, time);
+        var campaign = new Campaign("gate", IsComplete: true, [outcome.Run]) { Waivers = new Waivers(waiver is null ? [] : [waiver]) };
+        ShardFile.Write(folder, campaign, Shard.TryParse(shard)!, shared);
+        var run = new RunStore(store).Create(outcome.Run.Name, time);
+        using (var verdict = File.Create(run.Verdict))
+            VerdictFile.Write(outcome.Judgement!, verdict);
+        ShardFile.KeepVerdict(folder, run);
+        using (var journal = new Journal<CampaignEntry>(folder.Journal))
+            journal.Append(outcome.Entry with { Id = outcome.Run.Id, Folder = run.Root });
+        Directory.Delete(run.Root, recursive: true);
+        folder.Close();
+        return folder;
+    }
+}
