@@ -1,5 +1,7 @@
 using System.Text.Json;
+using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
@@ -30,7 +32,7 @@ internal static class CampaignFile
                 throw new BadInputException($"{path} is not a campaign file: it needs parts, each with scenarios and seeds; for example {Example}");
             return definition.Parts.Select(FindIgnoredKey).FirstOrDefault(key => key is not null) is { } ignored
                 ? throw new BadInputException($"{path}: \"{ignored}\" applies only to random plans: add \"{CampaignPart.Random}\" to the scenarios of that part, or remove the key.")
-                : definition;
+                : ResolveFiles(definition, path);
         }
         catch (JsonException exception)
         {
@@ -40,6 +42,25 @@ internal static class CampaignFile
         {
             throw new BadInputException($"there is no campaign {path}: use {CampaignCatalogue.Names} or a readable file ({exception.Message})", exception);
         }
+    }
+
+    /// <summary>Makes the paths of scenario files absolute, and checks those files.</summary>
+    /// <exception cref="BadInputException">Two scenarios have one name, so that their runs could not be told apart.</exception>
+    private static CampaignDefinition ResolveFiles(CampaignDefinition definition, string path)
+    {
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
+        var parts = definition.Parts
+            .Select(part => part with { Scenarios = [.. part.Scenarios.Select(name => ScenarioFile.IsPath(name) ? Path.GetFullPath(name, folder) : name)] })
+            .ToList();
+        var owners = ScenarioCatalogue.All.ToDictionary(scenario => scenario.Name, _ => "a built-in scenario", StringComparer.Ordinal);
+        foreach (var file in parts.SelectMany(part => part.Scenarios).Where(ScenarioFile.IsPath).Distinct(StringComparer.Ordinal))
+        {
+            var name = ScenarioFile.Read(file).Name;
+            if (!owners.TryAdd(name, file))
+                throw new BadInputException($"{file} and {owners[name]} are both called {name}: give the file another \"name\".");
+        }
+
+        return definition with { Parts = [.. parts] };
     }
 
     private static bool IsWhole(CampaignPart? part) =>

@@ -9,13 +9,20 @@ internal sealed record CampaignPart
     /// <summary>What stands for random plans, where a scenario is named.</summary>
     public const string Random = "random";
 
-    /// <summary>Names, <c>all</c>, or <c>random</c> for random plans; a dash before a name leaves it out.</summary>
+    /// <summary>Names, paths of scenario files, <c>all</c>, or <c>random</c> for random plans; a dash before a name leaves it out.</summary>
     public ImmutableArray<string> Scenarios { get; init; } = [NameChoice.All];
 
     /// <summary>What clients do in random plans, each alone: names, or <c>all</c>; nothing for the usual mix. Scenarios have a workload of their own.</summary>
     public ImmutableArray<string> Workloads { get; init; } = [];
 
-    public ImmutableArray<ulong> Seeds { get; init; } = [1];
+    public ImmutableArray<ulong> Seeds
+    {
+        get;
+        init => (field, HasSeeds) = (value, true);
+    } = [1];
+
+    /// <summary>Whether seeds were given. If not, a scenario file that has a seed uses its own.</summary>
+    internal bool HasSeeds { get; private init; }
 
     /// <summary>Seconds that things go wrong for in a random plan; null for the usual time.</summary>
     public int? TimeLimit { get; init; }

@@ -61,9 +61,10 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     private IEnumerable<CampaignRun> Runs(CampaignPart part)
     {
         var random = part.Scenarios.Contains(CampaignPart.Random);
-        var scenarios = random && part.Scenarios.Length == 1
-            ? []
-            : NameChoice.Read("scenario", part.Scenarios.Remove(CampaignPart.Random), AllScenarios);
+        var names = part.Scenarios.RemoveAll(name => name == CampaignPart.Random || ScenarioFile.IsPath(name));
+        var scenarios = names.IsEmpty ? [] : NameChoice.Read("scenario", names, AllScenarios);
+        foreach (var run in part.Scenarios.Where(ScenarioFile.IsPath).SelectMany(path => FileRuns(path, part)))
+            yield return run;
         ImmutableArray<string?> workloads = part.Workloads.IsEmpty ? [null] : [.. NameChoice.Read("workload", part.Workloads, Workloads)];
         foreach (var seed in part.Seeds)
         {
@@ -87,6 +88,14 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     {
         var plan = ScenarioCatalogue.All[AllScenarios.IndexOf(name)].PlanOf(seed, subject.ApplyTo(ScenarioOptions.Usual, name));
         return New(name, plan, ["scenario", name, "--seed", $"{seed}"]);
+    }
+
+    private IEnumerable<CampaignRun> FileRuns(string path, CampaignPart part)
+    {
+        var file = ScenarioFile.Read(path);
+        var settings = subject.ApplyTo(ScenarioOptions.Usual, file.Name);
+        var seeds = !part.HasSeeds && file.Seed is { } own ? [own] : part.Seeds;
+        return seeds.Select(seed => New(file.Name, file.PlanOf(seed, settings), ["scenario", path, "--seed", $"{seed}"]));
     }
 
     private CampaignRun RandomRun(CampaignPart part, string? workload, ulong seed)

@@ -10,8 +10,8 @@ namespace Elastickv.Jepsen.Cli.Commands;
 /// <summary><c>scenario NAME</c>: one kind of mistake, as fast as it can be shown.</summary>
 internal static class ScenarioCommand
 {
-    private const string Summary = "Run one scenario: a named sequence that shows one kind of mistake as fast as it can be shown. The verdict names what a sound node would have done "
-        + "and this one did not. Ends with 0 valid, 1 invalid, 2 unknown.";
+    private const string Summary = "Run one scenario: a short, fixed sequence of faults and rollout steps that targets one kind of bug. "
+        + "The report says which expectations held. Exit codes: 0 valid, 1 invalid, 2 unknown.";
 
     public static Command Create(ImmutableArray<Fault> faults, Signals signals)
     {

@@ -9,8 +9,9 @@ namespace Elastickv.Jepsen.Cli.Commands;
 /// <summary><c>shrink DIRECTORY</c>: the smallest plan that shows the same.</summary>
 internal static class ShrinkCommand
 {
-    private const string Summary = "Find the smallest plan that shows the cause of an invalid run: fewer faults and clients, less time. It is plan.min.json in the run's folder. "
-        + "What was cut off goes on where it ended. Ends with 0, or with 2 if the cause did not show again.";
+    private const string Summary = "Find the smallest plan that reproduces the cause of an invalid run: fewer faults and clients, less time. "
+        + "It is saved as plan.min.json in the run's folder. The same command resumes an interrupted search. "
+        + "Exit codes: 0, or 2 if the cause did not reproduce.";
 
     public static Command Create(ImmutableArray<Fault> faults, Signals signals)
     {

@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Cli.Defects;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
-using Elastickv.Jepsen.Harness.Plans.Scenarios;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
 
@@ -18,11 +17,11 @@ internal sealed class ScenarioOptions
     /// <summary>As short as nodes on a busy machine can live with; a node that does not take it keeps its own.</summary>
     private static readonly TimeSpan ElectionTimeout = TimeSpan.FromSeconds(0.3);
 
-    private readonly Argument<string> _scenario = new("name") { Description = $"One of {Names}; or a planted defect, whose scenario is run with it." };
+    private readonly Argument<string> _scenario = new("name") { Description = $"A built-in scenario ({Executable.Name} scenarios lists them), a scenario file (FILE.json), or a planted defect, which runs its scenario." };
     private readonly ClusterOptions _cluster = new();
     private readonly NodeSetupOptions _setup = new();
-    private readonly Option<ulong?> _seed = new("--seed") { Description = "What clients and script choose by. [default: random]" };
-    private readonly Option<int> _repeat = new("--repeat") { Description = "How many times it is run, each with the next seed; the worst verdict counts.", DefaultValueFactory = _ => 1 };
+    private readonly Option<ulong?> _seed = new("--seed") { Description = "Seeds the choices of the clients and the scenario. [default: the file's seed, otherwise random]" };
+    private readonly Option<int> _repeat = new("--repeat") { Description = "Number of runs, each with the next seed. The worst verdict counts.", DefaultValueFactory = _ => 1 };
     private readonly Option<string?> _defect = new("--defect") { Description = "Plants a defect in the reference node, to show that it is found; elastickv-node --help lists them." };
 
     public Argument<string> Argument => _scenario;
@@ -53,7 +52,7 @@ internal sealed class ScenarioOptions
         if (repeat is < 1 or > MaxRepeats)
             throw new BadInputException($"--repeat {repeat} is out of range: give 1 to {MaxRepeats}.");
         var driver = await _cluster.FindDriverAsync(parsed, stop);
-        var first = parsed.GetValue(_seed) ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
+        var first = parsed.GetValue(_seed) ?? scenario.Seed ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
         var settings = _setup.Read(parsed).ApplyTo(Usual) with
         {
             Defect = parsed.GetValue(_defect),
@@ -65,15 +64,27 @@ internal sealed class ScenarioOptions
     }
 
     /// <summary>The scenario of this name, or that of a defect of this name with the defect. A node that the user names has it, or has it not, by itself.</summary>
-    private static async Task<(Scenario Scenario, PlantedDefect? Defect)> FindAsync(string name, CancellationToken stop)
+    private static async Task<(Source Scenario, PlantedDefect? Defect)> FindAsync(string name, CancellationToken stop)
     {
+        if (ScenarioFile.IsPath(name))
+        {
+            var file = ScenarioFile.Read(name);
+            return (new Source(file.Name, file.Seed, file.PlanOf), null);
+        }
+
         if (Find(name) is { } scenario)
             return (scenario, null);
         var defect = File.Exists(NodeBinary.Default) ? (await NodeDefects.AskAsync(NodeBinary.Default, stop)).FirstOrDefault(defect => defect.Name == name) : null;
         return defect is not null && Find(defect.Scenario) is { } shown
             ? (shown, defect)
-            : throw new BadInputException($"the scenario {name} is unknown; known are {Names}, and the defects that {Executable.Name} defects lists.");
+            : throw new BadInputException($"the scenario {name} is unknown: use a file ending in .json, a defect from {Executable.Name} defects, or one of {Names}.");
     }
 
-    private static Scenario? Find(string name) => ScenarioCatalogue.All.FirstOrDefault(scenario => scenario.Name == name);
+    private static Source? Find(string name) => ScenarioCatalogue.All
+        .Where(scenario => scenario.Name == name)
+        .Select(scenario => new Source(name, Seed: null, scenario.PlanOf))
+        .FirstOrDefault();
+
+    /// <summary>A built-in scenario or a file.</summary>
+    private sealed record Source(string Name, ulong? Seed, Func<ulong, PlanSettings, Plan> PlanOf);
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
@@ -14,16 +15,22 @@ namespace Elastickv.Jepsen.Cli.Shrinking;
 internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
 {
     private readonly Argument<string> _directory = new("directory") { Description = "Folder of an invalid run, for example store/latest." };
-    private readonly Option<string> _budget = new("--budget") { Description = "How long it may take.", DefaultValueFactory = _ => "20m" };
+    private readonly Option<string> _budget = new("--budget") { Description = "Time limit, such as 90s, 30m or 1h30m.", DefaultValueFactory = _ => "20m" };
     private readonly Option<string?> _cause = new("--cause")
     {
-        Description = "The signature or mechanism that smaller plans must show, as verdict.json has it. [default: that of the first cause]"
+        Description = "The signature or mechanism that smaller plans must reproduce, as in verdict.json. [default: that of the first cause]"
     };
+    private readonly Option<string?> _saveScenario = new("--save-scenario")
+    {
+        Description = "Also saves the smallest plan as a scenario file, which serves as a regression test.",
+        HelpName = "file",
+    };
+
     private readonly SubjectOptions _subject = new();
 
     public Argument<string> Argument => _directory;
 
-    public IEnumerable<Option> All => [_budget, _cause, .. _subject.All];
+    public IEnumerable<Option> All => [_budget, _cause, _saveScenario, .. _subject.All];
 
     /// <exception cref="BadInputException">There is nothing to shrink, or an option has a value that cannot be used.</exception>
     public async Task<ShrinkOrder> ReadAsync(ParseResult parsed, CancellationToken stop)
@@ -36,9 +43,12 @@ internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
         var plan = PlanFile.Read(folder.Plan, faults);
         var cause = Find(folder, directory, parsed.GetValue(_cause));
         var budget = Budget.Parse(parsed.GetRequiredValue(_budget));
+        var scenario = parsed.GetValue(_saveScenario);
+        if (scenario is not null)
+            ScenarioExport.CheckTarget(_saveScenario.Name, scenario);
         return await _subject.ReadAsync(parsed, folder.ReadSubject(), stop) is [var subject]
-            ? new ShrinkOrder(folder, plan, cause, subject, budget)
-            : throw new BadInputException("a plan is shrunk with one driver: name only one.");
+            ? new ShrinkOrder(folder, plan, cause, subject, budget) { ScenarioPath = scenario }
+            : throw new BadInputException("shrink takes one driver: name only one with --driver.");
     }
 
     private static Cause Find(RunFolder folder, string directory, string? mechanism)
@@ -46,7 +56,7 @@ internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
         using var stream = File.OpenRead(folder.Verdict);
         var verdict = VerdictFile.Read(stream, folder.Verdict);
         if (verdict.Verdict != Verdict.Invalid || verdict.Causes.IsEmpty)
-            throw new BadInputException($"{directory} is {VerdictName.Of(verdict.Verdict)} and shows no cause that could be looked for: name an invalid run.");
+            throw new BadInputException($"{directory} is {VerdictName.Of(verdict.Verdict)} and has no cause to reproduce: name an invalid run.");
         return mechanism is null
             ? verdict.Causes[0]
             : verdict.Causes.FirstOrDefault(cause => cause.Signature == mechanism || cause.Mechanism == mechanism)

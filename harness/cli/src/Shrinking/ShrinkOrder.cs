@@ -14,6 +14,9 @@ namespace Elastickv.Jepsen.Cli.Shrinking;
 /// <param name="Budget">How long all of it may take.</param>
 internal sealed record ShrinkOrder(RunFolder Folder, Plan Plan, Cause Cause, CampaignSubject Subject, TimeSpan Budget)
 {
+    /// <summary>Where the result is saved as a scenario file; null for nowhere.</summary>
+    public string? ScenarioPath { get; init; }
+
     /// <summary>The smallest plan so far.</summary>
     public string Smallest => Path.Combine(Folder.Root, "plan.min.json");
 

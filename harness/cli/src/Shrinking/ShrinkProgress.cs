@@ -14,7 +14,7 @@ internal sealed class ShrinkProgress(string smallest, TextWriter output) : IShri
         output.Flush();
     }
 
-    public void Tried(bool isShown) => output.WriteLine(isShown ? "shown" : "not shown");
+    public void Tried(bool isShown) => output.WriteLine(isShown ? "reproduced" : "not reproduced");
 
     public void Shrunk(Plan plan)
     {
@@ -23,5 +23,5 @@ internal sealed class ShrinkProgress(string smallest, TextWriter output) : IShri
     }
 
     public void Unreliable(ShrinkResult smaller, Plan larger) =>
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"shown in {smaller.Shown} of {smaller.Runs} runs, which is too seldom: on with {PlanSize.Of(larger)}"));
+        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"reproduced in only {smaller.Shown} of {smaller.Runs} runs; going back to {PlanSize.Of(larger)}"));
 }

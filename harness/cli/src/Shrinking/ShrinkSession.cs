@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -19,15 +20,15 @@ internal static class ShrinkSession
 {
     public static async Task<int> RunAsync(ShrinkOrder order, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
     {
-        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"looking for a smaller plan that shows {order.Cause.Mechanism}: {order.Cause.What}; at most {order.Budget.TotalMinutes:0.#} min"));
+        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"looking for a smaller plan that reproduces {order.Cause.Mechanism}: {order.Cause.What}; at most {order.Budget.TotalMinutes:0.#} min"));
         await output.WriteLineAsync($"{order.Subject.Driver}\nthe plan has {PlanSize.Of(order.Plan)}");
         var node = order.Subject.Node with { Digest = await Subjects.DigestAsync(order.Subject.Node, engine: null, signals.Stop) };
         if (order.Folder.ReadSubject() is { } recorded && SubjectText.Change(recorded, node) is { } change)
             await output.WriteLineAsync(change);
-        signals.Answer = _ => output.WriteLine("\nStopping: the run under way is removed, in a few seconds. The same command goes on from there.");
+        signals.Answer = _ => output.WriteLine("\nStopping: the running cluster is removed, which takes a few seconds. The same command resumes the search.");
         using var journal = new Journal<Showing>(order.Journal);
         if (journal.Entries.Count > 0)
-            await output.WriteLineAsync($"going on: {journal.Entries.Count} runs are recorded in {order.Journal}");
+            await output.WriteLineAsync($"resuming: {journal.Entries.Count} finished so far, recorded in {order.Journal}");
         var store = Path.GetFullPath(Path.Combine(order.Folder.Root, "..", ".."));
         Tries.RemoveOf(order.Journal, store);
         var launcher = new CampaignLauncher(store, new NoArchive(), faults);
@@ -35,8 +36,10 @@ internal static class ShrinkSession
         var result = await shrinker.RunAsync(order.Plan, Moment(order.Cause), order.Budget, signals.Stop);
         PlanFile.Write(result.Plan, order.Smallest);
         await output.WriteLineAsync($"\n{order.Smallest}: {PlanSize.Of(result.Plan)}");
-        await output.WriteLineAsync(result.Runs == 0 ? "not measured: there was no time left" : $"reproduced in {result.Shown} of {result.Runs} runs");
-        await output.WriteLineAsync($"again: {ReplayCommand.Rollout(order.Smallest, order.Subject.Node)}");
+        await output.WriteLineAsync(Rate(result));
+        await output.WriteLineAsync($"replay: {ReplayCommand.Rollout(order.Smallest, order.Subject.Node)}");
+        if (order.ScenarioPath is { } path && !signals.Stop.IsCancellationRequested)
+            await SaveAsync(order, result, path, output);
         return result.Shown > 0 ? ExitCode.Valid : ExitCode.Unknown;
 
         async Task<Showing> TryAsync(Plan plan, CancellationToken end)
@@ -48,6 +51,19 @@ internal static class ShrinkSession
             RunStore.Discard(judged.Folder);
             return new Showing("", cause is not null, cause is null ? null : Moment(cause)?.TotalSeconds);
         }
+    }
+
+    private static string Rate(ShrinkResult result) => result.Runs == 0
+        ? "reproduction rate not measured: there was no time left"
+        : $"reproduced in {result.Shown} of {result.Runs} runs";
+
+    private static async Task SaveAsync(ShrinkOrder order, ShrinkResult result, string path, TextWriter output)
+    {
+        var description = $"Regression test: {order.Cause.What} ({order.Cause.Signature ?? order.Cause.Mechanism}); {Rate(result)}.";
+        await File.WriteAllTextAsync(path, ScenarioExport.Format(result.Plan, description));
+        string[] defect = result.Plan.Settings.Defect is { } planted ? ["--defect", planted] : [];
+        var command = ShellWords.Join([Executable.Name, "scenario", path, .. ReplayCommand.Options(order.Subject.Node), .. defect]);
+        await output.WriteLineAsync($"saved as a scenario: {command}");
     }
 
     /// <summary>Old verdicts have no signatures, and there the mechanism must do.</summary>

@@ -108,9 +108,24 @@ internal sealed class CampaignPlannerTests
 
         var (runs, skipped) = CampaignSchedule.Plan([(planner, CampaignCatalogue.PullRequestOf(planner))], budget, 1);
 
-        Assert.That(runs.Select(run => run.Name), Has.Exactly(10).Items.And.Contain(CampaignPart.Random).And.Not.Contain("wiped-sidecar"));
+        Assert.That(runs, Has.Length.EqualTo(10));
+        Assert.That(runs.Select(run => run.Name), Does.Contain(CampaignPart.Random).And.Not.Contain("wiped-sidecar"));
         Assert.That(skipped, Is.Empty);
         Assert.That(runs.Sum(run => CampaignTimes.Usual(run.Plan).TotalSeconds), Is.LessThan(budget.TotalSeconds * 0.7));
+    }
+
+    [Test]
+    public void A_scenario_file_is_found_beside_its_campaign_and_keeps_its_seed_unless_seeds_are_given()
+    {
+        var folder = Directory.CreateTempSubdirectory("jepsen-cli-");
+        var campaign = Path.Combine(folder.FullName, "mine.json");
+        File.WriteAllText(Path.Combine(folder.FullName, "bug 7.json"), """{"version": 1, "seed": 42, "steps": [{"rollout-to": "bootstrap"}]}""");
+        File.WriteAllText(campaign, """{"parts": [{"scenarios": ["bug 7.json"]}, {"scenarios": ["bug 7.json"], "seeds": [1]}]}""");
+
+        var runs = Plan(CampaignFile.Read(campaign), out _);
+
+        folder.Delete(recursive: true);
+        Assert.That(runs.Select(run => run.Id), Is.EqualTo(["bug-7 registers process seed 42", "bug-7 registers process seed 1"]));
     }
 
     [Test]

@@ -33,6 +33,14 @@ public sealed class ShrinkCommandTests : IDisposable
         (await CommandLineRun.OfAsync("shrink", _run.Root, "--cause", "earthquake")).IsBadInput("the run shows only write-lost");
     }
 
+    [Test]
+    public async Task An_existing_file_is_not_overwritten_with_a_scenario()
+    {
+        Store(Verdict.Invalid);
+
+        (await CommandLineRun.OfAsync("shrink", _run.Root, "--save-scenario", _run.Plan)).IsBadInput("the file exists");
+    }
+
     private void Store(Verdict verdict)
     {
         PlanFile.Write(ScenarioCatalogue.All[0].PlanOf(7, ScenarioOptions.Usual), _run.Plan);

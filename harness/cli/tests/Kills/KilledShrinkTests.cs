@@ -39,7 +39,7 @@ public sealed class KilledShrinkTests : IDisposable
         Assert.Multiple(() =>
         {
             Assert.That(again.Code, Is.EqualTo(2), again.Error);
-            Assert.That(again.Output, Does.Contain($"going on: 1 runs are recorded in {journal}").And.Contain("reproduced in 0 of 3 runs"));
+            Assert.That(again.Output, Does.Contain($"resuming: 1 finished so far, recorded in {journal}").And.Contain("reproduced in 0 of 3 runs"));
             Assert.That(JournalFile.Read<Showing>(journal), Is.EqualTo(new[] { recorded, recorded, recorded }));
             Assert.That(Tries().Select(tried => tried.Label), Is.Empty);
             Assert.That(File.Exists(new RunStore(_store).Archive), Is.False, "trends would take the tries for runs of their scenario");

@@ -7,6 +7,18 @@ namespace Elastickv.Jepsen.Harness.Plans.Expectations;
 /// <param name="Checkers">The names of the checkers that can refute it.</param>
 public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
 {
+    private static readonly ImmutableArray<string> EarlierTexts =
+    [
+        "What has an end is served until then, and not after it.",
+        "Every node serves writes again once all is over.",
+        "A node starts whenever it is started, refuses only a sidecar that lacks something, and never ends by itself.",
+        "No value lies in clear where its phase forbids it, everything opens, and no nonce comes twice.",
+        "All nodes hold the same values, keys and writers.",
+        "Every admin call is refused that would harm the cluster.",
+        "The rollout goes through.",
+        "Everything that was planned was done and seen.",
+    ];
+
     /// <summary>The name of something without which it is not reached, if a known issue avoids it; null for nothing.</summary>
     public string? Needs { get; init; }
 
@@ -24,4 +36,7 @@ public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
         new("The rollout goes through.", ["rollout"]),
         new("Everything that was planned was done and seen.", ["coverage", "stats"]),
     ];
+
+    /// <summary>Whether it is one of <see cref="Always"/>, also in the words that older plans have.</summary>
+    public bool IsCommon() => Always.Any(always => always.Text == Text) || EarlierTexts.Contains(Text);
 }

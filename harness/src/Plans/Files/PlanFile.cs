@@ -45,6 +45,9 @@ public static class PlanFile
     /// <summary>What the file of a plan holds.</summary>
     public static byte[] Bytes(Plan plan) => JsonSerializer.SerializeToUtf8Bytes(WithFittingVersion(plan), Writing);
 
+    /// <summary>Says what is wrong with a part of a plan, in the words of its file.</summary>
+    public static string Explain(JsonException exception) => PlanJsonError.Explain(exception);
+
     /// <summary>An old plan that is replayed with settings of version 4 is stored as such.</summary>
     private static Plan WithFittingVersion(Plan plan) =>
         plan.Settings is { Unencrypted: false, Avoid.IsEmpty: true, NodeArgs.IsEmpty: true, NodeEnv.IsEmpty: true }
@@ -63,7 +66,8 @@ public static class PlanFile
         }
     }
 
-    private static JsonSerializerOptions Options(ImmutableArray<Fault> faults) => new()
+    /// <summary>How the parts of a plan are read and written. Scenario files share them.</summary>
+    public static JsonSerializerOptions Options(ImmutableArray<Fault> faults) => new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
@@ -99,7 +103,7 @@ public static class PlanFile
         {
             using var stream = File.OpenRead(path);
             if (stream.Length > MaxBytes)
-                throw new PlanException($"{path}: is larger than {MaxBytes >> 20} MiB and so is no plan. Name the plan.json of a run.");
+                throw new PlanException($"{path}: is larger than {MaxBytes >> 20} MiB and cannot be a plan. Name the plan.json of a run.");
             var bytes = new byte[stream.Length];
             stream.ReadExactly(bytes);
             return bytes;

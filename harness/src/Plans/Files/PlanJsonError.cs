@@ -15,13 +15,13 @@ internal static class PlanJsonError
     private static string Reason(string message)
     {
         if (message.Contains("could not be mapped to any .NET member", StringComparison.Ordinal))
-            return $"{Quoted(message)} is unknown here.";
+            return $"{Quoted(message)} is not a known field.";
         if (message.Contains("missing required properties", StringComparison.Ordinal))
             return $"it lacks {Quoted(message)}.";
         if (message.StartsWith("Duplicate property", StringComparison.Ordinal))
             return $"{Quoted(message)} is given twice.";
         if (message.Contains("could not be converted to", StringComparison.Ordinal))
-            return "the value is of another kind than is wanted here.";
+            return "the value has the wrong type.";
         return message.Contains("does not contain any JSON tokens", StringComparison.Ordinal) ? "it is empty." : message;
     }
 

@@ -128,9 +128,9 @@ public class PlanFileTests
     [TestCase("{", "line 1")]
     [TestCase("null", "not a plan")]
     [TestCase("""{"version":1}""", "it lacks seed, settings, steps.")]
-    [TestCase("""{"version":1,"seed":1,"colour":"red"}""", "at $.colour: colour is unknown here.")]
+    [TestCase("""{"version":1,"seed":1,"colour":"red"}""", "at $.colour: colour is not a known field.")]
     [TestCase("""{"version":1,"seed":1,"seed":2}""", "seed is given twice.")]
-    [TestCase("""{"version":1,"seed":"x"}""", "at $.seed: the value is of another kind")]
+    [TestCase("""{"version":1,"seed":"x"}""", "at $.seed: the value has the wrong type")]
     public void A_file_that_is_no_plan_is_refused_with_its_name_and_no_type_of_ours(string content, string named)
     {
         File.WriteAllText(_file, content);
@@ -156,8 +156,8 @@ public class PlanFileTests
     [TestCase("""{ "kind": "earthquake", "targets": ["leader"] }""", "the fault earthquake is unknown; use one of kill, delay.")]
     [TestCase("""{ "targets": ["leader"] }""", "it lacks kind.")]
     [TestCase("""{ "kind": "delay", "targets": ["leader"] }""", "it lacks by.")]
-    [TestCase("""{ "kind": "delay", "by": "long", "targets": ["leader"] }""", "at $.by: the value is of another kind")]
-    [TestCase("""{ "kind": "kill", "by": 1, "targets": ["leader"] }""", "at $.by: by is unknown here.")]
+    [TestCase("""{ "kind": "delay", "by": "long", "targets": ["leader"] }""", "at $.by: the value has the wrong type")]
+    [TestCase("""{ "kind": "kill", "by": 1, "targets": ["leader"] }""", "at $.by: by is not a known field.")]
     public void A_fault_that_is_unknown_or_lacks_a_parameter_is_refused_with_its_place(string fault, string reason)
     {
         PlanFile.Write(PlanSample.Of(PlanSample.Kill("f1", "leader"), PlanSample.End("f1")), _file);

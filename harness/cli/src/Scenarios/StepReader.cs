@@ -1,0 +1,110 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Nemesis;
+
+namespace Elastickv.Jepsen.Cli.Scenarios;
+
+/// <summary>Turns the steps of a scenario file into those of a plan.</summary>
+internal sealed class StepReader
+{
+    private readonly List<Step> _steps = [];
+    private readonly int _nodes;
+
+    private StepReader(int nodes) => _nodes = nodes;
+
+    /// <exception cref="PlanException">A step is malformed, or a name is unknown.</exception>
+    public static ImmutableArray<Step> Read(IEnumerable<JsonObject> steps, int nodes)
+    {
+        var reader = new StepReader(nodes);
+        foreach (var (index, step) in steps.Index())
+        {
+            try
+            {
+                reader.Add(Parse(step));
+            }
+            catch (Exception exception) when (exception is JsonException or PlanException)
+            {
+                var reason = exception is JsonException json ? PlanFile.Explain(json) : exception.Message;
+                throw new PlanException($"step {index + 1}: {reason}", exception);
+            }
+        }
+
+        var healed = reader._steps.OfType<FaultEndStep>().Select(step => step.Fault).ToList();
+        return reader._steps.OfType<FaultBeginStep>().FirstOrDefault(step => !healed.Contains(step.Id)) is { } open
+            ? throw new PlanException($"the fault {open.Fault.Name} is never healed: give it \"seconds\", or add the step {{\"heal\": \"{open.Id}\"}}.")
+            : [.. reader._steps];
+    }
+
+    private static ScenarioStep Parse(JsonObject step)
+    {
+        if (ScenarioStep.Kinds.Where(candidate => step[candidate.Kind] is not null).ToList() is not [var (kind, fields)])
+        {
+            var kinds = string.Join(", ", ScenarioStep.Kinds.Select(candidate => candidate.Kind));
+            throw new PlanException($"it has the fields [{string.Join(", ", step.Select(item => item.Key))}], but needs exactly one of {kinds}.");
+        }
+
+        ScenarioNames.Require("field", step.Select(item => item.Key).Where(key => key != kind), fields);
+        return step.Deserialize<ScenarioStep>(ScenarioNames.Json)!;
+    }
+
+    private void Add(ScenarioStep step)
+    {
+        var when = Anchor(step.Wait ?? step.When);
+        if (step.Fault is { } fault)
+            AddFault(fault, step, when);
+        else if (step.RolloutTo is { } last)
+            AddRollout(last, when);
+        else if (step.Rollout is { } action)
+            _steps.Add(new RolloutStep { Id = step.Id ?? action, When = when, Action = action });
+        else if (step.Heal is { } healed)
+            _steps.Add(new FaultEndStep { Id = step.Id ?? ScenarioStep.HealId(healed), When = when, Fault = healed });
+        else if (step.Capture is { } stopped)
+            _steps.Add(new CaptureStep { Id = step.Id ?? $"{stopped}-capture", When = when, Fault = stopped, Label = step.Label ?? stopped });
+        else
+            _steps.Add(new WaitStep { Id = step.Id ?? $"wait-{_steps.OfType<WaitStep>().Count() + 1}", When = when });
+    }
+
+    private Trigger Anchor(Trigger? when)
+    {
+        if (when is { Entries: < 0 })
+            throw new PlanException("\"entries\" must not be negative.");
+        if (_steps.Count == 0)
+            return when ?? new Trigger { Entries = ScenarioStep.WarmUp };
+        when ??= new Trigger();
+        return ScenarioStep.IsAnchored(when) ? when : when with { After = [_steps[^1].Id] };
+    }
+
+    private void AddFault(string name, ScenarioStep step, Trigger when)
+    {
+        var type = FaultCatalogue.All.Named(name).GetType();
+        var parameters = step.With ?? [];
+        ScenarioNames.Require($"{name} parameter", parameters.Select(item => item.Key), ScenarioNames.ParametersOf(type).Select(property => property.Name));
+        var targets = (step.Targets ?? [FaultTarget.Leader]).SelectMany(target => target == ScenarioStep.AllNodes ? NodeIds.All(_nodes) : [target]);
+        var fault = (Fault)parameters.Deserialize(type, ScenarioNames.Json)! with { Targets = [.. targets] };
+        var id = step.Id ?? $"f{_steps.OfType<FaultBeginStep>().Count() + 1}";
+        _steps.Add(new FaultBeginStep { Id = id, When = when, Fault = fault });
+        if (step.Seconds is { } length)
+            _steps.Add(new FaultEndStep { Id = ScenarioStep.HealId(id), When = new Trigger { After = [id], Delay = length }, Fault = id });
+    }
+
+    private void AddRollout(string last, Trigger when)
+    {
+        var order = RolloutAction.InOrder;
+        ScenarioNames.Require("rollout step", [last], order);
+        var next = _steps.OfType<RolloutStep>().LastOrDefault() is { } taken ? ScenarioNames.Actions.IndexOf(taken.Action) + 1 : 0;
+        if (next > order.IndexOf(last))
+            throw new PlanException($"the rollout is already past {last}; the order is {string.Join(", ", order)}.");
+        foreach (var action in order[next..(order.IndexOf(last) + 1)])
+        {
+            _steps.Add(new RolloutStep { Id = action, When = when, Action = action });
+            when = new Trigger { After = [action] };
+        }
+    }
+}
