@@ -16,7 +16,7 @@ public sealed class Tickets : IModel<long>
     {
         next = call.Function == "reset" ? 0 : state + 1;
 
-        // A call that nobody saw end may have got any ticket.
+        // An operation with an unknown outcome may have received any ticket.
         return call.Function == "reset" || !call.IsOk || call.Value.Integer == next;
     }
 

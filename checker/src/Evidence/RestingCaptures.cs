@@ -29,13 +29,13 @@ internal sealed class RestingCaptures
     public string? WhyNot(DiskImage image)
     {
         if (!_moments.IsLast(image))
-            return "it was captured earlier than the last time";
+            return "it is not the last capture";
         if (!IsOfRest(image))
-            return "the run was cut off before its faults were healed, or its nodes before they were at rest";
+            return "the run ended before its faults were healed or its nodes had settled";
         if (_healed is null)
             return null;
         if (!_healed.Nodes.IsDefaultOrEmpty && !_healed.Nodes.Contains(image.Node))
-            return "the node did not run when everything was healed";
+            return "the node was not running when all faults were healed";
         return _run.Timeline.Any(happened => happened.Time >= _healed.Time && happened.Name == RunNote.NotCaughtUp && happened.Nodes.Contains(image.Node))
             ? "the node was still behind its leader"
             : null;

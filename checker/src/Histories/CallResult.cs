@@ -18,7 +18,8 @@ internal static class CallResult
         }
 
         if (answered.Count >= 0 && asked.Count >= 0 && !HasSameSteps(asked, answered))
-            throw new FormatException($"a {function} completes with other keys or steps than it was invoked with");
+            throw new FormatException(
+                $"the completion of a {function} has different keys or steps than its invocation");
         return answered;
     }
 

@@ -122,7 +122,8 @@ public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEv
     private void Invoke(in CallEvent found)
     {
         if (!_open.TryAdd(found.Process, Count))
-            throw new MalformedHistoryException(found.Index, $"process {found.Process} invokes while its last operation is still open");
+            throw new MalformedHistoryException(found.Index,
+                $"process {found.Process} invokes an operation before its previous one has completed");
         Rows.Add(new CallRow
         {
             Value = found.Value,

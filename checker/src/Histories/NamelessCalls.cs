@@ -14,12 +14,12 @@ internal sealed class NamelessCalls(HistoryNeeds needs)
         if (operation.Process != Operation.NoProcess)
             return operation;
         if (needs.Process)
-            throw new MalformedHistoryException(operation.Index, "names no process, and here it counts who did what");
+            throw new MalformedHistoryException(operation.Index, "has no process, but this model needs one");
         if (operation.Type == OperationType.Invoke)
             return Open(operation);
         var candidates = _open.FindAll(open => CanComplete(open, operation));
         if (candidates.Count > 1 && needs.Time)
-            throw new MalformedHistoryException(operation.Index, "names no process, and could complete several invocations");
+            throw new MalformedHistoryException(operation.Index, "has no process and matches several invocations");
         if (candidates.Count == 0)
             return operation with { Process = --_last };
         _open.Remove(candidates[0]);

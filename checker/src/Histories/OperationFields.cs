@@ -32,11 +32,12 @@ internal struct OperationFields
     public void SetProcess(OperationValue process)
     {
         if ((process.Integer ?? Number(process)) is { } number)
-            Process = number is >= int.MinValue and <= int.MaxValue ? (int)number : throw new FormatException("the process is not a number of 32 bits");
+            Process = number is >= int.MinValue and <= int.MaxValue ? (int)number : throw new FormatException(
+                "the process is not a 32-bit integer");
         else if (process.Text is not null || (process.IsWord && !new Word(process.ToString()).IsJson))
             IsNotClient = true;
         else if (!process.IsNil)
-            throw new FormatException("the process is neither a whole number nor a name");
+            throw new FormatException("the process is neither an integer nor a name");
     }
 
     /// <summary>The operation, or null if the line is not a client's. Elle's histories leave out that a list of steps is a transaction.</summary>

@@ -98,7 +98,7 @@ internal sealed class OperationParser : ILineParser<Operation>
         if (reader.TokenType == JsonTokenType.Null)
             return null;
         if (reader.TokenType != JsonTokenType.String)
-            throw new FormatException($"\"{property}\" is not a text");
+            throw new FormatException($"\"{property}\" is not a string");
         return ReadName(ref reader);
     }
 

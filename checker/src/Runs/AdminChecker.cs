@@ -47,7 +47,7 @@ public sealed class AdminChecker : IChecker
         var node = call.Nodes.FirstOrDefault();
         var message = string.Create(
             CultureInfo.InvariantCulture,
-            $"{node} accepted an admin call at {call.Time / 1e9:0.0} s that it had to refuse: {call.Name}.");
+            $"{node} accepted an admin call at {call.Time / 1e9:0.0} s that it should have refused: {call.Name}.");
         return new Finding("accepted", message) { Node = node, Time = call.Time, Variant = FindFault(call, faults) };
     }
 }

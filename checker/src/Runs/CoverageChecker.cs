@@ -60,11 +60,11 @@ public sealed class CoverageChecker : IChecker
     private static Finding? Stopped(RunEvent happened) => happened switch
     {
         { Kind: RunEventKind.Note, Name: RunNote.CutShort } =>
-            new Finding("cut-short", string.Create(CultureInfo.InvariantCulture, $"A person stopped the run after {happened.Time / 1e9:0.0} s, before its plan was done.")) { IsDoubt = true },
+            new Finding("cut-short", string.Create(CultureInfo.InvariantCulture, $"The user stopped the run after {happened.Time / 1e9:0.0} s, before its plan had finished.")) { IsDoubt = true },
         { Kind: RunEventKind.Note, Name: RunNote.Abandoned } =>
-            new Finding("abandoned", string.Create(CultureInfo.InvariantCulture, $"A person gave the run up after {happened.Time / 1e9:0.0} s, at its stage {happened.Detail}: its disks were not captured.")) { IsDoubt = true },
+            new Finding("abandoned", string.Create(CultureInfo.InvariantCulture, $"The user aborted the run after {happened.Time / 1e9:0.0} s, in stage {happened.Detail}, so its disks were not captured.")) { IsDoubt = true },
         { Data: PlanStuck stuck } =>
-            new Finding(PlanStuck.Name, $"The rest of the plan was given up: {stuck.Describe()}.") { IsDoubt = true },
+            new Finding(PlanStuck.Name, $"The rest of the plan was abandoned: {stuck.Describe()}.") { IsDoubt = true },
         _ => null,
     };
 
@@ -76,13 +76,13 @@ public sealed class CoverageChecker : IChecker
                where capture.Kind == RunEventKind.Capture
                from node in capture.Nodes
                where !there.Contains((node, capture.Name))
-               select new Finding("capture-lost", $"The capture {capture.Name} of {node} was made and is no longer there: put it back, or judge a whole run.") { Node = node, IsDoubt = true };
+               select new Finding("capture-lost", $"Capture {capture.Name} of {node} is missing from the stored run: restore it, or check a complete run.") { Node = node, IsDoubt = true };
     }
 
     /// <summary>What a plan promises and a run does not do, nobody has tested.</summary>
     private static IEnumerable<Finding> Dropped(RunRecord run) => run.Timeline
         .Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.FaultDropped })
-        .Select(note => new Finding("fault-dropped", $"Planned and not done: {note.Detail}.") { Node = note.Nodes.FirstOrDefault(), IsDoubt = true });
+        .Select(note => new Finding("fault-dropped", $"A planned fault was not injected: {note.Detail}.") { Node = note.Nodes.FirstOrDefault(), IsDoubt = true });
 
     private static string KindOf(RunEvent note) => (note.Data as FaultSkipped)?.Fault ?? "fault";
 }

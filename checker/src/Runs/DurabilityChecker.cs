@@ -17,7 +17,8 @@ public sealed class DurabilityChecker : IChecker
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         if (FinalReadsBegin(run) is not { } from)
-            return Unknown(new Finding("no-final-reads", "The run did not come to its final reads, so what is left was not looked at."));
+            return Unknown(new Finding("no-final-reads",
+                "The run did not reach its final reads, so durability was not checked."));
         CallTable table;
         try
         {
@@ -39,7 +40,7 @@ public sealed class DurabilityChecker : IChecker
         var violations = keys.SelectMany(key => key.FindViolations()).ToImmutableArray();
         var gaps = keys.Select(key => key.FindGap(nodes)).OfType<Finding>().ToImmutableArray();
         if (nodes.IsDefaultOrEmpty)
-            gaps = gaps.Add(new Finding("no-nodes", "No node is known from which the keys should have been read."));
+            gaps = gaps.Add(new Finding("no-nodes", "The run lists no nodes to read the keys from."));
         if (keys.Count == 0)
             gaps = gaps.Add(new Finding("no-keys", "No key was written, so there was nothing to lose."));
         var looked = ImmutableSortedDictionary<string, long>.Empty

@@ -46,7 +46,7 @@ internal sealed class FaultCoverage
         .CountBy(each => each.Planned.Fault, StringComparer.Ordinal);
 
     private static FaultWitnessed Unseen(PlannedFault fault) =>
-        new(fault.Step, FaultOutcome.NotReached, "the plan ended before it");
+        new(fault.Step, FaultOutcome.NotReached, "the plan ended before this fault");
 
     private void Add(string name, List<(PlannedFault Planned, FaultWitnessed Result)> injections)
     {

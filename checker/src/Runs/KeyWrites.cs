@@ -62,7 +62,7 @@ internal sealed class KeyWrites(string key)
         var missing = nodes.Except(FinalReads.Select(read => read.Node ?? ""), StringComparer.Ordinal).ToList();
         return missing.Count == 0
             ? null
-            : new Finding("not-read", $"key {key} was not read in the end from {string.Join(", ", missing)}.") { Key = key, Node = missing[0] };
+            : new Finding("not-read", $"key {key} has no final read from {string.Join(", ", missing)}.") { Key = key, Node = missing[0] };
     }
 
     private static KeyWrites Get(Dictionary<string, KeyWrites> keys, string key)
@@ -108,10 +108,13 @@ internal sealed class KeyWrites(string key)
     }
 
     private Finding Lost(in Call write, in Call read, string seen) =>
-        Of("lost-write", $"key {key}: the acknowledged {Name(write)} is lost: the final {Name(read)} saw {seen}.", write, read);
+        Of("lost-write",
+            $"key {key}: lost write: {Name(write)} was acknowledged, but the final read {Name(read)} saw {seen}.",
+            write, read);
 
     private Finding Garbage(in Call read) =>
-        Of("garbage-read", $"key {key}: the final {Name(read)} saw a value that no write can have written.", read);
+        Of("garbage-read",
+            $"key {key}: the final read {Name(read)} saw a value that no write could have produced.", read);
 
     private Finding Of(string kind, string message, params ReadOnlySpan<Call> calls) =>
         new(kind, message) { Key = key, Node = calls[^1].Node, Operations = Indices(calls) };

@@ -22,9 +22,10 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         if (run.Timeline.LastOrDefault(e => e.Kind == RunEventKind.Healed) is not { } healed)
-            return Unknown(new Finding("not-healed", "The run did not come to the point where everything was healed."));
+            return Unknown(new Finding("not-healed",
+                "The run ended before all faults were healed, so liveness was not checked."));
         if (run.Nodes.IsDefaultOrEmpty)
-            return Unknown(new Finding("no-nodes", "No node is known that should have served."));
+            return Unknown(new Finding("no-nodes", "The run lists no nodes that should serve requests."));
         CallTable table;
         try
         {
@@ -65,15 +66,18 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
     {
         var seconds = limit.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture);
         if (service.Tries == 0)
-            return NotTried(service, $"Nobody tried to write through {service.Node} after everything was healed.");
+            return NotTried(service, $"No write was attempted through {service.Node} after all faults were healed.");
         if (!service.Served && few is not null)
-            return NotLive(service, $"{service.Node} had to acknowledge a write after everything was healed, and could not: {few.Detail}.");
+            return NotLive(service,
+                $"{service.Node} acknowledged no write after all faults were healed: {few.Detail}.");
         if (service.FirstTry >= deadline)
-            return NotTried(service, $"Nobody tried to write through {service.Node} before the {seconds} s were over.");
+            return NotTried(service, $"No write was attempted through {service.Node} within the {seconds} s limit.");
         if (!service.Served && service.LastTry < deadline)
-            return NotTried(service, $"The tries to write through {service.Node} ended before the {seconds} s were over.");
-        var when = service.Served ? $"only after {(service.FirstAcknowledged - healed) / 1e9:0.0} s" : "never";
-        return NotLive(service, $"{service.Node} had to acknowledge a write within {seconds} s after everything was healed, and did so {when} in {service.Tries} tries.");
+            return NotTried(service, $"Write attempts through {service.Node} ended before the {seconds} s limit.");
+        var when = service.Served ? $"the first success came after {(service.FirstAcknowledged - healed) / 1e9:0.0} s" : "none succeeded";
+        return NotLive(service,
+            $"{service.Node} acknowledged no write within {seconds} s after all faults were healed ({service.Tries} "
+                + $"attempts; {when}).");
     }
 
     /// <summary>The nodes that stay down because of the suite's wrong flags, or on a disk that it spoilt and could not replace.</summary>
@@ -89,7 +93,7 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
     private static Finding NotOwed(Service service, List<string> lost) =>
         new(
             "not-restored",
-            $"{service.Node} did not serve, but the suite had failed to bring back {string.Join(", ", lost)}.")
+            $"{service.Node} did not serve requests, but the suite had failed to recover {string.Join(", ", lost)}.")
         { Node = service.Node, IsDoubt = true };
 
     private static Finding NotTried(Service service, string message) => new("not-tried", message) { Node = service.Node, IsDoubt = true };

@@ -104,7 +104,7 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
             var what = isOutage
                 ? string.Create(
                     CultureInfo.InvariantCulture,
-                    $"every write failed from {failures[0].Time / 1e9:0.0} s on, through {node.Key} first with")
+                    $"every write failed from {failures[0].Time / 1e9:0.0} s on; the first error via {node.Key} was")
                 : string.Create(
                     CultureInfo.InvariantCulture,
                     $"{request} through {node.Key} failed {node.Count()} times while no fault was active, with");

@@ -56,12 +56,14 @@ public sealed class RefusalChecker : IChecker
         var what = way is null ? DescribeTampering(start) : $"{DescribeTampering(start)} ({way})";
         var finding = ResultOf(start) switch
         {
-            StartResult.Ready => About(start, "started-in-spite", $"started with {what} {At(start)}, where it had to refuse."),
+            StartResult.Ready => About(start, "started-in-spite",
+                $"started with {what} {At(start)}, but should have refused to start."),
             StartResult.Silent =>
                 About(
                     start,
                     "hung-in-spite",
-                    $"neither refused nor served when it was started with {what} {At(start)}, where it had to refuse."),
+                    $"hung when it was started with {what} {At(start)}: it should have refused to start, but neither "
+                        + "exited nor served."),
             _ => null,
         };
 
@@ -73,9 +75,9 @@ public sealed class RefusalChecker : IChecker
     private static Finding? FindInNote(RunEvent note) => note.Name switch
     {
         RunNote.ChangedByRefusal =>
-            About(note, "changed-by-refusal", $"refused to start {At(note)}, and changed its sidecar all the same."),
+            About(note, "changed-by-refusal", $"refused to start {At(note)}, but still modified its sidecar."),
         JoinedWithoutKeys.Note =>
-            About(note, note.Name, $"had caught up with an encrypted cluster {At(note)} and still had no keys.")
+            About(note, note.Name, $"had caught up with an encrypted cluster {At(note)}, but still had no keys.")
                 with
             { Time = note.Time, Variant = "newcomer" },
         _ => null,
@@ -85,29 +87,32 @@ public sealed class RefusalChecker : IChecker
     {
         var how = new NodeExited(stop.ExitCode, stop.Error.Text).Describe();
         var finding = stop.IsRefusal
-            ? About(stop.Event, "refused-without-cause", $"{At(stop.Event)}, started after {stop.Event.Name}, refused: {how}")
-            : About(stop.Event, "died", $"ended by itself {At(stop.Event)}: {how}");
+            ? About(stop.Event, "refused-without-cause",
+                $"refused to start {At(stop.Event)} (start reason: {stop.Event.Name}): {how}")
+            : About(stop.Event, "died", $"exited unexpectedly {At(stop.Event)}: {how}");
         return finding with { Time = stop.Event.Time, Variant = stop.Error.Signature, Frames = stop.Error.Frames };
     }
 
     private static IEnumerable<Finding> FindGaps(RunRecord run, List<RunEvent> starts, ImmutableArray<NodeStop> stops)
     {
         if (starts.Count == 0)
-            yield return new Finding("no-starts", "No start of any node is on record.");
+            yield return new Finding("no-starts", "The timeline records no node start.");
         foreach (var start in starts.Where(start => !MustRefuse(start) && ResultOf(start) == StartResult.Silent))
-            yield return About(start, "silent-start", $"neither answered nor exited when it was started {At(start)}.");
+            yield return About(start, "silent-start", $"neither responded nor exited when it was started {At(start)}.");
         foreach (var stop in stops.Where(stop => stop.Kind == NodeStopKind.Killed))
             yield return About(
                 stop.Event,
                 "killed",
-                $"was killed {At(stop.Event)}, and not by this suite: was the machine short of memory?");
+                $"was killed {At(stop.Event)}, but not by this suite: check whether the machine ran out of memory.");
         foreach (var stop in stops.Where(stop => stop.Kind == NodeStopKind.WrongFlags))
             yield return About(stop.Event, "wrong-flags", $"rejected the flags that the suite gave it {At(stop.Event)}: {stop.Error.Text}");
         foreach (var stop in stops.Where(stop => stop.Kind == NodeStopKind.Demanded))
         {
             if (FindOtherReason(starts, stops, stop) is not { } other)
                 continue;
-            var message = $"refused {DescribeTampering(stop.Event)} {At(stop.Event)}, but an intact start is refused too: {other.Error.Signature}.";
+            var message =
+                $"refused to start with {DescribeTampering(stop.Event)} {At(stop.Event)}, but also refuses without the "
+                    + $"tampering, so the check was not tested: {other.Error.Signature}.";
             yield return About(stop.Event, "refusal-not-reached", message) with { Subject = FindFault(run, stop.Event) };
         }
 
@@ -117,7 +122,7 @@ public sealed class RefusalChecker : IChecker
             if (starts.TrueForAll(start => start.Name != tampered.Name))
                 yield return new Finding(
                     "no-control",
-                    $"A node got a {tampered.Name}, and no start shows what it did about it.")
+                    $"A node was tampered with ({tampered.Name}), but no later start shows how it reacted.")
                 { Subject = FindFault(run, tampered) };
         }
     }
@@ -149,9 +154,9 @@ public sealed class RefusalChecker : IChecker
     {
         StartReason.WipedSidecar => "its sidecar removed",
         StartReason.OlderSidecar => "an older sidecar of its own",
-        StartReason.ForgedSidecar => "a changed sidecar",
+        StartReason.ForgedSidecar => "a modified sidecar",
         StartReason.WrongKek => "a wrong KEK file",
-        _ => "flags left out",
+        _ => "missing flags",
     };
 
     private static Finding About(RunEvent happened, string kind, string what) =>

@@ -38,22 +38,23 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         return new CheckResult(Name, verdict, [.. violations, .. doubts], looked)
         {
             NotTested = [.. open.Select(action => unsupported.Contains(action)
-                ? new Untested(UntestedReason.Unsupported, action, "the node answers its call with gRPC Unimplemented")
-                : new Untested(UntestedReason.NotReached, action, ends[action].LastOrDefault()?.Detail ?? "the plan ended before it"))],
+                ? new Untested(UntestedReason.Unsupported, action,
+                    "the node replies to its call with gRPC Unimplemented")
+                : new Untested(UntestedReason.NotReached, action, ends[action].LastOrDefault()?.Detail ?? "the plan ended before this step"))],
         };
     }
 
     private static bool Is(RunEvent end, RolloutResult result) => (end.Data as RolloutEnded)?.Result == result;
 
     private static Finding Missing(string action, RunEvent? end) =>
-        new("step-not-done", end is null ? $"The step {action} was not reached." : $"The step {action} was not done: {end.Detail}.")
+        new("step-not-done", end is null ? $"The step {action} was not reached." : $"The step {action} did not complete: {end.Detail}.")
         {
             IsDoubt = true,
             Subject = action,
         };
 
     private static Finding Unsupported(string action) =>
-        new("step-unsupported", $"Not tested: {action}: the node answers its call with gRPC Unimplemented.")
+        new("step-unsupported", $"Not tested: {action}: the node replies to its call with gRPC Unimplemented.")
         {
             IsDoubt = true,
             Subject = action,
@@ -65,8 +66,9 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         {
             if (happened is not { Data: KeysNotRewrapped { HasApplied: true } keys, Nodes: [var node] })
                 continue;
-            var message = $"{node} applied an acknowledged rewrap and still has data keys that only the old KEK opens: "
-                + $"{string.Join(", ", keys.UnderOldKek)}. It cannot start once that KEK is destroyed.";
+            var message =
+                $"{node} applied an acknowledged rewrap, but still has data keys that only the old KEK can unwrap: "
+                    + $"{string.Join(", ", keys.UnderOldKek)}. It cannot start once that KEK is destroyed.";
             yield return new Finding("rewrap-incomplete", message) { Node = node, Time = happened.Time };
         }
     }

@@ -71,7 +71,7 @@ public sealed class StatsChecker : IChecker
     private static IEnumerable<Finding> Missing(string what, long count, long attempts)
     {
         if (count == 0)
-            yield return new Finding($"no-{what}s", $"No {what} was completed in the whole run.");
+            yield return new Finding($"no-{what}s", $"No {what} succeeded in the whole run.");
         else if (count < Enough && count * AttemptsPerSuccess < attempts)
             yield return new Finding($"few-{what}s", $"Only {count} of {attempts} {what}s succeeded.") { IsDoubt = true };
     }

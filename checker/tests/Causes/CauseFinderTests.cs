@@ -99,11 +99,11 @@ internal sealed class CauseFinderTests
             [("n2", $"2026/12/01 16:24:56 {Words}\n")],
             new(
                 "refused-without-cause",
-                $"n2 at 58.9 s, started after restart, refused: exit 1: 2026/12/01 16:25:49 {Words}")
+                $"refused to start n2 at 58.9 s (start reason: restart): exit 1: 2026/12/01 16:25:49 {Words}")
             { Node = "n2", Time = 58 * Second, Variant = ErrorSignature.Of(Words) },
             new(
                 "died",
-                $"n2 ended by itself at 57.4 s: exit 1: 2026/12/01 16:25:48 failed to serve: raft group 1 engine stopped: {Words}")
+                $"n2 exited unexpectedly at 57.4 s: exit 1: 2026/12/01 16:25:48 failed to serve: raft group 1 engine stopped: {Words}")
             {
                 Node = "n2",
                 Time = 57 * Second,

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
 public sealed class RestingCapturesTests
 {
-    private const string CutOff = "the run was cut off before its faults were healed, or its nodes before they were at rest";
+    private const string CutOff = "the run ended before its faults were healed or its nodes had settled";
     private static readonly DiskImage Final = new("n1", CaptureLabel.Final, []);
     private static readonly RunEvent Healed = new(10, RunEventKind.Healed, "", [], null);
 
@@ -14,7 +14,7 @@ public sealed class RestingCapturesTests
     public void Without_a_timeline_the_last_images_are_at_rest()
     {
         Assert.That(Of().Contains(Final), Is.True);
-        Assert.That(Of().WhyNot(Final with { Label = "early" }), Is.EqualTo("it was captured earlier than the last time"));
+        Assert.That(Of().WhyNot(Final with { Label = "early" }), Is.EqualTo("it is not the last capture"));
         Assert.That(Of().IsOfRest(Final with { Label = "early" }), Is.False);
     }
 
@@ -40,7 +40,7 @@ public sealed class RestingCapturesTests
         Assert.That(Of(Healed with { Time = 1 }, new(time, kind, name, node is null ? [] : [node], null), Healed).WhyNot(Final), Is.EqualTo(why));
 
     [TestCase("n1", null)]
-    [TestCase("n2", "the node did not run when everything was healed")]
+    [TestCase("n2", "the node was not running when all faults were healed")]
     public void A_node_at_rest_ran_when_everything_was_healed(string running, string? why) =>
         Assert.That(Of(Healed with { Nodes = [running] }).WhyNot(Final), Is.EqualTo(why));
 

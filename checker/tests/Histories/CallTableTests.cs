@@ -59,7 +59,7 @@ public sealed class CallTableTests
     public void A_completion_needs_the_function_that_was_invoked() =>
         Assert.That(() => CallTable.Pair([Event(0, 1, OperationType.Invoke, "read"), Event(1, 1, OperationType.Ok, "write")]), Throws.TypeOf<MalformedHistoryException>());
 
-    [TestCase(OperationType.Invoke, "operation 1: process 7 invokes while its last operation is still open")]
+    [TestCase(OperationType.Invoke, "operation 1: process 7 invokes an operation before its previous one has completed")]
     [TestCase(OperationType.Ok, "operation 1: process 7 invoked read and completes write")]
     public void What_cannot_follow_is_named(OperationType type, string message) =>
         Assert.That(() => CallTable.Pair([Event(0, 7, OperationType.Invoke, "read"), Event(1, 7, type, "write")]), Throws.Exception.With.Message.EqualTo(message));

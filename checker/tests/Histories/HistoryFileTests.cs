@@ -47,8 +47,8 @@ public sealed class HistoryFileTests
     [TestCase("[1]", "not a JSON object")]
     [TestCase("{}", "\"type\" is missing")]
     [TestCase("{\"process\":1,\"type\":\"maybe\",\"f\":\"read\"}", "\"type\" is not")]
-    [TestCase("{\"process\":1,\"type\":\"ok\",\"f\":7}", "\"f\" is not a text")]
-    [TestCase("{\"process\":1.5,\"type\":\"ok\",\"f\":\"read\"}", "the process is neither a whole number")]
+    [TestCase("{\"process\":1,\"type\":\"ok\",\"f\":7}", "\"f\" is not a string")]
+    [TestCase("{\"process\":1.5,\"type\":\"ok\",\"f\":\"read\"}", "the process is neither an integer")]
     [TestCase("{\"process\":1,\"type\":\"ok\",\"f\":\"read\"} x", "not valid JSON")]
     public void A_bad_line_is_named_by_its_number(string line, string reason)
     {

@@ -14,10 +14,10 @@ public sealed class OperationFieldsTests
     [Test]
     public void A_name_is_no_client([Values(":nemesis", "\"nemesis\"", "nemesis", ":7")] string process) => Assert.That(With(process).ToOperation("*"), Is.Null);
 
-    [TestCase("2147483648", "the process is not a number of 32 bits")]
-    [TestCase("-2147483649", "the process is not a number of 32 bits")]
-    [TestCase("true", "the process is neither a whole number nor a name")]
-    [TestCase("[1]", "the process is neither a whole number nor a name")]
+    [TestCase("2147483648", "the process is not a 32-bit integer")]
+    [TestCase("-2147483649", "the process is not a 32-bit integer")]
+    [TestCase("true", "the process is neither an integer nor a name")]
+    [TestCase("[1]", "the process is neither an integer nor a name")]
     public void Anything_else_is_no_process(string process, string message) =>
         Assert.That(() => With(process), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
 

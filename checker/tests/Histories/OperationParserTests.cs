@@ -13,11 +13,11 @@ public sealed class OperationParserTests
             Parse($$"""{ "error":{{json}},"other":{"f":1},"index":1,"time":2,"process":3,"type":"fail","f":"re\u0061d","node":null}"""),
             Is.EqualTo(new Operation { Index = 1, Time = 2, Process = 3, Type = OperationType.Fail, Function = "read", Error = error }));
 
-    [TestCase("""{"index":"1"}""", "\"index\" is not a whole number of 64 bits")]
-    [TestCase("""{"time":1.5}""", "\"time\" is not a whole number of 64 bits")]
-    [TestCase("""{"node":1}""", "\"node\" is not a text")]
+    [TestCase("""{"index":"1"}""", "\"index\" is not a 64-bit integer")]
+    [TestCase("""{"time":1.5}""", "\"time\" is not a 64-bit integer")]
+    [TestCase("""{"node":1}""", "\"node\" is not a string")]
     [TestCase("""{"type":1}""", "\"type\" is not invoke, ok, fail or info")]
-    [TestCase("""{"process":2147483648}""", "the process is not a number of 32 bits")]
+    [TestCase("""{"process":2147483648}""", "the process is not a 32-bit integer")]
     public void A_wrong_property_is_named(string line, string message) => Assert.That(() => Parse(line), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
 
     [Test]

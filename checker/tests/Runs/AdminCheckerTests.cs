@@ -31,7 +31,7 @@ public class AdminCheckerTests
         Assert.That((result.Checker, result.Looked["forbidden-calls"], result.Looked["refused"]), Is.EqualTo(("admin", 3L, 1L)));
         Assert.That(
             result.Findings.Single(),
-            Is.EqualTo(new Finding("accepted", "n1 accepted an admin call at 2.5 s that it had to refuse: a second bootstrap.") { Node = "n1", Time = call.Time }));
+            Is.EqualTo(new Finding("accepted", "n1 accepted an admin call at 2.5 s that it should have refused: a second bootstrap.") { Node = "n1", Time = call.Time }));
         Assert.That(new AdminChecker().Check(run with { Timeline = [call with { Nodes = [] }] }, CancellationToken.None).Findings.Single().Node, Is.Null);
     }
 }

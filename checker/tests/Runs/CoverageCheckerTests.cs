@@ -75,8 +75,8 @@ public class CoverageCheckerTests
         });
     }
 
-    [TestCase(RunNote.CutShort, "stopped the run after 12.3 s, before its plan was done")]
-    [TestCase(RunNote.Abandoned, "gave the run up after 12.3 s, at its stage healing")]
+    [TestCase(RunNote.CutShort, "stopped the run after 12.3 s, before its plan had finished")]
+    [TestCase(RunNote.Abandoned, "aborted the run after 12.3 s, in stage healing")]
     public void A_run_that_a_person_ended_is_unknown_and_says_so(string note, string expected)
     {
         var result = Check(new RunEvent(12_300_000_000, RunEventKind.Note, note, [], "healing"));
@@ -122,7 +122,7 @@ public class CoverageCheckerTests
         Assert.Multiple(() =>
         {
             Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
-            Assert.That(result.Findings.Single().Message, Is.EqualTo("Planned and not done: f7 kill: the time was up."));
+            Assert.That(result.Findings.Single().Message, Is.EqualTo("A planned fault was not injected: f7 kill: the time was up."));
         });
     }
 
@@ -142,10 +142,10 @@ public class CoverageCheckerTests
             coverage Unknown
             captures 1, fault-unavailable 1, faults 0
             not-captured at no node of no key by : Not captured: a folder.
-            capture-lost at n2 of no key by : The capture early of n2 was made and is no longer there: put it back, or judge a whole run.
-            fault-dropped at n3 of no key by : Planned and not done: f7 kill: no time.
-            cut-short at no node of no key by : A person stopped the run after 0.0 s, before its plan was done.
-            abandoned at no node of no key by : A person gave the run up after 0.0 s, at its stage healing: its disks were not captured.
+            capture-lost at n2 of no key by : Capture early of n2 is missing from the stored run: restore it, or check a complete run.
+            fault-dropped at n3 of no key by : A planned fault was not injected: f7 kill: no time.
+            cut-short at no node of no key by : The user stopped the run after 0.0 s, before its plan had finished.
+            abandoned at no node of no key by : The user aborted the run after 0.0 s, in stage healing, so its disks were not captured.
 
             """));
     }

@@ -99,11 +99,12 @@ public sealed class DurabilityCheckerTests
         {
             "durable Invalid",
             "acknowledged-writes 3, final-reads 4, keys 2",
-            "lost-write at n1 of x by 3 7: key x: the acknowledged #3 (cas [1 2] by process 1) is lost: "
-                + "the final #7 (read 1 by process 3 at n1) saw the older #1 (write 1 by process 0).",
-            "lost-write at n2 of x by 3 9: key x: the acknowledged #3 (cas [1 2] by process 1) is lost: the final #9 (read nil by process 4 at n2) saw nothing.",
-            "garbage-read at n2 of x by 11: key x: the final #11 (read 9 by process 5 at n2) saw a value that no write can have written.",
-            "not-read at n1 of y by : key y was not read in the end from n1, n2.",
+            "lost-write at n1 of x by 3 7: key x: lost write: #3 (cas [1 2] by process 1) was "
+                + "acknowledged, but the final read #7 (read 1 by process 3 at n1) saw the older #1 (write "
+                + "1 by process 0).",
+            "lost-write at n2 of x by 3 9: key x: lost write: #3 (cas [1 2] by process 1) was acknowledged, but the final read #9 (read nil by process 4 at n2) saw nothing.",
+            "garbage-read at n2 of x by 11: key x: the final read #11 (read 9 by process 5 at n2) saw a value that no write could have produced.",
+            "not-read at n1 of y by : key y has no final read from n1, n2.",
             "",
         }));
     }
@@ -119,8 +120,8 @@ public sealed class DurabilityCheckerTests
 
         Assert.That(runs.SelectMany(run => Check(run).Findings).Select(finding => $"{finding.Kind}: {finding.Message}"), Is.EqualTo(new[]
         {
-            "no-final-reads: The run did not come to its final reads, so what is left was not looked at.",
-            "no-nodes: No node is known from which the keys should have been read.",
+            "no-final-reads: The run did not reach its final reads, so durability was not checked.",
+            "no-nodes: The run lists no nodes to read the keys from.",
             "no-keys: No key was written, so there was nothing to lose.",
             "malformed-history: operation 0: process 0 completes an operation that it did not invoke",
         }));

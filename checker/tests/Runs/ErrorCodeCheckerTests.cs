@@ -37,7 +37,7 @@ public class ErrorCodeCheckerTests
         Assert.That(VerifiedText.Told(result).ToString(), Is.EqualTo("""
             error-codes Invalid
             errors 4, without-code 3
-            bare-error at n2 of r1 by 1: n2 answered a write with an error that has no code: bare
+            bare-error at n2 of r1 by 1: n2 replied to a write with an error that has no error code: bare
 
             """));
     }

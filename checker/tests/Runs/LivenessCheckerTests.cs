@@ -85,11 +85,11 @@ public sealed class LivenessCheckerTests
         Assert.That(VerifiedText.Told(new LivenessChecker(TimeSpan.FromSeconds(2)).Check(run.ToRun(), CancellationToken.None)).ToString(), Is.EqualTo("""
             live Invalid
             nodes 6, slowest-ms 4000, tries 8
-            not-live at late of no key by 2: late had to acknowledge a write within 2 s after everything was healed, and did so only after 4.0 s in 2 tries.
-            not-live at never of no key by 4: never had to acknowledge a write within 2 s after everything was healed, and did so never in 2 tries.
-            not-tried at idle of no key by : Nobody tried to write through idle after everything was healed.
-            not-tried at after of no key by : Nobody tried to write through after before the 2 s were over.
-            not-tried at before of no key by : The tries to write through before ended before the 2 s were over.
+            not-live at late of no key by 2: late acknowledged no write within 2 s after all faults were healed (2 attempts; the first success came after 4.0 s).
+            not-live at never of no key by 4: never acknowledged no write within 2 s after all faults were healed (2 attempts; none succeeded).
+            not-tried at idle of no key by : No write was attempted through idle after all faults were healed.
+            not-tried at after of no key by : No write was attempted through after within the 2 s limit.
+            not-tried at before of no key by : Write attempts through before ended before the 2 s limit.
 
             """));
     }
@@ -101,14 +101,14 @@ public sealed class LivenessCheckerTests
 
         Assert.That(runs.SelectMany(run => Check(run).Findings).Select(finding => $"{finding.Kind}: {finding.Message}"), Is.EqualTo(new[]
         {
-            "not-healed: The run did not come to the point where everything was healed.",
-            "no-nodes: No node is known that should have served.",
+            "not-healed: The run ended before all faults were healed, so liveness was not checked.",
+            "no-nodes: The run lists no nodes that should serve requests.",
             "malformed-history: operation 0: process 0 completes an operation that it did not invoke",
         }));
     }
 
-    [TestCase(RunNote.NoMajority, "n1 had to acknowledge a write after everything was healed, and could not: of 3 nodes 1 ran.")]
-    [TestCase(RunNote.Commit, "The tries to write through n1 ended before the 0.333 s were over.")]
+    [TestCase(RunNote.NoMajority, "n1 acknowledged no write after all faults were healed: of 3 nodes 1 ran.")]
+    [TestCase(RunNote.Commit, "Write attempts through n1 ended before the 0.333 s limit.")]
     public void A_try_that_nobody_saw_end_proves_something_only_without_a_majority(string note, string message)
     {
         var run = Run().Nodes("n1").Write(1, 110, 120, node: "n1").ToRun();

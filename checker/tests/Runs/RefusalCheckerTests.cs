@@ -78,7 +78,7 @@ public class RefusalCheckerTests
         Assert.Multiple(() =>
         {
             Assert.That(result.Verdict, Is.EqualTo(Verdict.Invalid));
-            Assert.That(result.Findings.Single().Message, Is.EqualTo("n3 ended by itself at 3.0 s: exit 1: halting apply"));
+            Assert.That(result.Findings.Single().Message, Is.EqualTo("n3 exited unexpectedly at 3.0 s: exit 1: halting apply"));
         });
     }
 
@@ -117,14 +117,14 @@ public class RefusalCheckerTests
         Assert.That(VerifiedText.Told(Check(Everything())).ToString(), Is.EqualTo("""
             refusals Invalid
             deaths 2, refusals 1, starts 4, tampered-starts 2
-            started-in-spite at n2 of no key by : n2 started with a changed sidecar at 1.0 s, where it had to refuse.
-            hung-in-spite at n2 of no key by : n2 neither refused nor served when it was started with flags left out at 1.0 s, where it had to refuse.
-            refused-without-cause at n2 of no key by : n2 at 1.0 s, started after restart, refused: exit 1: no
-            changed-by-refusal at n1 of no key by : n1 refused to start at 2.0 s, and changed its sidecar all the same.
-            died at n1 of no key by : n1 ended by itself at 3.0 s: exit 2: panic
-            silent-start at n2 of no key by : n2 neither answered nor exited when it was started at 1.0 s.
-            killed at n3 of no key by : n3 was killed at 4.0 s, and not by this suite: was the machine short of memory?
-            no-control at no node of no key by : A node got a wrong-kek, and no start shows what it did about it.
+            started-in-spite at n2 of no key by : n2 started with a modified sidecar at 1.0 s, but should have refused to start.
+            hung-in-spite at n2 of no key by : n2 hung when it was started with missing flags at 1.0 s: it should have refused to start, but neither exited nor served.
+            refused-without-cause at n2 of no key by : n2 refused to start at 1.0 s (start reason: restart): exit 1: no
+            changed-by-refusal at n1 of no key by : n1 refused to start at 2.0 s, but still modified its sidecar.
+            died at n1 of no key by : n1 exited unexpectedly at 3.0 s: exit 2: panic
+            silent-start at n2 of no key by : n2 neither responded nor exited when it was started at 1.0 s.
+            killed at n3 of no key by : n3 was killed at 4.0 s, but not by this suite: check whether the machine ran out of memory.
+            no-control at no node of no key by : A node was tampered with (wrong-kek), but no later start shows how it reacted.
 
             """));
 
@@ -145,7 +145,7 @@ public class RefusalCheckerTests
 
     [Test]
     public void An_empty_timeline_says_what_it_lacks() =>
-        Assert.That(Check().Findings.Select(finding => (finding.Kind, finding.Message)), Is.EqualTo(new[] { ("no-starts", "No start of any node is on record.") }));
+        Assert.That(Check().Findings.Select(finding => (finding.Kind, finding.Message)), Is.EqualTo(new[] { ("no-starts", "The timeline records no node start.") }));
 
     [Test]
     public void A_silent_start_stays_a_doubt_beside_a_violation() => Assert.That(

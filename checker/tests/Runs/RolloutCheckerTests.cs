@@ -29,7 +29,7 @@ public class RolloutCheckerTests
         Assert.Multiple(() =>
         {
             Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
-            Assert.That(result.Findings.Single().Message, Is.EqualTo("The step two was not done: not done after 9 attempts."));
+            Assert.That(result.Findings.Single().Message, Is.EqualTo("The step two did not complete: not done after 9 attempts."));
         });
     }
 
@@ -45,7 +45,7 @@ public class RolloutCheckerTests
         Assert.That(VerifiedText.Told(Check(End("one", "unavailable"), attempt, End("two", "no leader"), End("two", "no time"))).ToString(), Is.EqualTo("""
             rollout Unknown
             attempts 1, done 0, steps 2
-            step-not-done at no node of no key by : The step two was not done: no time.
+            step-not-done at no node of no key by : The step two did not complete: no time.
 
             """));
     }

@@ -44,8 +44,8 @@ public sealed class StatsCheckerTests
         Assert.That(VerifiedText.Told(Check(new HistoryBuilder())).ToString(), Is.EqualTo("""
             stats Unknown
             operations 0
-            no-reads at no node of no key by : No read was completed in the whole run.
-            no-writes at no node of no key by : No write was completed in the whole run.
+            no-reads at no node of no key by : No read succeeded in the whole run.
+            no-writes at no node of no key by : No write succeeded in the whole run.
 
             """));
 

@@ -15,13 +15,14 @@ internal sealed class Bank : IInvariant
         {
             var call = table[i];
             if (!call.IsRead && call.Function is not FunctionName.Transfer)
-                observations.NotInModel(call, $"a bank has no operation like {CallText.Of(call)}.");
+                observations.NotInModel(call, $"the bank model does not support the operation {CallText.Of(call)}.");
             if (!call.IsOk || !call.IsRead)
                 continue;
             if (BankStatement.TryRead(i, call.Value) is { } statement)
                 statements.Add(statement);
             else
-                observations.Violation("no-balance", $"{CallText.Of(call)} does not show a whole number for every account.", call);
+                observations.Violation("no-balance",
+                    $"{CallText.Of(call)} does not return an integer balance for every account.", call);
         }
 
         observations.Reads += statements.Count;
@@ -38,11 +39,17 @@ internal sealed class Bank : IInvariant
     private static void Judge(BankStatement statement, in Call call, BankStatement usual, in Call usualCall, Observations observations)
     {
         if (!string.Equals(statement.Accounts, usual.Accounts, StringComparison.Ordinal))
-            observations.Violation("wrong-accounts", $"{CallText.Of(call)} shows the accounts {statement.Accounts} instead of {usual.Accounts}.", usualCall, call);
+            observations.Violation("wrong-accounts",
+                $"wrong accounts: {CallText.Of(call)} returned the accounts {statement.Accounts} instead of "
+                    + $"{usual.Accounts}.",
+                usualCall, call);
         else if (statement.Total != usual.Total)
-            observations.Violation("wrong-total", $"{CallText.Of(call)} shows a total of {statement.Total} instead of {usual.Total}.", usualCall, call);
+            observations.Violation("wrong-total",
+                $"wrong total: {CallText.Of(call)} returned a total of {statement.Total} instead of {usual.Total}.",
+                usualCall, call);
         else if (statement.Least < 0)
-            observations.Violation("negative-balance", $"{CallText.Of(call)} shows a balance of {statement.Least}.", call);
+            observations.Violation("negative-balance",
+                $"negative balance: {CallText.Of(call)} returned a balance of {statement.Least}.", call);
     }
 
     private static T MostFrequent<T>(IEnumerable<T> values) => values.GroupBy(value => value).MaxBy(group => group.Count())!.Key;

@@ -20,7 +20,7 @@ internal sealed class BankBalances(long? opening = null) : IInvariant
         foreach (var call in table)
         {
             if (call.Function is FunctionName.Transfer && call.Outcome != OperationType.Fail && !TryMove(call))
-                observations.NotInModel(call, $"a bank has no transfer like {CallText.Of(call)}.");
+                observations.NotInModel(call, $"the bank model does not support the transfer {CallText.Of(call)}.");
         }
 
         foreach (var read in Reads(table))
@@ -65,8 +65,10 @@ internal sealed class BankBalances(long? opening = null) : IInvariant
             var (least, most) = account.Moved.Of(read);
             if (account.TryNarrow(balance - most, balance - least, number))
                 continue;
-            var message = $"{CallText.Of(read)} shows {balance} on {CallText.OfValue(read.Value[i][0])}, where there "
-                + $"can only have been from {account.Least.Opening + least} to {account.Most.Opening + most}";
+            var message =
+                $"{CallText.Of(read)} returned a balance of {balance} for account "
+                    + $"{CallText.OfValue(read.Value[i][0])}, but the transfers only allow "
+                    + $"{account.Least.Opening + least} to {account.Most.Opening + most}";
             var witness = balance - least < account.Least.Opening ? account.Least.Read : account.Most.Read;
             if (witness < 0)
                 observations.Violation("wrong-balance", $"{message}.", read);

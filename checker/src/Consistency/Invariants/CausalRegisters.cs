@@ -24,7 +24,10 @@ internal sealed class CausalRegisters : IInvariant
         var pasts = new CausalPasts(calls, [.. calls.Select(call => SourceOf(call) ?? -1)], _numberOfProcess);
         if (pasts.Cycle is { } cycle)
         {
-            observations.Violation("causal-cycle", $"{CallText.Of(calls[cycle.Read])} saw what {CallText.Of(calls[cycle.Write])} wrote, which itself followed from that read.", calls[cycle.Write], calls[cycle.Read]);
+            observations.Violation("causal-cycle",
+                $"causal cycle: {CallText.Of(calls[cycle.Read])} saw the value of {CallText.Of(calls[cycle.Write])}, a "
+                    + "write that causally depends on that read.",
+                calls[cycle.Write], calls[cycle.Read]);
             return;
         }
 
@@ -43,7 +46,9 @@ internal sealed class CausalRegisters : IInvariant
         {
             if (call.Function is FunctionName.Write && !_writers.TryAdd((call.Key ?? "", call.Value), calls.Count))
             {
-                observations.Doubt("written-twice", $"{CallText.Of(call)} writes what was written before, so nobody can tell whose was read.");
+                observations.Doubt("written-twice",
+                    $"{CallText.Of(call)} writes a value that was written before, so reads cannot be traced to one "
+                        + "write.");
                 return null;
             }
 
@@ -55,7 +60,9 @@ internal sealed class CausalRegisters : IInvariant
 
         if ((long)calls.Count * _numberOfProcess.Count <= MostClocks)
             return [.. calls];
-        observations.Doubt("memory-limit", $"{calls.Count} operations of {_numberOfProcess.Count} processes are too many to follow: check a part of the keys or of the time.");
+        observations.Doubt("memory-limit",
+            $"{calls.Count} operations of {_numberOfProcess.Count} processes are too many to check: check fewer keys "
+                + "or a shorter period.");
         return null;
     }
 
@@ -64,7 +71,8 @@ internal sealed class CausalRegisters : IInvariant
         var source = SourceOf(calls[read]);
         if (source is null && !IsInitial(calls[read].Value))
         {
-            observations.Violation("garbage-read", $"{CallText.Of(calls[read])} saw a value that nobody wrote.", calls[read]);
+            observations.Violation("garbage-read",
+                $"{CallText.Of(calls[read])} saw a value that was never written.", calls[read]);
             return;
         }
 
@@ -74,8 +82,9 @@ internal sealed class CausalRegisters : IInvariant
             if (write == source || (source is { } from && !pasts.Follows(write, from)))
                 continue;
             var message = source is null
-                ? $"{CallText.Of(calls[read])} saw nothing written, although it follows from {CallText.Of(calls[write])}."
-                : $"{CallText.Of(calls[read])} follows from {CallText.Of(calls[write])}, which replaced the value that it saw.";
+                ? $"{CallText.Of(calls[read])} saw no value, although it causally follows {CallText.Of(calls[write])}."
+                : $"{CallText.Of(calls[read])} saw an overwritten value: it causally follows "
+                    + $"{CallText.Of(calls[write])}, which replaced that value.";
             if (source is { } old)
                 observations.Violation("causality-violation", message, calls[old], calls[write], calls[read]);
             else

@@ -15,7 +15,7 @@ internal sealed class CounterInvariant(long initial = 0) : IInvariant
         foreach (var call in table)
         {
             if (!Model.Accepts(call))
-                observations.NotInModel(call, $"a counter has no operation like {CallText.Of(call)}.");
+                observations.NotInModel(call, $"the counter model does not support the operation {CallText.Of(call)}.");
             else if (call.Outcome != OperationType.Fail)
                 BoundsOf(bounds, call).Add(call);
         }
@@ -34,7 +34,7 @@ internal sealed class CounterInvariant(long initial = 0) : IInvariant
         if (bounds.Explain(call))
             return;
         var (least, most) = bounds.Of(call);
-        observations.Violation("out-of-bounds", $"{CallText.Of(call)} saw a value that can only have been from {least} to {most}.", observations.HasViolations ? [call] : Proof(table, call, least, most));
+        observations.Violation("out-of-bounds", $"{CallText.Of(call)} saw an impossible count: the counter can only have been between {least} and {most}.", observations.HasViolations ? [call] : Proof(table, call, least, most));
     }
 
     /// <summary>The fewest certain changes before a read with which it saw too little or too much.</summary>

@@ -17,7 +17,7 @@ internal sealed class InsertOrder : IInvariant
             if (call.Function is FunctionName.Write or FunctionName.Insert or FunctionName.Add)
                 all.Add(call);
             else if (!call.IsRead || (call.IsOk && !call.Value.IsListOrNil))
-                observations.NotInModel(call, $"{CallText.Of(call)} is neither a write nor a read of all that was written.");
+                observations.NotInModel(call, $"{CallText.Of(call)} is neither a write nor a read of all values.");
             else if (call.IsOk)
                 reads.Add(call);
         }
@@ -50,7 +50,7 @@ internal sealed class InsertOrder : IInvariant
             if (!writes.TryGetValue(read.Value[i], out var write) || write.Start > read.End)
                 observations.Violation(
                     "garbage-read",
-                    $"{CallText.Of(read)} saw {CallText.InFull(read.Value[i])}, which nobody had begun to write.",
+                    $"{CallText.Of(read)} saw {CallText.InFull(read.Value[i])} before any write of it began.",
                     read);
             else if (latest is null || write.Start > latest.Value.Start)
                 latest = write;
@@ -61,7 +61,10 @@ internal sealed class InsertOrder : IInvariant
         foreach (var write in acknowledged.TakeWhile(write => write.End < last.Start).Where(write => !seen.Contains(write.Value)))
         {
             observations.Violation(
-                "reversed", $"{CallText.Of(read)} saw {CallText.InFull(last.Value)} without {CallText.InFull(write.Value)}, although {CallText.Of(write)} had ended when {CallText.Of(last)} began.", write, last, read);
+                "reversed",
+                    $"{CallText.Of(read)} saw {CallText.InFull(last.Value)} but not {CallText.InFull(write.Value)}, "
+                        + $"although {CallText.Of(write)} completed before {CallText.Of(last)} began.",
+                    write, last, read);
             return;
         }
     }

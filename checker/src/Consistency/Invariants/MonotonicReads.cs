@@ -29,11 +29,14 @@ internal sealed class MonotonicReads : IInvariant
     }
 
     private static void WentBack(Observations observations, in Call before, in Call read) =>
-        observations.Violation("went-back", $"process {read.Process} saw {before.Value} in {CallText.Of(before)}, and later less in {CallText.Of(read)}.", before, read);
+        observations.Violation("went-back",
+            $"non-monotonic read: process {read.Process} saw {before.Value} in {CallText.Of(before)}, and then a "
+                + $"smaller value in {CallText.Of(read)}.",
+            before, read);
 
     private static void Foreign(Observations observations, in Call call)
     {
         if (!call.Value.IsNil)
-            observations.Doubt("not-in-model", $"{CallText.Of(call)} is no read of a number.");
+            observations.Doubt("not-in-model", $"{CallText.Of(call)} is not a read of a number.");
     }
 }

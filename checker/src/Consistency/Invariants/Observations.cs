@@ -66,7 +66,7 @@ internal sealed class Observations
     public CheckResult ToResult(string name, long operations)
     {
         if (Reads == 0)
-            Doubt("no-reads", "No read was completed, so nothing was seen that could be judged.");
+            Doubt("no-reads", "No read completed, so there is nothing to check.");
         var verdict = _violations.Count > 0 ? Verdict.Invalid : _doubt is null ? Verdict.Valid : Verdict.Unknown;
         _counts["operations"] = operations;
         _counts["reads"] = Reads;

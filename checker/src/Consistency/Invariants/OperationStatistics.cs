@@ -17,7 +17,8 @@ internal sealed class OperationStatistics : IInvariant
         }
 
         foreach (var (function, sample) in samples.Where(entry => !entry.Value.IsOk))
-            observations.Violation("never-succeeded", $"No {function} succeeded; {CallText.Of(sample)} was the first.", sample);
+            observations.Violation("never-succeeded",
+                $"No {function} succeeded; the first attempt was {CallText.Of(sample)}.", sample);
     }
 
     private static string Outcome(in Call call) => call.Outcome switch

@@ -22,7 +22,8 @@ internal sealed class SetFull(bool? allowStale) : IInvariant
             if (!sets.TryGetValue(call.Key ?? "", out var set))
                 sets.Add(call.Key ?? "", set = new SetHistory());
             if (!set.TryAdd(i, call))
-                observations.NotInModel(call, $"set-full has no operation like {CallText.Of(call)}.");
+                observations.NotInModel(call,
+                    $"the set-full model does not support the operation {CallText.Of(call)}.");
         }
 
         var isBroadcast = allowStale is null && table.Functions.Contains(FunctionName.Broadcast);

@@ -54,7 +54,7 @@ internal sealed class SetHistory
             {
                 observations.Violation(
                     "garbage-read",
-                    $"{CallText.Of(call)} saw {CallText.InFull(element)}, which nobody can have added.",
+                    $"{CallText.Of(call)} saw {CallText.InFull(element)}, which no operation could have added.",
                     call);
                 continue;
             }
@@ -63,7 +63,7 @@ internal sealed class SetHistory
             {
                 observations.Violation(
                     "future-read",
-                    $"{CallText.Of(call)} saw {CallText.InFull(element)}, which nobody had begun to add.",
+                    $"{CallText.Of(call)} saw {CallText.InFull(element)} before any add of it began.",
                     table[story.FirstAdd],
                     call);
                 continue;
@@ -114,11 +114,12 @@ internal sealed class SetHistory
     private void Lost(OperationValue element, ElementStory story, CallTable table, int missing, Observations observations)
     {
         var add = table[story.Add];
-        var last = story.SeenBy.Count == 0 ? "no read ever saw it" : $"{CallText.Of(_reads[story.SeenBy[^1]])} was the last to see it, from {At(_reads[story.SeenBy[^1]])}";
+        var last = story.SeenBy.Count == 0 ? "no read ever saw it" : $"the last read to see it was {CallText.Of(_reads[story.SeenBy[^1]])}, which began at {At(_reads[story.SeenBy[^1]])}";
         observations.Violation(
             "lost",
-            $"{CallText.InFull(element)} is lost: {CallText.Of(add)} added it and it was known at {InvariantText.Seconds(story.KnownTime)}; {last}; "
-                + $"{Name(_reads[missing])}, from {At(_reads[missing])}, did not.",
+            $"{CallText.InFull(element)} is lost: {CallText.Of(add)} added it and it was confirmed at "
+                + $"{InvariantText.Seconds(story.KnownTime)}; {last}; {Name(_reads[missing])}, which began at "
+                + $"{At(_reads[missing])}, did not see it.",
             Proof(story, table, missing));
     }
 
@@ -131,7 +132,7 @@ internal sealed class SetHistory
         if (allowStale)
             observations.Count("stale");
         else
-            observations.Violation("stale", $"{CallText.InFull(element)} was stale for {late}: {CallText.Of(add)} added it, but {Name(read)}, from {At(read)}, did not see it yet.", [_reads[story.SeenBy[^1]], .. Proof(story, table, missing)]);
+            observations.Violation("stale", $"{CallText.InFull(element)} was stale for {late}: {CallText.Of(add)} added it, but {Name(read)}, which began at {At(read)}, did not see it yet.", [_reads[story.SeenBy[^1]], .. Proof(story, table, missing)]);
     }
 
     /// <summary>How it is known to be there, and the read that missed it.</summary>

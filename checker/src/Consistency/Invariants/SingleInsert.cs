@@ -15,7 +15,7 @@ internal sealed class SingleInsert : IInvariant
         {
             if (call.Function is not FunctionName.Insert || KeyOf(call) is not { } key)
             {
-                observations.NotInModel(call, $"{CallText.Of(call)} is no insert of a key and [a b].");
+                observations.NotInModel(call, $"{CallText.Of(call)} is not an insert of a key and [a b].");
                 continue;
             }
 
@@ -23,7 +23,10 @@ internal sealed class SingleInsert : IInvariant
                 continue;
             observations.Reads++;
             if (!first.TryAdd(key, call))
-                observations.Violation("G2", $"{CallText.Of(first[key])} and {CallText.Of(call)} both found no row of key {key} and inserted one.", first[key], call);
+                observations.Violation("G2",
+                    $"{CallText.Of(first[key])} and {CallText.Of(call)} both found no row for key {key} and inserted "
+                        + "one.",
+                    first[key], call);
         }
     }
 

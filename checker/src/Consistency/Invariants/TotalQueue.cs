@@ -66,7 +66,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
             case FunctionName.Enqueue or FunctionName.Dequeue or FunctionName.Drain:
                 break;
             default:
-                observations.NotInModel(call, $"a queue has no operation like {CallText.Of(call)}.");
+                observations.NotInModel(call, $"the queue model does not support the operation {CallText.Of(call)}.");
                 break;
         }
     }
@@ -93,14 +93,15 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         if (element.TakenBy.Count > 0 && element.Attempts == 0)
             observations.Violation(
                 "unexpected",
-                $"{CallText.Of(table[element.TakenBy[0]])} took {CallText.InFull(value)}, which nobody can have put in.",
+                $"{CallText.Of(table[element.TakenBy[0]])} dequeued {CallText.InFull(value)}, which no operation could "
+                    + "have enqueued.",
                 table[element.TakenBy[0]]);
         else if (element.TakenBy.Count > element.Attempts)
             Twice(value, element, table, observations);
         else if (TakenTooEarly(element, table) is { } early)
             observations.Violation(
                 "future-read",
-                $"{CallText.Of(early)} took {CallText.InFull(value)} before anybody had begun to put it in.",
+                $"{CallText.Of(early)} dequeued {CallText.InFull(value)} before any enqueue of it began.",
                 [.. element.PutBy.Select(number => table[number]), early]);
         else if (element.TakenBy.Count > element.Acknowledged.Count)
             observations.Count("recovered");
@@ -122,7 +123,9 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
     private static void Twice(OperationValue value, QueuedElement element, CallTable table, Observations observations)
     {
         var (one, other) = (table[element.TakenBy[^2]], table[element.TakenBy[^1]]);
-        var message = $"{CallText.InFull(value)} was put in {element.Attempts} times at most, but came out {element.TakenBy.Count} times: {CallText.Of(one)}, {CallText.Of(other)}.";
+        var message =
+            $"{CallText.InFull(value)} was enqueued at most {element.Attempts} times, but dequeued "
+                + $"{element.TakenBy.Count} times: {CallText.Of(one)}, {CallText.Of(other)}.";
         observations.Violation("duplicated", message, [.. element.PutBy.Concat(element.TakenBy.TakeLast(element.Attempts + 1)).Select(number => table[number])]);
     }
 
@@ -132,7 +135,9 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         var missing = _elements.Where(entry => entry.Value.Acknowledged.Count > entry.Value.TakenBy.Count).ToList();
         if (missing.Count > 0 && _lastEmpty < 0)
         {
-            observations.Doubt("not-drained", $"{missing.Count} elements did not come out, but the queue was never seen empty: drain it in the end.");
+            observations.Doubt("not-drained",
+                $"{missing.Count} elements were not dequeued, but the queue was never seen empty: drain it at the end "
+                    + "of the test.");
             return;
         }
 
@@ -144,7 +149,10 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         if (_unknownTakes > 0)
         {
             Call[] proof = [.. missing.Take((int)_unknownTakes + 1).Select(entry => PutBefore(entry.Value)[0]), table[_lastEmpty]];
-            var message = $"of {missing.Count} elements that were put in and never came out, such as {CallText.InFull(missing[0].Key)}, only {_unknownTakes} can have been taken by dequeues of unknown outcome.";
+            var message =
+                $"lost elements: {missing.Count} were enqueued and never dequeued, such as "
+                    + $"{CallText.InFull(missing[0].Key)}, and dequeues with an unknown outcome account for at most "
+                    + $"{_unknownTakes}.";
             observations.Violation("lost", message, proof);
             return;
         }
@@ -152,7 +160,10 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         foreach (var (value, element) in missing)
         {
             var (put, empty) = (PutBefore(element)[0], table[_lastEmpty]);
-            observations.Violation("lost", $"{CallText.InFull(value)} is lost: {CallText.Of(put)} put it in, nobody took it out, and #{empty.Index} found the queue empty.", put, empty);
+            observations.Violation("lost",
+                $"{CallText.InFull(value)} is lost: {CallText.Of(put)} enqueued it, it was never dequeued, and "
+                    + $"#{empty.Index} found the queue empty.",
+                put, empty);
         }
 
         List<Call> PutBefore(QueuedElement element) => [.. element.Acknowledged.Select(put => table[put]).Where(put => put.Precedes(table[_lastEmpty]))];
@@ -172,7 +183,10 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
                 if (latest is { } before && enqueue.End < before.Start)
                 {
                     observations.Violation(
-                        "out-of-order", $"{CallText.Of(enqueue)} ended before {CallText.Of(before)} began, but {CallText.Of(drain)} took the later element first.", enqueue, before, drain);
+                        "out-of-order",
+                            $"out of order: {CallText.Of(enqueue)} completed before {CallText.Of(before)} began, but "
+                                + $"{CallText.Of(drain)} dequeued the later element first.",
+                            enqueue, before, drain);
                     break;
                 }
 
@@ -195,8 +209,10 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         elements.Sort((one, other) => one.EnqueueStart.CompareTo(other.EnqueueStart));
         if (QueueOrder.FindInversion(elements.ToArray()) is not var (first, second))
             return;
-        var message = $"{CallText.Of(table[first.Enqueue])} ended before {CallText.Of(table[second.Enqueue])} began, but {CallText.Of(table[second.Dequeue])} "
-            + $"ended before {CallText.Of(table[first.Dequeue])} began.";
+        var message =
+            $"out of order: {CallText.Of(table[first.Enqueue])} completed before {CallText.Of(table[second.Enqueue])} "
+                + $"began, but {CallText.Of(table[second.Dequeue])} completed before "
+                + $"{CallText.Of(table[first.Dequeue])} began.";
         observations.Violation("out-of-order", message, table[first.Enqueue], table[second.Enqueue], table[second.Dequeue], table[first.Dequeue]);
     }
 }

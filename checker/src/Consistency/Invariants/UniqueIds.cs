@@ -20,5 +20,6 @@ internal sealed class UniqueIds : IInvariant
     }
 
     private static void Duplicate(Observations observations, in Call one, in Call other) =>
-        observations.Violation("duplicate-id", $"{CallText.Of(one)} and {CallText.Of(other)} were given the same id.", one, other);
+        observations.Violation("duplicate-id",
+            $"{CallText.Of(one)} and {CallText.Of(other)} returned the same id.", one, other);
 }

@@ -28,7 +28,8 @@ internal static class ViolationExplanation
         }
 
         var shown = calls.ConvertAll(call => new TimelineCall(call, string.Create(CultureInfo.InvariantCulture, $"#{call.Index} {Action(call)}")) { IsGuilty = call.InvokeIndex == guilty });
-        return new Explanation(text.ToString(), new Timeline(shown).Draw(violation.Kind, "time runs to the right, not to scale", [new Reason(violation.Message)]));
+        return new Explanation(text.ToString(), new Timeline(shown).Draw(violation.Kind,
+            "time runs left to right, not to scale", [new Reason(violation.Message)]));
     }
 
     private static string Action(in Call call) => call.Value.IsNil && !call.IsRead ? call.Function : $"{call.Function} {CallText.OfValue(call.Value)}";

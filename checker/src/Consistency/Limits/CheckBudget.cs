@@ -25,7 +25,7 @@ internal sealed class CheckBudget(SearchLimits limits, TimeProvider clock, Cance
     {
         cancellationToken.ThrowIfCancellationRequested();
         if (TimeIsUp)
-            throw new UndecidedException("time-limit", $"Undecided at {LimitText.OfTime(limits)}.");
+            throw new UndecidedException("time-limit", $"Inconclusive: the check reached {LimitText.OfTime(limits)}.");
     }
 
     /// <summary>Looks at the clock once in many calls.</summary>
@@ -44,6 +44,7 @@ internal sealed class CheckBudget(SearchLimits limits, TimeProvider clock, Cance
     {
         _usedBytes += bytes;
         if (_usedBytes > limits.MemoryBytes)
-            throw new UndecidedException("memory-limit", $"Undecided at {LimitText.OfMemory(limits)}.");
+            throw new UndecidedException("memory-limit",
+                $"Inconclusive: the check reached {LimitText.OfMemory(limits)}.");
     }
 }

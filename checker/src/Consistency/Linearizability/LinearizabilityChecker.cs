@@ -113,7 +113,7 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
         if (reads == 0)
         {
             verdict = verdict == Verdict.Invalid ? verdict : Verdict.Unknown;
-            findings = findings.Add(new Finding("no-reads", "No read was completed, so nothing was seen that could be judged."));
+            findings = findings.Add(new Finding("no-reads", "No read completed, so there is nothing to check."));
         }
 
         var looked = ImmutableSortedDictionary<string, long>.Empty

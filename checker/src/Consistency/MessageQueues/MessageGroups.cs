@@ -58,7 +58,8 @@ internal sealed class MessageGroups(CallTable calls, Observations observations)
                 observations.Reads += call.IsOk ? 1 : 0;
                 return call.Outcome == OperationType.Fail ? [] : Drained(call);
             default:
-                observations.NotInModel(call, $"a FIFO queue has no operation like {CallText.Of(call)}.");
+                observations.NotInModel(call,
+                    $"the FIFO queue model does not support the operation {CallText.Of(call)}.");
                 return [];
         }
     }
@@ -73,7 +74,8 @@ internal sealed class MessageGroups(CallTable calls, Observations observations)
     {
         if (_groups.TryGetValue((call.Key ?? "", message), out var group))
             return group;
-        observations.Violation("garbage-read", $"{CallText.Of(call)} got {CallText.OfValue(message)}, which nobody can have sent.", call);
+        observations.Violation("garbage-read",
+            $"{CallText.Of(call)} received {CallText.OfValue(message)}, which no operation could have sent.", call);
         return null;
     }
 }

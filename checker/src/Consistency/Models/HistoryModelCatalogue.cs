@@ -20,7 +20,8 @@ public static class HistoryModelCatalogue
         new LinearizableHistoryModel("cas-register", "the same as register", request => LinearizableModel.Register(request.Initial)) { HasInitial = true },
         new LinearizableHistoryModel(
             "multi-register", "txn [[r k v] [w k v]], or read and write of [[k v] …]", request => LinearizableModel.MultiRegister(request.Initial, request.NilIsUnknown)) { HasInitial = true },
-        new LinearizableHistoryModel("kv", "get, put v and append v of each key; texts", _ => LinearizableModel.KeyValue()),
+        new LinearizableHistoryModel("kv",
+            "get, put v and append v of each key; values are strings", _ => LinearizableModel.KeyValue()),
         new LinearizableHistoryModel("set", "add v, remove v and read of all elements", _ => LinearizableModel.Set())
         {
             Aliases = [(FunctionName.Broadcast, FunctionName.Add)],
@@ -31,51 +32,62 @@ public static class HistoryModelCatalogue
             IsNumeric = true,
         },
         new LinearizableHistoryModel("queue", "enqueue v, dequeue and drain, first in first out", _ => LinearizableModel.Queue()),
-        new LinearizableHistoryModel("unordered-queue", "the same in any order", _ => LinearizableModel.UnorderedQueue()),
+        new LinearizableHistoryModel("unordered-queue",
+            "the same as queue, but in any order", _ => LinearizableModel.UnorderedQueue()),
         new SortedSetModel(),
         new MessageQueueModel(),
         new LinearizableHistoryModel("mutex", "acquire and release of a lock", _ => LinearizableModel.Mutex()),
-        new TransactionHistoryModel(TransactionModel.ListAppend, "txn [[append k v] [r k [v …]]], each v of a key unique"),
-        new TransactionHistoryModel(TransactionModel.RwRegister, "txn [[w k v] [r k v]], each v of a key unique"),
-        new TransactionHistoryModel(TransactionModel.RwRegister, "the same as rw-register, held to prefix: readers agree on which write came first") { Name = "long-fork", Usual = "prefix" },
+        new TransactionHistoryModel(TransactionModel.ListAppend,
+            "txn [[append k v] [r k [v …]]]; each v is unique within its key"),
+        new TransactionHistoryModel(TransactionModel.RwRegister,
+            "txn [[w k v] [r k v]]; each v is unique within its key"),
+        new TransactionHistoryModel(TransactionModel.RwRegister, "rw-register under prefix consistency: readers agree on which write came first") { Name = "long-fork", Usual = "prefix" },
         new InvariantModel(
             "set-full",
-            "add v (or broadcast v) and read: elements lost, stale, never read",
+            "add v (or broadcast v) and read: finds lost, stale and never-read elements",
             request => new SetFull(allowStale: request.Consistency is null ? null : request.Consistency is Eventual),
             Linearizable,
             Eventual),
         new InvariantModel(
             "counter-bounds",
-            "add n, incr and read: between what was certainly and possibly added",
+            "add n, incr and read: each read lies between the acknowledged and the possible sum",
             request => new CounterInvariant(request.Initial.Integer ?? 0))
         {
             HasInitial = true,
         },
         new InvariantModel(
             "bank",
-            "read of {account balance}: one total, none negative",
+            "read of {account balance}: the total is constant and no balance is negative",
             _ => new PerKey(() => new Bank())) { Needs = HistoryNeeds.None },
         new InvariantModel(
             "bank-balances",
-            "the same, with transfer [from to amount]: no balance without the transfers that lead to it",
+            "bank with transfer [from to amount]: the transfers must explain every balance",
             request => new PerKey(() => new BankBalances(request.Initial.Integer)))
         {
             HasInitial = true,
         },
-        new InvariantModel("expiry", "write [v milliseconds] and read of each key, each v unique: there as long as it was written for", request => new ExpiringValues(request.ClocksUntil)),
-        new InvariantModel("visibility", "receive of queues: for 2 s nobody else gets the same message", request => new HeldMessages(request.ClocksUntil)),
-        new InvariantModel("unique-ids", "generate: no value twice", _ => new PerKey(() => new UniqueIds())) { Needs = HistoryNeeds.None },
-        new InvariantModel("monotonic-reads", "read of numbers: no process sees a key go back", _ => new MonotonicReads()) { Needs = HistoryNeeds.OnlyProcess },
+        new InvariantModel("expiry",
+            "write [v milliseconds] and read of each key, each v unique: a value lives as long as its TTL",
+            request => new ExpiringValues(request.ClocksUntil)),
+        new InvariantModel("visibility",
+            "receive from queues: a received message stays hidden from other consumers for 2 s",
+            request => new HeldMessages(request.ClocksUntil)),
+        new InvariantModel("unique-ids", "generate: no value is returned twice", _ => new PerKey(() => new UniqueIds())) { Needs = HistoryNeeds.None },
+        new InvariantModel("monotonic-reads", "read of numbers: no process sees a key's value decrease", _ => new MonotonicReads()) { Needs = HistoryNeeds.OnlyProcess },
         new InvariantModel("causal", "read, read-init and write v of each key, each v unique: causally consistent", _ => new CausalRegisters()) { Needs = HistoryNeeds.OnlyProcess },
-        new InvariantModel("causal-reverse", "write v and read of all: who sees a write sees those before it", _ => new InsertOrder()),
+        new InvariantModel("causal-reverse",
+            "write v and read of all values: a read that sees a write sees all earlier "
+                + "writes", _ => new InsertOrder()),
         new InvariantModel("comments", "the same as causal-reverse", _ => new InsertOrder()),
-        new InvariantModel("adya-g2", "insert [k [a b]]: of each key one at most succeeds", _ => new SingleInsert()) { Needs = HistoryNeeds.None },
+        new InvariantModel("adya-g2", "insert [k [a b]]: at most one insert of each key succeeds", _ => new SingleInsert()) { Needs = HistoryNeeds.None },
         new InvariantModel(
             "kafka",
             "txn, send, poll [[send k v] [poll]], assign, subscribe: logs with offsets",
             _ => new PerKey(() => new KafkaLogs()))
             { Needs = HistoryNeeds.All, Lasting = KafkaLogs.Lasting },
-        new InvariantModel("stats", "any operations: how many ended how; each kind succeeded once", _ => new OperationStatistics())
+        new InvariantModel("stats",
+            "any operations: counts outcomes; each function must succeed at least "
+                + "once", _ => new OperationStatistics())
         {
             Needs = HistoryNeeds.None,
             NeedsValues = false,

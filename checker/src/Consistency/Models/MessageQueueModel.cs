@@ -7,7 +7,8 @@ internal sealed class MessageQueueModel : IHistoryModel
 
     public string Name => ModelName;
 
-    public string Summary => "send [group m], receive, delete m and drain; each m of a queue unique, each group in order";
+    public string Summary =>
+        "send [group m], receive, delete m and drain; each m is unique in its queue, each group is in order";
 
     public IReadOnlyList<string> Consistencies => [];
 

@@ -18,21 +18,24 @@ public static class ModelAssembly
     public static IReadOnlyList<IHistoryModel> Load(string path)
     {
         if (!File.Exists(path))
-            throw new MalformedInputException(path, 0, "is not there");
+            throw new MalformedInputException(path, 0, "does not exist");
         try
         {
             var models = Open(Path.GetFullPath(path)).GetExportedTypes().Where(IsModel).Select(Create).ToArray();
             return models.Length > 0
                 ? models
-                : throw new MalformedInputException(path, 0, "has no model: a public class that implements IModel<TState> and has a constructor without parameters");
+                : throw new MalformedInputException(path, 0,
+                    "contains no model: it needs a public class that implements IModel<TState> and has a "
+                        + "parameterless constructor");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or BadImageFormatException or TypeLoadException or ReflectionTypeLoadException or InvalidOperationException)
         {
-            throw new MalformedInputException(path, 0, $"is no assembly with models for this suite: {e.Message}", e);
+            throw new MalformedInputException(path, 0, $"is not a model assembly for this suite: {e.Message}", e);
         }
         catch (TargetInvocationException e)
         {
-            throw new MalformedInputException(path, 0, $"has a model that cannot be made: {e.InnerException?.Message}", e);
+            throw new MalformedInputException(path, 0,
+                $"contains a model whose constructor failed: {e.InnerException?.Message}", e);
         }
     }
 

@@ -7,7 +7,8 @@ internal sealed class SortedSetModel : IHistoryModel
 
     public string Name => ModelName;
 
-    public string Summary => "add [m score], remove m, incr m and read of [[m score] …], all or from one score to another (\"5 9\")";
+    public string Summary =>
+        "add [m score], remove m, incr m and read of [[m score] …], of all members or a score range (\"5 9\")";
 
     public IReadOnlyList<string> Consistencies => [];
 

@@ -35,7 +35,8 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
     {
         var calls = CallsOf(operation).Select(call => (Process: _processes++, Call: call)).ToList();
         if (!_open.TryAdd(operation.Process, (operation, calls)))
-            throw new MalformedHistoryException(operation.Index, $"process {operation.Process} invokes while its last operation is still open");
+            throw new MalformedHistoryException(operation.Index,
+                $"process {operation.Process} invokes an operation before its previous one has completed");
         var range = ScoreRange.Of(operation.Value);
         foreach (var (process, call) in calls)
         {
@@ -64,7 +65,8 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
                 observations.Unprovable(
                     invocation.Key,
                     "not-in-model",
-                    $"a sorted set has no operation like {invocation.Function} {CallText.OfValue(value)}.");
+                    $"the sorted set model does not support the operation {invocation.Function} "
+                        + $"{CallText.OfValue(value)}.");
                 return [];
         }
     }
@@ -99,7 +101,9 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
         if (!ScoresOf(invocation, call).IsOwedTo(process))
             return;
         var read = CallOf(invocation, completion);
-        observations.Violation("left-out", $"{CallText.Of(read)} leaves out {call.Member}, whose score was in the range {invocation.Value.Text} all the while.", read);
+        observations.Violation("left-out",
+            $"{CallText.Of(read)} omits {call.Member}, whose score was in the range {invocation.Value.Text} during the "
+                + "whole read.", read);
     }
 
     private ShownMembers Show(Operation read, Operation invocation)
@@ -108,9 +112,11 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
         var shown = new ShownMembers(read.Value, invocation.Value);
         var call = CallOf(invocation, read);
         if (shown.Fault is { } fault)
-            observations.Violation("wrong-order", $"{CallText.Of(call)} cannot be of a sorted set: {fault}.", call);
+            observations.Violation("wrong-order",
+                $"{CallText.Of(call)} is not a valid result for a sorted set: {fault}.", call);
         if (shown.Members.FirstOrDefault(member => !names.Of(read.Key ?? "").Contains(member)) is { } phantom)
-            observations.Violation("garbage-read", $"{CallText.Of(call)} saw {phantom}, which nobody can have added.", call);
+            observations.Violation("garbage-read",
+                $"{CallText.Of(call)} saw {phantom}, which no operation could have added.", call);
         return shown;
     }
 

@@ -18,17 +18,17 @@ internal sealed class ShownMembers
         {
             if (result[i].Count != 2 || result[i][1].Integer is not { } score)
             {
-                Fault = $"{CallText.OfValue(result[i])} is no member with a whole number for its score";
+                Fault = $"{CallText.OfValue(result[i])} is not a member with an integer score";
                 return;
             }
 
             var member = result[i][0].ToString();
             if (!_scores.TryAdd(member, result[i][1]))
-                Fault ??= $"{member} stands there twice";
+                Fault ??= $"{member} appears twice";
             if (last is { } before && (before.Score > score || (before.Score == score && string.CompareOrdinal(before.Member, member) > 0)))
-                Fault ??= $"{before.Member} with {before.Score} stands before {member} with {score}";
+                Fault ??= $"{before.Member} with score {before.Score} comes before {member} with score {score}";
             if (score < least || score > highest)
-                Fault ??= $"{member} has {score}, which is not from {least} to {highest}";
+                Fault ??= $"{member} has score {score}, outside the range {least} to {highest}";
             last = (score, member);
         }
     }

@@ -32,7 +32,8 @@ public sealed class TransactionChecker(
     private static readonly TimeSpan TimeToProve = TimeSpan.FromSeconds(3);
 
     private readonly ConsistencyModel _model =
-        ConsistencyModels.Find(consistency) ?? throw new ArgumentException($"\"{consistency}\" is no consistency model", nameof(consistency));
+        ConsistencyModels.Find(consistency) ?? throw new ArgumentException(
+            $"\"{consistency}\" is not a consistency model", nameof(consistency));
 
     private readonly ForbiddenAnomalies _forbidden = new(ConsistencyModels.Find(consistency)!, options ?? new TransactionOptions());
 
@@ -130,11 +131,15 @@ public sealed class TransactionChecker(
         if (gap is not null)
             findings.Add(gap);
         if (reads == 0)
-            findings.Add(new Finding("no-reads", "No read was completed, so nothing was seen that could be judged."));
+            findings.Add(new Finding("no-reads", "No read completed, so there is nothing to check."));
         if (_forbidden.IsEmpty)
-            findings.Add(new Finding("not-decided", $"{consistency} speaks of single objects: no anomaly of transactions tells whether it holds. Ask for strict-serializable, or check a linearizable model."));
+            findings.Add(new Finding("not-decided",
+                $"{consistency} applies to single objects, so transaction anomalies cannot decide it. Use "
+                    + "strict-serializable, or check a linearizable model."));
         if (analysis.IsPartlyDecided)
-            findings.Add(new Finding("partly-decided", $"None of the anomalies was found that {Asked} forbids, but not every way to contradict it was looked for; snapshot-isolation is decided in full."));
+            findings.Add(new Finding("partly-decided",
+                $"No anomaly that {Asked} forbids was found, but the search for this model is incomplete; "
+                    + "snapshot-isolation is checked completely."));
         var isUndecided = gap is not null || reads == 0 || _forbidden.IsEmpty;
         var verdict = !names.IsEmpty ? Verdict.Invalid : isUndecided ? Verdict.Unknown : Verdict.Valid;
         var result = new CheckResult(Name, verdict, findings.ToImmutable(), Looked(table, analysis, reads));

@@ -29,7 +29,7 @@ public sealed record TransactionReport(
             var text = new StringBuilder();
             text.Append($"Not {string.Join(", not ", Violated)}.\n");
             if (!AlsoViolated.IsEmpty)
-                text.Append($"So none of what is stronger either: {string.Join(", ", AlsoViolated)}.\n");
+                text.Append($"This also rules out the stronger models: {string.Join(", ", AlsoViolated)}.\n");
             var explained = Explained().ToArray();
             foreach (var anomaly in explained)
                 text.Append($"\n{anomaly.Name}: {anomaly.Summary}\n{anomaly.Proof}\n");

@@ -63,12 +63,15 @@ public sealed class AccountChecker : IChecker
             else if (part.Length >= ShortestPart && part.LooksRandom)
                 notes.NotApplicable(
                     "bytes-in-mid-run",
-                    $"{file.Path} of {image.Node} ({image.Label}) was captured in mid-run and may hold an unfinished write");
+                    $"{file.Path} of {image.Node} ({image.Label}) was captured during the run and may contain an "
+                        + "unfinished write");
         }
     }
 
     private static Finding Unexplained(string kind, DiskImage image, DiskFile file, UnexplainedBytes part) => new(
-        kind, string.Create(CultureInfo.InvariantCulture, $"{part.Length} bytes in {file.Path} of {image.Node} belong to nothing that is known, and look like values or something sealed (entropy {part.Entropy:0.0} bits a byte)"))
+        kind, string.Create(CultureInfo.InvariantCulture,
+            $"{part.Length} bytes in {file.Path} of {image.Node} belong to no known format and look like values or "
+                + $"ciphertext (entropy {part.Entropy:0.0} bits per byte)"))
     {
         Node = image.Node,
         Capture = image.Label,

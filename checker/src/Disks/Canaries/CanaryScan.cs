@@ -43,7 +43,8 @@ internal sealed class CanaryScan
 
     /// <summary>Files that could not be read to their end, and why.</summary>
     public IEnumerable<(DiskImage Image, string File, string Reason)> Unreadable =>
-        _unreadable.Concat(_budget.Left.Select(left => (left.Origin.Image, left.Origin.File.Path, $"what is packed at {left.Origin.Offset} {left.Reason}")));
+        _unreadable.Concat(_budget.Left.Select(left => (left.Origin.Image, left.Origin.File.Path,
+            $"the compressed data at offset {left.Origin.Offset} {left.Reason}")));
 
     /// <summary>Scans all images with all processors.</summary>
     public void Run(ImmutableArray<DiskImage> images, CancellationToken cancellationToken)
@@ -78,7 +79,9 @@ internal sealed class CanaryScan
             {
                 items.AddRange(FileSegment.Of(image, file));
                 if (PackedFile.Of(file) is { } packing)
-                    _unreadable.Enqueue((image, file.Path, $"it is packed with {packing}, which is not undone: unpack it, and give that as well"));
+                    _unreadable.Enqueue((image, file.Path,
+                        $"it is compressed with {packing}, which is not supported: decompress it and pass the result "
+                            + "as well"));
                 if (StructuredFile.Is(file))
                     items.Add(new StructuredFile(image, file));
             });
@@ -106,7 +109,7 @@ internal sealed class CanaryScan
         }
 
         foreach (var (offset, reason) in damage)
-            _unreadable.Enqueue((file.Image, file.File.Path, $"{reason} (at {offset})"));
+            _unreadable.Enqueue((file.Image, file.File.Path, $"{reason} (at offset {offset})"));
     }
 
     private void ScanNames(DiskImage image)

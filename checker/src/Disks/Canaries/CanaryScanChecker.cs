@@ -45,7 +45,8 @@ public sealed class CanaryScanChecker : IChecker
         if (file.Count > first.Count)
         {
             var values = first.Count > 0 ? "more values" : "values";
-            yield return new Finding("canary-leak", $"{file.Count - first.Count} {values} stand in clear in {file.Path} of {file.Image.Node}")
+            yield return new Finding("canary-leak",
+                $"{file.Count - first.Count} {values} are in cleartext in {file.Path} of {file.Image.Node}")
             {
                 Node = file.Image.Node,
                 Capture = file.Image.Label,
@@ -59,11 +60,13 @@ public sealed class CanaryScanChecker : IChecker
         var origin = leak.Origin;
         var wrapping = string.Join(" inside ", new[] { leak.Marker.Spelling, leak.Layer?.ToString() }.OfType<string>());
         var encoding = wrapping.Length > 0 ? $", as {wrapping}," : "";
-        var where = $"{Places.Describe(origin.Place)} of {origin.Image.Node}" + (leak.Reversed ? ", backwards" : "");
+        var where = $"{Places.Describe(origin.Place)} of {origin.Image.Node}" + (leak.Reversed ? ", reversed" : "");
         var part = leak.Part is { } found ? $"{found.Length} of the {leak.Marker.Value.Length} bytes of " : "";
         var (kind, message) = leak.Marker.Canary is { } canary
-            ? ("canary-leak", $"{part}a value of key {canary.Key}, written in {canary.Phase}, stands in clear{encoding} in {where}, {Why(origin, scan)}")
-            : ("key-leak", $"{part}{leak.Marker.Secret} stands in clear{encoding} in {where}");
+            ? ("canary-leak",
+                $"{part}a value of key {canary.Key}, written in {canary.Phase}, is in cleartext{encoding} in {where}, "
+                    + $"{Why(origin, scan)}")
+            : ("key-leak", $"{part}{leak.Marker.Secret} is in cleartext{encoding} in {where}");
         return new Finding(kind, message)
         {
             Key = leak.Marker.Canary?.Key,
@@ -76,8 +79,8 @@ public sealed class CanaryScanChecker : IChecker
     }
 
     private static string Why(Origin origin, CanaryScan scan) => scan.Rewritten.Contains(origin.Image)
-        ? "though every old value was rewritten and compacted away"
-        : $"which is sealed since {PlacementRules.SealingPhase(origin.Place)}";
+        ? "although every old value was rewritten and compacted away"
+        : $"which must be encrypted since {PlacementRules.SealingPhase(origin.Place)}";
 
     private static IEnumerable<Finding> Doubts(RunRecord run, CanaryScan scan, WrittenValues writers)
     {
@@ -87,11 +90,11 @@ public sealed class CanaryScanChecker : IChecker
         foreach (var image in run.Disks.Where(image => !moments.IsDuringTheRun(image)))
         {
             if (ControlMissing(run, image, scan) is { } missing)
-                yield return new Finding("control-dark", $"{missing} was found on the disk of {image.Node} ({image.Label}): the search proves nothing") { Node = image.Node, Capture = image.Label };
+                yield return new Finding("control-dark", $"positive control not found: the disk of {image.Node} ({image.Label}) shows {missing}, so the search for cleartext proves nothing") { Node = image.Node, Capture = image.Label };
         }
 
         foreach (var (image, unseen) in run.Disks.SelectMany(image => image.Unseen.Select(unseen => (image, unseen))))
-            yield return new Finding("not-looked-at", $"on the disk of {image.Node} was not looked at: {unseen}") { Node = image.Node, Capture = image.Label };
+            yield return new Finding("not-looked-at", $"part of the disk of {image.Node} was not searched: {unseen}") { Node = image.Node, Capture = image.Label };
         foreach (var (image, file, reason) in scan.Unreadable.OrderBy(entry => run.Disks.IndexOf(entry.Image)).ThenBy(entry => entry.File, StringComparer.Ordinal).ThenBy(entry => entry.Reason, StringComparer.Ordinal))
             yield return new Finding("unreadable-file", $"{file} of {image.Node} could not be read: {reason}") { Node = image.Node, Capture = image.Label, File = file };
         foreach (var phase in run.Canaries.Select(canary => canary.Phase).Distinct(StringComparer.Ordinal).Where(phase => scan.Rules.Rank(phase) < 0))
@@ -101,11 +104,16 @@ public sealed class CanaryScanChecker : IChecker
         }
 
         foreach (var sighting in scan.Tally.Unclear.Take(ScanTally.NamedInAFile))
-            yield return Leak(sighting, scan, writers) with { Kind = "canary-visible", Message = $"a value of key {sighting.Marker.Canary!.Key} stands in {Places.Describe(sighting.Origin.Place)} of {sighting.Origin.Image.Node}, but the same bytes are in a key, a file format or an earlier value, which may stand there" };
+            yield return Leak(sighting, scan, writers) with { Kind = "canary-visible", Message =
+                $"a value of key {sighting.Marker.Canary!.Key} appears in {Places.Describe(sighting.Origin.Place)} of "
+                    + $"{sighting.Origin.Image.Node}, but the same bytes occur in a key, a file format or an earlier "
+                    + "value, so this need not be a leak" };
         if (scan.Markers.TooPlain > 0)
-            yield return new Finding("canary-too-plain", $"{scan.Markers.TooPlain} values, such as zeros or one word again and again, stand on every disk and were not searched for");
+            yield return new Finding("canary-too-plain",
+                $"{scan.Markers.TooPlain} values, such as zeros or one repeated word, occur on any disk and were not "
+                    + "searched for");
         if (scan.Markers.TooShort > 0)
-            yield return new Finding("canary-too-short", $"{scan.Markers.TooShort} values are too short to be searched for");
+            yield return new Finding("canary-too-short", $"{scan.Markers.TooShort} values are too short to search for");
     }
 
     /// <summary>
@@ -115,9 +123,9 @@ public sealed class CanaryScanChecker : IChecker
     private static string? ControlMissing(RunRecord run, DiskImage image, CanaryScan scan)
     {
         if (!run.Canaries.IsEmpty && !scan.Rewritten.Contains(image))
-            return scan.Tally.Count(image, Phase.Phase0) > 0 ? null : "no value of phase 0";
+            return scan.Tally.Count(image, Phase.Phase0) > 0 ? null : "no value written in phase 0";
         var hasControl = run.Kek.Length == KeyWrap.KeySize && SidecarFile.Of(image) is not null;
-        return hasControl && !scan.Tally.HasControl(image) ? "not even a wrapped key of its own sidecar" : null;
+        return hasControl && !scan.Tally.HasControl(image) ? "none of the wrapped keys of its own sidecar" : null;
     }
 
     /// <summary>What was searched, and how many different values of each phase were found in each place of any disk.</summary>

@@ -42,14 +42,15 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
 
         if (!RaftPayload.TryParse(entry.Data, out var payload))
         {
-            Found(image, entry, "framing-illegal", "has no legal framing header");
+            Found(image, entry, "framing-illegal", "has no valid framing header");
             return;
         }
 
         if (payload.Framing != RaftPayload.Proposal)
         {
             // Contexts of reads are never appended, and those of changed configurations stand in entries of another type.
-            Found(image, entry, "framing-illegal", $"has the framing {payload.Framing}, which no entry of a log has");
+            Found(image, entry, "framing-illegal",
+                $"has framing {payload.Framing}, which is not valid for a log entry");
             return;
         }
 
@@ -67,7 +68,8 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         if (body.Span[0] is >= FirstReserved and <= LastReserved)
             Found(image, entry, "opcode-reserved", $"has the reserved opcode {body.Span[0]:x2}");
         if (Envelope.Fits(body) && OpensAsRaft(new Envelope(body)))
-            Found(image, entry, "sealed-too-early", $"is sealed, though it stands at or below the raft cutover ({keys.RaftCutover})");
+            Found(image, entry, "sealed-too-early",
+                $"is encrypted, although it is at or below the raft cutover ({keys.RaftCutover})");
         JudgeFormat(image, entry, body.Span);
     }
 
@@ -76,13 +78,14 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         var envelope = new Envelope(body);
         if (Envelope.Fits(entry.Data) && OpensAsRaft(new Envelope(entry.Data)))
         {
-            Found(image, entry, "framing-sealed", "is sealed together with its framing header");
+            Found(image, entry, "framing-sealed", "is encrypted together with its framing header");
             return;
         }
 
         if (!Envelope.Fits(body) || envelope.Version != Envelope.KnownVersion || envelope.Flag != 0)
         {
-            Found(image, entry, "clear-above-cutover", $"is in clear, though it stands above the raft cutover ({keys.RaftCutover})");
+            Found(image, entry, "clear-above-cutover",
+                $"is in cleartext, although it is above the raft cutover ({keys.RaftCutover})");
             return;
         }
 
@@ -92,24 +95,27 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             if (keys.MayExist(envelope.KeyId))
                 notes.KeyNotKnown(image, entry.File, "entries in the Raft log", envelope.KeyId);
             else
-                Found(image, entry, "key-unknown", $"is sealed under key {envelope.KeyId}, which no sidecar lists, or is in clear");
+                Found(image, entry, "key-unknown",
+                    $"is encrypted with key {envelope.KeyId}, which no sidecar lists, or is in cleartext");
             return;
         }
 
         if (!keys.IsListed(image, key.Id) && resting.Contains(image))
-            Found(image, entry, "key-missing", $"is sealed under key {key.Id}, which the node's own sidecar does not list");
+            Found(image, entry, "key-missing",
+                $"is encrypted with key {key.Id}, which the node's own sidecar does not list");
         if (key.Purpose != KeyPurpose.Raft)
-            Found(image, entry, "key-purpose", $"is sealed under key {key.Id}, which is a {key.Purpose} key");
+            Found(image, entry, "key-purpose", $"is encrypted with key {key.Id}, which is a {key.Purpose} key");
         if (!keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out var plain))
         {
             var (why, variant) = EnvelopeDiagnosis.OfRaft(keys.Ring, key, envelope);
-            Found(image, entry, "envelope-broken", $"does not open under key {key.Id}: {why}", variant);
+            Found(image, entry, "envelope-broken", $"cannot be decrypted with key {key.Id}: {why}", variant);
             return;
         }
 
         effect.Take(image, log, entry, key, Nonce.Parse(envelope.NonceBytes), plain.ToArray());
         if (rotations.Of(key) is { } rotation && entry.Index <= rotation.Index && committed.IsCommitted(entry))
-            Found(image, entry, "key-too-early", $"is sealed under key {key.Id}, which came with index {rotation.Index} only");
+            Found(image, entry, "key-too-early",
+                $"is encrypted with key {key.Id}, which was not introduced until index {rotation.Index}");
         JudgePlain(image, entry, envelope, key, plain);
     }
 
@@ -118,13 +124,13 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         notes.Count("opened-entries");
         notes.Count(EnvelopeChecker.OpenedEntries(key.Id));
         if (plain.IsEmpty || plain[0] is > LastOpcode and <= LastReserved)
-            Found(image, entry, "opcode-reserved", "holds no legal opcode");
+            Found(image, entry, "opcode-reserved", "has no valid opcode");
         var inner = plain.ToArray();
         JudgeFormat(image, entry, inner);
         if (retired.Judge($"{image.Node} {image.Label}", entry, key, Nonce.Parse(envelope.NonceBytes), origins.In(inner)) is { } why)
-            Found(image, entry, "rotated-key-used", $"is sealed under key {key.Id}, {why}");
+            Found(image, entry, "rotated-key-used", $"is encrypted with key {key.Id}, {why}");
         if (Envelope.Fits(inner) && OpensAsRaft(new Envelope(inner)))
-            Found(image, entry, "double-envelope", "holds an envelope inside its envelope");
+            Found(image, entry, "double-envelope", "is encrypted twice: its envelope contains another envelope");
     }
 
     private void JudgeFormat(DiskImage image, WalEntry entry, ReadOnlySpan<byte> plain)

@@ -70,7 +70,7 @@ public sealed class EnvelopeChecker : IChecker
             DiskWalk.Guard(image, notes, "snap", () => snapshots.JudgeTokens(image));
             DiskWalk.Guard(image, notes, "data", () => missing.Judge(image, entries.Judge(image), applied, snapshotted));
             if (notes.Counted("rows") + notes.Counted("wal-entries") == before)
-                notes.Doubt(new Finding("nothing-read", $"the disk of {image.Node} shows neither a row of the store nor an entry of the Raft log: nothing was judged on it") { Node = image.Node, Capture = image.Label });
+                notes.Doubt(new Finding("nothing-read", $"the disk of {image.Node} has no store rows and no Raft log entries, so nothing was checked on it") { Node = image.Node, Capture = image.Label });
         }
 
         effect.Close();
@@ -83,17 +83,19 @@ public sealed class EnvelopeChecker : IChecker
     private static void NoteRuledOut(RunRecord run, Rotations rotations, bool isRewritten, AuditNotes notes)
     {
         if (notes.Counted("sealed-rows") + notes.Counted("sealed-entries") == 0 && !run.PhasesReached.Contains(Phase.Phase1))
-            notes.NotApplicable("envelopes", "no envelope was enabled, so there is none to open and no nonce to compare");
+            notes.NotApplicable("envelopes",
+                "no envelope was enabled, so there is nothing to decrypt and no nonce to compare");
         if (isRewritten)
-            notes.NotApplicable("early-sealing", "old values were rewritten, so a row may be sealed though it is older than its key");
+            notes.NotApplicable("early-sealing",
+                "old values were rewritten, so a row may be encrypted with a key that is newer than the row");
         if (run.Canaries.IsEmpty)
-            notes.NotApplicable("versions", "there is no list of the values that clients wrote to compare rows with");
+            notes.NotApplicable("versions", "there is no list of written values to compare the rows with");
         foreach (var (purpose, phase) in new[] { (KeyPurpose.Storage, Phase.RotatedStorage), (KeyPurpose.Raft, Phase.RotatedRaft) })
         {
             if (run.PhasesReached.Contains(phase) && rotations.First(purpose) == 0)
                 notes.NotApplicable(
                     $"{phase}-index",
-                    "no log holds the rotation any more, so use of the old key was not checked by Raft index");
+                    "no log still holds the rotation, so use of the old key was not checked by Raft index");
         }
     }
 
@@ -142,10 +144,16 @@ public sealed class EnvelopeChecker : IChecker
     private static void Control(RunRecord run, AuditNotes notes)
     {
         if (run.Canaries.Any(canary => !CanaryType.IsPart(canary.Type)) && notes.Counted("rows") > 0 && notes.Counted("values-compared") == 0)
-            notes.Doubt(new Finding("control-dark", "no row of any store belongs to a key of the values that were written, so nothing was compared with them"));
+            notes.Doubt(new Finding("control-dark",
+                "positive control not found: no store has a row for any key that clients wrote, so no values were "
+                    + "compared"));
         if (run.PhasesReached.Contains(Phase.Phase1) && notes.Counted("opened-rows") == 0)
-            notes.Doubt(new Finding("control-dark", "phase 1 was reached, but no sealed row could be opened anywhere"));
+            notes.Doubt(new Finding("control-dark",
+                "positive control not found: phase 1 was reached, but no encrypted row could be decrypted on any "
+                    + "disk"));
         if (run.PhasesReached.Contains(Phase.Phase2) && notes.Counted("opened-entries") == 0)
-            notes.Doubt(new Finding("control-dark", "phase 2 was reached, but no sealed log entry could be opened anywhere"));
+            notes.Doubt(new Finding("control-dark",
+                "positive control not found: phase 2 was reached, but no encrypted log entry could be decrypted on "
+                    + "any disk"));
     }
 }

@@ -14,18 +14,18 @@ internal static class EnvelopeDiagnosis
         var rowKey = row.Key.Span;
         var tries = new (string Says, string Variant, byte[] Bound)[]
         {
-            ("its header was changed: it was sealed without an expiry",
+            ("its header was changed: it was encrypted without an expiry",
                 "expiry changed",
                 AssociatedData.OfStorage(envelope, rowKey, Unexpiring())),
-            ("it is not bound to the row's header", "header not bound", [.. envelope.Prefix, .. rowKey]),
-            ("it is not bound to the row's key", "row key not bound", [.. envelope.Prefix, .. header]),
-            ("it is not bound to the version", "version not bound", AssociatedData.OfStorage(envelope, row.UserKey.Span, header)),
-            ("it is not bound to version, flag and key id", "prefix not bound", [.. header, .. rowKey]),
-            ("it is bound to nothing", "nothing bound", []),
+            ("its AAD omits the row's header", "header not bound", [.. envelope.Prefix, .. rowKey]),
+            ("its AAD omits the row's key", "row key not bound", [.. envelope.Prefix, .. header]),
+            ("its AAD omits the row's version", "version not bound", AssociatedData.OfStorage(envelope, row.UserKey.Span, header)),
+            ("its AAD omits the envelope's version, flag and key id", "prefix not bound", [.. header, .. rowKey]),
+            ("it was encrypted without AAD", "nothing bound", []),
             ("it is a raft envelope", "raft envelope in a row", AssociatedData.OfRaft(envelope)),
         };
         return Try(ring, key, envelope, tries) ?? OtherKey(ring, key, envelope, AssociatedData.OfStorage(envelope, rowKey, header))
-            ?? ("it was changed, or belongs to another row", "changed");
+            ?? ("it was modified, or belongs to another row", "changed");
     }
 
     /// <summary>Tries what a raft envelope may have been bound to by mistake.</summary>
@@ -33,15 +33,15 @@ internal static class EnvelopeDiagnosis
     {
         var tries = new (string Says, string Variant, byte[] Bound)[]
         {
-            ("it is not bound to its purpose", "purpose not bound", [.. envelope.Prefix[..1], .. envelope.Prefix[2..]]),
-            ("it is bound to version, flag and key id instead of its purpose",
+            ("its AAD omits the purpose", "purpose not bound", [.. envelope.Prefix[..1], .. envelope.Prefix[2..]]),
+            ("its AAD has the version, flag and key id instead of the purpose",
                 "prefix bound instead of purpose",
                 envelope.Prefix.ToArray()),
-            ("it is bound to nothing", "nothing bound", []),
+            ("it was encrypted without AAD", "nothing bound", []),
         };
         return Try(ring, key, envelope, tries)
             ?? OtherKey(ring, key, envelope, AssociatedData.OfRaft(envelope))
-            ?? ("it was changed", "changed");
+            ?? ("it was modified", "changed");
     }
 
     private static byte[] Unexpiring()
@@ -71,7 +71,7 @@ internal static class EnvelopeDiagnosis
         foreach (var other in ring.Keys)
         {
             if (other.Id != key.Id && ring.TryOpen(other, envelope, bound, out _))
-                return ($"it is sealed under the {other.Purpose} key {other.Id}", "another key");
+                return ($"it is encrypted with the {other.Purpose} key {other.Id}", "another key");
         }
 
         return null;

@@ -28,11 +28,11 @@ internal sealed class LateRounds
             var depth = request.Start < request.Commit && _depths.TryGetValue(request.Start, out var before) ? before + 1 : 0;
             _depths[request.Commit] = depth;
             if (depth > MostDependent)
-                return "its transaction had read what entries above the rotation wrote";
+                return "its transaction had already read writes from after the rotation";
         }
 
         if (log.Committed >= _roundBegin && entry.Index > log.Committed)
             (_roundBegin, _rounds) = (entry.Index, _rounds + 1);
-        return _rounds > MostRounds ? $"the log had committed such entries {MostRounds} times since" : null;
+        return _rounds > MostRounds ? $"the log had committed such entries {MostRounds} times since then" : null;
     }
 }

@@ -17,11 +17,13 @@ internal sealed class LateRowRules(RowSource source, DiskKeys keys, Rotations ro
         if (row.Kind != RowKind.Version)
             return;
         if (row.Header.Flags == RowHeader.ClearLive && _afterCutover.Value?.Contains(row) == true)
-            rows.Found(source, row, "clear-after-cutover", "is in clear, though it was written after the storage cutover");
+            rows.Found(source, row, "clear-after-cutover",
+                "is in cleartext, although it was written after the storage cutover");
         if (row.Header.IsSealed && Envelope.Fits(row.Body) && keys.Ring.Find(new Envelope(row.Body).KeyId) is { Purpose: KeyPurpose.Storage } key
             && _afterRotation.Value is { } late && rotations.Retired(key, late.Index + 1) is { } rotation && late.Contains(row))
         {
-            rows.FoundRetired(source, row, key, $"though key {rotation.Key} had replaced it at index {rotation.Index}");
+            rows.FoundRetired(source, row, key,
+                $"although key {rotation.Key} had replaced it at index {rotation.Index}");
         }
     }
 }

@@ -46,10 +46,10 @@ internal sealed class MissingParts(
             Missing(image, name);
         var runs = log.Terms.Runs;
         foreach (var (from, to) in log.Holes())
-            Missing(image, $"the entries {from} to {to} of its Raft log");
+            Missing(image, $"entries {from} to {to} of its Raft log");
 
         foreach (var (from, to) in StoreGaps.Of(image))
-            Missing(image, $"{to - from} operations of its store (numbers {from} to {to - 1})");
+            Missing(image, $"{to - from} operations of its store (sequence numbers {from} to {to - 1})");
 
         // While a node runs, its store is copied later than its log.
         if (!moments.IsLast(image))
@@ -62,13 +62,14 @@ internal sealed class MissingParts(
         var known = Math.Max(snapshot, log.Committed);
         var reached = Math.Max(Math.Max(applied, known), keys.SidecarOf(image)?.RaftAppliedIndex ?? 0);
         if (log.Files.Count > 0 && Math.Max(last, Received(image, log, applied)) < reached)
-            Missing(image, $"the entries {last + 1} to {reached} of its Raft log, which it has applied");
+            Missing(image, $"entries {last + 1} to {reached} of its Raft log, which it has applied");
         if (resting.Contains(image) && applied > 0 && applied + InFlight + (writes?.IdleBetween(applied, known) ?? 0) < known)
-            Missing(image, $"what its store wrote behind index {applied}: its log is committed, or its snapshots reach, up to {known}");
+            Missing(image,
+                $"its store's writes after index {applied} (its committed log or its snapshots reach index {known})");
         if (log.NewestSnapshot > 1 && !image.Files.Any(file => SnapshotToken.Of(file)?.Index == log.NewestSnapshot))
-            Missing(image, $"the Raft snapshot of index {log.NewestSnapshot}, of which its log tells");
+            Missing(image, $"the Raft snapshot at index {log.NewestSnapshot}, which its log refers to");
         else if (log.NewestSnapshot > 1 && !image.Files.Any(file => SnapshotFile.IndexOf(file) == log.NewestSnapshot))
-            Missing(image, $"the store's snapshot of index {log.NewestSnapshot}, which its Raft snapshot names");
+            Missing(image, $"the store snapshot at index {log.NewestSnapshot}, which its Raft snapshot refers to");
     }
 
     /// <summary>
@@ -83,9 +84,9 @@ internal sealed class MissingParts(
     private void JudgeSmall(DiskImage image, DiskFile file)
     {
         if (SmallFiles.IsDamaged(file) || PebbleFolder.IsDamaged(file))
-            notes.Doubt(new Finding("unreadable", $"{file.Path} of {image.Node} cannot be read: what it tells was not judged") { Node = image.Node, Capture = image.Label, File = file.Path });
+            notes.Doubt(new Finding("unreadable", $"{file.Path} of {image.Node} cannot be read, so its contents were not checked") { Node = image.Node, Capture = image.Label, File = file.Path });
     }
 
     private void Missing(DiskImage image, string what) =>
-        notes.Doubt(new Finding("part-missing", $"the disk of {image.Node} ({image.Label}) lacks {what}: it was not judged") { Node = image.Node, Capture = image.Label });
+        notes.Doubt(new Finding("part-missing", $"the disk of {image.Node} ({image.Label}) is missing {what}: that part was not checked") { Node = image.Node, Capture = image.Label });
 }

@@ -34,7 +34,9 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         {
             var isLate = keys.StorageCutover != 0 && from > keys.StorageCutover && row.Header.Flags == RowHeader.ClearLive;
             if (isLate)
-                rows.Found(source, row, "clear-after-cutover", $"is in clear, though it was written {when}, after the storage cutover ({keys.StorageCutover})");
+                rows.Found(source, row, "clear-after-cutover",
+                    $"is in cleartext, although it was written {when}, after the storage cutover "
+                        + $"({keys.StorageCutover})");
             return isLate || index is not null;
         }
 
@@ -42,7 +44,8 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         JudgeEarly(source, row, key, index ?? order?.AppliedBehind(row.Sequence) ?? source.Index ?? ulong.MaxValue);
         if (key is null || rotations.Retired(key, from) is not { } rotation)
             return index is not null;
-        rows.FoundRetired(source, row, key, $"though key {rotation.Key} had replaced it at index {rotation.Index}, and it was written {when}");
+        rows.FoundRetired(source, row, key,
+            $"although key {rotation.Key} had replaced it at index {rotation.Index} and the row was written {when}");
         return true;
     }
 
@@ -59,9 +62,13 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         if (_catchingUp.Explains(source, row.CommitTimestamp, until, Since(row)))
             return;
         if (isBeforeCutover)
-            rows.Found(source, row, "sealed-too-early", $"is sealed, though it was written by index {until}, before the storage cutover ({keys.StorageCutover})");
+            rows.Found(source, row, "sealed-too-early",
+                $"is encrypted, although it was written by index {until}, before the storage cutover "
+                    + $"({keys.StorageCutover})");
         else
-            rows.Found(source, row, "key-too-early", $"is sealed under key {key!.Id}, which came with index {brought!.Value.Index}, though it was written by index {until}");
+            rows.Found(source, row, "key-too-early",
+                $"is encrypted with key {key!.Id}, which was introduced at index {brought!.Value.Index}, although the "
+                    + $"row was written by index {until}");
     }
 
     /// <summary>From which index on a version is to be stored as it is here: 0 for one that is in clear.</summary>

@@ -52,12 +52,13 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
         if (entry.Term < rotation.Term)
             return null;
         if (_firstUse.TryGetValue((log, nonce.Node, rotation.Key), out var first) && (nonce.Epoch > first.Epoch || (nonce.Epoch == first.Epoch && nonce.Count > first.Count + InFlight)))
-            return $"though its writer had used key {rotation.Key} before, which replaced it at index {rotation.Index}";
+            return $"although its writer had already used key {rotation.Key}, which replaced it at index "
+                + $"{rotation.Index}";
 
         // A leader answers once it has applied: what is invoked after its answer to something above the rotation is sealed with the rotation applied. Another
         // node's proposal may reach it sealed.
         var applied = _firstAnswer.TryGetValue((log, nonce.Node, entry.Term, rotations.Below(KeyPurpose.Raft, entry.Index)), out var answer) && carried.Any(value => value.Invoked > answer);
-        return applied ? $"though it was written after that key was replaced by key {rotation.Key} at index {rotation.Index}" : null;
+        return applied ? $"although it was written after key {rotation.Key} had replaced that key at index {rotation.Index}" : null;
     }
 
     private bool IsAfter(WrittenValue value, string rotated) => run.PhasesReached.IndexOf(rotated) is >= 0 and var at && run.PhasesReached.IndexOf(value.Phase) >= at;

@@ -41,15 +41,18 @@ internal sealed class RotationEffect(DiskKeys keys, Rotations rotations, AuditNo
             _rounds[image] = rounds = new LateRounds();
         if (!_reported.Contains(image) && rounds.Take(log, entry, plain) is { } proof)
         {
-            Report(image, entry, $"entry {entry.Index} in the Raft log of {image.Node} is sealed under key {key.Id}, "
-                + $"though key {rotation.Key} had replaced it at index {rotation.Index} and {proof}");
+            Report(image, entry,
+                $"entry {entry.Index} in the Raft log of {image.Node} is encrypted with key {key.Id}, although key "
+                    + $"{rotation.Key} had replaced it at index {rotation.Index} and {proof}");
         }
 
         if (log.Committed < rotation.Index || nonce.Node != keys.IdentityOf(image).Short)
             return;
         var late = _late[image] = _late.GetValueOrDefault(image) + 1;
         if (late > RetiredKeys.InFlight)
-            Report(image, entry, $"{image.Node} sealed more than {RetiredKeys.InFlight} entries under key {key.Id} after it knew that key {rotation.Key} had replaced it at index {rotation.Index}");
+            Report(image, entry,
+                $"{image.Node} encrypted more than {RetiredKeys.InFlight} entries with key {key.Id} after it knew that "
+                    + $"key {rotation.Key} had replaced it at index {rotation.Index}");
     }
 
     /// <summary>To be called once all logs were read.</summary>
@@ -58,7 +61,9 @@ internal sealed class RotationEffect(DiskKeys keys, Rotations rotations, AuditNo
         if (_old > 0)
             notes.Count("old-key-entries", _old);
         if (_old > 0 && _new == 0 && rotations.Last(KeyPurpose.Raft) is { } rotation)
-            notes.Doubt(new Finding("rotation-without-effect", $"nothing in any Raft log is sealed under key {rotation.Key}, which was to replace the one before at index {rotation.Index}"));
+            notes.Doubt(new Finding("rotation-without-effect",
+                $"no entry in any Raft log is encrypted with key {rotation.Key}, which should have replaced the "
+                    + $"previous key at index {rotation.Index}"));
     }
 
     private void Report(DiskImage image, WalEntry entry, string message)

@@ -20,7 +20,7 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
         switch (row.Kind)
         {
             case RowKind.Version when !row.Header.IsLegal:
-                Found(source, row, "row-flags", $"has the flags {row.Header.Flags:x2}");
+                Found(source, row, "row-flags", $"has the invalid flags {row.Header.Flags:x2}");
                 break;
             case RowKind.Version when row.Header.IsTombstone:
                 notes.Count("tombstones");
@@ -36,10 +36,10 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
                 JudgeClear(source, row);
                 break;
             case RowKind.Meta when !StoreMeta.IsLegal(row):
-                Found(source, row, "row-illegal", "is named like what the store notes about itself, and is nothing that it notes");
+                Found(source, row, "row-illegal", "has the name of store metadata, but is not valid metadata");
                 break;
             case RowKind.Unknown:
-                Found(source, row, "row-illegal", "has neither a version nor a name that the store uses");
+                Found(source, row, "row-illegal", "is neither a versioned row nor known store metadata");
                 break;
         }
     }
@@ -47,14 +47,16 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
     private void JudgeSealed(RowSource source, StoredRow row)
     {
         if (source.Index is { } index && (keys.StorageCutover == 0 ? keys.HasSidecars : index < keys.StorageCutover))
-            Found(source, row, "sealed-too-early", $"is sealed in a snapshot at index {index}, before the storage cutover ({keys.StorageCutover})");
+            Found(source, row, "sealed-too-early",
+                $"is encrypted in a snapshot at index {index}, before the storage cutover ({keys.StorageCutover})");
         else if (source.Index is null && keys.StorageCutover == 0 && keys.HasSidecars)
-            Found(source, row, "sealed-too-early", "is sealed, though no sidecar shows the storage envelope");
+            Found(source, row, "sealed-too-early",
+                "is encrypted, although no sidecar has the storage envelope enabled");
         var envelope = new Envelope(row.Body);
         if (!Envelope.Fits(row.Body))
-            Found(source, row, "envelope-short", $"has an envelope of {row.Body.Length} bytes");
+            Found(source, row, "envelope-short", $"has a truncated envelope of {row.Body.Length} bytes");
         else if (!envelope.HasStorageVersion && OpenedRow.Of(row, keys.Ring, written)?.Value is not null)
-            Found(source, row, "row-flags", "is marked as sealed, but holds a client's value in clear");
+            Found(source, row, "row-flags", "is marked as encrypted, but holds a client's value in cleartext");
         else if (!envelope.HasStorageVersion)
             notes.UnknownFormat(
                 "envelope-version",
@@ -63,26 +65,27 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
                 row.Offset,
                 $"storage envelope version {envelope.Version}");
         else if ((envelope.Flag & ~Envelope.Compressed) != 0)
-            Found(source, row, "envelope-flag", $"has an envelope with the flag byte {envelope.Flag:x2}");
+            Found(source, row, "envelope-flag", $"has an envelope with the invalid flag byte {envelope.Flag:x2}");
         else if (keys.Ring.Find(envelope.KeyId) is { } key)
             Open(source, row, envelope, key);
         else if (keys.MayExist(envelope.KeyId))
             notes.KeyNotKnown(source.Image, source.File.Path, "rows", envelope.KeyId);
         else
-            Found(source, row, "key-unknown", $"is sealed under key {envelope.KeyId}, which no sidecar lists");
+            Found(source, row, "key-unknown", $"is encrypted with key {envelope.KeyId}, which no sidecar lists");
     }
 
     private void Open(RowSource source, StoredRow row, Envelope envelope, KnownKey key)
     {
         if (!keys.IsListed(source.Image, key.Id) && resting.Contains(source.Image))
-            Found(source, row, "key-missing", $"is sealed under key {key.Id}, which the node's own sidecar does not list");
+            Found(source, row, "key-missing",
+                $"is encrypted with key {key.Id}, which the node's own sidecar does not list");
         if (key.Purpose != KeyPurpose.Storage)
-            Found(source, row, "key-purpose", $"is sealed under key {key.Id}, which is a {key.Purpose} key");
+            Found(source, row, "key-purpose", $"is encrypted with key {key.Id}, which is a {key.Purpose} key");
         var bound = AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]);
         if (!keys.Ring.TryOpen(key, envelope, bound, out var plain))
         {
             var (why, variant) = EnvelopeDiagnosis.OfStorage(keys.Ring, key, envelope, row);
-            Found(source, row, "envelope-broken", $"does not open under key {key.Id}: {why}", variant);
+            Found(source, row, "envelope-broken", $"cannot be decrypted with key {key.Id}: {why}", variant);
             return;
         }
 
@@ -95,20 +98,22 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
     {
         if (!CompressedBody.TryUnpack(envelope, ref plain))
         {
-            Found(source, row, "envelope-compression", "says that it is compressed, but what it holds is not");
+            Found(source, row, "envelope-compression",
+                "is marked as compressed, but its plaintext cannot be decompressed");
             return;
         }
 
         if (CompareWithWritten(source, row, plain) is { } value && writes.IndexOf(row.CommitTimestamp) is null && retired.SealedLate(key, value))
-            FoundRetired(source, row, key, "though its value was written after the rotation of that key was finished");
+            FoundRetired(source, row, key, "although its value was written after that key had been rotated out");
         if (IsEnvelope(plain, row))
-            Found(source, row, "double-envelope", "holds an envelope inside its envelope");
+            Found(source, row, "double-envelope", "is encrypted twice: its envelope contains another envelope");
     }
 
     private void JudgeClear(RowSource source, StoredRow row)
     {
         if (IsEnvelope(row.Body.Span, row))
-            Found(source, row, "rebadged-row", "is marked clear, but holds an envelope that opens: its state bits were cleared");
+            Found(source, row, "rebadged-row",
+                "is marked as cleartext, but holds a valid envelope: its state bits were cleared");
         else
             CompareWithWritten(source, row, row.Body.Span);
     }
@@ -150,7 +155,7 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
 
     /// <summary>Reports a row that was sealed under a key after its rotation.</summary>
     public void FoundRetired(RowSource source, StoredRow row, KnownKey key, string why) =>
-        Found(source, row, "rotated-key-used", $"is sealed under key {key.Id}, {why}");
+        Found(source, row, "rotated-key-used", $"is encrypted with key {key.Id}, {why}");
 
     /// <summary>Reports a row.</summary>
     public void Found(RowSource source, StoredRow row, string kind, string what, string? variant = null)

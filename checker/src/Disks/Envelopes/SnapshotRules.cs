@@ -22,11 +22,14 @@ internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
             return;
         var carried = header.Version == 2 ? header.RaftCutover : 0;
         if (header.Version == 2 && carried == 0)
-            Found(source.Image, source.File, "says by its version that the raft envelope is active, and has the cutover 0");
+            Found(source.Image, source.File, "has the header version of an active raft envelope, but a cutover of 0");
         else if (keys.HasSidecars && carried != keys.RaftCutover && (carried != 0 || index >= keys.RaftCutover))
-            Found(source.Image, source.File, $"carries {(carried == 0 ? "no raft cutover" : $"the raft cutover {carried}")}, though that is {keys.RaftCutover}: a node that restores it misreads the log");
+            Found(source.Image, source.File,
+                $"carries {(carried == 0 ? "no raft cutover" : $"the raft cutover {carried}")}, but the cutover is "
+                    + $"{keys.RaftCutover}: a node that restores it will misread the log");
         if (meta.AppliedIndex > index)
-            Found(source.Image, source.File, $"is of index {index} by its name, and of index {meta.AppliedIndex} by its content");
+            Found(source.Image, source.File,
+                $"has index {index} in its name, but index {meta.AppliedIndex} in its contents");
     }
 
     /// <summary>Compares the tokens of an image's Raft snapshots with the files that they name.</summary>
@@ -45,15 +48,18 @@ internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
 
             if (token is null)
             {
-                notes.Doubt(new Finding("unreadable", $"the Raft snapshot {file.Name} of {image.Node} is damaged: what it says was not compared") { Node = image.Node, Capture = image.Label, File = file.Path, Offset = 0 });
+                notes.Doubt(new Finding("unreadable", $"the Raft snapshot {file.Name} of {image.Node} is damaged, so its contents were not compared") { Node = image.Node, Capture = image.Label, File = file.Path, Offset = 0 });
                 continue;
             }
 
             var named = image.Files.FirstOrDefault(other => SnapshotFile.IndexOf(other) == token.Index);
             if (!file.Name.EndsWith($"-{token.Index:x16}.snap", StringComparison.Ordinal))
-                Found(image, file, $"names the snapshot of index {token.Index}");
+                Found(image, file,
+                    $"refers to the snapshot at index {token.Index}, which does not match its file name");
             else if (named is not null && SnapshotFile.ChecksumOf(named) is { } checksum && checksum != token.Checksum && SnapshotFile.IsIntact(named))
-                Found(image, named, $"has the checksum {checksum:x8}, and the Raft snapshot {file.Name} says {token.Checksum:x8}: it is not the one that was taken");
+                Found(image, named,
+                    $"has checksum {checksum:x8}, but the Raft snapshot {file.Name} expects {token.Checksum:x8}: it is "
+                        + "not the snapshot that was taken");
         }
     }
 

@@ -25,7 +25,8 @@ internal sealed class NodeIdentities
         {
             var names = string.Join(" and ", same.Select(entry => entry.Key.Node).Order(StringComparer.Ordinal));
             foreach (var (image, identity) in same)
-                _identities[image] = identity with { Doubt = $"the disks given as {names} are all that of {identity.RaftId}: they prove nothing about each other" };
+                _identities[image] = identity with { Doubt =
+                    $"the disks given as {names} all belong to {identity.RaftId}, so comparing them proves nothing" };
         }
     }
 
@@ -39,11 +40,12 @@ internal sealed class NodeIdentities
         var peers = RaftPeers.Of(image);
         bool IsMember(string name) => peers.IsEmpty ? _registered.Value.Contains(FullNodeId.Of(name)) : peers.Contains(name);
         if (IsMember(folder))
-            return new NodeIdentity(folder, IsMember(image.Node) ? $"the disk given as {image.Node} is that of {folder}, by the name of its folder: give it by that name" : null);
+            return new NodeIdentity(folder, IsMember(image.Node) ? $"the disk given as {image.Node} belongs to {folder}, according to its folder name: pass it under that name" : null);
         if (IsMember(image.Node))
             return new NodeIdentity(image.Node);
         var noRegistry = peers.IsEmpty && _registered.Value.Count == 0;
-        return noRegistry ? new NodeIdentity(folder) : Unknown(image, $"'{image.Node}', and no '{folder}' as its folder is called", peers);
+        return noRegistry ? new NodeIdentity(folder) : Unknown(image,
+            $"'{image.Node}' or '{folder}' (the name of its folder)", peers);
     }
 
     /// <summary>No folder tells: the disk begins inside it. The name on the command line is believed if anything knows it.</summary>
@@ -58,8 +60,10 @@ internal sealed class NodeIdentities
     private static NodeIdentity Unknown(DiskImage image, string names, IReadOnlyCollection<string> peers)
     {
         var members = peers.Count > 0 ? $" (its members are {string.Join(", ", peers)})" : "";
-        return new NodeIdentity(image.Node, $"it is not known which node the disk given as {image.Node} is of: the cluster has no member {names}{members}. "
-            + "Give it by its raft id, as --disk RAFTID=PATH", IsKnown: false);
+        return new NodeIdentity(image.Node,
+            $"cannot tell which node the disk given as {image.Node} belongs to: the cluster has no member "
+                + $"{names}{members}. Pass it under its raft id, as --disk RAFTID=PATH",
+            IsKnown: false);
     }
 
     private static string? FolderOf(DiskImage image)

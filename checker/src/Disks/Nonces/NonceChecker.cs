@@ -38,9 +38,11 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IChecke
         JudgeWriters(collector, writers, keys, notes);
         notes.Count("nonces", collector.Ledger.Count);
         if (collector.Ledger.Dropped > 0)
-            notes.Doubt(new Finding("too-many-nonces", $"{collector.Ledger.Dropped} nonces beyond {most} were not compared"));
+            notes.Doubt(new Finding("too-many-nonces",
+                $"{collector.Ledger.Dropped} nonces beyond the limit of {most} were not compared"));
         if (run.PhasesReached.Contains(Phase.Phase1) && collector.Ledger.Count == 0)
-            notes.Doubt(new Finding("control-dark", "phase 1 was reached, but no nonce was found anywhere"));
+            notes.Doubt(new Finding("control-dark",
+                "positive control not found: phase 1 was reached, but no disk has a nonce"));
         return notes.Result();
     }
 
@@ -77,7 +79,9 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IChecke
         var appliedAll = isAtRest && !log.InstalledSnapshot && first <= keys.StorageCutover;
         if (identity.IsKnown && appliedAll && (ownRows == 0 ? foreignRows : mixedRows) >= ManyForeignRows)
         {
-            notes.Violation(new Finding("shared-ciphertext", $"{image.Node} applied its log itself, but {foreignRows} of its {foreignRows + ownRows} sealed rows carry nonces of other nodes")
+            notes.Violation(new Finding("shared-ciphertext",
+                $"{image.Node} applied its log itself, but {foreignRows} of its {foreignRows + ownRows} encrypted rows "
+                    + "carry nonces of other nodes")
             {
                 Node = image.Node,
                 Capture = image.Label,
@@ -90,7 +94,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IChecke
         foreach (var same in keys.Ring.Keys.GroupBy(key => key.Fingerprint).Where(group => group.Count() > 1))
         {
             var ids = string.Join(" and ", same.Select(key => $"{key.Id} ({key.Purpose})"));
-            notes.Violation(new Finding("key-reused", $"the keys {ids} are one and the same"));
+            notes.Violation(new Finding("key-reused", $"keys {ids} have the same key material"));
         }
     }
 
@@ -108,7 +112,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IChecke
                 continue;
             }
 
-            var why = lastSeen is null ? "which never registered under this key" : $"which registered epoch {lastSeen} at most";
+            var why = lastSeen is null ? "but that node never registered under this key" : $"but that node's highest registered epoch is {lastSeen}";
             notes.Violation(collector.WithOrigin(
                 new Finding("nonce-unregistered", $"a nonce under key {writer.KeyId} names node {writer.Node:x4} in epoch {writer.Epoch}, {why}")
                 {

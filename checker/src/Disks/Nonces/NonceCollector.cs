@@ -57,7 +57,10 @@ internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origin
         if (entry.Index < registered && !registersItself)
         {
             notes.Violation("nonce-too-early", image.Node, kind => origins.WithOrigin(
-                About(kind, $"entry {entry.Index} carries the nonce {nonce}, though its writer registers in that epoch with entry {registered} only", image, entry.File, entry.Offset, key: null), entry));
+                About(kind,
+                    $"entry {entry.Index} carries nonce {nonce}, although its writer does not register that epoch "
+                        + $"until entry {registered}",
+                    image, entry.File, entry.Offset, key: null), entry));
         }
 
         if (!_counters.TryGetValue(image, out var counters))
@@ -65,13 +68,19 @@ internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origin
         if (counters.WentBack(envelope.KeyId, nonce) is { } epoch)
         {
             notes.Violation("epoch-fell", image.Node, kind => origins.WithOrigin(
-                About(kind, $"entry {entry.Index} carries the nonce {nonce}, after one of epoch {epoch} of the same writer", image, entry.File, entry.Offset, key: null), entry));
+                About(kind,
+                    $"a writer's epoch went backwards: entry {entry.Index} carries nonce {nonce}, after a nonce of "
+                        + $"epoch {epoch}",
+                    image, entry.File, entry.Offset, key: null), entry));
         }
 
         if (counters.Fell(envelope.KeyId, nonce) is { } highest)
         {
             notes.Violation("counter-fell", image.Node, kind => origins.WithOrigin(
-                About(kind, $"entry {entry.Index} carries the nonce {nonce}, after one with the count {highest}", image, entry.File, entry.Offset, key: null), entry));
+                About(kind,
+                    $"a nonce counter went backwards: entry {entry.Index} carries nonce {nonce}, after a nonce with "
+                        + $"counter {highest}",
+                    image, entry.File, entry.Offset, key: null), entry));
         }
     }
 
@@ -80,12 +89,15 @@ internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origin
         var nonce = Nonce.Parse(envelope.NonceBytes);
         var use = new NonceUse(NonceLedger.Tag(envelope), image, file, offset);
         if (nonce.Count == 0)
-            notes.Violation("nonce-zero", image.Node, kind => About(kind, $"the nonce {nonce} has the count 0, and counts begin at 1", image, file, offset, rowKey));
+            notes.Violation("nonce-zero", image.Node, kind => About(kind,
+                $"nonce {nonce} has counter 0, but counters start at 1", image, file, offset, rowKey));
         _writers.TryAdd((envelope.KeyId, nonce.Node, nonce.Epoch), use);
         if (Ledger.Add(key.Fingerprint, nonce, use) is { } before)
         {
             notes.Violation("nonce-reused", image.Node, kind => WithOrigin(
-                About(kind, $"the nonce {nonce} was used twice under key {envelope.KeyId}: in {before} and in {use}", image, file, offset, rowKey), before, use));
+                About(kind,
+                    $"nonce {nonce} was used twice with key {envelope.KeyId}: in {before} and in {use}",
+                    image, file, offset, rowKey), before, use));
         }
 
         return nonce;

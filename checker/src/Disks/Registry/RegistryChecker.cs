@@ -52,7 +52,8 @@ public sealed class RegistryChecker : IChecker
             rules.JudgeLog(image);
         JudgeRest(run, writers, rules, notes);
         if (run.PhasesReached.Contains(Phase.Bootstrapped) && notes.Counted("registry-rows") == 0)
-            notes.Doubt(new Finding("control-dark", "keys were bootstrapped, but no disk shows a row of the writer registry"));
+            notes.Doubt(new Finding("control-dark",
+                "positive control not found: keys were bootstrapped, but no disk has a writer registry row"));
         return notes.Result();
     }
 
@@ -90,7 +91,8 @@ public sealed class RegistryChecker : IChecker
             rules.JudgeRest(image, writers, time.WasEnough(image), time.HasPassed(image));
         foreach (var late in run.Timeline.Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.NotRegistered }))
             notes.Doubt(
-                new Finding("registry-late", $"{late.Nodes[0]} did not come to be registered as a writer while the run waited for it")
+                new Finding("registry-late",
+                    $"{late.Nodes[0]} did not register as a writer while the run waited for it")
                 { Node = late.Nodes[0] });
     }
 

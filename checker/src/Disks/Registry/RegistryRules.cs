@@ -20,9 +20,13 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         foreach (var row in state.Rows.Values)
         {
             if (FullNodeId.Short(row.FullNode) != row.Node)
-                Found(state, row, "registry-node", $"lists node {row.Node:x4} under key {row.KeyId} with the full id {row.FullNode:x16}, which does not end so");
+                Found(state, row, "registry-node",
+                    $"lists node {row.Node:x4} under key {row.KeyId} with the full id {row.FullNode:x16}, which does "
+                        + "not end in that short id");
             if (row.LastSeen < row.FirstSeen)
-                Found(state, row, "registry-epochs", $"says that {Describe(row)} was last seen in epoch {row.LastSeen}, before its first, {row.FirstSeen}");
+                Found(state, row, "registry-epochs",
+                    $"says that {Describe(row)} was last seen in epoch {row.LastSeen}, before its first epoch, "
+                        + $"{row.FirstSeen}");
             if (keys.Ring.Find(row.KeyId) is null && !keys.MayExist(row.KeyId) && !ended.Contains(state.Image.Node, row.KeyId))
                 Found(state, row, "registry-stray", $"lists node {row.FullNode:x16} under key {row.KeyId}, which no sidecar lists");
         }
@@ -38,8 +42,10 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             {
                 if (owners.TryAdd(key, (row.FullNode, state)) || owners[key].FullNode == row.FullNode)
                     continue;
-                Found(state, row, "registry-collision", $"gives node {row.Node:x4} under key {row.KeyId} to {row.FullNode:x16}, "
-                    + $"but {owners[key].State.Image.Node} gives it to {owners[key].FullNode:x16}: both would use the same nonces");
+                Found(state, row, "registry-collision",
+                    $"assigns node id {row.Node:x4} under key {row.KeyId} to {row.FullNode:x16}, but "
+                        + $"{owners[key].State.Image.Node} assigns it to {owners[key].FullNode:x16}: both would use "
+                        + "the same nonces");
             }
         }
     }
@@ -61,7 +67,9 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
                 if (!after.Rows.TryGetValue(key, out var later))
                     JudgeLost(before, after, row);
                 else if (later.LastSeen < row.LastSeen)
-                    Found(after, later, "epoch-fell", $"says that {Describe(row)} was last seen in epoch {later.LastSeen}, after epoch {row.LastSeen} in {before.File}");
+                    Found(after, later, "epoch-fell",
+                        $"went backwards: {Describe(row)} was last seen in epoch {later.LastSeen}, after epoch "
+                            + $"{row.LastSeen} in {before.File}");
             }
         }
     }
@@ -80,7 +88,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             foreach (var state in states.Where(state => state.Index > index && state.Rows.Count > 0))
             {
                 if (!state.Rows.ContainsKey((writer.KeyId, FullNodeId.Short(writer.FullNode))) && !ended.AreGone(state, writer.KeyId))
-                    notes.Violation(new Finding("registry-lost", $"the writer registry of {state.Image.Node} at index {state.Index} lacks node {writer.FullNode:x16} under key {writer.KeyId}, which entry {index} of the log registers") { Node = state.Image.Node, Capture = state.Image.Label, File = state.File });
+                    notes.Violation(new Finding("registry-lost", $"the writer registry of {state.Image.Node} at index {state.Index} is missing node {writer.FullNode:x16} under key {writer.KeyId}, which log entry {index} registers") { Node = state.Image.Node, Capture = state.Image.Label, File = state.File });
             }
         }
     }
@@ -96,7 +104,9 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
                 && brought <= state.Index
                 && log.HasAll(brought, reach)
                 && !writers.IsLogged(row.KeyId, row.Node, row.LastSeen)))
-                Found(state, row, "registry-not-logged", $"lists {Describe(row)} in epoch {row.LastSeen}, which no entry of the log registers, though all of them since that key came are there");
+                Found(state, row, "registry-not-logged",
+                    $"lists {Describe(row)} in epoch {row.LastSeen}, which no log entry registers, although the log is "
+                        + "complete since that key was introduced");
         }
     }
 
@@ -122,8 +132,10 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     }
 
     private void FoundFalling(DiskImage image, WalEntry entry, Registration registration, string before) =>
-        notes.Violation(new Finding("epoch-fell", $"entry {entry.Index} in the Raft log of {image.Node} registers node {registration.FullNode:x16} "
-            + $"under key {registration.KeyId} with epoch {registration.Epoch}, after {before}")
+        notes.Violation(new Finding("epoch-fell",
+            $"a writer's epoch went backwards: entry {entry.Index} in the Raft log of {image.Node} registers node "
+                + $"{registration.FullNode:x16} under key {registration.KeyId} with epoch {registration.Epoch}, after "
+                + $"{before}")
         {
             Node = image.Node,
             Capture = image.Label,
@@ -166,7 +178,9 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             }
             else if (lastSeen > key.LocalEpoch)
             {
-                AtRest(image, id, "epoch-behind", $"the sidecar of {raftId} is in epoch {key.LocalEpoch} under key {id}, but epoch {lastSeen} was registered: it was rolled back");
+                AtRest(image, id, "epoch-behind",
+                    $"the sidecar of {raftId} was rolled back: it has epoch {key.LocalEpoch} under key {id}, but epoch "
+                        + $"{lastSeen} was registered");
             }
         }
     }
@@ -179,7 +193,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         if (hadTime)
             AtRest(image, id, "registry-missing", message);
         else
-            notes.Doubt(new Finding("registry-late", $"{raftId} was captured too soon after it got key {id}, or was started, to tell whether it registers as a writer under it") { Node = image.Node, Capture = image.Label });
+            notes.Doubt(new Finding("registry-late", $"{raftId} was captured too soon after it started or received key {id} to tell whether it registers as a writer under that key") { Node = image.Node, Capture = image.Label });
     }
 
     private static string Describe(RegistryRow row) => $"node {row.FullNode:x16} under key {row.KeyId}";

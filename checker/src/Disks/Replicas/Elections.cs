@@ -34,20 +34,26 @@ internal static class Elections
             {
                 notes.NotApplicable(
                     "elections",
-                    $"the logs of some members do not cover term {first.Term}, so the votes in it were not checked");
+                    $"the logs of some members do not cover term {first.Term}, so its votes were not checked");
                 continue;
             }
 
             notes.Count("elections");
             if (!logs.Exists(other => other.Votes.ContainsKey(first.Term)))
-                Found("vote-not-stored", $"term {first.Term} had a leader, who wrote entry {first.Index}, but the log of no member holds a vote in that term", log, first.File, first.Offset);
+                Found("vote-not-stored",
+                    $"a vote was not persisted: term {first.Term} had a leader, which wrote entry {first.Index}, but "
+                        + "no member's log has a vote in that term",
+                    log, first.File, first.Offset);
         }
 
         foreach (var (log, state) in logs.SelectMany(log => log.OlderCommits, (log, state) => (log, state)).DistinctBy(commit => (commit.log.Image.Node, commit.state.Term)))
         {
             var voters = logs.Where(other => other.Votes.GetValueOrDefault(state.Term) == FullNodeId.Of(MemberOf(log))).DistinctBy(MemberOf);
             if (voters.Count() > members.Count / 2)
-                Found("older-term-committed", $"{log.Image.Node} led term {state.Term}, and committed entry {state.Commit} of an older term before any of its own", log, state.File, state.Offset);
+                Found("older-term-committed",
+                    $"{log.Image.Node} led term {state.Term} and committed entry {state.Commit}, from an older term, "
+                        + "before any entry of its own term",
+                    log, state.File, state.Offset);
         }
 
         string MemberOf(TermsOfLog log) => keys.IdentityOf(log.Image).RaftId;

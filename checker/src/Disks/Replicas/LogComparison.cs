@@ -40,7 +40,7 @@ internal sealed class LogComparison(AuditNotes notes)
     }
 
     private void Found(DiskImage image, WalEntry entry, ulong term, DiskImage other) => notes.Violation("log-differs", image.Node, kind => new Finding(
-        kind, $"entry {entry.Index} is committed on {image.Node} and on {other.Node}, but it " + (term == entry.Term ? "holds something else there" : $"is of term {entry.Term} on one and of term {term} on the other"))
+        kind, $"entry {entry.Index} is committed on {image.Node} and on {other.Node}, but it " + (term == entry.Term ? "has different contents on each" : $"has term {entry.Term} on one and term {term} on the other"))
     {
         Node = image.Node,
         Capture = image.Label,

@@ -32,7 +32,9 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
             entries.Add(logged.Index);
             requests.Add(logged.Commit);
             if (RowMeaning.Of(row, ring) is { } meaning && (meaning.Tombstone ? logged.Plaintext is not null : meaning.Plaintext != logged.Plaintext))
-                Found(state, logged, row.Offset, $"holds something else as version {logged.Commit} of {logged.Name} than entry {logged.Index} of the log writes");
+                Found(state, logged, row.Offset,
+                    $"holds a different value for version {logged.Commit} of {logged.Name} than log entry "
+                        + $"{logged.Index} writes");
         }
 
         // An entry of which no row is there may have written nothing, for a reason that the log does not show.
@@ -43,7 +45,9 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
             .ToList();
         var older = missing.Exists(row => row.Plaintext is null) ? OldestVersions(state) : [];
         foreach (var logged in missing.Where(row => row.Plaintext is { } text ? text != Nothing : older.GetValueOrDefault(row.UserKey, ulong.MaxValue) < row.Commit))
-            Found(state, logged, offset: null, $"does not hold version {logged.Commit} of {logged.Name}, which entry {logged.Index} of the log writes, though it holds other rows of that entry");
+            Found(state, logged, offset: null,
+                $"is missing version {logged.Commit} of {logged.Name}, which log entry {logged.Index} writes, although "
+                    + "it holds other rows of that entry");
     }
 
     /// <summary>Entries that left nothing, though nothing in the log was in their way: a part of the store may have been lost, of all nodes alike.</summary>
@@ -54,7 +58,10 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
         if (absent.Count == 0)
             return;
         var first = absent.MinBy(row => row.Index)!;
-        notes.Doubt("part-missing", state.Node, kind => new Finding(kind, $"{state.Node}, at index {state.Index}, has nothing of what {absent.DistinctBy(row => row.Index).Count()} entries of the log write, the first being entry {first.Index} with a version of {first.Name}: a part of its store may be missing")
+        notes.Doubt("part-missing", state.Node, kind => new Finding(kind,
+            $"part of the store of {state.Node} may be missing: at index {state.Index} it has none of the rows that "
+                + $"{absent.DistinctBy(row => row.Index).Count()} log entries write, starting with entry "
+                + $"{first.Index}, which writes {first.Name}")
         {
             Node = state.Node,
             Capture = state.Label,

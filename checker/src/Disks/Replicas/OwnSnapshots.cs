@@ -42,18 +42,18 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
                 if (row.Header.IsTombstone || row.IsRouteCatalog || !store.Meta.Retains(row.CommitTimestamp))
                     continue;
                 if (versions.Contains(row.CommitTimestamp))
-                    Found(snapshot, store, row, "and its store does not have it any more");
+                    Found(snapshot, store, row, "but its store no longer has it");
                 else
                     lost++;
             }
             else if (!held.Current.Value.Span.SequenceEqual(row.Value.Span) && RowMeaning.Of(row, ring) is { } before && RowMeaning.Of(held.Current, ring) is { } now && before != now)
             {
-                Found(snapshot, store, row, "and its store holds something else there");
+                Found(snapshot, store, row, "but its store holds a different value");
             }
         }
 
         if (lost > 0 && whole.Contains((store.Node, store.Label)))
-            notes.Doubt("part-missing", store.Node, kind => new Finding(kind, $"the store of {store.Node}, at index {store.Index}, has nothing of what wrote {lost} rows that its snapshot at index {snapshot.Index} has: a part of it may be missing") { Node = store.Node, Capture = store.Label, File = store.File });
+            notes.Doubt("part-missing", store.Node, kind => new Finding(kind, $"part of the store of {store.Node} may be missing: at index {store.Index} it has no trace of the writes of {lost} rows that are in its snapshot at index {snapshot.Index}") { Node = store.Node, Capture = store.Label, File = store.File });
     }
 
     private void Found(ReplicaState snapshot, ReplicaState store, StoredRow row, string what) => notes.Violation("snapshot-differs", snapshot.Node, kind => new Finding(

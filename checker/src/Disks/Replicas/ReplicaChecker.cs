@@ -57,14 +57,14 @@ public sealed class ReplicaChecker : IChecker
         Elections.Judge(run, keys, notes);
         var nodes = run.Disks.Select(image => image.Node).Distinct(StringComparer.Ordinal).Count();
         if (nodes == 1)
-            notes.NotApplicable("replica-comparison", "there is the disk of one node only");
+            notes.NotApplicable("replica-comparison", "only one node's disk is available");
         if (writes.IsFull)
             notes.Doubt(
                 new Finding(
                     "too-many-rows",
-                    $"the logs write more than {LogWrites.Maximum} rows; the rest was not compared with the stores"));
+                    $"the logs write more than {LogWrites.Maximum} rows; the rest were not compared with the stores"));
         if (nodes > 1 && notes.Counted("state-pairs") == 0)
-            notes.Doubt(new Finding("nothing-compared", "no two nodes show a state of the store that could be compared"));
+            notes.Doubt(new Finding("nothing-compared", "no two nodes have store states that can be compared"));
         return notes.Result();
     }
 }

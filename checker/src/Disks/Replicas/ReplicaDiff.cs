@@ -62,7 +62,7 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
             return;
         var what = left.Value.Tombstone != right.Value.Tombstone ? "is deleted on one"
             : left.Value.ExpireAt != right.Value.ExpireAt ? $"expires at {left.Value.ExpireAt} on one and at {right.Value.ExpireAt} on the other"
-            : "holds different values";
+            : "holds different values on the disks";
         Found(mine, $"{what} of {one.Node} and {other.Node}", one, theirs);
     }
 

@@ -25,7 +25,9 @@ internal sealed class UnloggedRows(LoggedVersions log, HashSet<UInt128> told, Au
             else if (!log.NeedsBeginning && states.Where(other => IsBefore(other, state) && log.HasAll(other.Index + 1, state.Index)).MaxBy(other => other.Index) is { } before)
                 Compare(before, state);
             else
-                notes.NotApplicable("rows-from-log", $"the logs do not tell every write up to index {state.Index}, so rows that no entry wrote were not looked for in {state.File} of {state.Node}");
+                notes.NotApplicable("rows-from-log",
+                    $"the logs do not cover every write up to index {state.Index}, so {state.File} of {state.Node} was "
+                        + "not checked for rows that no entry wrote");
         }
     }
 
@@ -47,7 +49,10 @@ internal sealed class UnloggedRows(LoggedVersions log, HashSet<UInt128> told, Au
     }
 
     private void Found(ReplicaState state, StoredRow row, string since) => notes.Violation("row-not-logged", state.Node, kind => new Finding(
-        kind, $"{state.Node}, at index {state.Index}, holds version {row.CommitTimestamp} of {PrintableKey.Of(row.UserKey.Span)}, which no entry of the log writes, though all of them since {since} are there")
+        kind,
+            $"{state.Node}, at index {state.Index}, holds version {row.CommitTimestamp} of "
+                + $"{PrintableKey.Of(row.UserKey.Span)}, which no log entry writes, although the log is complete since "
+                + $"{since}")
     {
         Node = state.Node,
         Capture = state.Label,

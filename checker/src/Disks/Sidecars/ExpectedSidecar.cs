@@ -52,15 +52,15 @@ internal sealed class ExpectedSidecar
     {
         var last = Math.Max(_held.Last, sidecar.RaftAppliedIndex);
         if (_storage is { } storage && sidecar.ActiveStorage != storage.Key && _held.Hold(storage.Index, last))
-            yield return ($"seals values under key {sidecar.ActiveStorage}, though by the log key {storage.Key} is the active one", ["active"]);
+            yield return ($"has storage key {sidecar.ActiveStorage} active, but the log makes key {storage.Key} the active one", ["active"]);
         if (_raft is { } raft && sidecar.ActiveRaft != raft.Key && _held.Hold(raft.Index, last))
-            yield return ($"seals the log under key {sidecar.ActiveRaft}, though by the log key {raft.Key} is the active one", ["active"]);
+            yield return ($"has raft key {sidecar.ActiveRaft} active, but the log makes key {raft.Key} the active one", ["active"]);
         if (sidecar.Version > 1 && IsWrong(_storageCutovers, sidecar.StorageCutover))
-            yield return ($"has the storage cutover {sidecar.StorageCutover}, which by the log is {_storageCutovers[0]}", ["storage_envelope_cutover_index"]);
+            yield return ($"has storage cutover {sidecar.StorageCutover}, but the log puts it at {_storageCutovers[0]}", ["storage_envelope_cutover_index"]);
         if (IsWrong(_raftCutovers, sidecar.RaftCutover))
-            yield return ($"has the raft cutover {sidecar.RaftCutover}, which by the log is {_raftCutovers[0]}", ["raft_envelope_cutover_index"]);
+            yield return ($"has raft cutover {sidecar.RaftCutover}, but the log puts it at {_raftCutovers[0]}", ["raft_envelope_cutover_index"]);
         if (sidecar.RaftAppliedIndex < _applied)
-            yield return ($"has applied index {sidecar.RaftAppliedIndex}, and the log has a change of keys at index {_applied}", ["raft_applied_index"]);
+            yield return ($"has applied index {sidecar.RaftAppliedIndex}, but the log has a later key change at index {_applied}", ["raft_applied_index"]);
     }
 
     /// <summary>Whether an index lies above the last change of keys and within the logs.</summary>

@@ -28,11 +28,11 @@ internal static class SidecarAgreement
     {
         var sidecar = found.Sidecar;
         if (phases.Contains(Phase.Bootstrapped) && (sidecar.ActiveStorage == 0 || sidecar.ActiveRaft == 0))
-            yield return About(found, "sidecar-behind", "names no active keys, though keys were bootstrapped", "active");
+            yield return About(found, "sidecar-behind", "has no active keys, although keys were bootstrapped", "active");
         if (phases.Contains(Phase.Phase1) && (!sidecar.StorageEnvelopeActive || sidecar.StorageCutover == 0))
-            yield return About(found, "sidecar-behind", "does not show the storage envelope, though phase 1 was reached", "storage_envelope_active");
+            yield return About(found, "sidecar-behind", "does not have the storage envelope enabled, although phase 1 was reached", "storage_envelope_active");
         if (phases.Contains(Phase.Phase2) && sidecar.RaftCutover == 0)
-            yield return About(found, "sidecar-behind", "does not show the raft envelope, though phase 2 was reached", "raft_envelope_cutover_index");
+            yield return About(found, "sidecar-behind", "does not have the raft envelope enabled, although phase 2 was reached", "raft_envelope_cutover_index");
         if (sidecar.StorageEnvelopeActive && sidecar.ActiveStorage == 0)
             yield return About(found, "sidecar-illegal", "has the storage envelope active without a storage key", "active");
         if (sidecar.RaftCutover != 0 && sidecar.ActiveRaft == 0)
@@ -75,13 +75,15 @@ internal static class SidecarAgreement
     private static string Difference(uint id, SidecarKey first, SidecarKey other, ReadOnlySpan<byte> kek)
     {
         if (first.Purpose != other.Purpose)
-            return $"has key {id} for another purpose than";
+            return $"lists key {id} with a different purpose than";
         var (one, two) = (KeyWrap.Unwrap(kek, first.Wrapped.Span), KeyWrap.Unwrap(kek, other.Wrapped.Span));
-        return one is not null && two is not null && one.AsSpan().SequenceEqual(two) ? $"holds the same key {id}, but wrapped anew, unlike" : $"holds another key {id} than";
+        return one is not null && two is not null && one.AsSpan().SequenceEqual(two) ? $"holds the same key {id}, but wrapped differently than" : $"holds different key material for key {id} than";
     }
 
     private static Finding Differs(FoundSidecar first, FoundSidecar other, string field, Func<Sidecar, string> value) =>
-        About(other, "sidecar-differs", $"says {field} {value(other.Sidecar)} where that of {first.Image.Node} says {value(first.Sidecar)}", field.Split('.'));
+        About(other, "sidecar-differs",
+            $"has {field} {value(other.Sidecar)}, but the sidecar of {first.Image.Node} has {value(first.Sidecar)}",
+            field.Split('.'));
 
     private static Finding About(FoundSidecar found, string kind, string what, params ReadOnlySpan<string> path) => new(kind, $"the sidecar of {found.Image.Node} {what}")
     {

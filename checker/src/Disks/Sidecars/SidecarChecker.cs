@@ -33,7 +33,7 @@ public sealed class SidecarChecker : IChecker
         var bootstrapped = run.PhasesReached.Contains(Phase.Bootstrapped);
         var looked = Looked(run, read);
         if (bootstrapped && read.Count == 0 && findings.Count == 0)
-            return new CheckResult(Name, Verdict.Unknown, [new Finding("no-sidecar", "no disk holds a sidecar, though keys were bootstrapped") { IsDoubt = true }], looked);
+            return new CheckResult(Name, Verdict.Unknown, [new Finding("no-sidecar", "no disk has a sidecar, although keys were bootstrapped") { IsDoubt = true }], looked);
 
         // A node that is down or behind may lawfully differ; only nodes that had come to rest must agree.
         var excuses = last.Select(image => (Image: image, Why: rest.WhyNot(image) ?? WhyBehind(run, image))).ToList();
@@ -45,7 +45,7 @@ public sealed class SidecarChecker : IChecker
                 .GroupBy(node => node.Why, node => node.Image, StringComparer.Ordinal)
                 .Select(Unrested));
         if (read.Count > 0 && run.Kek.Length != KeyWrap.KeySize)
-            doubts.Add(new Finding("no-kek", "without the KEK no wrapped key can be opened") { IsDoubt = true });
+            doubts.Add(new Finding("no-kek", "the data keys cannot be unwrapped without the KEK") { IsDoubt = true });
         var verdict = findings.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
         return new CheckResult(Name, verdict, [.. findings, .. doubts], looked);
     }
@@ -60,7 +60,7 @@ public sealed class SidecarChecker : IChecker
         var bootstrap = keys.Ring.Keys.Select(key => writers.BroughtAt(key.Id)).Min();
         var log = DiskWalk.Entries(image, new AuditNotes(), _ => { });
         var reached = Math.Max(log.Committed, image.Files.Max(SnapshotFile.IndexOf) ?? 0);
-        return reached > 0 && reached < bootstrap ? $"its disk ends at index {reached}, before the keys came with index {bootstrap}" : null;
+        return reached > 0 && reached < bootstrap ? $"its disk ends at index {reached}, before the keys were bootstrapped at index {bootstrap}" : null;
     }
 
     private static IEnumerable<Finding> Disagreements(RunRecord run, List<FoundSidecar> read, List<DiskImage> resting, bool bootstrapped)
@@ -146,32 +146,34 @@ public sealed class SidecarChecker : IChecker
     private static IEnumerable<Finding> Unread(List<(DiskImage Image, DiskFile File, string Error)> unread)
     {
         return unread.Select(found => SidecarReader.IsOfLaterVersion(found.File)
-            ? About(found.Image, found.File, "sidecar-version", $"the sidecar of {found.Image.Node} is of a later version than is read here: {found.Error}", "version") with { IsDoubt = true }
+            ? About(found.Image, found.File, "sidecar-version", $"the sidecar of {found.Image.Node} has a newer version than this suite can read: {found.Error}", "version") with { IsDoubt = true }
             : About(found.Image, found.File, "sidecar-illegal", $"the sidecar of {found.Image.Node} cannot be read: {found.Error}") with { Offset = SidecarPlace.OfDamage(found.File) });
     }
 
-    private static Finding Ambiguous(DiskImage image) => new("sidecar-ambiguous", $"{image.Node} has several files that may be its sidecar, so none was taken: "
+    private static Finding Ambiguous(DiskImage image) => new("sidecar-ambiguous",
+        $"{image.Node} has several files that could be its sidecar, so none was used: "
         + string.Join(", ", SidecarFile.Candidates(image).Select(file => file.Path)))
     { Node = image.Node, Capture = image.Label, IsDoubt = true };
 
     private static IEnumerable<Finding> Inspect(RunRecord run, DiskImage image, DiskFile file, Sidecar sidecar)
     {
         if (file.Mode is { } mode && mode != OwnerOnly)
-            yield return About(image, file, "sidecar-mode", $"the sidecar of {image.Node} has the mode {Convert.ToString((int)mode, 8)} instead of 600");
+            yield return About(image, file, "sidecar-mode",
+                $"the sidecar of {image.Node} has file mode {Convert.ToString((int)mode, 8)} instead of 600");
         if (run.Kek.Length != KeyWrap.KeySize)
             yield break;
         foreach (var (id, key) in sidecar.Keys)
         {
             if (run.Unwrap(key.Wrapped.Span) is null)
-                yield return About(image, file, "key-unwrap", $"key {id} in the sidecar of {image.Node} does not open under the KEK", "keys", $"{id}");
+                yield return About(image, file, "key-unwrap", $"key {id} in the sidecar of {image.Node} cannot be unwrapped with the KEK", "keys", $"{id}");
         }
     }
 
     private static Finding Unrested(IGrouping<string?, DiskImage> images) =>
-        new("not-at-rest", $"the sidecar of {string.Join(" and ", images.Select(image => image.Node))} need not agree yet: {images.Key}") { Node = images.First().Node, IsDoubt = true };
+        new("not-at-rest", $"the sidecar of {string.Join(" and ", images.Select(image => image.Node))} was not compared with the others: {images.Key}") { Node = images.First().Node, IsDoubt = true };
 
     private static Finding Missing(DiskImage image) =>
-        new("sidecar-missing", $"{image.Node} has no sidecar, though keys were bootstrapped") { Node = image.Node, Capture = image.Label };
+        new("sidecar-missing", $"{image.Node} has no sidecar, although keys were bootstrapped") { Node = image.Node, Capture = image.Label };
 
     private static Finding About(DiskImage image, DiskFile file, string kind, string message, params ReadOnlySpan<string> path) =>
         new(kind, message) { Node = image.Node, Capture = image.Label, File = file.Path, Offset = SidecarPlace.Of(file, path), Key = path.IsEmpty ? null : string.Join('.', path!) };

@@ -33,12 +33,14 @@ internal static class SidecarHistory
             else if (later.LocalEpoch < key.LocalEpoch && !wasRebuilt)
                 yield return Fell(last, $"epoch {later.LocalEpoch} under key {id}", $"{key.LocalEpoch}", earlier, "keys", $"{id}", "local_epoch");
             else if (!later.Wrapped.Span.SequenceEqual(key.Wrapped.Span))
-                yield return Fell(last, $"another key {id}", "the first", earlier, "keys", $"{id}", "wrapped");
+                yield return Fell(last, $"different material for key {id}", "the original", earlier, "keys", $"{id}", "wrapped");
         }
     }
 
     private static Finding Fell(FoundSidecar last, string now, string before, FoundSidecar earlier, params ReadOnlySpan<string> path) =>
-        new("sidecar-fell", $"the sidecar of {last.Image.Node} has {now}, where it had {before} at the capture '{earlier.Image.Label}'")
+        new("sidecar-fell",
+            $"the sidecar of {last.Image.Node} went backwards: it has {now}, but had {before} in capture "
+                + $"'{earlier.Image.Label}'")
         {
             Node = last.Image.Node,
             Capture = last.Image.Label,

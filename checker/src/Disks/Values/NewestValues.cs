@@ -52,7 +52,7 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
         if (retained.MayHaveDropped && horizon >= 0)
             notes.NotApplicable(
                 "old-versions",
-                $"{state.Node} may have dropped versions below its retention mark; only newer ones were demanded");
+                $"{state.Node} may have dropped versions below its retention mark, so only newer ones were required");
         foreach (var (key, (row, value)) in newest)
         {
             if (value is not null && row.Header.ExpireAt == 0)
@@ -72,8 +72,9 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
         if (Last(key, horizon) is not { } last || last.Value == value || !(value.Settled < last.Begin))
             return;
         var seen = last.IsRead ? "read" : "wrote";
-        notes.Violation(new Finding("stale-value", $"the newest version of {key} on {state.Node} is what operation {value.Invoked} wrote, "
-            + $"though after that operation {last.Begin} {seen} another value, and the node applied what came later still")
+        notes.Violation(new Finding("stale-value",
+            $"stale value: the newest version of {key} on {state.Node} is from operation {value.Invoked}, although the "
+                + $"later operation {last.Begin} {seen} a different value and the node has applied writes after that")
         {
             Node = state.Node,
             Capture = state.Label,
@@ -89,7 +90,9 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
     {
         if (Last(key, horizon) is not { } last || !retained.Includes(last.Value))
             return;
-        notes.Violation(new Finding("lost-value", $"{state.Node} holds no version of {key}, though operation {last.Begin} {(last.IsRead ? "read" : "wrote")} a value and the node applied what came later")
+        notes.Violation(new Finding("lost-value",
+            $"lost key: {state.Node} holds no version of {key}, although operation {last.Begin} "
+                + $"{(last.IsRead ? "read" : "wrote")} a value and the node has applied later writes")
         {
             Node = state.Node,
             Capture = state.Label,

@@ -87,7 +87,7 @@ internal sealed class PartFinder
             var keys = string.Join(", ", unseen.Select(value => value.Key).Take(5));
             notes.NotApplicable(
                 "part-versions",
-                $"no row shows a value written to keys such as {keys}, so their versions were not demanded");
+                $"no row holds a value written to keys such as {keys}, so their versions were not required");
         }
 
         if (_kinds.Contains(PartRows.Member))

@@ -35,7 +35,8 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
         // The envelope check reports a row that does not open. It may hold any value.
         if (_isUnclear)
         {
-            notes.NotApplicable("part-versions", "a row of a collection does not open, so lost parts were not looked for in its store");
+            notes.NotApplicable("part-versions",
+                "a row of a collection cannot be decrypted, so its store was not checked for lost elements");
             return;
         }
 
@@ -43,7 +44,8 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
         foreach (var value in finder.Values.Where(value => value.Acknowledged < horizon && !_held.ContainsKey(value)))
         {
             if (retained.Includes(value) && shown.Contains(PartFinder.FamilyOf(value)))
-                ledger.Found("lost-version", value, row: null, "though the write was acknowledged and the node applied what came later");
+                ledger.Found("lost-version", value, row: null,
+                    "although the write was acknowledged and the node has applied later writes");
         }
     }
 
@@ -53,17 +55,18 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
         if (!_held.TryGetValue(value, out var places))
             _held[value] = places = [];
         if (value.Failed && kind != PartRows.Blob)
-            ledger.Found("failed-value", value, row, "though its client was told that the write had failed");
+            ledger.Found("failed-value", value, row, "although the client was told that the write had failed");
         if (value.Writes > 1)
             return;
         if (kind == PartRows.Document && times > 1)
-            ledger.Found("value-twice", value, row, $"{times} times over, though it was written once");
+            ledger.Found("value-twice", value, row, $"{times} times, although it was written once");
         if (kind is not (PartRows.Item or PartRows.Field))
             return;
         var other = places.Find(place =>
             kind == PartRows.Field || (place.Row.CommitTimestamp < until && row.CommitTimestamp < place.Until)).Row;
         if (other is not null)
-            ledger.Found("value-twice", value, row, $"and also as version {other.CommitTimestamp}, though it was written once");
+            ledger.Found("value-twice", value, row,
+                $"and also as version {other.CommitTimestamp}, although it was written once");
         places.Add((row, until));
     }
 }

@@ -27,12 +27,13 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
     {
         notes.Count("versions-booked");
         if (value.Failed)
-            Found("failed-value", value, row, "though its client was told that the write had failed");
+            Found("failed-value", value, row, "although the client was told that the write had failed");
         if (_first.TryAdd(value, (row, length)) || value.Writes > 1)
             return;
         var (first, firstLength) = _first[value];
         if (first.CommitTimestamp != row.CommitTimestamp && firstLength == length)
-            Found("value-twice", value, row, $"and also as version {first.CommitTimestamp}, though it was written once");
+            Found("value-twice", value, row,
+                $"and also as version {first.CommitTimestamp}, although it was written once");
     }
 
     /// <summary>Demands every value that was acknowledged before a place in the history, of keys that the store has.</summary>
@@ -41,7 +42,8 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
         // Deleting a key of any type may leave a tombstone where its string would be.
         var values = keys.Where(key => !_unclear.Contains(key)).SelectMany(written.ValuesOf).Where(value => value.IsWhole);
         foreach (var value in values.Where(value => value.Acknowledged < horizon && !_first.ContainsKey(value) && retained.Includes(value)))
-            Found("lost-version", value, row: null, "though the write was acknowledged and the node applied what came later");
+            Found("lost-version", value, row: null,
+                "although the write was acknowledged and the node has applied later writes");
     }
 
     /// <summary>Reports a value, with the version that holds it or as one that no version holds.</summary>

@@ -57,7 +57,7 @@ internal sealed class AuditNotes(string checker = "")
     public void KeyNotKnown(DiskImage image, string file, string what, uint keyId)
     {
         if (_keysNotKnown.Add((image, what, keyId)))
-            Doubt(new Finding("key-not-known", $"{what} of {image.Node} are sealed under key {keyId}, which cannot be had from the sidecars that there are") { Node = image.Node, Capture = image.Label, File = file });
+            Doubt(new Finding("key-not-known", $"{what} of {image.Node} are encrypted with key {keyId}, which cannot be unwrapped from the available sidecars") { Node = image.Node, Capture = image.Label, File = file });
     }
 
     /// <summary>A format version that the suite does not know is inconclusive. It is named once for each node.</summary>
@@ -66,7 +66,9 @@ internal sealed class AuditNotes(string checker = "")
         Count("unknown-formats");
         if (!_unknownFormats.Add((image.Node, format)))
             return;
-        var message = $"{file} of {image.Node} uses {format}, which this suite does not know: what it holds was not checked";
+        var message =
+            $"{file} of {image.Node} uses {format}, which this suite does not support, so its contents were not "
+                + "checked";
         Doubt(new Finding(kind, message) { Node = image.Node, Capture = image.Label, File = file, Offset = offset });
     }
 
@@ -93,7 +95,8 @@ internal sealed class AuditNotes(string checker = "")
         foreach (var (kind, count) in seen)
             _seen[kind] = count;
         foreach (var finding in unproven)
-            Doubt(finding with { Kind = "damaged", Message = $"{finding.File} is damaged, its checksum is wrong, and that is why {finding.Message}" });
+            Doubt(finding with { Kind = "damaged", Message =
+                $"{finding.File} is damaged (wrong checksum), which explains this: {finding.Message}" });
     }
 
     /// <summary>Parts of a file that could not be read.</summary>
@@ -101,7 +104,7 @@ internal sealed class AuditNotes(string checker = "")
     {
         foreach (var (offset, reason) in damage)
         {
-            Doubt(new Finding("unreadable", $"{file} of {image.Node} cannot be read at {offset}: {reason}")
+            Doubt(new Finding("unreadable", $"{file} of {image.Node} cannot be read at offset {offset}: {reason}")
             {
                 Node = image.Node,
                 Capture = image.Label,
@@ -148,5 +151,5 @@ internal sealed class AuditNotes(string checker = "")
         findings.Concat(findings.Select(finding => (finding.Kind, finding.Node)).Distinct().Where(kind => _seen.GetValueOrDefault(kind) > KeptOfAKind).Select(kind => More(kind, findings[0].IsDoubt)));
 
     private Finding More((string Kind, string? Node) kind, bool isDoubt) =>
-        new(kind.Kind, $"{_seen[kind] - KeptOfAKind} more findings like these") { Node = kind.Node, IsDoubt = isDoubt };
+        new(kind.Kind, $"{_seen[kind] - KeptOfAKind} more findings of this kind") { Node = kind.Node, IsDoubt = isDoubt };
 }

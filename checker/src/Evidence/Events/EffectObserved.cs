@@ -11,10 +11,10 @@ public sealed record EffectObserved(Effect Effect, long Count) : EventData
     public override string Describe() => Effect switch
     {
         Effect.CallAnswered => $"admin calls answered: {Count}",
-        Effect.CallCutShort => $"admin calls given up before their reply: {Count}",
+        Effect.CallCutShort => $"admin calls abandoned before their reply: {Count}",
         Effect.TransferAcknowledged => "the transfer was acknowledged",
-        Effect.RequestsTaken => $"malformed requests taken: {Count}",
-        Effect.ClientsHeld => $"clients held back: {Count}",
+        Effect.RequestsTaken => $"malformed requests accepted: {Count}",
+        Effect.ClientsHeld => $"clients stalled: {Count}",
         Effect.DiskStalled => $"disk stalls: {Count}",
         Effect.FilesChanged => "its files were changed",
         _ => "it was killed after its first snapshot",

@@ -38,7 +38,7 @@ internal static class EventDataJson
         }
         catch (JsonException exception)
         {
-            throw new FormatException($"\"data\" does not fit the type {type} at {exception.Path}", exception);
+            throw new FormatException($"\"data\" does not match the type {type} at {exception.Path}", exception);
         }
     }
 

@@ -7,5 +7,5 @@ public sealed record StoreFull(long FreeBytes) : EventData
 {
     public const string Note = "store-full";
 
-    public override string Describe() => $"{FreeBytes} bytes were left on the file system of the store";
+    public override string Describe() => $"{FreeBytes} bytes were left on the run store's file system";
 }

@@ -8,5 +8,5 @@ public sealed record WaitExpired(string Step, string Awaited) : EventData
 {
     public const string Name = "wait-expired";
 
-    public override string Describe() => $"{Step} waited in vain for {Awaited}";
+    public override string Describe() => $"{Step} timed out waiting for {Awaited}";
 }

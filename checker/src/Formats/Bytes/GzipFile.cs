@@ -60,7 +60,9 @@ internal sealed class GzipFile(Stream file) : ReadOnlyStream
         BinaryPrimitives.WriteUInt32LittleEndian(trailer, _checksum);
         BinaryPrimitives.WriteUInt32LittleEndian(trailer[4..], _length);
         if (!_source.TakeTrailer(trailer))
-            throw new InvalidDataException("its gzip stream breaks off or is damaged: copy it again, or unpack with zcat what there is and judge that");
+            throw new InvalidDataException(
+                "its gzip stream is truncated or damaged: copy it again, or recover what is there with zcat and check "
+                    + "that");
         _member?.Dispose();
         _member = null;
         _isOver = _source.IsAtEnd();

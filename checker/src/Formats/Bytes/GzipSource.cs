@@ -77,7 +77,9 @@ internal sealed class GzipSource(Stream file) : ReadOnlyStream
             }
 
             if (begin >= 0)
-                throw new InvalidDataException("something follows the end of its gzip stream that is not packed: unpack it, and judge the whole");
+                throw new InvalidDataException(
+                    "uncompressed data follows the end of its gzip stream: decompress the file and check the whole "
+                        + "result");
             _at = _length;
         }
     }
@@ -104,7 +106,7 @@ internal sealed class GzipSource(Stream file) : ReadOnlyStream
     {
         _handed = _at;
         if (_at == _length && !Fill())
-            throw new InvalidDataException("its gzip stream breaks off in a header");
+            throw new InvalidDataException("its gzip stream is truncated in a header");
         return _buffer[_at++];
     }
 

@@ -27,9 +27,9 @@ internal static class PebbleFolder
         if (!files.Exists(file => named is null ? file.Name.StartsWith(Manifest, StringComparison.Ordinal) : file.Name == named))
             yield return $"the manifest of its store (fsm.db/{named ?? Manifest + "…"})";
         if (!files.Exists(file => file.Name.StartsWith(Settings, StringComparison.Ordinal)))
-            yield return $"the settings of its store (fsm.db/{Settings}…)";
+            yield return $"the options file of its store (fsm.db/{Settings}…)";
         foreach (var marker in Markers.Where(marker => !files.Exists(file => file.Name.StartsWith(marker, StringComparison.Ordinal))))
-            yield return $"a mark of its store (fsm.db/{marker}…)";
+            yield return $"a marker file of its store (fsm.db/{marker}…)";
     }
 
     /// <summary>The tables and the log that the store consists of by its manifest and an image lacks; of a manifest that is damaged or of a later form, none.</summary>
@@ -40,9 +40,9 @@ internal static class PebbleFolder
         if (files.Find(other => other.Name == ManifestOf(files)) is not { } file || ManifestFile.Read(file) is not { } manifest)
             yield break;
         foreach (var name in manifest.Tables.Select(table => $"{table:d6}.sst").Where(name => !files.Exists(held => held.Name == name)))
-            yield return $"the table {name}, which the manifest of its store names";
+            yield return $"the table {name}, which the manifest of its store lists";
         if (manifest.FirstLog > 0 && !files.Exists(held => RowSources.IsPebbleLog(held) && string.CompareOrdinal(held.Name, $"{manifest.FirstLog:d6}") >= 0))
-            yield return $"the log of its store, which is numbered {manifest.FirstLog:d6} or higher";
+            yield return $"the write-ahead log of its store, numbered {manifest.FirstLog:d6} or higher";
     }
 
     /// <summary>The marker of a format major version that is not known here, with that version.</summary>

@@ -33,7 +33,7 @@ internal sealed class FolderWalk(string root)
             }
             catch (DirectoryNotFoundException) when (folder != root)
             {
-                Unseen.Add($"{NameOf(folder)}: the folder vanished while it was looked at");
+                Unseen.Add($"{NameOf(folder)}: the folder disappeared while it was being read");
             }
         }
 
@@ -49,7 +49,7 @@ internal sealed class FolderWalk(string root)
             isEmpty = false;
             if (entry.FullName.Length == 0 || Encoding.UTF8.GetByteCount(entry.FullName) > LongestPath)
             {
-                Unseen.Add($"{Shorten(NameOf(folder))}: what lies in it has a path that is too long for this system");
+                Unseen.Add($"{Shorten(NameOf(folder))}: the paths below it are too long for this system");
                 return;
             }
 
@@ -75,10 +75,10 @@ internal sealed class FolderWalk(string root)
         Beside.Add(DiskFile.Of(name, Encoding.UTF8.GetBytes(target)));
         var leadsTo = Path.GetFullPath(target, Path.GetDirectoryName(link.FullName)!);
         if (!leadsTo.StartsWith(root.TrimEnd('/') + "/", StringComparison.Ordinal))
-            Unseen.Add($"{name} is a link to {target}, which lies elsewhere: give that as well");
+            Unseen.Add($"{name} is a link to {target}, which is outside the folder: pass that path as well");
     }
 
     private string NameOf(string path) => Path.GetRelativePath(root, path).Replace('\\', '/');
 
-    private static string Shorten(string name) => name.Length <= 100 ? name : $"{name[..100]}… ({name.Length} letters)";
+    private static string Shorten(string name) => name.Length <= 100 ? name : $"{name[..100]}… ({name.Length} characters)";
 }

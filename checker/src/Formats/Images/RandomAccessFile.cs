@@ -12,7 +12,7 @@ internal sealed class RandomAccessFile : IDisposable
         if (_stream.CanSeek)
             return;
         _stream.Dispose();
-        throw new IOException("it can only be read from its beginning");
+        throw new IOException("it is not seekable");
     }
 
     public long Length => _stream.Length;

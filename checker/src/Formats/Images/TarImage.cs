@@ -88,7 +88,8 @@ public sealed class TarImage : IDisposable
         // The names of folders stand in those of their files, too.
         var folders = _files.SelectMany(file => Enumerable.Range(0, file.Path.Length).Where(i => file.Path[i] == '/').Select(i => file.Path[..i])).ToHashSet(StringComparer.Ordinal);
         Beside = [.. tar.Beside.Select(beside => DiskFile.Of(Normalise(beside.Name), beside.Content)).Where(beside => beside.Path.Length > 0 && !(beside.Length == 0 && folders.Contains(beside.Path)))];
-        Unseen = [.. tar.Links.Where(link => !LeadsInside(link)).Select(link => $"{Normalise(link.Name)} is a link to {link.Target}, which the archive does not hold: give that as well")];
+        Unseen = [.. tar.Links.Where(link => !LeadsInside(link)).Select(link =>
+            $"{Normalise(link.Name)} is a link to {link.Target}, which is not in the archive: pass that path as well")];
     }
 
     private DiskFile SpillOne(TarWalk tar, TarMember member, ref long left)
@@ -115,7 +116,8 @@ public sealed class TarImage : IDisposable
         var name = Normalise(target);
         return _byPath.TryGetValue(name, out var linked)
             ? linked with { Path = Normalise(member.Name) }
-            : new DiskFile(Normalise(member.Name), 1, () => throw new IOException($"it is a link to {name}, which the archive does not hold"));
+            : new DiskFile(Normalise(member.Name), 1, () => throw new IOException(
+                $"it is a link to {name}, which is not in the archive"));
     }
 
     private static void CopySparse(TarWalk source, TarExtent extent, FileStream target, ref long left)
@@ -128,7 +130,7 @@ public sealed class TarImage : IDisposable
             if (bytes.ContainsAnyExcept((byte)0))
             {
                 if ((left -= bytes.Length) < 0)
-                    throw new InvalidDataException("the archive is larger than the limit set for it");
+                    throw new InvalidDataException("the archive exceeds the size limit");
                 target.Position = position;
                 target.Write(bytes);
             }

@@ -11,7 +11,7 @@ public static class InputFile
     public static Stream Open(string path)
     {
         if (Directory.Exists(path))
-            throw new MalformedInputException(path, 0, "is a folder, and a file is wanted");
+            throw new MalformedInputException(path, 0, "is a folder, not a file");
         try
         {
             var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, BufferSize, FileOptions.SequentialScan);

@@ -85,7 +85,7 @@ internal static class JsonText
     public static string ReadText(ref Utf8JsonReader reader, string name)
     {
         if (reader.TokenType != JsonTokenType.String)
-            throw new FormatException($"\"{name}\" is not a text");
+            throw new FormatException($"\"{name}\" is not a string");
         return reader.GetString()!;
     }
 
@@ -95,7 +95,7 @@ internal static class JsonText
     public static long ReadInteger(ref Utf8JsonReader reader, string name)
     {
         if (reader.TokenType != JsonTokenType.Number || !reader.TryGetInt64(out var number))
-            throw new FormatException($"\"{name}\" is not a whole number of 64 bits");
+            throw new FormatException($"\"{name}\" is not a 64-bit integer");
         return number;
     }
 

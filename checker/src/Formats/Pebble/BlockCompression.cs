@@ -27,9 +27,9 @@ internal static class BlockCompression
     public static string Describe(byte type) => type switch
     {
         Snappy => "with Snappy, but does not decompress",
-        Zlib => "with zlib, which is not read",
+        Zlib => "with zlib, which is not supported",
         Zstd => "with zstd, but does not decompress",
-        MinLz => "with MinLZ, which is not read",
+        MinLz => "with MinLZ, which is not supported",
         _ => $"in an unknown way (type {type})",
     };
 

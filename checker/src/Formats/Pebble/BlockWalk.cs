@@ -42,7 +42,7 @@ internal sealed class BlockWalk(RandomAccessFile file)
 
             start += at;
             if (_effort <= 0)
-                damage.Add((start, $"the search for blocks that no index names gave up {end - start} bytes before its end"));
+                damage.Add((start, $"the search for unindexed blocks stopped {end - start} bytes before the end"));
             if (last || _effort <= 0)
                 yield break;
         }

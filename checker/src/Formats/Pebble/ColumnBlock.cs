@@ -28,7 +28,7 @@ internal sealed class ColumnBlock
         (_block, _header) = (block, header);
         var head = Take(header, HeaderSize).Span;
         if (head[0] != KnownVersion)
-            throw new InvalidDataException($"has column block version {head[0]}, which is not read");
+            throw new InvalidDataException($"has column block version {head[0]}, which is not supported");
         Columns = BinaryPrimitives.ReadUInt16LittleEndian(head[1..]);
         var rows = BinaryPrimitives.ReadUInt32LittleEndian(head[3..]);
         Rows = rows <= block.Length ? (int)rows : throw Malformed();

@@ -15,7 +15,7 @@ internal static class ColumnEntries
     {
         var block = new ColumnBlock(content, DataHeader);
         if (block.Columns != DataColumns)
-            throw new InvalidDataException($"has {block.Columns} columns, a key schema that is not read");
+            throw new InvalidDataException($"has {block.Columns} columns, a key schema that is not supported");
         var (prefixes, suffixes, trailers) = (block.PrefixedBytes(0), block.Bytes(1), block.Numbers(2));
         var (values, areHandles) = (block.Bytes(4), block.Bits(5));
         return

@@ -60,7 +60,7 @@ internal sealed class LogFile(DiskFile file)
         {
             var position = _blockStart + _at;
             if (chunk.Begins == start >= 0)
-                Damage.Add((position, chunk.Begins ? "the record before has no end" : "a record has no beginning"));
+                Damage.Add((position, chunk.Begins ? "the previous record is incomplete" : "a record has no beginning"));
             if (chunk.Begins)
             {
                 start = position;
@@ -118,11 +118,12 @@ internal sealed class LogFile(DiskFile file)
         if (Damage.Count >= MaximumGaps || !FindAgain(cursor, rest, out chunk))
         {
             if (rest.IsDamage)
-                Damage.Add((gap, "what stands here is neither a part of the log nor a sign of its end"));
+                Damage.Add((gap, "the data here is neither a log record nor an end-of-log marker"));
             return null;
         }
 
-        Damage.Add((gap, $"{_blockStart + _at - gap} bytes are no part of the log, though it goes on behind them"));
+        Damage.Add((gap,
+            $"{_blockStart + _at - gap} bytes are not part of the log, although the log continues after them"));
         return chunk;
     }
 

@@ -36,11 +36,12 @@ internal sealed class TableFile : IDisposable
         if (_footer is null)
             Damage.Add((Math.Max(0, _file.Length), "it has no table footer"));
         else if (!_footer.IsKnown)
-            Damage.Add((_file.Length, $"it has table format {_footer.Version}, which is not read"));
+            Damage.Add((_file.Length, $"it has table format {_footer.Version}, which is not supported"));
         else
             ReadIndexes(_footer);
         if (_footer is not null && _footer.ChecksumType != TableFooter.Crc32CChecksum)
-            Damage.Add((_file.Length - _footer.Size, $"its checksums are of kind {_footer.ChecksumType}, which is not verified"));
+            Damage.Add((_file.Length - _footer.Size,
+                $"it has checksum type {_footer.ChecksumType}, which is not verified"));
     }
 
     /// <summary>What could not be read, and where.</summary>
@@ -154,17 +155,18 @@ internal sealed class TableFile : IDisposable
         foreach (var handle in _known.Select(block => block.Handle).Distinct().OrderBy(handle => handle.Offset).ThenBy(handle => handle.Length))
         {
             if (handle.Offset != position)
-                Damage.Add((position, "a part of the table is named by no index, or by two"));
+                Damage.Add((position, "part of the table is referenced by no index, or by two"));
             position = Math.Max(position, handle.End);
         }
 
         if (position != _file.Length - _footer!.Size)
-            Damage.Add((position, "a part of the table is named by no index"));
+            Damage.Add((position, "part of the table is referenced by no index"));
     }
 
     private int IndexLevels(BlockHandle properties)
     {
-        foreach (var (name, value) in Entries(properties, "block of properties", _footer!.Version >= ColumnPropertiesFormat))
+        foreach (var (name, value) in Entries(properties,
+            "properties block", _footer!.Version >= ColumnPropertiesFormat))
         {
             if (name.AsSpan().SequenceEqual("rocksdb.block.based.table.index.type"u8) && value.Length >= sizeof(uint))
                 return BinaryPrimitives.ReadInt32LittleEndian(value.Span) == TwoLevelIndex ? TwoLevelIndex : 1;
@@ -181,7 +183,7 @@ internal sealed class TableFile : IDisposable
         var handles = named.Where(place => place.Offset <= (ulong)_file.Length && place.Length <= (ulong)_file.Length)
             .Select(place => new BlockHandle((long)place.Offset, (long)place.Length)).Where(handle => handle.End <= _file.Length).ToList();
         if (handles.Count < named.Count)
-            Damage.Add((index.Offset, $"the {what} names a block outside of the file"));
+            Damage.Add((index.Offset, $"the {what} refers to a block outside the file"));
         return handles;
     }
 
@@ -212,7 +214,7 @@ internal sealed class TableFile : IDisposable
         var cursor = new ByteCursor(entry.Span);
         if (BlockHandle.TryParse(ref cursor, out var handle) && handle.End <= _file.Length)
             return handle;
-        Damage.Add((index.Offset, $"the {what} names a block outside of the file"));
+        Damage.Add((index.Offset, $"the {what} refers to a block outside the file"));
         return null;
     }
 
@@ -230,7 +232,7 @@ internal sealed class TableFile : IDisposable
     {
         if (!_file.TryRead(handle.Offset, handle.Length + BlockHandle.TrailerSize, out var raw))
         {
-            Damage.Add((handle.Offset, $"a {what} reaches beyond the file"));
+            Damage.Add((handle.Offset, $"a {what} extends beyond the file"));
             return null;
         }
 
@@ -285,8 +287,8 @@ internal sealed class TableFile : IDisposable
         Damage.Add((
             offset,
             isInBlobFile
-                ? "a value stands in a blob file, which is not read"
-                : "a value stands in a value block that cannot be read"));
+                ? "a value is in a blob file, which is not supported"
+                : "a value is in a value block that cannot be read"));
         return null;
     }
 }

@@ -108,7 +108,7 @@ public static class SidecarReader
         if (!uint.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
             || !string.Equals(id.ToString(CultureInfo.InvariantCulture), text, StringComparison.Ordinal))
         {
-            throw new FormatException($"key id '{text}' is not a decimal number of 32 bits");
+            throw new FormatException($"key id '{text}' is not a 32-bit decimal number");
         }
 
         return id == 0 ? throw new FormatException("key id 0 is reserved") : id;

@@ -20,7 +20,7 @@ internal sealed class RawRowsPart : SnapshotPart
             if (cursor.TryField(out var key) && cursor.TryField(out var value))
                 yield return new StoredRow(key, value, start);
             else
-                Damage = $"the row at {start} is longer than the file";
+                Damage = $"the row at offset {start} extends beyond the file";
         }
     }
 }

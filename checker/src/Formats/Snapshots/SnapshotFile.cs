@@ -68,7 +68,7 @@ public sealed class SnapshotFile(DiskFile file)
             yield break;
         if (PartOf(magic) is not { } part)
         {
-            Damage = $"its store part begins with {Convert.ToHexString(magic)}, a format that is not read";
+            Damage = $"its store part begins with {Convert.ToHexString(magic)}, an unsupported format";
             yield break;
         }
 
@@ -96,7 +96,7 @@ public sealed class SnapshotFile(DiskFile file)
 
         if (ReadHeader(cursor, magic[^1], out header) is { } error)
             return error;
-        return cursor.TryRead(MagicSize, out magic) ? null : "it ends behind its header";
+        return cursor.TryRead(MagicSize, out magic) ? null : "it ends after its header";
     }
 
     private SnapshotPart? PartOf(ReadOnlySpan<byte> magic)
@@ -125,7 +125,7 @@ public sealed class SnapshotFile(DiskFile file)
             return "it ends inside its header";
         var length = BinaryPrimitives.ReadUInt16BigEndian(word);
         if (length is < MinimumExtension or > MaximumExtension || !cursor.TryRead(length, out var fields))
-            return $"its header says a length of {length}";
+            return $"its header has the invalid length {length}";
         header = new SnapshotHeader(2, BinaryPrimitives.ReadUInt64BigEndian(fields), BinaryPrimitives.ReadUInt64BigEndian(fields.AsSpan(8)));
         return null;
     }

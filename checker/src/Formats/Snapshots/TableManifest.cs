@@ -37,7 +37,7 @@ internal sealed record TableManifest(ulong LastCommitTimestamp, ImmutableArray<(
             var version = document.RootElement.GetProperty("version").GetInt32();
             if (version == KnownVersion)
                 return Parse(document.RootElement);
-            error = $"the manifest of its tables has version {version}, which is not read";
+            error = $"the manifest of its tables has version {version}, which is not supported";
             return null;
         }
         catch (Exception exception) when (exception is JsonException or FormatException or InvalidOperationException or KeyNotFoundException)

@@ -23,7 +23,7 @@ internal sealed class TablesPart(DiskFile file) : SnapshotPart
             var start = cursor.Position;
             if (!IsWhole(cursor, size, digest))
             {
-                Damage ??= $"its table {name} at {start} is not what the manifest says";
+                Damage ??= $"its table {name} at offset {start} does not match the manifest";
                 break;
             }
 
@@ -31,11 +31,11 @@ internal sealed class TablesPart(DiskFile file) : SnapshotPart
             foreach (var operation in table.Operations().Where(operation => operation.IsSet))
                 yield return new StoredRow(operation.Key, operation.Value, start + operation.Offset);
             if (table.Damage is [var (offset, reason), ..])
-                Damage ??= $"its table {name} cannot be read at {start + offset}: {reason}";
+                Damage ??= $"its table {name} cannot be read at offset {start + offset}: {reason}";
         }
 
         if (Damage is null && cursor.Left > 0)
-            Damage = $"something stands behind its last table, at {cursor.Position}";
+            Damage = $"there is extra data after its last table, at offset {cursor.Position}";
     }
 
     /// <summary>The tables inside a snapshot, each with where it begins; none if it holds no tables.</summary>

@@ -24,7 +24,7 @@ internal sealed class VersionedValuesPart : SnapshotPart
             var start = cursor.Position;
             if (!cursor.TryField(out var key) || !cursor.TryNumber(out var count) || count > MaximumVersions)
             {
-                Damage = $"the key at {start} is malformed or longer than the file";
+                Damage = $"the key at offset {start} is malformed or extends beyond the file";
                 break;
             }
 
@@ -32,7 +32,7 @@ internal sealed class VersionedValuesPart : SnapshotPart
             while (count-- > 0 && ReadVersion(cursor, key) is { } row)
                 versions.Add(row);
             if (count != ulong.MaxValue)
-                Damage = $"a version of the key at {start} is malformed or longer than the file";
+                Damage = $"a version of the key at offset {start} is malformed or extends beyond the file";
 
             // They stand oldest first, and the store has them newest first.
             for (var i = versions.Count - 1; i >= 0; i--)
@@ -46,7 +46,7 @@ internal sealed class VersionedValuesPart : SnapshotPart
             return "it ends inside its store part's header";
         LastCommitTimestamp = last;
         var known = BinaryPrimitives.ReadUInt32LittleEndian(version);
-        return known == KnownVersion ? null : $"its store part (EKVMVCC2) has version {known}, which is not read";
+        return known == KnownVersion ? null : $"its store part (EKVMVCC2) has version {known}, which is not supported";
     }
 
     private static StoredRow? ReadVersion(SnapshotCursor cursor, byte[] key)

@@ -23,7 +23,8 @@ internal sealed class SqlitePages : IDisposable
             var log = _log is null ? null : SqliteWal.Read(_log);
             PageSize = log?.PageSize ?? ReadPageSize();
             _newer = log?.CommittedPages() ?? [];
-            var reserved = Read(1) is { } first && first.AsSpan().StartsWith(Magic) ? first[20] : throw new InvalidDataException("it is no database");
+            var reserved = Read(1) is { } first && first.AsSpan().StartsWith(Magic) ? first[20] : throw new InvalidDataException(
+                "it is not a database");
             UsableSize = PageSize - reserved;
         }
         catch
@@ -75,9 +76,10 @@ internal sealed class SqlitePages : IDisposable
     private int ReadPageSize()
     {
         if (!_database.TryRead(0, HeaderSize, out var header) || !header.AsSpan().StartsWith(Magic))
-            throw new InvalidDataException("it is no database");
+            throw new InvalidDataException("it is not a database");
         var size = BinaryPrimitives.ReadUInt16BigEndian(header.AsSpan(16));
         var pageSize = size == 1 ? 65536 : size;
-        return IsPageSize(pageSize) ? pageSize : throw new InvalidDataException($"it says a page size of {pageSize}");
+        return IsPageSize(pageSize) ? pageSize : throw new InvalidDataException(
+            $"it has the invalid page size {pageSize}");
     }
 }

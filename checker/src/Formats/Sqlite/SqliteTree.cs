@@ -44,7 +44,7 @@ internal sealed class SqliteTree(SqlitePages pages)
         var type = page[header];
         if (type is not (InteriorIndex or InteriorTable or LeafIndex or LeafTable))
         {
-            Damage.Add((pages.Offset(number), $"page {number} is of no known type"));
+            Damage.Add((pages.Offset(number), $"page {number} has an unknown type"));
             yield break;
         }
 
@@ -105,7 +105,7 @@ internal sealed class SqliteTree(SqlitePages pages)
         var payload = new byte[length];
         if (local > rest.Length || (local < payload.Length && local + sizeof(uint) > rest.Length))
         {
-            Damage.Add((pages.Offset(number), $"a cell of page {number} reaches beyond it"));
+            Damage.Add((pages.Offset(number), $"a cell of page {number} extends beyond the page"));
             return null;
         }
 
@@ -115,7 +115,7 @@ internal sealed class SqliteTree(SqlitePages pages)
         var next = BinaryPrimitives.ReadUInt32BigEndian(rest[local..]);
         if (ReadOverflow(next, payload.AsSpan(local)))
             return new SqliteCell(payload, pages.Offset(number), Scattered: true);
-        Damage.Add((pages.Offset(number), $"the overflow of a cell of page {number} is broken"));
+        Damage.Add((pages.Offset(number), $"the overflow chain of a cell of page {number} is broken"));
         return null;
     }
 

@@ -73,12 +73,14 @@ public sealed class WalLog
             {
                 if (!record.Intact)
                 {
-                    Damage.Add((Files[i], record.Offset, $"a record of type {record.Type} is damaged: its checksum is wrong, or it is not filled up with zeros"));
+                    Damage.Add((Files[i], record.Offset,
+                        $"a record of type {record.Type} is damaged: its checksum is wrong, or its padding is not "
+                            + "zero"));
                     continue;
                 }
 
                 if (!FitsItsType(record))
-                    Damage.Add((Files[i], record.Offset, $"a record of type {record.Type} holds something else"));
+                    Damage.Add((Files[i], record.Offset, $"a record of type {record.Type} has unexpected contents"));
                 Take(record, Files[i].Path);
                 if (record.Type != WalRecordType.Entry)
                     continue;

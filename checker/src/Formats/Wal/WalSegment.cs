@@ -62,7 +62,7 @@ public sealed class WalSegment(DiskFile file)
 
         if (!cursor.TryRead(sizeof(ulong), out var word))
         {
-            Stop = new WalStop(start, WalStopReason.TornTail, "the file ends inside a length word");
+            Stop = new WalStop(start, WalStopReason.TornTail, "the file ends inside a length field");
             return false;
         }
 
@@ -79,17 +79,17 @@ public sealed class WalSegment(DiskFile file)
             return true;
         Stop = size + padding > cursor.Left + frame.Length && size < FileCursor.MaximumPiece
             ? new WalStop(start, WalStopReason.TornTail, $"the file ends inside a record of {size} bytes")
-            : new WalStop(start, WalStopReason.Damaged, $"a length word says {size} bytes");
+            : new WalStop(start, WalStopReason.Damaged, $"a length field claims {size} bytes");
         return false;
     }
 
     private static WalStop AfterZero(FileCursor cursor, long start) => cursor.OnlyZerosLeft()
         ? new WalStop(start, WalStopReason.Preallocated, "only preallocated zeros follow")
-        : new WalStop(start, WalStopReason.Damaged, "a length word is zero, but something follows");
+        : new WalStop(start, WalStopReason.Damaged, "a length field is zero, but data follows");
 
     private static WalStop AfterBadFrame(FileCursor cursor, long start, byte[] frame, string what) =>
         IsTorn(frame, start) && cursor.OnlyZerosLeft()
-            ? new WalStop(start, WalStopReason.TornTail, "the last record was not written to its end")
+            ? new WalStop(start, WalStopReason.TornTail, "the last record was only partly written")
             : new WalStop(start, WalStopReason.Damaged, $"a frame of {frame.Length} bytes {what}");
 
     /// <summary>A disk writes whole sectors: a record that was cut off by a crash has a sector's part that is all zero.</summary>

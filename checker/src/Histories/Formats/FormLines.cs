@@ -219,7 +219,7 @@ internal sealed class FormLines(Stream source, string name, bool isEdn) : ReadOn
         if (_depth > 0 || _inString || _brackets.Count == 0)
             return;
         if (isEdn)
-            throw new MalformedInputException(name, _line, "the history ends before its last bracket");
+            throw new MalformedInputException(name, _line, "the history ends before its closing bracket");
 
         // An array that is not closed broke off: so does its last line.
         Put("\n{"u8);

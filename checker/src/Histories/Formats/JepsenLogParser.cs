@@ -25,7 +25,9 @@ internal sealed class JepsenLogParser : ILineParser<Operation>
         if (process.EndsWith("nemesis"u8))
             return null;
         if (!Utf8Parser.TryParse(process, out long number, out var length) || length < process.Length || number < 0)
-            throw new FormatException($"\"{Encoding.UTF8.GetString(process)}\" before {Encoding.UTF8.GetString(Types[type])} is not the number of a process");
+            throw new FormatException(
+                $"\"{Encoding.UTF8.GetString(process)}\" before {Encoding.UTF8.GetString(Types[type])} is not a "
+                    + "process number");
         var fields = new OperationFields { Type = TypesInOrder[type] };
         fields.SetProcess(number);
         ReadRest(line[(at + Types[type].Length)..], ref fields);

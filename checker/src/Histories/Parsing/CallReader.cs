@@ -23,8 +23,9 @@ internal static class CallReader
         progressed(history.EventCount);
         if (needsValues && input.IgnoredFields is [var first, ..] ignored && !history.HasValues)
         {
-            var reason = $"no operation has a \"value\", and these fields were ignored: {string.Join(", ", ignored)}. "
-                + $"Name the right one, as in --rename-field {first}=value";
+            var reason =
+                $"no operation has a \"value\", and these fields were ignored: {string.Join(", ", ignored)}. Name the "
+                    + $"field that holds the value, as in --rename-field {first}=value";
             throw new MalformedInputException(input.Source, 0, reason);
         }
     }

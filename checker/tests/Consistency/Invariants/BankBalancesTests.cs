@@ -39,9 +39,9 @@ public class BankBalancesTests
 
     [TestCase(
         "read [[a 5] [b 5]]; transfer [a b 1]; transfer? [a b 2]; read [[a 5] [b 5]]",
-        "wrong-balance #1 #7: #7 (read [[a 5] [b 5]] by process 3) shows 5 on a, where there can only have been from 2 to 4, given #1.")]
-    [TestCase("transfer [a b]", "not-in-model: a bank has no transfer like #1 (transfer [a b] by process 0).")]
-    [TestCase("transfer [a b c]", "not-in-model: a bank has no transfer like #1 (transfer [a b c] by process 0).")]
+        "wrong-balance #1 #7: #7 (read [[a 5] [b 5]] by process 3) returned a balance of 5 for account a, but the transfers only allow 2 to 4, given #1.")]
+    [TestCase("transfer [a b]", "not-in-model: the bank model does not support the transfer #1 (transfer [a b] by process 0).")]
+    [TestCase("transfer [a b c]", "not-in-model: the bank model does not support the transfer #1 (transfer [a b c] by process 0).")]
     public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("bank-balances", history), Is.EqualTo(expected));
 
     [TestCase("read [[a 1]]; read [[a 2]]; read [[a 2]]", "wrong-total #1 #3")]

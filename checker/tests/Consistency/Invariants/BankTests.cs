@@ -44,10 +44,10 @@ public sealed class BankTests
         Assert.That(input.ReadAll().Single().Value.ToString(), Is.EqualTo("[[a 4] [b 6]]"));
     }
 
-    [TestCase("read [[a 1]]; read [[a 2]]; read [[a 2]]", "wrong-total #1 #3: #1 (read [[a 1]] by process 0) shows a total of 1 instead of 2.")]
-    [TestCase("read [[b 1] [a 1]]; read [[a 2]]; read [[a 2]]", "wrong-accounts #1 #3: #1 (read [[b 1] [a 1]] by process 0) shows the accounts a b instead of a.")]
-    [TestCase("read [[a -1] [b 3]]", "negative-balance #1: #1 (read [[a -1] [b 3]] by process 0) shows a balance of -1.")]
-    [TestCase("read []", "no-balance #1: #1 (read [] by process 0) does not show a whole number for every account.")]
+    [TestCase("read [[a 1]]; read [[a 2]]; read [[a 2]]", "wrong-total #1 #3: wrong total: #1 (read [[a 1]] by process 0) returned a total of 1 instead of 2.")]
+    [TestCase("read [[b 1] [a 1]]; read [[a 2]]; read [[a 2]]", "wrong-accounts #1 #3: wrong accounts: #1 (read [[b 1] [a 1]] by process 0) returned the accounts a b instead of a.")]
+    [TestCase("read [[a -1] [b 3]]", "negative-balance #1: negative balance: #1 (read [[a -1] [b 3]] by process 0) returned a balance of -1.")]
+    [TestCase("read []", "no-balance #1: #1 (read [] by process 0) does not return an integer balance for every account.")]
     public void A_read_is_told_with_how_it_differs_from_most(string history, string expected) => Assert.That(CallScript.Told("bank", history), Is.EqualTo(expected));
 
     [TestCase("read [[a 1] [a 1]]", "no-balance #1, no-reads")]

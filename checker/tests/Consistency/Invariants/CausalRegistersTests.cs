@@ -49,13 +49,13 @@ public sealed class CausalRegistersTests
         Assert.That(found, Is.GreaterThan(Thoroughness.Of(20_000) / 200), "a store that delivers in any order should be caught now and then");
     }
 
-    [TestCase("read 7", "garbage-read #1: #1 (read 7 by process 0) saw a value that nobody wrote.")]
-    [TestCase("0:write 1; 0:read", "causality-violation #1 #3: #3 (read nil by process 0) saw nothing written, although it follows from #1 (write 1 by process 0).")]
+    [TestCase("read 7", "garbage-read #1: #1 (read 7 by process 0) saw a value that was never written.")]
+    [TestCase("0:write 1; 0:read", "causality-violation #1 #3: #3 (read nil by process 0) saw no value, although it causally follows #1 (write 1 by process 0).")]
     [TestCase(
         "0:write 1; 0:write 2; 0:read 1",
-        "causality-violation #1 #3 #5: #5 (read 1 by process 0) follows from #3 (write 2 by process 0), which replaced the value that it saw.")]
-    [TestCase("0:read 1; 0:write 1", "causal-cycle #1 #3: #1 (read 1 by process 0) saw what #3 (write 1 by process 0) wrote, which itself followed from that read.")]
-    [TestCase("write 1; write 1", "written-twice: #3 (write 1 by process 1) writes what was written before, so nobody can tell whose was read.")]
+        "causality-violation #1 #3 #5: #5 (read 1 by process 0) saw an overwritten value: it causally follows #3 (write 2 by process 0), which replaced that value.")]
+    [TestCase("0:read 1; 0:write 1", "causal-cycle #1 #3: causal cycle: #1 (read 1 by process 0) saw the value of #3 (write 1 by process 0), a write that causally depends on that read.")]
+    [TestCase("write 1; write 1", "written-twice: #3 (write 1 by process 1) writes a value that was written before, so reads cannot be traced to one write.")]
     [TestCase("fly 1", "not-in-model: #1 (fly 1 by process 0) is neither a read nor a write.")]
     public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("causal", history), Is.EqualTo(expected));
 
@@ -82,7 +82,7 @@ public sealed class CausalRegistersTests
 
         Assert.That(
             $"{doubt.Kind}: {doubt.Message}",
-            Is.EqualTo("memory-limit: 16385 operations of 16385 processes are too many to follow: check a part of the keys or of the time."));
+            Is.EqualTo("memory-limit: 16385 operations of 16385 processes are too many to check: check fewer keys or a shorter period."));
     }
 
     private static IEnumerable<Operation> Events(string history)

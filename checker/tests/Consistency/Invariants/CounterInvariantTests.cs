@@ -22,7 +22,7 @@ public sealed class CounterInvariantTests
         var result = Check("counter-bounds", Adds.Does("read", sum, 10, 20));
 
         IsOnly("out-of-bounds", result);
-        Assert.That(result.Findings[0].Message, Does.Contain("from 2 to 8"));
+        Assert.That(result.Findings[0].Message, Does.Contain("between 2 and 8"));
     }
 
     [Test]
@@ -46,7 +46,7 @@ public sealed class CounterInvariantTests
     public void The_first_wrong_read_is_proven_by_the_fewest_changes(string history, string expected) =>
         Assert.That(CallScript.Found("counter-bounds", history), Is.EqualTo(expected));
 
-    [TestCase("fly 1", "not-in-model: a counter has no operation like #1 (fly 1 by process 0).")]
+    [TestCase("fly 1", "not-in-model: the counter model does not support the operation #1 (fly 1 by process 0).")]
     public void Another_operation_cannot_be_judged(string history, string expected) => Assert.That(CallScript.Told("counter-bounds", history), Is.EqualTo(expected));
 
     [TestCase("add/x 1; read/y 0; incr/x 2; read?/x", "operations 4, reads 2")]

@@ -26,9 +26,9 @@ public sealed class InsertOrderTests
 
     [TestCase(
         "insert 1; add 2; read [2]",
-        "reversed #1 #3 #5: #5 (read [2] by process 2) saw 2 without 1, although #1 (insert 1 by process 0) had ended when #3 (add 2 by process 1) began.")]
-    [TestCase("read [1]; write 1", "garbage-read #1: #1 (read [1] by process 0) saw 1, which nobody had begun to write.")]
-    [TestCase("fly 1", "not-in-model: #1 (fly 1 by process 0) is neither a write nor a read of all that was written.")]
+        "reversed #1 #3 #5: #5 (read [2] by process 2) saw 2 but not 1, although #1 (insert 1 by process 0) completed before #3 (add 2 by process 1) began.")]
+    [TestCase("read [1]; write 1", "garbage-read #1: #1 (read [1] by process 0) saw 1 before any write of it began.")]
+    [TestCase("fly 1", "not-in-model: #1 (fly 1 by process 0) is neither a write nor a read of all values.")]
     public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("comments", history), Is.EqualTo(expected));
 
     [TestCase("write 1; write 2; write 3; read [1 3]", "reversed #3 #5 #7")]

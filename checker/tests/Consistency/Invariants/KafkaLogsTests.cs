@@ -40,18 +40,18 @@ public sealed class KafkaLogsTests
     public void What_nobody_polled_in_the_end_is_not_known() =>
         Assert.That(Check(Sent + Poll(1, "[[:poll {1 [[0 10]]}]]")).Findings.Single().Kind, Is.EqualTo("unseen"));
 
-    [TestCase("send [[:send k [0 a]]]; poll [[:poll {k [[1 a]]}]]", "duplicate #1 #3: a stands in log k at 0 (#1) and at 1 (#3).")]
-    [TestCase("send [[:send k [0 a]]]; send [[:send k [0 b]]]", "inconsistent-offsets #1 #3: In log k at 0 stands a (#1) and b (#3).")]
-    [TestCase("poll [[:poll {k [[0 a]]}]]", "garbage-read #1: #1 polled a of log k, which nobody sent.")]
-    [TestCase("txn [[:send k [0 a]] [:poll {k [[0 a]]}]]", "precommitted-read #1: #1 polled a of log k, which it sent itself and had not committed.")]
-    [TestCase("send! [[:send k a]]; poll [[:poll {k [[0 a]]}]]", "G1a #1 #3: #3 polled a of log k, but #1, which sent it, failed.")]
-    [TestCase("poll [[:poll {k [[0 a]]}]]; send [[:send k [0 a]]]", "future-read #1 #3: #1 polled a of log k before #3 began to send it.")]
+    [TestCase("send [[:send k [0 a]]]; poll [[:poll {k [[1 a]]}]]", "duplicate #1 #3: duplicate message: a is in log k at offset 0 (#1) and at offset 1 (#3).")]
+    [TestCase("send [[:send k [0 a]]]; send [[:send k [0 b]]]", "inconsistent-offsets #1 #3: Log k has two messages at offset 0: a (#1) and b (#3).")]
+    [TestCase("poll [[:poll {k [[0 a]]}]]", "garbage-read #1: #1 polled a from log k, but it was never sent.")]
+    [TestCase("txn [[:send k [0 a]] [:poll {k [[0 a]]}]]", "precommitted-read #1: #1 polled a from log k, its own uncommitted message.")]
+    [TestCase("send! [[:send k a]]; poll [[:poll {k [[0 a]]}]]", "G1a #1 #3: #3 polled a from log k, but #1, which sent it, failed.")]
+    [TestCase("poll [[:poll {k [[0 a]]}]]; send [[:send k [0 a]]]", "future-read #1 #3: #1 polled a from log k before #3 began to send it.")]
     [TestCase(
         "send [[:send k [0 a]] [:send k [1 b]]]; poll [[:poll {k [[1 b]]}]]",
-        "lost-write #1 #3: a is lost: #1 sent it to log k at 0, nobody polled it, but #3 polled b behind it, at 1.")]
-    [TestCase("send [[:send k [0 a]]]", "unseen: a was sent to log k by #1 and never polled: let consumers poll everything in the end.")]
-    [TestCase("fly 1", "not-in-model: a log has no operation like #1 (fly 1 by process 0).")]
-    [TestCase("txn [[:fly]]", "not-in-model: #1 (txn [[:fly]] by process 0) has other steps than [send k v] and [poll].")]
+        "lost-write #1 #3: a is lost: #1 sent it to log k at offset 0 and it was never polled, but #3 polled the later message b at offset 1.")]
+    [TestCase("send [[:send k [0 a]]]", "unseen: a was sent to log k by #1 and never polled: have the consumers poll every message at the end of the test.")]
+    [TestCase("fly 1", "not-in-model: the kafka model does not support the operation #1 (fly 1 by process 0).")]
+    [TestCase("txn [[:fly]]", "not-in-model: #1 (txn [[:fly]] by process 0) has steps other than [send k v] and [poll].")]
     public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("kafka", history), Is.EqualTo(expected));
 
     [TestCase("assign [k]; subscribe [k]; crash; debug-topic-partitions", "no-reads")]

@@ -34,7 +34,7 @@ public sealed class ObservationsTests
     {
         var result = new Observations().ToResult("test", 2);
 
-        Assert.That((result.Verdict, result.Findings.Single().Message), Is.EqualTo((Verdict.Unknown, "No read was completed, so nothing was seen that could be judged.")));
+        Assert.That((result.Verdict, result.Findings.Single().Message), Is.EqualTo((Verdict.Unknown, "No read completed, so there is nothing to check.")));
     }
 
     [Test]

@@ -18,13 +18,13 @@ public sealed class OperationStatisticsTests
         });
     }
 
-    [TestCase("fly? 1; fly? 2", "never-succeeded #1: No fly succeeded; #1 (fly 1 by process 0, outcome unknown) was the first.")]
+    [TestCase("fly? 1; fly? 2", "never-succeeded #1: No fly succeeded; the first attempt was #1 (fly 1 by process 0, outcome unknown).")]
     [TestCase("fly! 1; fly 2; fly! 3", "")]
     public void One_success_of_each_kind_is_enough(string history, string expected) => Assert.That(CallScript.Told("stats", history), Is.EqualTo(expected));
 
     [TestCase("fly; fly; fly!", "fly-fail 1, fly-ok 2, operations 3, reads 2")]
     public void Every_success_says_something(string history, string expected) => Assert.That(CallScript.Counted("stats", history), Is.EqualTo(expected));
 
-    [TestCase("fly! 1", "never-succeeded #1: No fly succeeded; #1 (fly 1 by process 0, failed) was the first.")]
+    [TestCase("fly! 1", "never-succeeded #1: No fly succeeded; the first attempt was #1 (fly 1 by process 0, failed).")]
     public void The_outcome_of_a_failure_is_known(string history, string expected) => Assert.That(CallScript.Told("stats", history), Is.EqualTo(expected));
 }

@@ -2,13 +2,13 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
 public sealed class SetHistoryTests
 {
-    [TestCase("read [1]", "garbage-read #1: #1 (read [1] by process 0) saw 1, which nobody can have added.")]
-    [TestCase("read [1]; add 1", "future-read #1 #3: #1 (read [1] by process 0) saw 1, which nobody had begun to add.")]
+    [TestCase("read [1]", "garbage-read #1: #1 (read [1] by process 0) saw 1, which no operation could have added.")]
+    [TestCase("read [1]; add 1", "future-read #1 #3: #1 (read [1] by process 0) saw 1 before any add of it began.")]
     [TestCase("add 1; read [1 1]", "duplicate-element #3: #3 (read [1 1] by process 1) saw 1 twice.")]
     [TestCase(
         "add 1; read []",
-        "lost #1 #3: 1 is lost: #1 (add 1 by process 0) added it and it was known at 0.001 s; no read ever saw it; #3 (read by process 1), from 0.002 s, did not.")]
-    [TestCase("fly 1", "not-in-model: set-full has no operation like #1 (fly 1 by process 0).")]
+        "lost #1 #3: 1 is lost: #1 (add 1 by process 0) added it and it was confirmed at 0.001 s; no read ever saw it; #3 (read by process 1), which began at 0.002 s, did not see it.")]
+    [TestCase("fly 1", "not-in-model: the set-full model does not support the operation #1 (fly 1 by process 0).")]
     public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("set-full", history), Is.EqualTo(expected));
 
     [TestCase("add? 1; add 1; add 1; read []", "lost #3 #7")]

@@ -63,17 +63,17 @@ public sealed class TotalQueueTests
         Check("total-queue", Two.Does("dequeue", 2, 4, 5).Does("dequeue", 1, 6, 7).Does("drain", List(), 8, 9), "unordered").Verdict,
         Is.EqualTo(Verdict.Valid));
 
-    [TestCase("dequeue 1", "unexpected #1: #1 (dequeue 1 by process 0) took 1, which nobody can have put in.")]
-    [TestCase("dequeue 1; enqueue 1", "future-read #1 #3: #1 (dequeue 1 by process 0) took 1 before anybody had begun to put it in.")]
+    [TestCase("dequeue 1", "unexpected #1: #1 (dequeue 1 by process 0) dequeued 1, which no operation could have enqueued.")]
+    [TestCase("dequeue 1; enqueue 1", "future-read #1 #3: #1 (dequeue 1 by process 0) dequeued 1 before any enqueue of it began.")]
     [TestCase(
         "enqueue 7; dequeue 7; dequeue 7; dequeue 7",
-        "duplicated #1 #5 #7: 7 was put in 1 times at most, but came out 3 times: #5 (dequeue 7 by process 2), #7 (dequeue 7 by process 3).")]
-    [TestCase("enqueue 1; dequeue", "lost #1 #3: 1 is lost: #1 (enqueue 1 by process 0) put it in, nobody took it out, and #3 found the queue empty.")]
+        "duplicated #1 #5 #7: 7 was enqueued at most 1 times, but dequeued 3 times: #5 (dequeue 7 by process 2), #7 (dequeue 7 by process 3).")]
+    [TestCase("enqueue 1; dequeue", "lost #1 #3: 1 is lost: #1 (enqueue 1 by process 0) enqueued it, it was never dequeued, and #3 found the queue empty.")]
     [TestCase(
         "enqueue 7; enqueue 8; enqueue 9; dequeue?; drain []",
-        "lost #1 #3 #9: of 3 elements that were put in and never came out, such as 7, only 1 can have been taken by dequeues of unknown outcome.")]
-    [TestCase("enqueue 1; enqueue 2", "not-drained: 2 elements did not come out, but the queue was never seen empty: drain it in the end.")]
-    [TestCase("fly 1", "not-in-model: a queue has no operation like #1 (fly 1 by process 0).")]
+        "lost #1 #3 #9: lost elements: 3 were enqueued and never dequeued, such as 7, and dequeues with an unknown outcome account for at most 1.")]
+    [TestCase("enqueue 1; enqueue 2", "not-drained: 2 elements were not dequeued, but the queue was never seen empty: drain it at the end of the test.")]
+    [TestCase("fly 1", "not-in-model: the queue model does not support the operation #1 (fly 1 by process 0).")]
     public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("total-queue", history), Is.EqualTo(expected));
 
     [TestCase("dequeue; enqueue 1", "")]

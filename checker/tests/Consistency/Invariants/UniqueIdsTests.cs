@@ -24,7 +24,7 @@ public sealed class UniqueIdsTests
     [Test]
     public void An_id_that_nobody_got_does_not_count() => Assert.That(Check("unique-ids", Two.Does("generate", 1, 5, 6, OperationType.Info)).Verdict, Is.EqualTo(Verdict.Valid));
 
-    [TestCase("generate 7; generate 7", "duplicate-id #1 #3: #1 (generate 7 by process 0) and #3 (generate 7 by process 1) were given the same id.")]
+    [TestCase("generate 7; generate 7", "duplicate-id #1 #3: #1 (generate 7 by process 0) and #3 (generate 7 by process 1) returned the same id.")]
     public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("unique-ids", history), Is.EqualTo(expected));
 
     [TestCase("generate 7; fly 7", "operations 2, reads 1")]

@@ -17,7 +17,7 @@ public sealed class CheckBudgetTests
         budget.CountSteps(65_535);
 
         var e = Assert.Throws<UndecidedException>(() => budget.CountSteps(1))!;
-        Assert.That((e.Kind, e.Message), Is.EqualTo(("time-limit", "Undecided at the time limit of 10 s.")));
+        Assert.That((e.Kind, e.Message), Is.EqualTo(("time-limit", "Inconclusive: the check reached the time limit of 10 s.")));
     }
 
     [Test]
@@ -27,7 +27,7 @@ public sealed class CheckBudgetTests
         budget.Reserve(3 << 20);
 
         var e = Assert.Throws<UndecidedException>(() => budget.Reserve(1))!;
-        Assert.That((e.Kind, e.Message), Is.EqualTo(("memory-limit", "Undecided at the memory limit of 3 MiB.")));
+        Assert.That((e.Kind, e.Message), Is.EqualTo(("memory-limit", "Inconclusive: the check reached the memory limit of 3 MiB.")));
     }
 
     [TestCase(2_999, false)]

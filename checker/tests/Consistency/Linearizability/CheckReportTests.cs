@@ -16,8 +16,8 @@ public sealed class CheckReportTests
         Is.EqualTo(1));
 
     /// <summary>The first question, about half of the history, takes two seconds.</summary>
-    [TestCase(499, "Its first 0 of 499 completed operations can be put in order", "#1 (wrong) cannot have seen that")]
-    [TestCase(500, "After 249 of 500 completed operations, at the latest", "No order of these 250 operations is possible.")]
+    [TestCase(499, "The first 0 of its 499 completed operations have a valid order", "#1 (wrong) cannot have returned this result")]
+    [TestCase(500, "After 249 of 500 completed operations, at the latest", "These 250 operations have no valid order.")]
     public void A_long_history_gets_less_time_to_be_explained(int calls, string claim, string reason)
     {
         var (model, clock) = (new WatchedModel(), new FakeTimeProvider());

@@ -134,7 +134,7 @@ public sealed class ModelTests
             }
             else if (line.EndsWith("foreign", StringComparison.Ordinal))
             {
-                Assert.That(() => model.Step(state, call, out _), Throws.ArgumentException.With.Message.Contains($" has no {call.Function}"), line);
+                Assert.That(() => model.Step(state, call, out _), Throws.ArgumentException.With.Message.Contains($" does not support {call.Function}"), line);
                 answer = "foreign";
             }
 

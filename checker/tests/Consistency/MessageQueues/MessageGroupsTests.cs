@@ -16,8 +16,8 @@ public sealed class MessageGroupsTests
     }
 
     [TestCase("send/q [a 1]; send/q [b 1]", "not-in-model: 1 is sent to q more than once.")]
-    [TestCase("send 1", "not-in-model: a FIFO queue has no operation like #1 (send 1 by process 0).")]
-    [TestCase("send! [a 1]; receive 1", "garbage-read #3: #3 (receive 1 by process 1) got 1, which nobody can have sent.")]
+    [TestCase("send 1", "not-in-model: the FIFO queue model does not support the operation #1 (send 1 by process 0).")]
+    [TestCase("send! [a 1]; receive 1", "garbage-read #3: #3 (receive 1 by process 1) received 1, which no operation could have sent.")]
     [TestCase("send [a 1]; receive", "")]
     public void What_no_order_can_explain_is_told(string history, string expected) => Assert.That(CallScript.Told("message-queue", history), Is.EqualTo(expected));
 

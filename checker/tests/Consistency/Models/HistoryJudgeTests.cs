@@ -33,7 +33,7 @@ public sealed class HistoryJudgeTests
         var judgement = await JudgeAsync(new Deciding(() => end.Wait()), new SearchLimits(TimeSpan.FromMilliseconds(500), 1 << 20));
         end.Set();
 
-        IsUnknown(judgement, "the time limit of 0.5 s, while judging after 2 events");
+        IsUnknown(judgement, "the time limit of 0.5 s while checking, after 2 events");
     }
 
     [Test]
@@ -86,7 +86,7 @@ public sealed class HistoryJudgeTests
     {
         var judgement = await JudgeAsync(new Deciding(() => throw new OperationCanceledException()), SearchLimits.Default);
 
-        IsUnknown(judgement, "Undecided at the time limit of 60 s, while judging after 2 events.");
+        IsUnknown(judgement, "Inconclusive: the check reached the time limit of 60 s while checking, after 2 events.");
         Assert.That(judgement.Report.Result.Findings[0].Kind, Is.EqualTo("gave-up"));
     }
 
@@ -108,7 +108,7 @@ public sealed class HistoryJudgeTests
 
     [Test]
     public async Task Memory_may_run_out_while_it_reads() => IsUnknown(
-        await JudgeAsync(new Deciding(() => { }) { Take = () => throw OutOfMemory() }, SearchLimits.Default), "while reading after 1 events");
+        await JudgeAsync(new Deciding(() => { }) { Take = () => throw OutOfMemory() }, SearchLimits.Default), "while reading, after 1 events");
 
     [Test]
     public async Task How_far_it_read_is_noted_every_4096_events()
@@ -116,7 +116,7 @@ public sealed class HistoryJudgeTests
         var taken = 0;
         var check = new Deciding(() => { }) { Take = () => taken = taken < 4099 ? taken + 1 : throw OutOfMemory() };
 
-        IsUnknown(await JudgeAsync(check, SearchLimits.Default, string.Concat(Enumerable.Repeat(History, 2050))), "while reading after 4097 events");
+        IsUnknown(await JudgeAsync(check, SearchLimits.Default, string.Concat(Enumerable.Repeat(History, 2050))), "while reading, after 4097 events");
     }
 
     [Test]

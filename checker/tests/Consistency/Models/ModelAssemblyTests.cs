@@ -7,9 +7,9 @@ public sealed class ModelAssemblyTests
 {
     private static readonly string Tests = typeof(ModelAssemblyTests).Assembly.Location;
 
-    [TestCase("missing.dll", "is not there")]
-    [TestCase("nunit.framework.dll", "has no model: a public class that implements IModel<TState> and has a constructor without parameters")]
-    [TestCase("Elastickv.Jepsen.Checker.Tests.runtimeconfig.json", "is no assembly with models for this suite: ")]
+    [TestCase("missing.dll", "does not exist")]
+    [TestCase("nunit.framework.dll", "contains no model: it needs a public class that implements IModel<TState> and has a parameterless constructor")]
+    [TestCase("Elastickv.Jepsen.Checker.Tests.runtimeconfig.json", "is not a model assembly for this suite: ")]
     public void A_file_without_models_is_refused_with_the_reason(string file, string reason)
     {
         var path = Path.Combine(Path.GetDirectoryName(Tests)!, file);

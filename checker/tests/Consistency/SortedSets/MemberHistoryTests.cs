@@ -9,9 +9,9 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.SortedSets;
 
 public sealed class MemberHistoryTests
 {
-    [TestCase("add [a 1]; read [[a 1] [a 1]]", "wrong-order #3: #3 (read [[a 1] [a 1]] by process 1) cannot be of a sorted set: a stands there twice.")]
-    [TestCase("add/y [a 1]; read/z [[a 1]]", "garbage-read #3: #3 (read [[a 1]] by process 1) saw a, which nobody can have added.")]
-    [TestCase("add 1", "not-in-model: a sorted set has no operation like add 1.")]
+    [TestCase("add [a 1]; read [[a 1] [a 1]]", "wrong-order #3: #3 (read [[a 1] [a 1]] by process 1) is not a valid result for a sorted set: a appears twice.")]
+    [TestCase("add/y [a 1]; read/z [[a 1]]", "garbage-read #3: #3 (read [[a 1]] by process 1) saw a, which no operation could have added.")]
+    [TestCase("add 1", "not-in-model: the sorted set model does not support the operation add 1.")]
     [TestCase("add/z [a 1]; incr/z a -> [a 2]", "not-in-model: the score of a in z is both set and incremented.")]
     [TestCase("incr a; add! [b 1]; read [[a 1]]", "")]
     public void What_no_order_can_explain_is_told(string history, string expected) => Assert.That(CallScript.Told("sorted-set", history), Is.EqualTo(expected));
@@ -19,7 +19,7 @@ public sealed class MemberHistoryTests
     [TestCase("add [a 1]; add [b 2]; incr c -> [c 1]; read [[a 1] [c 1] [b 2]]; read?", "members 3, operations 5, reads 1")]
     public void Members_and_completed_reads_are_counted(string history, string expected) => Assert.That(CallScript.Counted("sorted-set", history), Is.EqualTo(expected));
 
-    [TestCase(new[] { 0, 2 }, "operation 2: process 7 invokes while its last operation is still open")]
+    [TestCase(new[] { 0, 2 }, "operation 2: process 7 invokes an operation before its previous one has completed")]
     [TestCase(new[] { 1 }, "operation 1: process 7 completes an operation that it did not invoke")]
     [TestCase(new[] { 0, 3 }, "operation 3: process 7 invoked remove and completes read")]
     public void Events_that_do_not_pair_are_no_history(int[] kept, string expected)

@@ -6,15 +6,15 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.SortedSets;
 public sealed class ShownMembersTests
 {
     [TestCase("[[a 5] [b 5] [c 9]]", "5 9", null)]
-    [TestCase("[[a -6]]", "-5 9", "a has -6, which is not from -5 to 9")]
-    [TestCase("[[a 10] [b 11]]", "5 9", "a has 10, which is not from 5 to 9")]
+    [TestCase("[[a -6]]", "-5 9", "a has score -6, outside the range -5 to 9")]
+    [TestCase("[[a 10] [b 11]]", "5 9", "a has score 10, outside the range 5 to 9")]
     [TestCase("[[a 10]]", "5 +inf", null)]
     [TestCase("[[a -10]]", "-inf 9", null)]
-    [TestCase("[[a 5] [a 5] [b 6] [b 6]]", "", "a stands there twice")]
-    [TestCase("[[a 6] [b 5] [c 4]]", "", "a with 6 stands before b with 5")]
-    [TestCase("[[b 5] [a 5]]", "", "b with 5 stands before a with 5")]
-    [TestCase("[[a b] 7]", "", "[a b] is no member with a whole number for its score")]
-    [TestCase("[7]", "", "7 is no member with a whole number for its score")]
+    [TestCase("[[a 5] [a 5] [b 6] [b 6]]", "", "a appears twice")]
+    [TestCase("[[a 6] [b 5] [c 4]]", "", "a with score 6 comes before b with score 5")]
+    [TestCase("[[b 5] [a 5]]", "", "b with score 5 comes before a with score 5")]
+    [TestCase("[[a b] 7]", "", "[a b] is not a member with an integer score")]
+    [TestCase("[7]", "", "7 is not a member with an integer score")]
     public void The_first_thing_that_no_sorted_set_can_answer_is_told(string answer, string range, string? expected) =>
         Assert.That(new ShownMembers(OperationValue.Parse(answer), OperationValue.Of(range)).Fault, Is.EqualTo(expected));
 }

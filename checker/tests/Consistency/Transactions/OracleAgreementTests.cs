@@ -69,7 +69,7 @@ public sealed class OracleAgreementTests
             var report = new TransactionChecker(TransactionModel.RwRegister).Check(TransactionTable.Of(TransactionModel.RwRegister, events), CancellationToken.None);
             var text = report.Explanation?.Text ?? "";
             Interlocked.Add(ref valid, holds ? 1 : 0);
-            Interlocked.Add(ref refuted, text.Contains("No order of the writes", StringComparison.Ordinal) ? 1 : 0);
+            Interlocked.Add(ref refuted, text.Contains("The writes have no valid order", StringComparison.Ordinal) ? 1 : 0);
             var isRight = report.Result.Verdict == (holds ? Verdict.Valid : Verdict.Invalid) || report.Result.Looked["reads"] == 0;
             return isRight ? null : $"seed {seed}, holds: {holds}\n{Describe(events)}\n{text}";
         }).FirstOrDefault(text => text is not null);

@@ -33,12 +33,12 @@ public sealed class RecordedRunTests
     {
         var found = Check(new TransactionScript().Ok(0, 1, "w x 1").Ok(2, 3, "w x 1").Ok(4, 5, "r x 1").ToEvents()).Findings.Single();
 
-        Assert.That((found.Kind, found.Message), Is.EqualTo(("written-twice", "1 was written twice to x, at last by #3, so nobody can tell whose was read.")));
+        Assert.That((found.Kind, found.Message), Is.EqualTo(("written-twice", "1 was written twice to x, most recently by #3, so reads cannot be traced to one write.")));
     }
 
     [Test]
     public void Only_a_known_model_can_be_asked_for() => Assert.That(
-        () => new TransactionChecker(TransactionModel.RwRegister, "very-consistent"), Throws.ArgumentException.With.Message.StartsWith("\"very-consistent\" is no consistency model"));
+        () => new TransactionChecker(TransactionModel.RwRegister, "very-consistent"), Throws.ArgumentException.With.Message.StartsWith("\"very-consistent\" is not a consistency model"));
 
     private static CheckResult Check(IEnumerable<Operation> events) =>
         new TransactionChecker(TransactionModel.RwRegister).Check(new RunRecord { History = new History([.. events.Select((operation, index) => operation with { Index = index })]) }, CancellationToken.None);

@@ -10,9 +10,9 @@ public sealed class TransactionCheckerTests
     private const string Fractured = "w x 1; w y 1 | r x 1; r y nil";
     private const string CycleOfWrites = "append x 1; append y 1 | append x 2; append y 2 | r x [1 2]; r y [2 1]";
 
-    [TestCase("w x 1", "serializable", "No read was completed, so nothing was seen that could be judged.")]
-    [TestCase("append x 1 | append x 1 | r x [1 1]", "serializable", "1 was written twice to x, at last by #3, so nobody can tell whose was read.")]
-    [TestCase("r x nil", "PRAM", "PRAM speaks of single objects: no anomaly of transactions tells whether it holds. Ask for strict-serializable, or check a linearizable model.")]
+    [TestCase("w x 1", "serializable", "No read completed, so there is nothing to check.")]
+    [TestCase("append x 1 | append x 1 | r x [1 1]", "serializable", "1 was written twice to x, most recently by #3, so reads cannot be traced to one write.")]
+    [TestCase("r x nil", "PRAM", "PRAM applies to single objects, so transaction anomalies cannot decide it. Use strict-serializable, or check a linearizable model.")]
     public void An_unknown_verdict_says_why(string history, string consistency, string expected)
     {
         var result = Check(history, consistency).Result;
@@ -29,7 +29,7 @@ public sealed class TransactionCheckerTests
         Assert.That((result.Verdict, result.Findings.Single().Kind), Is.EqualTo((Verdict.Valid, "partly-decided")));
         Assert.That(
             result.Findings[0].Message,
-            Is.EqualTo($"None of the anomalies was found that {asked} forbids, but not every way to contradict it was looked for; snapshot-isolation is decided in full."));
+            Is.EqualTo($"No anomaly that {asked} forbids was found, but the search for this model is incomplete; snapshot-isolation is checked completely."));
     }
 
     [TestCase(false, "fractured-read 1 3, G-single-item 1 3")]

@@ -24,7 +24,7 @@ public sealed class DiskAuditTests
         var result = new ReplicaChecker().Check(Sketch.Run(node, Sketch.Node("n2", Sketch.Empty(2, 2))), CancellationToken.None);
 
         Assert.That(result.Findings.Select(found => found.Kind), Is.EqualTo(["log-not-applied", "row-not-logged", "log-differs", "nothing-compared"]));
-        Assert.That((result.Looked["states"], result.Findings[^1].Message), Is.EqualTo((1L, "no two nodes show a state of the store that could be compared")));
+        Assert.That((result.Looked["states"], result.Findings[^1].Message), Is.EqualTo((1L, "no two nodes have store states that can be compared")));
     }
 
     [Test]

@@ -14,9 +14,9 @@ public sealed class MissingPartTests
 
     [TestCase("/fsm.db/", "its store")]
     [TestCase("/fsm.db/MANIFEST-", "the manifest of its store (fsm.db/MANIFEST-000001)")]
-    [TestCase("/fsm.db/OPTIONS-", "the settings of its store")]
-    [TestCase("/fsm.db/marker.manifest.", "a mark of its store (fsm.db/marker.manifest.")]
-    [TestCase("/fsm.db/marker.format-version.", "a mark of its store (fsm.db/marker.format-version.")]
+    [TestCase("/fsm.db/OPTIONS-", "the options file of its store")]
+    [TestCase("/fsm.db/marker.manifest.", "a marker file of its store (fsm.db/marker.manifest.")]
+    [TestCase("/fsm.db/marker.format-version.", "a marker file of its store (fsm.db/marker.format-version.")]
     [TestCase("/wal/", "its Raft log")]
     [TestCase("/raft-engine", "raft-engine")]
     [TestCase("/etcd-raft-peers.bin", "etcd-raft-peers.bin")]
@@ -27,8 +27,8 @@ public sealed class MissingPartTests
 
         Assert.Multiple(() =>
         {
-            Assert.That(Missing(image), Has.None.Contains($"lacks {named}"));
-            Assert.That(Missing(without), Has.Some.Contains($"lacks {named}"));
+            Assert.That(Missing(image), Has.None.Contains($"is missing {named}"));
+            Assert.That(Missing(without), Has.Some.Contains($"is missing {named}"));
         });
     }
 
@@ -40,9 +40,9 @@ public sealed class MissingPartTests
     {
         var disk = new SpoiledDisk(Captured.WholeFolder(), Upstream.Kek);
         var path = disk.Paths.Single(path => path.EndsWith("/" + name, StringComparison.Ordinal));
-        var message = $"{path} of n1 cannot be read: what it tells";
+        var message = $"{path} of n1 cannot be read, so its contents";
 
-        Assert.That(Messages(TestRun.Of([disk.Image], [])), Has.None.Contains("what it tells"));
+        Assert.That(Messages(TestRun.Of([disk.Image], [])), Has.None.Contains("so its contents"));
         disk.Write(path, [(byte)(disk.Bytes(path)[0] ^ 0x80), .. disk.Bytes(path)[1..]]);
         Assert.That(Messages(TestRun.Of([disk.Image], [])), Has.One.Contains(message));
     }
@@ -55,11 +55,11 @@ public sealed class MissingPartTests
         cluster["n2"].Extra["data/n2/raft-engine"] = "etcd\n"u8.ToArray();
         cluster["n2"].Extra["data/n2/fsm.db/000004.log"] = new ForgedPebbleLog(4).Batch(1, [.. cluster["n2"].Snapshots[applied].Select(row => (row.Key, row.Value))]).ToArray();
 
-        Assert.That(Messages(cluster.Run()).Count(message => message.Contains("lacks what its store wrote behind index 150")), Is.EqualTo(isMissed ? 1 : 0));
+        Assert.That(Messages(cluster.Run()).Count(message => message.Contains("is missing its store's writes after index 150")), Is.EqualTo(isMissed ? 1 : 0));
     }
 
-    [TestCase(false, "the Raft snapshot of index 400")]
-    [TestCase(true, "the store's snapshot of index 400")]
+    [TestCase(false, "the Raft snapshot at index 400")]
+    [TestCase(true, "the store snapshot at index 400")]
     public void A_snapshot_of_which_the_log_tells_is_missed(bool hasToken, string named)
     {
         const string Token = "data/n2/snap/0000000000000002-0000000000000190.snap";
@@ -69,9 +69,9 @@ public sealed class MissingPartTests
         node.Extra[Token] = ForgedSnapshot.Token(ForgedCluster.LastSnapshot, 7);
         node.Log.Add(new ForgedEntry(2, ForgedCluster.LastSnapshot, []) { IsSnapshot = true });
 
-        Assert.That(Messages(cluster.Run()), Has.None.Contains("snapshot of index 400, "));
+        Assert.That(Messages(cluster.Run()), Has.None.Contains("snapshot at index 400, "));
         _ = hasToken ? node.Snapshots.Remove(ForgedCluster.LastSnapshot) : node.Extra.Remove(Token);
-        Assert.That(Messages(cluster.Run()), Has.One.Contains($"lacks {named}"));
+        Assert.That(Messages(cluster.Run()), Has.One.Contains($"is missing {named}"));
     }
 
     [TestCase(281UL, 400UL)]
@@ -81,7 +81,7 @@ public sealed class MissingPartTests
         var cluster = new ForgedCluster();
         cluster.FillLog();
         cluster["n2"].Extra["data/n2/raft-engine"] = "etcd\n"u8.ToArray();
-        var lacks = $"lacks the entries {first} to {last} of its Raft log";
+        var lacks = $"is missing entries {first} to {last} of its Raft log";
 
         Assert.That(Messages(cluster.Run()), Has.None.Contains("of its Raft log"));
         cluster["n2"].Log.RemoveAll(entry => entry.Index >= first && entry.Index <= last);
@@ -91,7 +91,7 @@ public sealed class MissingPartTests
     /// <summary>The manifest is a real node's: it names one table, and says that the logs before 34 are in it.</summary>
     [TestCase("000033.sst", "000036.log", null)]
     [TestCase("000032.sst", "000034.log", "the table 000033.sst")]
-    [TestCase("000033.sst", "000033.log", "the log of its store, which is numbered 000034")]
+    [TestCase("000033.sst", "000033.log", "the write-ahead log of its store, numbered 000034")]
     public void What_the_manifest_of_a_store_names_is_missed(string table, string log, string? missed)
     {
         var manifest = Convert.FromBase64String("QsEUJHUAAQEabGV2ZWxkYi5CeXRld2lzZUNvbXBhcmF0b3ICHAMkBABnBiGU5gwkIWRpc3R8ZGVsdGF8AAAAAAAAAAH//////////gEAAAAAAAAAHV9tZXRhX21pbl9yZXRhaW5lZF90cwEAAAAAAAAAAAAGBcm/idgGAQSIo88HAAECIgMjBKop");
@@ -99,7 +99,7 @@ public sealed class MissingPartTests
             .With("data/n1/fsm.db/MANIFEST-000035", manifest).With("data/n1/fsm.db/marker.manifest.000008.MANIFEST-000035", [])
             .With($"data/n1/fsm.db/{table}", ForgedTable.Of([Sealer.Clear("k", 1, [1])])).With($"data/n1/fsm.db/{log}", new ForgedPebbleLog(36).Batch(9, ("k"u8.ToArray(), [1])).ToArray());
 
-        var missing = Messages(TestRun.Of([disk.Image], [])).Where(message => message.Contains("lacks the table") || message.Contains("lacks the log of its store")).ToList();
+        var missing = Messages(TestRun.Of([disk.Image], [])).Where(message => message.Contains("is missing the table") || message.Contains("is missing the write-ahead log of its store")).ToList();
 
         Assert.That(missing, missed is null ? Is.Empty : Has.Exactly(1).Items.And.All.Contains(missed));
     }

@@ -39,7 +39,7 @@ public sealed class RealNodeHabitsTests
 
         var found = new EnvelopeChecker().Check(Sketch.Run(node), CancellationToken.None).Findings.Said();
 
-        Assert.That(found.Any(message => message.Contains("behind index 2", StringComparison.Ordinal)), Is.EqualTo(!areLeases));
+        Assert.That(found.Any(message => message.Contains("writes after index 2", StringComparison.Ordinal)), Is.EqualTo(!areLeases));
     }
 
     [TestCase(16, false)]

@@ -24,7 +24,7 @@ public sealed class CanaryFindingTests
         (InStore(", as UTF-16,"), Store, Encoding.Unicode.GetBytes(Encoding.ASCII.GetString(Late))),
         (InStore(backwards: true), Store, [.. Late.Reverse()]),
         ("20 of the 32 bytes of " + InStore(), Store, [.. Late[..20], 0xFF]),
-        ("a value of key k, written in phase2, stands in clear in the Raft log of n1, which is sealed since phase2", Wal, Late),
+        ("a value of key k, written in phase2, is in cleartext in the Raft log of n1, which must be encrypted since phase2", Wal, Late),
     ];
 
     [TestCaseSource(nameof(Numbers))]
@@ -52,7 +52,7 @@ public sealed class CanaryFindingTests
         var named = result.Findings.Length - 1;
         Assert.That(result.Looked["leaks"], Is.EqualTo(30));
         Assert.That(result.Findings.Take(named).Select(finding => finding.Key), Is.EqualTo(Enumerable.Range(0, named).Select(number => $"k{number}")));
-        Assert.That(result.Findings[^1].Message, Is.EqualTo($"{30 - named} more values stand in clear in {Store} of n1"));
+        Assert.That(result.Findings[^1].Message, Is.EqualTo($"{30 - named} more values are in cleartext in {Store} of n1"));
         Assert.That((result.Findings[^1].Kind, result.Findings[^1].Node, result.Findings[^1].Capture, result.Findings[^1].File), Is.EqualTo(("canary-leak", "n1", "final", Store)));
     }
 
@@ -64,7 +64,7 @@ public sealed class CanaryFindingTests
 
         var found = new CanaryScanChecker().Check(run, CancellationToken.None).Findings.Single();
 
-        Assert.That((found.Kind, found.Message, found.Offset), Is.EqualTo(("key-leak", "the KEK stands in clear in the node's log of n1", 0L)));
+        Assert.That((found.Kind, found.Message, found.Offset), Is.EqualTo(("key-leak", "the KEK is in cleartext in the node's log of n1", 0L)));
     }
 
     [Test]
@@ -79,12 +79,12 @@ public sealed class CanaryFindingTests
         Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
         Assert.That(result.Findings.Select(finding => (finding.Kind, finding.Message)), Is.EqualTo(new[]
         {
-            ("control-dark", "no value of phase 0 was found on the disk of n1 (final): the search proves nothing"),
-            ("not-looked-at", "on the disk of n1 was not looked at: a link"),
-            ("unreadable-file", "old.7z of n1 could not be read: it is packed with 7z, which is not undone: unpack it, and give that as well"),
+            ("control-dark", "positive control not found: the disk of n1 (final) shows no value written in phase 0, so the search for cleartext proves nothing"),
+            ("not-looked-at", "part of the disk of n1 was not searched: a link"),
+            ("unreadable-file", "old.7z of n1 could not be read: it is compressed with 7z, which is not supported: decompress it and pass the result as well"),
             ("unknown-phase", "values were written in phase phase7, which the run never reached"),
-            ("canary-too-plain", "1 values, such as zeros or one word again and again, stand on every disk and were not searched for"),
-            ("canary-too-short", "1 values are too short to be searched for"),
+            ("canary-too-plain", "1 values, such as zeros or one repeated word, occur on any disk and were not searched for"),
+            ("canary-too-short", "1 values are too short to search for"),
         }));
         Assert.That(result.Findings, Has.All.Property(nameof(Finding.IsDoubt)).True);
     }
@@ -113,7 +113,7 @@ public sealed class CanaryFindingTests
     }
 
     private static string InStore(string encoded = "", bool backwards = false) =>
-        $"a value of key k, written in phase2, stands in clear{encoded} in the store of n1{(backwards ? ", backwards" : "")}, which is sealed since phase1";
+        $"a value of key k, written in phase2, is in cleartext{encoded} in the store of n1{(backwards ? ", reversed" : "")}, which must be encrypted since phase1";
 
     private static IEnumerable<int> Numbers => Enumerable.Range(0, Cases.Length);
 

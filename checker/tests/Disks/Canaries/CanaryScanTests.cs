@@ -71,7 +71,7 @@ public sealed class CanaryScanTests
 
         var result = Scans.Check(TestRun.Of(images, [], kek: Upstream.Kek));
 
-        Assert.That(result.Findings.Single().Message, Is.EqualTo("not even a wrapped key of its own sidecar was found on the disk of n2 (final): the search proves nothing"));
+        Assert.That(result.Findings.Single().Message, Is.EqualTo("positive control not found: the disk of n2 (final) shows none of the wrapped keys of its own sidecar, so the search for cleartext proves nothing"));
         Assert.That(result.Looked["searched-in-parts"], Is.EqualTo(5));
         Assert.That(Scans.Check(TestRun.Of(images, [])).Findings, Is.Empty);
     }
@@ -85,7 +85,7 @@ public sealed class CanaryScanTests
     [TestCase("北京市朝阳区")]
     public void A_value_that_is_also_a_key_is_a_doubt(string text) => Assert.That(
         Scans.Of(Encoding.UTF8.GetBytes(text), Scans.Written(Encoding.UTF8.GetBytes(text), text)).Single().Message,
-        Is.EqualTo($"a value of key {text} stands in another file of n1, but the same bytes are in a key, a file format or an earlier value, which may stand there"));
+        Is.EqualTo($"a value of key {text} appears in another file of n1, but the same bytes occur in a key, a file format or an earlier value, so this need not be a leak"));
 
     [Test]
     public void The_KEK_is_not_excused_by_a_key_that_spells_it([Values(24, 32)] int length)
@@ -140,6 +140,6 @@ public sealed class CanaryScanTests
 
         var last = Scans.Check(Scans.Run(disks, [.. values.Chunk(32).Select(value => Scans.Written(value))])).Findings[^1];
 
-        Assert.That((last.Capture, last.Message), Is.EqualTo(("early", "2 values stand in clear in old of n1")));
+        Assert.That((last.Capture, last.Message), Is.EqualTo(("early", "2 values are in cleartext in old of n1")));
     }
 }

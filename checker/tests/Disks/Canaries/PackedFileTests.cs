@@ -38,7 +38,7 @@ public sealed class PackedFileTests
     [Test]
     public void What_was_not_looked_at_makes_the_answer_unknown()
     {
-        var result = Check(Disk().Image with { Unseen = ["data/n1/fsm.db is a link to /mnt/x, which lies elsewhere: give that as well"] });
+        var result = Check(Disk().Image with { Unseen = ["data/n1/fsm.db is a link to /mnt/x, which is outside the folder: pass that path as well"] });
 
         Assert.That((result.Verdict, result.Findings.Single().Kind), Is.EqualTo((Verdict.Unknown, "not-looked-at")));
     }

@@ -36,7 +36,7 @@ public sealed class RewrittenCapturesTests
         Assert.That(Scans.Check(run).Looked["leaks"], Is.Zero);
         Assert.That(
             Scans.Check(run with { PhasesReached = Run.PhasesReached }).Findings.Single().Message,
-            Is.EqualTo(part + "a value of key k, written in phase0, stands in clear in another file of n1, though every old value was rewritten and compacted away"));
+            Is.EqualTo(part + "a value of key k, written in phase0, is in cleartext in another file of n1, although every old value was rewritten and compacted away"));
     }
 
     [Test]

@@ -27,7 +27,7 @@ public sealed class StructuredFileTests
 
         Assert.That(findings[0].Offset, Is.EqualTo(second + 29 + Scans.Control.Length + 13));
         Assert.That(findings[0].Message, Does.Contain(", as a compressed table block,"));
-        Assert.That(findings.Select(finding => finding.Message), Has.Some.EndsWith($"block is wrong (at {second})"));
+        Assert.That(findings.Select(finding => finding.Message), Has.Some.EndsWith($"block is wrong (at offset {second})"));
     }
 
     [Test]
@@ -38,8 +38,8 @@ public sealed class StructuredFileTests
 
         Assert.That(Check(Log, log).Findings.Select(finding => finding.Message), Is.EqualTo(new[]
         {
-            "a value of key k, written in phase2, stands in clear, as a log record, in the store of n1, which is sealed since phase1",
-            $"{Log} of n1 could not be read: 31 bytes are no part of the log, though it goes on behind them (at 31)",
+            "a value of key k, written in phase2, is in cleartext, as a log record, in the store of n1, which must be encrypted since phase1",
+            $"{Log} of n1 could not be read: 31 bytes are not part of the log, although the log continues after them (at offset 31)",
         }));
     }
 

@@ -29,7 +29,7 @@ public sealed class CutOffLeaderTests
         foreach (var node in _cluster.Nodes)
             node.Log.Insert(node.Log.FindIndex(entry => entry.Index == 220), new ForgedEntry(2, 219, RotationTo(4, purpose: 2)));
 
-        Assert.That(Check(), Has.Some.Contains("that key was replaced by key 4 at index 219"));
+        Assert.That(Check(), Has.Some.Contains("key 4 had replaced that key at index 219"));
     }
 
     [Test]
@@ -49,7 +49,7 @@ public sealed class CutOffLeaderTests
             node.Log.Insert(node.Log.FindIndex(entry => entry.Index == 220), new ForgedEntry(2, 219, RotationTo(3, purpose: 1)));
         SnapshotAt(225);
 
-        Assert.That(Check(), Has.Some.Contains("though key 3 had replaced it at index 219"));
+        Assert.That(Check(), Has.Some.Contains("although key 3 had replaced it at index 219"));
     }
 
     [Test]
@@ -68,8 +68,8 @@ public sealed class CutOffLeaderTests
         NewLeader(from: 201, term: 4);
         Leave("n2", InClear(3, 201, 230), before: 201);
 
-        Assert.That(Check(), Has.Some.Contains("is in clear, though it stands above the raft cutover"));
-        Assert.That(Scan(), Has.Some.Contains("stands in clear in the Raft log of n2"));
+        Assert.That(Check(), Has.Some.Contains("is in cleartext, although it is above the raft cutover"));
+        Assert.That(Scan(), Has.Some.Contains("is in cleartext in the Raft log of n2"));
     }
 
     [Test]

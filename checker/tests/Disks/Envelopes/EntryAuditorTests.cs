@@ -29,7 +29,7 @@ public sealed class EntryAuditorTests
     [Test]
     public void A_new_key_that_nobody_uses_is_a_doubt_once_the_old_one_is_used([Values] bool isUsed) => Assert.That(
         Check(Sketch.Node("n1", Sketch.Rotate(201, 4), isUsed ? Sketch.Entry(202, [2]) : new ForgedEntry(2, 202, []))).Findings.Said().SingleOrDefault(),
-        Is.EqualTo(isUsed ? "rotation-without-effect? nothing in any Raft log is sealed under key 4, which was to replace the one before at index 201" : null));
+        Is.EqualTo(isUsed ? "rotation-without-effect? no entry in any Raft log is encrypted with key 4, which should have replaced the previous key at index 201" : null));
 
     [Test]
     public void The_first_use_of_a_key_in_one_log_tells_nothing_of_another() => Assert.That(

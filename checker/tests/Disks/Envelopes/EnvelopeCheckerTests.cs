@@ -72,7 +72,7 @@ public sealed class EnvelopeCheckerTests
     {
         Row(Sealed).Value[3] = 1;
 
-        Expect("envelope-broken", "sealed without an expiry");
+        Expect("envelope-broken", "encrypted without an expiry");
     }
 
     [Test]
@@ -163,15 +163,15 @@ public sealed class EnvelopeCheckerTests
     public void A_binding_that_leaves_something_out_is_found_and_named()
     {
         Rebind(220, (envelope, _, rowKey) => [.. envelope, .. rowKey]);
-        Expect("envelope-broken", "not bound to the row's header");
+        Expect("envelope-broken", "AAD omits the row's header");
         Rebind(220, (envelope, header, _) => [.. envelope, .. header]);
-        Expect("envelope-broken", "not bound to the row's key");
+        Expect("envelope-broken", "AAD omits the row's key");
         Rebind(220, (envelope, header, rowKey) => [.. envelope, .. header, .. rowKey[..^8]]);
-        Expect("envelope-broken", "not bound to the version");
+        Expect("envelope-broken", "AAD omits the row's version");
         Rebind(220, (_, header, rowKey) => [.. header, .. rowKey]);
-        Expect("envelope-broken", "not bound to version, flag and key id");
+        Expect("envelope-broken", "AAD omits the envelope's version, flag and key id");
         Rebind(220, (_, _, _) => []);
-        Expect("envelope-broken", "bound to nothing");
+        Expect("envelope-broken", "without AAD");
     }
 
     [Test]
@@ -307,7 +307,7 @@ public sealed class EnvelopeCheckerTests
     {
         _cluster["n2"].Entry(Sealed).Data = Sealer.Proposal(1, Sealer.Envelope(_cluster.Keys[2], 2, Sealer.Nonce(9, 1, 1), [0], [1, 0, 0, 0, 2]));
 
-        Expect("envelope-broken", "not bound to its purpose");
+        Expect("envelope-broken", "AAD omits the purpose");
     }
 
     [Test]
@@ -315,7 +315,7 @@ public sealed class EnvelopeCheckerTests
     {
         _cluster["n2"].Entry(Sealed).Data = Sealer.Proposal(1, Sealer.Envelope(_cluster.Keys[4], 2, Sealer.Nonce(9, 1, 1), [0], [0x52, 1, 0, 0, 0, 2]));
 
-        Expect("envelope-broken", "sealed under the Raft key 4");
+        Expect("envelope-broken", "encrypted with the Raft key 4");
     }
 
     [Test]

@@ -9,9 +9,9 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 public sealed class EnvelopeControlTests
 {
-    private const string NoRow = "phase 1 was reached, but no sealed row could be opened anywhere";
-    private const string NoEntry = "phase 2 was reached, but no sealed log entry could be opened anywhere";
-    private const string NoValue = "no row of any store belongs to a key of the values that were written, so nothing was compared with them";
+    private const string NoRow = "positive control not found: phase 1 was reached, but no encrypted row could be decrypted on any disk";
+    private const string NoEntry = "positive control not found: phase 2 was reached, but no encrypted log entry could be decrypted on any disk";
+    private const string NoValue = "positive control not found: no store has a row for any key that clients wrote, so no values were compared";
     private readonly ForgedCluster _cluster = new();
 
     [Test]
@@ -55,7 +55,7 @@ public sealed class EnvelopeControlTests
 
         var found = Check().Findings.Single(finding => finding.Kind == "nothing-read");
 
-        Assert.That(found.Message, Is.EqualTo("the disk of n2 shows neither a row of the store nor an entry of the Raft log: nothing was judged on it"));
+        Assert.That(found.Message, Is.EqualTo("the disk of n2 has no store rows and no Raft log entries, so nothing was checked on it"));
         Assert.That((found.Node, found.Capture, found.IsDoubt), Is.EqualTo(("n2", "final", true)));
     }
 
@@ -103,9 +103,9 @@ public sealed class EnvelopeControlTests
 
         Assert.That(findings, Has.All.Property(nameof(Finding.Capture)).EqualTo("final").And.All.Property(nameof(Finding.IsDoubt)).True);
         Assert.That(findings.Select(finding => (finding.Message, finding.File)), Does.Contain(
-            ("rows of n2 are sealed under key 1, which cannot be had from the sidecars that there are", "data/n2/fsm-snap/0000000000000096.fsm")));
+            ("rows of n2 are encrypted with key 1, which cannot be unwrapped from the available sidecars", "data/n2/fsm-snap/0000000000000096.fsm")));
         Assert.That(findings.Select(finding => (finding.Message, finding.File)), Does.Contain(
-            ("entries in the Raft log of n2 are sealed under key 2, which cannot be had from the sidecars that there are", "data/n2/wal/0000000000000000-0000000000000000.wal")));
+            ("entries in the Raft log of n2 are encrypted with key 2, which cannot be unwrapped from the available sidecars", "data/n2/wal/0000000000000000-0000000000000000.wal")));
     }
 
     [Test]

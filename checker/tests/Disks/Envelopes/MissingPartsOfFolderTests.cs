@@ -13,15 +13,15 @@ public sealed class MissingPartsOfFolderTests
     [Test]
     public void A_folder_has_its_marks_a_store_and_a_log_without_holes() => Assert.That(
         Lacks(Sketch.Node("n1", [.. Sketch.Empty(5, 6), .. Sketch.Empty(400, 400)])),
-        Is.EqualTo([RaftPeers.FileName, "its store (fsm.db)", "the entries 7 to 399 of its Raft log"]));
+        Is.EqualTo([RaftPeers.FileName, "its store (fsm.db)", "entries 7 to 399 of its Raft log"]));
 
     [Test]
     public void A_store_of_Pebble_has_its_small_files() => Assert.That(
-        Lacks(Sketch.Node("n1").WithStore()), Does.Contain("the settings of its store (fsm.db/OPTIONS-…)").And.No.Member("its store (fsm.db)"));
+        Lacks(Sketch.Node("n1").WithStore()), Does.Contain("the options file of its store (fsm.db/OPTIONS-…)").And.No.Member("its store (fsm.db)"));
 
     [TestCase(1UL, false, false, null)]
-    [TestCase(2UL, false, true, "the Raft snapshot of index 2, of which its log tells")]
-    [TestCase(2UL, true, false, "the store's snapshot of index 2, which its Raft snapshot names")]
+    [TestCase(2UL, false, true, "the Raft snapshot at index 2, which its log refers to")]
+    [TestCase(2UL, true, false, "the store snapshot at index 2, which its Raft snapshot refers to")]
     [TestCase(2UL, true, true, null)]
     public void A_snapshot_has_two_files(ulong index, bool hasToken, bool hasRows, string? lacked)
     {
@@ -34,7 +34,7 @@ public sealed class MissingPartsOfFolderTests
     [TestCase(336UL, 0)]
     [TestCase(335UL, 1)]
     public void A_store_at_rest_is_at_most_64_entries_behind(ulong applied, int doubts) =>
-        Assert.That(Lacks(Sketch.Node("n1"), applied), Has.Exactly(doubts).StartsWith("what its store wrote behind"));
+        Assert.That(Lacks(Sketch.Node("n1"), applied), Has.Exactly(doubts).StartsWith("its store's writes after"));
 
     [Test]
     public void Small_files_are_read_in_the_last_capture_only()
@@ -45,11 +45,11 @@ public sealed class MissingPartsOfFolderTests
 
         Assert.That(findings[0].Whereabouts(), Is.EqualTo("n1 early"));
         Assert.That(findings.Where(found => found.Kind == "unreadable").Select(found => (found.Whereabouts(), found.Message)), Is.EqualTo(
-            [("n1 final raft-engine", "raft-engine of n1 cannot be read: what it tells was not judged")]));
+            [("n1 final raft-engine", "raft-engine of n1 cannot be read, so its contents were not checked")]));
     }
 
     private static IEnumerable<string> Lacks(ForgedNode node, ulong applied = 0) => Judge(Sketch.Run(node.WithFile("raft-engine", [.. "etcd\n"u8])), applied)
-        .Select(found => found.Message["the disk of n1 (final) lacks ".Length..^": it was not judged".Length]);
+        .Select(found => found.Message["the disk of n1 (final) is missing ".Length..^": that part was not checked".Length]);
 
     private static Finding[] Judge(RunRecord run, ulong applied)
     {

@@ -30,7 +30,7 @@ public sealed class MissingPartsTests
 
         var found = Check().Findings.Single(finding => finding is { Kind: "part-missing" } && finding.Message.Contains("its store (fsm.db)"));
 
-        Assert.That(found.Message, Is.EqualTo("the disk of n2 (final) lacks its store (fsm.db): it was not judged"));
+        Assert.That(found.Message, Is.EqualTo("the disk of n2 (final) is missing its store (fsm.db): that part was not checked"));
         Assert.That((found.Node, found.Capture, found.IsDoubt), Is.EqualTo(("n2", "final", true)));
     }
 
@@ -41,7 +41,7 @@ public sealed class MissingPartsTests
 
         var found = Check().Findings.Single(finding => finding.File == "data/n2/raft-engine");
 
-        Assert.That((found.Kind, found.Message), Is.EqualTo(("unreadable", "data/n2/raft-engine of n2 cannot be read: what it tells was not judged")));
+        Assert.That((found.Kind, found.Message), Is.EqualTo(("unreadable", "data/n2/raft-engine of n2 cannot be read, so its contents were not checked")));
         Assert.That((found.Node, found.Capture, found.IsDoubt), Is.EqualTo(("n2", "final", true)));
     }
 
@@ -51,7 +51,7 @@ public sealed class MissingPartsTests
     {
         Node.Extra[PebbleLog] = new ForgedPebbleLog(4).Batch(1, [Applied(400), Applied(400), Applied(400), Applied(400)]).Batch(8, [Applied(400)]).ToArray();
 
-        Assert.That(Lacks(), Does.Contain("3 operations of its store (numbers 5 to 7)"));
+        Assert.That(Lacks(), Does.Contain("3 operations of its store (sequence numbers 5 to 7)"));
     }
 
     /// <summary>Its log ends at 329, whatever tells that it got further.</summary>
@@ -70,7 +70,7 @@ public sealed class MissingPartsTests
         if (teller == "sidecar")
             Node.SidecarEdits!.Add(("\"raft_applied_index\": 301", "\"raft_applied_index\": 400"));
 
-        Assert.That(Lacks().Where(lack => lack.Contains("which it has applied")), Is.EqualTo(teller == "nothing" ? [] : (string[])["the entries 330 to 400 of its Raft log, which it has applied"]));
+        Assert.That(Lacks().Where(lack => lack.Contains("which it has applied")), Is.EqualTo(teller == "nothing" ? [] : (string[])["entries 330 to 400 of its Raft log, which it has applied"]));
     }
 
     [Test]
@@ -94,9 +94,9 @@ public sealed class MissingPartsTests
     {
         Node.Extra[PebbleLog] = Store(applied);
         Node.Commit = committed == 0 ? null : committed;
-        string[] missed = [$"what its store wrote behind index {applied}: its log is committed, or its snapshots reach, up to 400"];
+        string[] missed = [$"its store's writes after index {applied} (its committed log or its snapshots reach index 400)"];
 
-        Assert.That(Lacks().Where(lack => lack.Contains("wrote behind")), Is.EqualTo(isMissed ? missed : []));
+        Assert.That(Lacks().Where(lack => lack.Contains("writes after index")), Is.EqualTo(isMissed ? missed : []));
     }
 
     /// <summary>Its store is copied later than its log, and was cut short by whoever spoilt it.</summary>
@@ -107,8 +107,8 @@ public sealed class MissingPartsTests
         var run = _cluster.Run("early", "final");
         RunEvent[] events = [new(1, RunEventKind.Tampered, StartReason.OlderSidecar, ["n2"], null), new(2, RunEventKind.Capture, "final", ["n2"], null)];
 
-        Assert.That(Messages(run).Where(message => message.Contains("wrote behind")), Has.Exactly(1).Items.And.All.Contains("(final)"));
-        Assert.That(Messages(run with { Timeline = [.. events] }).Where(message => message.Contains("wrote behind")), Is.Empty);
+        Assert.That(Messages(run).Where(message => message.Contains("writes after index")), Has.Exactly(1).Items.And.All.Contains("(final)"));
+        Assert.That(Messages(run with { Timeline = [.. events] }).Where(message => message.Contains("writes after index")), Is.Empty);
     }
 
     /// <summary>Index 1 is where a group begins, and no snapshot is taken there.</summary>
@@ -118,7 +118,7 @@ public sealed class MissingPartsTests
     {
         Node.Log.Insert(0, new ForgedEntry(1, index, []) { IsSnapshot = true });
 
-        Assert.That(Lacks().Where(lack => lack.Contains("snapshot of index")), Is.EqualTo(isMissed ? [$"the Raft snapshot of index {index}, of which its log tells"] : Array.Empty<string>()));
+        Assert.That(Lacks().Where(lack => lack.Contains("snapshot at index")), Is.EqualTo(isMissed ? [$"the Raft snapshot at index {index}, which its log refers to"] : Array.Empty<string>()));
     }
 
     private static (byte[] Key, byte[] Value) Applied(ulong index) => ("_meta_applied_index"u8.ToArray(), ForgedSnapshot.Little(index));
@@ -136,5 +136,5 @@ public sealed class MissingPartsTests
         new EnvelopeChecker().Check(run, CancellationToken.None).Findings.Where(finding => finding.Kind == "part-missing").Select(finding => finding.Message);
 
     private List<string> Lacks(RunRecord? run = null) =>
-        [.. Messages(run ?? _cluster.Run()).Select(message => message.Replace("the disk of n2 (final) lacks ", "", StringComparison.Ordinal).Replace(": it was not judged", "", StringComparison.Ordinal))];
+        [.. Messages(run ?? _cluster.Run()).Select(message => message.Replace("the disk of n2 (final) is missing ", "", StringComparison.Ordinal).Replace(": that part was not checked", "", StringComparison.Ordinal))];
 }

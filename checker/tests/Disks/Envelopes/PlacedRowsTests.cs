@@ -36,7 +36,7 @@ public sealed class PlacedRowsTests
     {
         Judge(Sketch.Node("n1", Sketch.Put(101, "a", [])).WithStore(Sketch.Applied(1), Sketch.Applied(applied), Sealer.Clear("a", Sketch.Version(101), new byte[40])));
 
-        Assert.That(_notes.Said(), Is.EqualTo([$"clear-after-cutover: the row of a on n1 is in clear, though it was written {when}, after the storage cutover (100)"]));
+        Assert.That(_notes.Said(), Is.EqualTo([$"clear-after-cutover: the row of a on n1 is in cleartext, although it was written {when}, after the storage cutover (100)"]));
     }
 
     [TestCase(100UL, false, true)]
@@ -46,7 +46,7 @@ public sealed class PlacedRowsTests
     {
         Judge(Sketch.Node("n1").WithSnapshot(150, Sketch.Sealed("b", 6)).WithStore(Sketch.Writer(1, "n1"), Sketch.Sealed("a", 5), Sketch.Applied(applied)), isRewritten);
 
-        const string Said = "sealed-too-early: the row of a on n1 is sealed, though it was written by index 100, before the storage cutover (100)";
+        const string Said = "sealed-too-early: the row of a on n1 is encrypted, although it was written by index 100, before the storage cutover (100)";
         Assert.That(_notes.Said().SingleOrDefault(), Is.EqualTo(isFound ? Said : null));
     }
 
@@ -59,7 +59,7 @@ public sealed class PlacedRowsTests
 
         Judge(Sketch.Node("n2", Sketch.Rotate(150, 3)).WithSnapshot(index, Sketch.Writer(3, "n2", own, own), Sketch.Sealed("a", 5, key: 3, epoch: own, by: "n2")));
 
-        const string Said = "key-too-early: the row of a on n2 is sealed under key 3, which came with index 150, though it was written by index 150";
+        const string Said = "key-too-early: the row of a on n2 is encrypted with key 3, which was introduced at index 150, although the row was written by index 150";
         Assert.That(_notes.Said().SingleOrDefault(), Is.EqualTo(isFound ? Said : null));
     }
 

@@ -17,7 +17,7 @@ public sealed class RotatedKeyTests
     {
         Reseal("n2", Late, keyId: 1);
 
-        Expect("n2", "is sealed under key 1", "k0325");
+        Expect("n2", "is encrypted with key 1", "k0325");
     }
 
     [Test]
@@ -39,7 +39,7 @@ public sealed class RotatedKeyTests
         _cluster["n2"].AddSnapshot(310, row => !IsLate(row));
         _cluster.Canaries.Clear();
 
-        Expect("n2", "though key 3 had replaced it at index 300", "k0325", operations: false);
+        Expect("n2", "although key 3 had replaced it at index 300", "k0325", operations: false);
     }
 
     [Test]
@@ -49,7 +49,7 @@ public sealed class RotatedKeyTests
             _cluster.NextRaftNonce();
         Replace("n2", Late, term: 2, keyId: 2, _cluster.NextRaftNonce(), [0, 1, 2]);
 
-        Expect("n2", "though its writer had used key 4 before", key: null, operations: false);
+        Expect("n2", "although its writer had already used key 4", key: null, operations: false);
     }
 
     /// <summary>Entry 320 took count 11 with the new key; 256 proposals may have been at work by then.</summary>
@@ -85,7 +85,7 @@ public sealed class RotatedKeyTests
     {
         Replace("n2", Late, term: 2, keyId: 2, Sealer.Nonce(_cluster["n1"].ShortId, 2, 1), [0, 1, 2]);
 
-        Expect("n2", "though its writer had used key 4 before", key: null, operations: false);
+        Expect("n2", "although its writer had already used key 4", key: null, operations: false);
     }
 
     [Test]
@@ -102,7 +102,7 @@ public sealed class RotatedKeyTests
         Replace("n2", 320, term: 2, keyId: 2, Sealer.Nonce(_cluster["n2"].ShortId, 1, 7), Value(320));
         Replace("n2", 321, term: 2, keyId: 2, Sealer.Nonce(_cluster["n2"].ShortId, 1, 8), Value(321));
 
-        Expect("n2", "written after that key was replaced by key 4 at index 301", "k0321");
+        Expect("n2", "written after key 4 had replaced that key at index 301", "k0321");
     }
 
     [Test]
@@ -130,7 +130,7 @@ public sealed class RotatedKeyTests
 
         Replace("n2", 321, term: 3, keyId: 2, Sealer.Nonce(_cluster["n2"].ShortId, 1, 8), Value(321));
 
-        Expect("n2", "written after that key was replaced", "k0321");
+        Expect("n2", "had replaced that key", "k0321");
     }
 
     [Test]

@@ -28,7 +28,7 @@ public sealed class RotationEffectTests
         var violation = notes.Said().SingleOrDefault();
         effect.Close();
 
-        const string Said = "rotation-without-effect: n1 sealed more than 256 entries under key 2 after it knew that key 4 had replaced it at index 201";
+        const string Said = "rotation-without-effect: n1 encrypted more than 256 entries with key 2 after it knew that key 4 had replaced it at index 201";
         Assert.That(violation, Is.EqualTo(isFound ? Said : null));
         Assert.That(notes.Result().Findings.Where(found => !found.IsDoubt).Select(found => found.Whereabouts()), Has.All.EqualTo("n1 final wal"));
         Assert.That(notes.Result().Findings.Count(found => found.IsDoubt), Is.EqualTo(Math.Min(entries, 1)));

@@ -19,7 +19,7 @@ public sealed class RowAuditorTests
     [Test]
     public void A_store_seals_only_once_a_sidecar_shows_the_envelope([Values] bool isShown) => Assert.That(
         Check(Sketch.Node("n1").WithSidecar("true", isShown ? "true" : "false").WithStore(Sketch.Sealed("a", 5))).Findings.Said().SingleOrDefault(),
-        Is.EqualTo(isShown ? null : "sealed-too-early: the row of a on n1 is sealed, though no sidecar shows the storage envelope"));
+        Is.EqualTo(isShown ? null : "sealed-too-early: the row of a on n1 is encrypted, although no sidecar has the storage envelope enabled"));
 
     [Test]
     public void A_clear_value_is_compared_with_what_clients_wrote() => Assert.That(

@@ -26,7 +26,7 @@ public sealed class RowPlaceTests
 
         var findings = Check().ToList();
 
-        Assert.That(findings.Select(finding => finding.Message).Distinct(), Is.EqualTo(new[] { Late + "is in clear, though it was written after the storage cutover" }));
+        Assert.That(findings.Select(finding => finding.Message).Distinct(), Is.EqualTo(new[] { Late + "is in cleartext, although it was written after the storage cutover" }));
         Assert.That(findings.Select(finding => (finding.Kind, finding.File)), Is.EquivalentTo(new[]
         {
             ("clear-after-cutover", "data/n2/fsm-snap/0000000000000136.fsm"), ("clear-after-cutover", "data/n2/fsm-snap/0000000000000190.fsm"),
@@ -40,7 +40,7 @@ public sealed class RowPlaceTests
         Node.AddSnapshot(ForgedCluster.StorageCutover, row => row.Value is not [2, ..]);
         Node.Snapshots[ForgedCluster.LastSnapshot].Add(Clear([1]));
 
-        Assert.That(Messages(), Is.EqualTo(new[] { Late + "is in clear, though it was written after the storage cutover" }));
+        Assert.That(Messages(), Is.EqualTo(new[] { Late + "is in cleartext, although it was written after the storage cutover" }));
     }
 
     /// <summary>Whatever its body looks like: the key it seems to name has nothing to do with it.</summary>
@@ -50,7 +50,7 @@ public sealed class RowPlaceTests
         Node.AddSnapshot(310, _ => true);
         Node.Snapshots[ForgedCluster.LastSnapshot].Add(Clear([1, 0, 0, 0, 0, 1, .. new byte[40]]));
 
-        Assert.That(Messages(), Is.EqualTo(new[] { Late + "is in clear, though it was written after the storage cutover" }));
+        Assert.That(Messages(), Is.EqualTo(new[] { Late + "is in cleartext, although it was written after the storage cutover" }));
     }
 
     [Test]
@@ -59,7 +59,7 @@ public sealed class RowPlaceTests
         Node.AddSnapshot(310, _ => true);
         Node.Snapshots[ForgedCluster.LastSnapshot].Add(Sealer.Sealed(_cluster.Keys[1], 1, Node.NextNonce(), "!redis|str|late", 7, [1]));
 
-        Assert.That(Messages(), Is.EqualTo(new[] { Late + "is sealed under key 1, though key 3 had replaced it at index 300" }));
+        Assert.That(Messages(), Is.EqualTo(new[] { Late + "is encrypted with key 1, although key 3 had replaced it at index 300" }));
     }
 
     /// <summary>A store's log keeps rows that are long deleted; one that is behind the snapshot says nothing about it.</summary>
@@ -75,7 +75,7 @@ public sealed class RowPlaceTests
             log.Batch(2, [new PebbleOperation(PebbleOperationKind.Delete, row.Key, default, 2, 0)]);
         Node.Extra[PebbleLog] = log.Batch(3, Applied(applied)).ToArray();
 
-        Assert.That(Messages(), Is.EqualTo(isFound ? [Late + "is in clear, though it was written after the storage cutover"] : Array.Empty<string>()));
+        Assert.That(Messages(), Is.EqualTo(isFound ? [Late + "is in cleartext, although it was written after the storage cutover"] : Array.Empty<string>()));
     }
 
     [Test]
@@ -84,7 +84,7 @@ public sealed class RowPlaceTests
         var row = Clear([1]);
         Node.Extra[PebbleLog] = new ForgedPebbleLog(4).Batch(1, Applied(390)).Batch(2, Applied(393)).Batch(3, (row.Key, row.Value)).Batch(4, Applied(400)).ToArray();
 
-        Assert.That(Messages(), Is.EqualTo(new[] { Late + "is in clear, though it was written after index 393 was applied, after the storage cutover (100)" }));
+        Assert.That(Messages(), Is.EqualTo(new[] { Late + "is in cleartext, although it was written after index 393 was applied, after the storage cutover (100)" }));
     }
 
     [Test]
@@ -99,7 +99,7 @@ public sealed class RowPlaceTests
         var row = Sealer.Sealed(_cluster.Keys[1], 1, Node.NextNonce(), "!redis|str|late", 7, [1]);
         Node.Extra[PebbleLog] = new ForgedPebbleLog(4).Batch(1, (row.Key, row.Value)).ToArray();
 
-        Assert.That(Messages(), Does.Contain(Late + "is sealed, though no sidecar shows the storage envelope"));
+        Assert.That(Messages(), Does.Contain(Late + "is encrypted, although no sidecar has the storage envelope enabled"));
     }
 
     /// <summary>The logs were compacted since: only the phase in which a client wrote the value tells. Where they have the rotation, they say which key it brought; else there must be two.</summary>
@@ -118,7 +118,7 @@ public sealed class RowPlaceTests
             _cluster.Keys[1], 1, Node.NextNonce(), "!redis|str|" + ForgedCluster.KeyAt(Index), ForgedCluster.TimestampAt(Index), Sealer.StringBody(_cluster.Canaries[at].Value.Span)).Value;
 
         Assert.That(Messages().Where(message => message.Contains("k0325")), Is.EqualTo(
-            isFound ? ["the row of !redis|str|k0325 on n2 is sealed under key 1, though its value was written after the rotation of that key was finished"] : Array.Empty<string>()));
+            isFound ? ["the row of !redis|str|k0325 on n2 is encrypted with key 1, although its value was written after that key had been rotated out"] : Array.Empty<string>()));
     }
 
     private static ForgedRow Clear(byte[] body) => Sealer.Clear("!redis|str|late", 7, body);

@@ -9,8 +9,8 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 public sealed class SnapshotRulesTests
 {
     [TestCase(199UL, 198UL, null)]
-    [TestCase(199UL, 200UL, "is of index 199 by its name, and of index 200 by its content")]
-    [TestCase(200UL, 200UL, "carries no raft cutover, though that is 200: a node that restores it misreads the log")]
+    [TestCase(199UL, 200UL, "has index 199 in its name, but index 200 in its contents")]
+    [TestCase(200UL, 200UL, "carries no raft cutover, but the cutover is 200: a node that restores it will misread the log")]
     public void A_snapshot_holds_no_more_than_its_name_says_and_carries_a_cutover_that_it_reaches(ulong index, ulong applied, string? what)
     {
         var result = Check(Sketch.Node("n1").WithSnapshot(index, Sketch.Applied(applied)));
@@ -28,9 +28,9 @@ public sealed class SnapshotRulesTests
         string? Said(byte[] token) => Check(node.WithFile($"data/n1/snap/{Name}", token)).Findings.Said().SingleOrDefault();
 
         Assert.That(Said(ForgedSnapshot.Token(9, checksum)), Is.Null);
-        Assert.That(Said([1]), Is.EqualTo($"unreadable? the Raft snapshot {Name} of n1 is damaged: what it says was not compared"));
-        Assert.That(Said(ForgedSnapshot.Token(8, checksum)), Is.EqualTo($"snapshot-header: the snapshot {Name} of n1 names the snapshot of index 8"));
-        Assert.That(Said(ForgedSnapshot.Token(9, 7)), Does.EndWith($"checksum {checksum:x8}, and the Raft snapshot {Name} says 00000007: it is not the one that was taken"));
+        Assert.That(Said([1]), Is.EqualTo($"unreadable? the Raft snapshot {Name} of n1 is damaged, so its contents were not compared"));
+        Assert.That(Said(ForgedSnapshot.Token(8, checksum)), Is.EqualTo($"snapshot-header: the snapshot {Name} of n1 refers to the snapshot at index 8, which does not match its file name"));
+        Assert.That(Said(ForgedSnapshot.Token(9, 7)), Does.EndWith($"checksum {checksum:x8}, but the Raft snapshot {Name} expects 00000007: it is not the snapshot that was taken"));
     }
 
     private static CheckResult Check(ForgedNode node) => new EnvelopeChecker().Check(Sketch.Run(node), CancellationToken.None);

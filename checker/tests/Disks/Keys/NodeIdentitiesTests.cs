@@ -21,18 +21,18 @@ public sealed class NodeIdentitiesTests
         Assert.That(Identify(given, path, hasMembers), Is.EqualTo(new NodeIdentity(raftId)));
 
     [TestCase("wal/f", true, "'host' (its members are n1, n2)")]
-    [TestCase("copy/wal/f", true, "'host', and no 'copy' as its folder is called (its members are n1, n2)")]
-    [TestCase("copy/wal/f", false, "'host', and no 'copy' as its folder is called")]
+    [TestCase("copy/wal/f", true, "'host' or 'copy' (the name of its folder) (its members are n1, n2)")]
+    [TestCase("copy/wal/f", false, "'host' or 'copy' (the name of its folder)")]
     public void Names_that_neither_members_nor_registry_know_are_told(string path, bool hasMembers, string names)
     {
-        var doubt = $"it is not known which node the disk given as host is of: the cluster has no member {names}. Give it by its raft id, as --disk RAFTID=PATH";
+        var doubt = $"cannot tell which node the disk given as host belongs to: the cluster has no member {names}. Pass it under its raft id, as --disk RAFTID=PATH";
 
         Assert.That(Identify("host", path, hasMembers, hasRegistry: !hasMembers), Is.EqualTo(new NodeIdentity("host", doubt, IsKnown: false)));
     }
 
     [Test]
     public void A_disk_under_the_name_of_another_member_is_doubted() =>
-        Assert.That(Identify("n2", "n1/wal/f", hasMembers: true).Doubt, Is.EqualTo("the disk given as n2 is that of n1, by the name of its folder: give it by that name"));
+        Assert.That(Identify("n2", "n1/wal/f", hasMembers: true).Doubt, Is.EqualTo("the disk given as n2 belongs to n1, according to its folder name: pass it under that name"));
 
     [Test]
     public void So_is_one_disk_under_two_names()
@@ -42,7 +42,7 @@ public sealed class NodeIdentitiesTests
 
         var found = new RegistryChecker().Check(run, CancellationToken.None).Findings[0];
 
-        Assert.That((found.Whereabouts(), found.Message), Is.EqualTo(("n1 final", "the disks given as copy and n1 are all that of n1: they prove nothing about each other")));
+        Assert.That((found.Whereabouts(), found.Message), Is.EqualTo(("n1 final", "the disks given as copy and n1 all belong to n1, so comparing them proves nothing")));
     }
 
     private static NodeIdentity Identify(string given, string path, bool hasMembers, bool hasRegistry = false)

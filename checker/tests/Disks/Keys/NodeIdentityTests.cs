@@ -44,7 +44,7 @@ public sealed class NodeIdentityTests
     {
         var results = Audit(image => image with { Node = image.Node switch { "n1" => "n2", "n2" => "n1", var other => other } });
 
-        Assert.That(results.SelectMany(result => result.Findings).Select(finding => finding.Message), Has.Some.Contains("the disk given as n2 is that of n1"));
+        Assert.That(results.SelectMany(result => result.Findings).Select(finding => finding.Message), Has.Some.Contains("the disk given as n2 belongs to n1"));
         Assert.That(results.Max(result => result.Verdict), Is.EqualTo(Verdict.Unknown));
     }
 
@@ -56,7 +56,7 @@ public sealed class NodeIdentityTests
 
         var findings = DiskAudit.Run(twice, CancellationToken.None).SelectMany(result => result.Findings);
 
-        Assert.That(findings.Select(finding => finding.Message), Has.Some.Contains("given as copy and n1 are all that of n1"));
+        Assert.That(findings.Select(finding => finding.Message), Has.Some.Contains("given as copy and n1 all belong to n1"));
     }
 
     [Test]

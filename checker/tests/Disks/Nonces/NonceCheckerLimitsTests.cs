@@ -12,7 +12,7 @@ public sealed class NonceCheckerLimitsTests
 
         var result = new NonceChecker(most: 1).Check(run, CancellationToken.None);
 
-        Assert.That(result.Findings.Said(), Is.EqualTo(["too-many-nonces? 2 nonces beyond 1 were not compared"]));
+        Assert.That(result.Findings.Said(), Is.EqualTo(["too-many-nonces? 2 nonces beyond the limit of 1 were not compared"]));
         Assert.That((result.Checker, result.Looked["writers"]), Is.EqualTo(("nonces", 1L)));
     }
 

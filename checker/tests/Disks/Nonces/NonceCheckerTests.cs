@@ -77,7 +77,7 @@ public sealed class NonceCheckerTests
         var run = _cluster.Run();
         Reseal("n2", 221, NonceOf("n2", 222));
 
-        Assert.That(Check(run).Verdict, Is.EqualTo(Verdict.Valid), "the same nonce under another key is no repetition");
+        Assert.That(Check(run).Verdict, Is.EqualTo(Verdict.Valid), "the same nonce under different material for key is no repetition");
         var after = _cluster["n2"].Image("final");
         var result = Check(run with { Disks = [before, after] });
         Assert.That(result.Findings.Select(finding => finding.Kind), Has.All.EqualTo("nonce-reused"));

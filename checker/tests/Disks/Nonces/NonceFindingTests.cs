@@ -33,7 +33,7 @@ public sealed class NonceFindingTests
 
         var found = Check().Findings.Single();
 
-        Assert.That(found.Message, Does.Match($@"^the nonce {Id("n2")}\.1\.\d+ was used twice under key 1: in {Snapshot} of n2 \(final\) at \d+ and in {Snapshot} of n2 \(final\) at {found.Offset}$"));
+        Assert.That(found.Message, Does.Match($@"^nonce {Id("n2")}\.1\.\d+ was used twice with key 1: in {Snapshot} of n2 \(final\) at offset \d+ and in {Snapshot} of n2 \(final\) at offset {found.Offset}$"));
         Assert.That((found.Kind, found.Node, found.Capture, found.File, found.Key), Is.EqualTo(("nonce-reused", "n2", "final", Snapshot, "!redis|str|k0221")));
         Assert.That(found.Operations, Is.EqualTo(new[] { _cluster.OperationAt(220), _cluster.OperationAt(221) }));
     }
@@ -46,7 +46,7 @@ public sealed class NonceFindingTests
 
         var found = Check().Findings.First(finding => finding.Kind == "nonce-reused");
 
-        Assert.That(found.Message, Does.Match($@"^the nonce {Id("n1")}\.1\.1 was used twice under key 2: in {Wal} of n1 \(final\) at \d+ and in {Wal} of n1 \(final\) at {found.Offset}$"));
+        Assert.That(found.Message, Does.Match($@"^nonce {Id("n1")}\.1\.1 was used twice with key 2: in {Wal} of n1 \(final\) at offset \d+ and in {Wal} of n1 \(final\) at offset {found.Offset}$"));
         Assert.That((found.Node, found.Capture, found.File, found.Key), Is.EqualTo(("n1", "final", Wal, ForgedCluster.KeyAt(220))));
         Assert.That(found.Operations, Is.EqualTo(new[] { _cluster.OperationAt(220), _cluster.OperationAt(221) }));
     }
@@ -58,13 +58,13 @@ public sealed class NonceFindingTests
 
         var found = Check().Findings.Single();
 
-        Assert.That((found.Kind, found.Message), Is.EqualTo(("nonce-zero", $"the nonce {Id("n2")}.1.0 has the count 0, and counts begin at 1")));
+        Assert.That((found.Kind, found.Message), Is.EqualTo(("nonce-zero", $"nonce {Id("n2")}.1.0 has counter 0, but counters start at 1")));
         Assert.That((found.Node, found.Capture, found.File, found.Key), Is.EqualTo(("n2", "final", Snapshot, "!redis|str|k0220")));
         Assert.That(found.Offset, Is.GreaterThan(0));
     }
 
-    [TestCase((ushort)0x1234, (ushort)1, "names node 1234 in epoch 1, which never registered under this key")]
-    [TestCase(null, (ushort)2, "names node {0} in epoch 2, which registered epoch 1 at most")]
+    [TestCase((ushort)0x1234, (ushort)1, "names node 1234 in epoch 1, but that node never registered under this key")]
+    [TestCase(null, (ushort)2, "names node {0} in epoch 2, but that node's highest registered epoch is 1")]
     public void An_unregistered_writer(ushort? node, ushort epoch, string what)
     {
         Reseal(220, Sealer.Nonce(node ?? _cluster["n2"].ShortId, epoch, 1));
@@ -84,7 +84,7 @@ public sealed class NonceFindingTests
 
         var found = Check().Findings.First(finding => finding.Kind == "counter-fell");
 
-        Assert.That(found.Message, Is.EqualTo($"entry 221 carries the nonce {Id("n1")}.1.2, after one with the count 5000"));
+        Assert.That(found.Message, Is.EqualTo($"a nonce counter went backwards: entry 221 carries nonce {Id("n1")}.1.2, after a nonce with counter 5000"));
         Assert.That((found.Node, found.Capture, found.File, found.Key), Is.EqualTo(("n1", "final", Wal, ForgedCluster.KeyAt(221))));
         Assert.That(found.Offset, Is.GreaterThan(0));
         Assert.That(found.Operations, Is.EqualTo(new[] { _cluster.OperationAt(221) }));
@@ -98,7 +98,7 @@ public sealed class NonceFindingTests
 
         var found = Check().Findings.First(finding => finding.Kind == "epoch-fell");
 
-        Assert.That(found.Message, Is.EqualTo($"entry 321 carries the nonce {Id("n1")}.1.12, after one of epoch 2 of the same writer"));
+        Assert.That(found.Message, Is.EqualTo($"a writer's epoch went backwards: entry 321 carries nonce {Id("n1")}.1.12, after a nonce of epoch 2"));
         Assert.That((found.Node, found.Capture, found.File, found.Key), Is.EqualTo(("n1", "final", Wal, ForgedCluster.KeyAt(321))));
         Assert.That(found.Operations, Is.EqualTo(new[] { _cluster.OperationAt(321) }));
     }
@@ -112,7 +112,7 @@ public sealed class NonceFindingTests
 
         var found = Check().Findings.Single();
 
-        Assert.That((found.Kind, found.Message), Is.EqualTo(("nonce-too-early", $"entry 320 carries the nonce {Id("n2")}.1.7, though its writer registers in that epoch with entry 390 only")));
+        Assert.That((found.Kind, found.Message), Is.EqualTo(("nonce-too-early", $"entry 320 carries nonce {Id("n2")}.1.7, although its writer does not register that epoch until entry 390")));
         Assert.That((found.Node, found.Capture, found.File, found.Key), Is.EqualTo(("n1", "final", Wal, ForgedCluster.KeyAt(320))));
         Assert.That(found.Operations, Is.EqualTo(new[] { _cluster.OperationAt(320) }));
     }
@@ -122,7 +122,7 @@ public sealed class NonceFindingTests
     {
         _cluster.Wrapped[4] = Sealer.Wrap(_cluster.Kek, _cluster.Keys[3], _cluster.Bytes(12));
 
-        Assert.That(Check().Findings.First(finding => finding.Kind == "key-reused").Message, Is.EqualTo("the keys 3 (Storage) and 4 (Raft) are one and the same"));
+        Assert.That(Check().Findings.First(finding => finding.Kind == "key-reused").Message, Is.EqualTo("keys 3 (Storage) and 4 (Raft) have the same key material"));
     }
 
     /// <summary>Twenty rows that a node applied and did not seal itself are no accident.</summary>
@@ -136,7 +136,7 @@ public sealed class NonceFindingTests
 
         var findings = Check().Findings;
 
-        Assert.That(findings.Select(finding => finding.Message), Is.EqualTo(isFound ? ["n3 applied its log itself, but 20 of its 40 sealed rows carry nonces of other nodes"] : Array.Empty<string>()));
+        Assert.That(findings.Select(finding => finding.Message), Is.EqualTo(isFound ? ["n3 applied its log itself, but 20 of its 40 encrypted rows carry nonces of other nodes"] : Array.Empty<string>()));
         Assert.That(findings.Select(finding => (finding.Kind, finding.Node, finding.Capture)), Is.EqualTo(isFound ? [("shared-ciphertext", "n3", "final")] : Array.Empty<(string, string?, string?)>()));
     }
 
@@ -163,12 +163,12 @@ public sealed class NonceFindingTests
         var result = Check();
 
         Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
-        Assert.That(result.Findings.Select(finding => (finding.Kind, finding.Message)), Is.EqualTo(new[] { ("control-dark", "phase 1 was reached, but no nonce was found anywhere") }));
+        Assert.That(result.Findings.Select(finding => (finding.Kind, finding.Message)), Is.EqualTo(new[] { ("control-dark", "positive control not found: phase 1 was reached, but no disk has a nonce") }));
         Assert.That(new NonceChecker().Check(_cluster.Run() with { PhasesReached = [Phase.Phase0] }, CancellationToken.None).Verdict, Is.EqualTo(Verdict.Valid));
     }
 
     [TestCase(112, null)]
-    [TestCase(111, "1 nonces beyond 111 were not compared")]
+    [TestCase(111, "1 nonces beyond the limit of 111 were not compared")]
     public void More_than_can_be_compared(int most, string? doubt)
     {
         var result = new NonceChecker(most).Check(_cluster.Run(), CancellationToken.None);

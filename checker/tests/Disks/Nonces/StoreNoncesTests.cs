@@ -30,7 +30,7 @@ public sealed class StoreNoncesTests
     {
         var found = Check(Own(1, 100), Own(1, 99)).Findings.Single();
 
-        Assert.That(found.Message, Is.EqualTo($"the row of !redis|str|row-1 on n2 carries the nonce {Writer.ShortId:x4}.1.99, after one with the count 100"));
+        Assert.That(found.Message, Is.EqualTo($"the row of !redis|str|row-1 on n2 carries nonce {Writer.ShortId:x4}.1.99, after a nonce with the higher counter 100"));
         Assert.That((found.Kind, found.Node, found.Capture, found.File, found.Key), Is.EqualTo(("counter-fell", "n2", "final", File, "!redis|str|row-1")));
         Assert.That(found.Offset, Is.GreaterThan(0));
     }
@@ -42,7 +42,7 @@ public sealed class StoreNoncesTests
 
         var found = Check(Own(2, 100), Own(1, 101)).Findings.Single();
 
-        Assert.That((found.Kind, found.Message), Is.EqualTo(("epoch-fell", $"the row of !redis|str|row-1 on n2 carries the nonce {Writer.ShortId:x4}.1.101, after one of epoch 2")));
+        Assert.That((found.Kind, found.Message), Is.EqualTo(("epoch-fell", $"the row of !redis|str|row-1 on n2 carries nonce {Writer.ShortId:x4}.1.101, after a nonce of the later epoch 2")));
     }
 
     [Test]
@@ -51,7 +51,7 @@ public sealed class StoreNoncesTests
         var found = Check(Own(1, 100), Sealer.Nonce(_cluster["n1"].ShortId, 1, 100)).Findings.Single();
 
         Assert.That((found.Kind, found.Message), Is.EqualTo(
-            ("shared-ciphertext", $"the row of !redis|str|row-1 on n2 carries the nonce {_cluster["n1"].ShortId:x4}.1.100, which is another node's, though n2 wrote the row itself")));
+            ("shared-ciphertext", $"the row of !redis|str|row-1 on n2 carries nonce {_cluster["n1"].ShortId:x4}.1.100, which belongs to another node, although n2 wrote the row itself")));
     }
 
     /// <summary>They may have come with another's snapshot.</summary>

@@ -25,8 +25,8 @@ public sealed class RegistryRulesTests
         Assert.That(findings.Said(), Is.EqualTo(
         [
             $"registry-malformed: a row of {Of} is malformed",
-            $"registry-node: {Of} lists node 0007 under key 1 with the full id 0000000000000008, which does not end so",
-            $"registry-epochs: {Of} says that node {N1} under key 2 was last seen in epoch 2, before its first, 3",
+            $"registry-node: {Of} lists node 0007 under key 1 with the full id 0000000000000008, which does not end in that short id",
+            $"registry-epochs: {Of} says that node {N1} under key 2 was last seen in epoch 2, before its first epoch, 3",
             $"registry-stray: {Of} lists node {N1} under key 9, which no sidecar lists",
         ]));
         Assert.That(findings.Select(Sketch.Whereabouts), Is.All.StartsWith("n1 final data/n1/fsm-snap/0000000000000009.fsm !encryption|writers|"));
@@ -39,7 +39,7 @@ public sealed class RegistryRulesTests
             Sketch.Node("n2").WithSnapshot(9, ForgedCluster.Registry(1, 7, 7, 1, 1)), Sketch.Node("n1").WithSnapshot(9, ForgedCluster.Registry(1, 7, 0x10007, 1, 1)));
 
         Assert.That(findings.Said(), Is.EqualTo(
-            [$"registry-collision: {Of} gives node 0007 under key 1 to 0000000000010007, but n2 gives it to 0000000000000007: both would use the same nonces"]));
+            [$"registry-collision: {Of} assigns node id 0007 under key 1 to 0000000000010007, but n2 assigns it to 0000000000000007: both would use the same nonces"]));
     }
 
     [Test]
@@ -49,7 +49,7 @@ public sealed class RegistryRulesTests
 
         Assert.That(findings.Said(), Is.EqualTo(
         [
-            $"epoch-fell: {Of} says that node {N1} under key 1 was last seen in epoch 1, after epoch 2 in data/n1/fsm-snap/0000000000000008.fsm",
+            $"epoch-fell: {Of} went backwards: node {N1} under key 1 was last seen in epoch 1, after epoch 2 in data/n1/fsm-snap/0000000000000008.fsm",
             $"registry-lost: {Of} has lost the row of node {N1} under key 2, which data/n1/fsm-snap/0000000000000008.fsm still has",
         ]));
         Assert.That(findings[1].Offset, Is.Zero);
@@ -66,8 +66,8 @@ public sealed class RegistryRulesTests
 
         Assert.That(findings.Said(), Is.EqualTo(
         [
-            $"registry-lost: {Of} at index 9 lacks node {N1} under key 2, which entry 5 of the log registers",
-            $"registry-lost: {Of} at index 9 lacks node {N1} under key 1, which entry 6 of the log registers",
+            $"registry-lost: {Of} at index 9 is missing node {N1} under key 2, which log entry 5 registers",
+            $"registry-lost: {Of} at index 9 is missing node {N1} under key 1, which log entry 6 registers",
         ]));
         Assert.That(findings[0].Whereabouts(), Is.EqualTo("n1 final data/n1/fsm-snap/0000000000000009.fsm"));
     }
@@ -77,7 +77,7 @@ public sealed class RegistryRulesTests
     [TestCase(6UL, false)]
     public void An_epoch_needs_an_entry_where_the_log_is_whole_since_its_key_came(ulong index, bool isFound)
     {
-        var said = $"registry-not-logged: {Of} lists node {N1} under key 3 in epoch 2, which no entry of the log registers, though all of them since that key came are there";
+        var said = $"registry-not-logged: {Of} lists node {N1} under key 3 in epoch 2, which no log entry registers, although the log is complete since that key was introduced";
 
         Assert.That(Check(Sketch.Node("n1", Sketch.Rotate(5, 3)).WithSnapshot(index, Sketch.Writer(3, "n1", 1, 2))).Said().SingleOrDefault(), Is.EqualTo(isFound ? said : null));
     }
@@ -88,7 +88,7 @@ public sealed class RegistryRulesTests
     {
         var findings = Check(Sketch.Node("n1", Sketch.Register(5, 1, "n1", 2), Sketch.Register(index, 1, "n1", 1)));
 
-        var said = $"epoch-fell: entry 6 in the Raft log of n1 registers node {N1} under key 1 with epoch 1, after epoch 2 in entry 5";
+        var said = $"epoch-fell: a writer's epoch went backwards: entry 6 in the Raft log of n1 registers node {N1} under key 1 with epoch 1, after epoch 2 in entry 5";
         Assert.That(findings.Said().SingleOrDefault(), Is.EqualTo(isFound ? said : null));
         Assert.That(findings.Select(Sketch.Whereabouts), Is.All.EqualTo($"n1 final {Sketch.Wal} node {N1} under key 1"));
     }
@@ -102,7 +102,7 @@ public sealed class RegistryRulesTests
 
         Assert.That(findings.Said(), Is.EqualTo(
         [
-            "epoch-behind: the sidecar of n1 is in epoch 1 under key 1, but epoch 2 was registered: it was rolled back",
+            "epoch-behind: the sidecar of n1 was rolled back: it has epoch 1 under key 1, but epoch 2 was registered",
             "registry-missing: n1 is in epoch 1 under the active key 3, but only epoch 0 is registered",
             "registry-missing: n1 is not registered as a writer under the active key 4",
         ]));
@@ -120,15 +120,15 @@ public sealed class RegistryRulesTests
 
         Assert.That(findings.Said(), Is.EqualTo(
         [
-            "registry-late? n1 was captured too soon after it got key 4, or was started, to tell whether it registers as a writer under it",
-            "registry-late? n2 did not come to be registered as a writer while the run waited for it",
+            "registry-late? n1 was captured too soon after it started or received key 4 to tell whether it registers as a writer under that key",
+            "registry-late? n2 did not register as a writer while the run waited for it",
         ]));
         Assert.That(findings.Select(Sketch.Whereabouts), Is.EqualTo(["n1 final", "n2"]));
     }
 
     [Test]
     public void Without_any_registry_nobody_is_missing_from_it() =>
-        Assert.That(AtRest(Sketch.Run(Sketch.Node("n1"))).Said(), Is.EqualTo(["control-dark? keys were bootstrapped, but no disk shows a row of the writer registry"]));
+        Assert.That(AtRest(Sketch.Run(Sketch.Node("n1"))).Said(), Is.EqualTo(["control-dark? positive control not found: keys were bootstrapped, but no disk has a writer registry row"]));
 
     [Test]
     public void A_store_may_have_more_than_a_snapshot_of_the_same_index()

@@ -25,7 +25,7 @@ public sealed class ElectionsTests
         var result = Check(Silent, Silent, Silent);
 
         Assert.That(result.Verdict, Is.EqualTo(Verdict.Invalid));
-        Assert.That(Told(result), Is.EqualTo([$"vote-not-stored n1 final wal/0.wal {Log(Founded + "2::1").Length}: term 2 had a leader, who wrote entry 2, but the log of no member holds a vote in that term"]));
+        Assert.That(Told(result), Is.EqualTo([$"vote-not-stored n1 final wal/0.wal {Log(Founded + "2::1").Length}: a vote was not persisted: term 2 had a leader, which wrote entry 2, but no member's log has a vote in that term"]));
         Assert.That(result.Looked["elections"], Is.EqualTo(1));
     }
 
@@ -45,7 +45,7 @@ public sealed class ElectionsTests
     [Test]
     public void A_leader_that_commits_an_older_entry_first_is_told_once() => Assert.That(
         Told(Check(Counting, Backlog)),
-        Is.EqualTo([$"older-term-committed n1 final wal/0.wal {Log(Backlog + "3.5 3:n1:2").Length}: n1 led term 3, and committed entry 3 of an older term before any of its own"]));
+        Is.EqualTo([$"older-term-committed n1 final wal/0.wal {Log(Backlog + "3.5 3:n1:2").Length}: n1 led term 3 and committed entry 3, from an older term, before any entry of its own term"]));
 
     [TestCase(Backlog + "3.5 3:n1:1 3:n1:5 3.6", Backlog, TestName = "Its own entry commits them")]
     [TestCase(Backlog + "3.5 3:n1:3 3:n1:3 3.6", Backlog, TestName = "It learnt it as a candidate")]

@@ -7,8 +7,8 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 public sealed class LogComparisonTests
 {
     [TestCase(2UL, 2, 5UL, null)]
-    [TestCase(2UL, 3, 5UL, "holds something else there")]
-    [TestCase(3UL, 2, 5UL, "is of term 3 on one and of term 2 on the other")]
+    [TestCase(2UL, 3, 5UL, "has different contents on each")]
+    [TestCase(3UL, 2, 5UL, "has term 3 on one and term 2 on the other")]
     [TestCase(3UL, 3, 4UL, null)]
     public void What_two_nodes_have_committed_is_the_same(ulong term, byte payload, ulong commit, string? what)
     {

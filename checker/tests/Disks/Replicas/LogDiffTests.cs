@@ -18,7 +18,7 @@ public sealed class LogDiffTests
     {
         Judge([Sketch.Put(2, "a", logged is null ? null : [(byte)logged])], 2, held is null ? Sealer.Tombstone("a", Sketch.Version(2)) : Row("a", 2));
 
-        string[] found = [$"log-not-applied: n1, at index 2, holds something else as version {Sketch.Version(2)} of a than entry 2 of the log writes"];
+        string[] found = [$"log-not-applied: n1, at index 2, holds a different value for version {Sketch.Version(2)} of a than log entry 2 writes"];
         Assert.That(_notes.Said(), Is.EqualTo(logged == held ? [] : found));
         Assert.That(_notes.Counted("rows-compared-with-log"), Is.EqualTo(1));
     }
@@ -29,7 +29,7 @@ public sealed class LogDiffTests
         Judge([Sketch.Put(2, "a", [1], ("b", [1]), ("fence", []))], 2, Row("a", 2));
 
         Assert.That(_notes.Said(), Is.EqualTo(
-            [$"log-not-applied: n1, at index 2, does not hold version {Sketch.Version(2)} of b, which entry 2 of the log writes, though it holds other rows of that entry"]));
+            [$"log-not-applied: n1, at index 2, is missing version {Sketch.Version(2)} of b, which log entry 2 writes, although it holds other rows of that entry"]));
         Assert.That(_notes.Result().Findings[0].Whereabouts(), Is.EqualTo("n1 final store b"));
     }
 
@@ -56,7 +56,7 @@ public sealed class LogDiffTests
         Judge([Sketch.Put(2, "a", [1]), Sketch.Put(3, "fence", []), Sketch.Put(4, "gone", null), Sketch.Put(5, "b", [1], ("c", [1])), Sketch.Put(6, "later", [1])], 5);
 
         Assert.That(_notes.Said().Single(), Is.EqualTo(
-            "part-missing? n1, at index 5, has nothing of what 2 entries of the log write, the first being entry 2 with a version of a: a part of its store may be missing"));
+            "part-missing? part of the store of n1 may be missing: at index 5 it has none of the rows that 2 log entries write, starting with entry 2, which writes a"));
         Assert.That(_notes.Result().Findings[0].Whereabouts(), Is.EqualTo("n1 final store a"));
     }
 

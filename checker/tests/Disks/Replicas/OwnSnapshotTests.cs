@@ -26,7 +26,7 @@ public sealed class OwnSnapshotTests
     }
 
     [Test]
-    public void Another_value_is_found() => Expect("holds something else there", (node, rows) =>
+    public void Another_value_is_found() => Expect("holds a different value", (node, rows) =>
     {
         var other = Sealer.Sealed(_cluster.Keys[1], 1, node.NextNonce(), "!redis|str|" + Key, ForgedCluster.TimestampAt(Written), Sealer.StringBody([1, 2, 3]));
         return rows.Select(row => row.Key.AsSpan().SequenceEqual(other.Key) ? other : row);
@@ -39,7 +39,7 @@ public sealed class OwnSnapshotTests
         foreach (var node in _cluster.Nodes)
             node.Snapshots[ForgedCluster.LastSnapshot].Add(Sealer.Sealed(_cluster.Keys[1], 1, node.NextNonce(), "!lst|itm|a", ForgedCluster.TimestampAt(Written), "an item"u8));
 
-        Expect("does not have it any more", (node, rows) => rows.Where(row => row != node.Row(Key)));
+        Expect("no longer has it", (node, rows) => rows.Where(row => row != node.Row(Key)));
     }
 
     [Test]

@@ -19,9 +19,9 @@ public sealed class OwnSnapshotsTests
 
         string[] said =
         [
-            "snapshot-differs: the snapshot of n1 at index 8 has version 5 of b, and its store does not have it any more, at index 9",
-            "snapshot-differs: the snapshot of n1 at index 8 has version 5 of c, and its store holds something else there, at index 9",
-            "part-missing? the store of n1, at index 9, has nothing of what wrote 2 rows that its snapshot at index 8 has: a part of it may be missing",
+            "snapshot-differs: the snapshot of n1 at index 8 has version 5 of b, but its store no longer has it, at index 9",
+            "snapshot-differs: the snapshot of n1 at index 8 has version 5 of c, but its store holds a different value, at index 9",
+            "part-missing? part of the store of n1 may be missing: at index 9 it has no trace of the writes of 2 rows that are in its snapshot at index 8",
         ];
         Assert.That(notes.Said(), Is.EqualTo(isWhole ? said : said[..2]));
         Assert.That(notes.Result().Findings[^1].Whereabouts(), Is.EqualTo(isWhole ? "n1 final store" : "n1 final snapshot c"));

@@ -23,7 +23,7 @@ public sealed class ReplicaDiffTests
         [
             "replica-differs: the row of a, version 5, is deleted on one of n1 and n2 at index 9",
             "replica-differs: the row of b, version 5, expires at 0 on one and at 8 on the other of n1 and n2 at index 9",
-            "replica-differs: the row of c, version 5, holds different values of n1 and n2 at index 9",
+            "replica-differs: the row of c, version 5, holds different values on the disks of n1 and n2 at index 9",
             "replica-differs: the row of d, version 5, is on n1, but not on n2 at index 9",
             "replica-differs: the row of e, version 5, is on n2, but not on n1 at index 9",
             "replica-differs: the row of f is on n2, but not on n1 at index 9",

@@ -44,7 +44,7 @@ public sealed class UnloggedRowsTests
     }
 
     private static string Told(string since) =>
-        $"row-not-logged: n1, at index 9, holds version 5 of a, which no entry of the log writes, though all of them since {since} are there";
+        $"row-not-logged: n1, at index 9, holds version 5 of a, which no log entry writes, although the log is complete since {since}";
 
     private static ForgedRow Row(string key) => Sealer.Clear(key, 5, [1]);
 

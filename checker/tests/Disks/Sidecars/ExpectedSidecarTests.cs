@@ -24,11 +24,11 @@ public sealed class ExpectedSidecarTests
 
         Assert.That(Differences(sidecar => sidecar with { RaftAppliedIndex = 9 }, log), Is.EqualTo(
         [
-            "active: seals values under key 3, though by the log key 1 is the active one",
-            "active: seals the log under key 4, though by the log key 2 is the active one",
-            "storage_envelope_cutover_index: has the storage cutover 100, which by the log is 9",
-            "raft_envelope_cutover_index: has the raft cutover 200, which by the log is 10",
-            "raft_applied_index: has applied index 9, and the log has a change of keys at index 10",
+            "active: has storage key 3 active, but the log makes key 1 the active one",
+            "active: has raft key 4 active, but the log makes key 2 the active one",
+            "storage_envelope_cutover_index: has storage cutover 100, but the log puts it at 9",
+            "raft_envelope_cutover_index: has raft cutover 200, but the log puts it at 10",
+            "raft_applied_index: has applied index 9, but the log has a later key change at index 10",
         ]));
     }
 
@@ -55,7 +55,7 @@ public sealed class ExpectedSidecarTests
         using var keys = new DiskKeys(run);
 
         Assert.That(ExpectedSidecar.Of(run, keys).Differences(keys.SidecarOf(run.Disks[0])!).Select(difference => difference.What), Is.EqualTo(
-            ["has the storage cutover 100, which by the log is 9", "has the raft cutover 200, which by the log is 10"]));
+            ["has storage cutover 100, but the log puts it at 9", "has raft cutover 200, but the log puts it at 10"]));
     }
 
     private static string[] Differences(Func<Sidecar, Sidecar> change, params ForgedEntry[] log)

@@ -20,7 +20,7 @@ public sealed class RebuiltSidecarsTests
             new RunEvent(2_000_000_000, RunEventKind.Note, RunNote.SidecarRebuilt, ["n1"], "n1: 3=2; applied 9"),
         ]).ToList();
 
-        const string Said = "rebuilt-without-key: the sidecar that n1 rebuilt from its leader at 2.0 s lacks key 1 and 2, which the lost one had";
+        const string Said = "rebuilt-without-key: the sidecar that n1 rebuilt from its leader at 2.0 s is missing key 1 and 2, which the lost sidecar had";
         Assert.That(findings.Said().SingleOrDefault(), Is.EqualTo(isFound ? Said : null));
         Assert.That(findings.Select(Sketch.Whereabouts), Is.All.EqualTo("n1 keys.1"));
     }

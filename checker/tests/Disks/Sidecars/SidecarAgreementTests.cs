@@ -21,14 +21,14 @@ public sealed class SidecarAgreementTests
             ("version", "1", "2"), ("active.storage", "0", "3"), ("active.raft", "0", "4"), ("storage_envelope_active", "False", "True"),
             ("storage_envelope_cutover_index", "0", "100"), ("raft_envelope_cutover_index", "0", "200"), ("raft_applied_index", "7", "301"), ("keys", "1 3 4", "1 2 3 4"),
         ];
-        Assert.That(findings.Said(), Is.EqualTo(fields.Select(one => $"sidecar-differs: the sidecar of n2 says {one.Field} {one.Own} where that of n1 says {one.First}")));
+        Assert.That(findings.Said(), Is.EqualTo(fields.Select(one => $"sidecar-differs: the sidecar of n2 has {one.Field} {one.Own}, but the sidecar of n1 has {one.First}")));
         Assert.That(findings.Select(Sketch.Whereabouts), Is.EqualTo(fields.Select(one => $"n2 final encryption/keys.json {one.Field}")));
     }
 
-    [TestCase(KeyPurpose.Raft, 1U, true, "has key 1 for another purpose than")]
-    [TestCase(KeyPurpose.Storage, 1U, true, "holds the same key 1, but wrapped anew, unlike")]
-    [TestCase(KeyPurpose.Storage, 1U, false, "holds another key 1 than")]
-    [TestCase(KeyPurpose.Storage, 3U, true, "holds another key 1 than")]
+    [TestCase(KeyPurpose.Raft, 1U, true, "lists key 1 with a different purpose than")]
+    [TestCase(KeyPurpose.Storage, 1U, true, "holds the same key 1, but wrapped differently than")]
+    [TestCase(KeyPurpose.Storage, 1U, false, "holds different key material for key 1 than")]
+    [TestCase(KeyPurpose.Storage, 3U, true, "holds different key material for key 1 than")]
     public void So_is_how_a_key_differs(KeyPurpose purpose, uint bytesOf, bool hasKek, string what)
     {
         var kek = Sketch.Run().Kek;
@@ -47,9 +47,9 @@ public sealed class SidecarAgreementTests
 
         Assert.That(SidecarAgreement.WithPhases(behind, [.. TestRun.Rollout]).Select(found => (found.Kind, found.Key, found.Message)), Is.EqualTo(
         [
-            ("sidecar-behind", "active", "the sidecar of n1 names no active keys, though keys were bootstrapped"),
-            ("sidecar-behind", "storage_envelope_active", "the sidecar of n1 does not show the storage envelope, though phase 1 was reached"),
-            ("sidecar-behind", "raft_envelope_cutover_index", "the sidecar of n1 does not show the raft envelope, though phase 2 was reached"),
+            ("sidecar-behind", "active", "the sidecar of n1 has no active keys, although keys were bootstrapped"),
+            ("sidecar-behind", "storage_envelope_active", "the sidecar of n1 does not have the storage envelope enabled, although phase 1 was reached"),
+            ("sidecar-behind", "raft_envelope_cutover_index", "the sidecar of n1 does not have the raft envelope enabled, although phase 2 was reached"),
         ]));
         Assert.That(SidecarAgreement.WithPhases(ForgedSidecar.Of("n1", change: Blank), [Phase.Phase0]), Is.Empty);
     }

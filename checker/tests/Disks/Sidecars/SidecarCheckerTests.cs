@@ -68,7 +68,7 @@ public sealed class SidecarCheckerTests
     {
         var swapped = Text.Replace("NHe4NN6gokXKhnMwD5av1/RT/9ixx76SzMyXPluPihFL7yo+XQ23sLnpNelqcZRKnYtmywlemaxjgX6M", "KluhFbmLqUWmlcLeN1q3VDqiO0d2zVcLHFe472Afw1pICiBf9zErAawCO0yhnhToiRNLuCz8D5db3/mp");
 
-        Assert.That(Check(Text, swapped).Findings.Single().Message, Does.Contain("another key 3"));
+        Assert.That(Check(Text, swapped).Findings.Single().Message, Does.Contain("different key material for key 3"));
     }
 
     [Test]
@@ -211,7 +211,7 @@ public sealed class SidecarCheckerTests
 
         Assert.That(result.Verdict, Is.EqualTo(verdict));
         if (verdict == Verdict.Invalid)
-            Assert.That(result.Findings.Single().Message, Is.EqualTo("the sidecar that n1 rebuilt from its leader at 0.0 s lacks key 1 and 2, which the lost one had"));
+            Assert.That(result.Findings.Single().Message, Is.EqualTo("the sidecar that n1 rebuilt from its leader at 0.0 s is missing key 1 and 2, which the lost sidecar had"));
     }
 
     private static CheckResult Check(params string?[] sidecars) => new SidecarChecker().Check(Record(sidecars), CancellationToken.None);

@@ -10,19 +10,19 @@ public sealed class SidecarFindingTests
 {
     [Test]
     public void No_sidecar_at_all_is_a_doubt() =>
-        Assert.That(Told(Sketch.Run(Sketch.Node("n1").WithoutSidecar())), Is.EqualTo(["no-sidecar? no disk holds a sidecar, though keys were bootstrapped"]));
+        Assert.That(Told(Sketch.Run(Sketch.Node("n1").WithoutSidecar())), Is.EqualTo(["no-sidecar? no disk has a sidecar, although keys were bootstrapped"]));
 
     [Test]
     public void One_that_is_missing_is_a_violation_and_a_missing_kek_a_doubt() => Assert.That(
         Told(Sketch.Run(Sketch.Node("n1"), Sketch.Node("n2").WithoutSidecar()) with { Kek = default }),
-        Is.EqualTo(["sidecar-missing: n2 has no sidecar, though keys were bootstrapped", "no-kek? without the KEK no wrapped key can be opened"]));
+        Is.EqualTo(["sidecar-missing: n2 has no sidecar, although keys were bootstrapped", "no-kek? the data keys cannot be unwrapped without the KEK"]));
 
     [Test]
     public void Of_two_candidates_none_is_taken() => Assert.That(
         Told(Sketch.RunOf(new Disk("n1").With("a/keys.json", []).With("b/keys.json", []).Image)),
-        Is.EqualTo(["sidecar-ambiguous? n1 has several files that may be its sidecar, so none was taken: a/keys.json, b/keys.json"]));
+        Is.EqualTo(["sidecar-ambiguous? n1 has several files that could be its sidecar, so none was used: a/keys.json, b/keys.json"]));
 
-    [TestCase(3, "sidecar-version? the sidecar of n1 is of a later version than is read here: version 3 is not 1 or 2 [version]")]
+    [TestCase(3, "sidecar-version? the sidecar of n1 has a newer version than this suite can read: version 3 is not 1 or 2 [version]")]
     [TestCase(0, "sidecar-illegal: the sidecar of n1 cannot be read: version 0 is not 1 or 2")]
     public void Only_a_later_version_is_no_fault(int version, string told) =>
         Assert.That(Told(Sketch.Run(Sketch.Node("n1").WithSidecar("\"version\": 2", $"\"version\": {version}"))), Is.EqualTo([told]));
@@ -30,19 +30,19 @@ public sealed class SidecarFindingTests
     [Test]
     public void A_wrong_mode_and_a_key_that_does_not_open_are_named() => Assert.That(
         Told(Sketch.RunOf(new DiskImage("n1", "final", [ForgedSidecar.Of("n1").File with { Mode = UnixFileMode.UserRead }])) with { Kek = new byte[32] })[..2],
-        Is.EqualTo(["sidecar-mode: the sidecar of n1 has the mode 400 instead of 600", "key-unwrap: key 1 in the sidecar of n1 does not open under the KEK [keys.1]"]));
+        Is.EqualTo(["sidecar-mode: the sidecar of n1 has file mode 400 instead of 600", "key-unwrap: key 1 in the sidecar of n1 cannot be unwrapped with the KEK [keys.1]"]));
 
     [Test]
     public void So_is_what_the_log_tells_otherwise() => Assert.That(
         Told(Sketch.Run(Sketch.Node("n1", Sketch.Rotate(302, 3)))),
-        Is.EqualTo(["sidecar-not-as-logged: the sidecar of n1 has applied index 301, and the log has a change of keys at index 302 [raft_applied_index]"]));
+        Is.EqualTo(["sidecar-not-as-logged: the sidecar of n1 has applied index 301, but the log has a later key change at index 302 [raft_applied_index]"]));
 
     [Test]
     public void Nodes_that_are_not_at_rest_for_one_reason_are_told_together()
     {
         var run = Sketch.Run(Sketch.Node("n1"), Sketch.Node("n2")) with { Timeline = [new RunEvent(1, RunEventKind.Healed, "", ["n3"], null)] };
 
-        Assert.That(Told(run), Is.EqualTo(["not-at-rest? the sidecar of n1 and n2 need not agree yet: the node did not run when everything was healed"]));
+        Assert.That(Told(run), Is.EqualTo(["not-at-rest? the sidecar of n1 and n2 was not compared with the others: the node was not running when all faults were healed"]));
         Assert.That(new SidecarChecker().Check(run, CancellationToken.None).Looked["nodes"], Is.EqualTo(2));
     }
 

@@ -20,15 +20,15 @@ public sealed class SidecarHistoryTests
 
         (string Field, string What, bool IsTold)[] all =
         [
-            ("raft_applied_index", "raft_applied_index 300, where it had 301", true),
-            ("storage_envelope_cutover_index", "the storage cutover 101, where it had 100", true),
-            ("raft_envelope_cutover_index", "the raft cutover 201, where it had 200", true),
-            ("keys.1", "no key 1, where it had it", !mayEnd),
-            ("keys.2.local_epoch", "epoch 0 under key 2, where it had 1", !wasRebuilt),
-            ("keys.3.wrapped", "another key 3, where it had the first", true),
+            ("raft_applied_index", "raft_applied_index 300, but had 301", true),
+            ("storage_envelope_cutover_index", "the storage cutover 101, but had 100", true),
+            ("raft_envelope_cutover_index", "the raft cutover 201, but had 200", true),
+            ("keys.1", "no key 1, but had it", !mayEnd),
+            ("keys.2.local_epoch", "epoch 0 under key 2, but had 1", !wasRebuilt),
+            ("keys.3.wrapped", "different material for key 3, but had the original", true),
         ];
         var told = Array.FindAll(all, one => one.IsTold);
-        Assert.That(findings.Said(), Is.EqualTo(told.Select(one => $"sidecar-fell: the sidecar of n1 has {one.What} at the capture 'early'")));
+        Assert.That(findings.Said(), Is.EqualTo(told.Select(one => $"sidecar-fell: the sidecar of n1 went backwards: it has {one.What} in capture 'early'")));
         Assert.That(findings.Select(Sketch.Whereabouts), Is.EqualTo(told.Select(one => $"n1 final encryption/keys.json {one.Field}")));
     }
 }

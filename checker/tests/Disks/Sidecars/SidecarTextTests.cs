@@ -19,8 +19,8 @@ public sealed class SidecarTextTests
         Assert.That(new EnvelopeChecker().Check(_cluster.Run(), CancellationToken.None).Findings.Select(finding => finding.Kind), Has.None.EqualTo("envelope-broken"));
     }
 
-    [TestCase(true, "holds the same key 1, but wrapped anew")]
-    [TestCase(false, "holds another key 1 than")]
+    [TestCase(true, "holds the same key 1, but wrapped differently")]
+    [TestCase(false, "holds different key material for key 1 than")]
     public void A_key_that_was_wrapped_anew_is_told_from_another(bool isSame, string text)
     {
         Rewrap("n2", isSame ? _cluster.Keys[1] : _cluster.Bytes(32));

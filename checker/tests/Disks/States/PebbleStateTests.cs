@@ -28,7 +28,7 @@ public sealed class PebbleStateTests
         var notes = new AuditNotes();
 
         Assert.That(PebbleState.Of(node.Image("final"), notes), Is.Null);
-        Assert.That(notes.Said(), Has.Some.StartsWith("unreadable? data/n1/fsm.db/000001.sst of n1 cannot be read at 0"));
+        Assert.That(notes.Said(), Has.Some.StartsWith("unreadable? data/n1/fsm.db/000001.sst of n1 cannot be read at offset 0"));
     }
 
     [Test]

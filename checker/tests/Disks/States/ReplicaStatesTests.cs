@@ -26,7 +26,7 @@ public sealed class ReplicaStatesTests
         var states = ReplicaStates.Of(Sketch.Node("n1").WithSnapshot(9, Sketch.Applied(9), Sketch.Applied(9), Sealer.Clear("z", 1, [])).Image("final"), _notes);
 
         Assert.That(states, Is.Empty);
-        Assert.That(_notes.Said(), Is.EqualTo([$"rows-out-of-order? the rows in {Snapshot} of n1 are not in the order of their keys, so they are not compared"]));
+        Assert.That(_notes.Said(), Is.EqualTo([$"rows-out-of-order? the rows in {Snapshot} of n1 are not in key order, so they were not compared"]));
         Assert.That(_notes.Result().Findings[0].Whereabouts(), Is.EqualTo($"n1 final {Snapshot}"));
     }
 

@@ -82,7 +82,7 @@ public sealed class NewestValuesTests
         var result = Check(_cluster.Run() with { History = History(readKey: Key, read: _cluster.Canaries[^1].Value) });
 
         var finding = result.Findings.First(finding => finding.Kind == "stale-value");
-        Assert.That(finding.Message, Does.Contain("read another value"));
+        Assert.That(finding.Message, Does.Contain("read a different value"));
         Assert.That(finding.Operations, Has.Length.EqualTo(3));
     }
 

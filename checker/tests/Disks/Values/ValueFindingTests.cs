@@ -21,7 +21,7 @@ public sealed class ValueFindingTests
     {
         _history.Read(OperationValue.Of("a"), 2, 3);
 
-        var said = $"lost-value: n1 holds no version of x, though operation {proof} a value and the node applied what came later";
+        var said = $"lost-value: lost key: n1 holds no version of x, although operation {proof} a value and the node has applied later writes";
         Assert.That(Judge("a", before).SingleOrDefault(), Is.EqualTo(proof is null ? null : said));
     }
 
@@ -35,8 +35,8 @@ public sealed class ValueFindingTests
 
         string[] said =
         [
-            "lost-version: n1 holds no version of x with the value of operation 2, though the write was acknowledged and the node applied what came later",
-            "stale-value: the newest version of x on n1 is what operation 0 wrote, though after that operation 2 wrote another value, and the node applied what came later still",
+            "lost-version: n1 holds no version of x with the value of operation 2, although the write was acknowledged and the node has applied later writes",
+            "stale-value: stale value: the newest version of x on n1 is from operation 0, although the later operation 2 wrote a different value and the node has applied writes after that",
         ];
         Assert.That(Judge("ab", before, Row(5, "a"), Sketch.Meta("min_retained_ts", retained)), Is.EqualTo(said[^findings..]));
     }
@@ -47,7 +47,7 @@ public sealed class ValueFindingTests
         _history.FailedWrite(OperationValue.Of("b"), 2, 3);
 
         Assert.That(Judge("ab", 4, Row(5, "a"), Row(6, "b")), Is.EqualTo(
-            ["failed-value: n1 holds the value of operation 2 as version 6 of x, though its client was told that the write had failed"]));
+            ["failed-value: n1 holds the value of operation 2 as version 6 of x, although the client was told that the write had failed"]));
         Assert.That(_notes.Counted("versions-booked"), Is.EqualTo(2));
     }
 
@@ -56,7 +56,7 @@ public sealed class ValueFindingTests
     [TestCase("a", "a+", false)]
     public void A_value_has_two_versions_only_if_it_was_written_again_or_appended_to(string written, string second, bool isFound) => Assert.That(
         Judge(written, 2, Row(5, "a"), Row(6, second)).SingleOrDefault(),
-        Is.EqualTo(isFound ? "value-twice: n1 holds the value of operation 0 as version 5 of x, and also as version 6, though it was written once" : null));
+        Is.EqualTo(isFound ? "value-twice: n1 holds the value of operation 0 as version 5 of x, and also as version 6, although it was written once" : null));
 
     [Test]
     public void A_compressed_version_is_booked_like_any_other() =>

@@ -21,7 +21,7 @@ public sealed class AuditNotesTests
         var findings = _notes.Result().Findings;
 
         Assert.That(described, Is.EqualTo(20));
-        Assert.That(findings.Skip(19).Select(found => found.Message), Is.EqualTo(count == 20 ? ["20"] : new[] { "20", $"{count - 20} more findings like these" }));
+        Assert.That(findings.Skip(19).Select(found => found.Message), Is.EqualTo(count == 20 ? ["20"] : new[] { "20", $"{count - 20} more findings of this kind" }));
         Assert.That(findings.Select(found => (found.Kind, found.Node, found.IsDoubt)), Is.All.EqualTo(("kind", "n1", isDoubt)));
     }
 
@@ -42,7 +42,7 @@ public sealed class AuditNotesTests
         Add("new", 20);
 
         Assert.That(_notes.Said().Distinct(), Is.EqualTo(
-            ["old: it is wrong", "new: it is wrong", "old: 1 more findings like these", "damaged? f is damaged, its checksum is wrong, and that is why it is wrong"]));
+            ["old: it is wrong", "new: it is wrong", "old: 1 more findings of this kind", "damaged? f is damaged (wrong checksum), which explains this: it is wrong"]));
     }
 
     [Test]
@@ -54,7 +54,7 @@ public sealed class AuditNotesTests
     {
         _notes.Unreadable(new Disk("n1").Image, "f", [(9, "torn")]);
 
-        Assert.That(_notes.Said(), Is.EqualTo(["unreadable? f of n1 cannot be read at 9: torn"]));
+        Assert.That(_notes.Said(), Is.EqualTo(["unreadable? f of n1 cannot be read at offset 9: torn"]));
         Assert.That((_notes.Result().Checker, _notes.Result().Findings[0].Whereabouts()), Is.EqualTo(("", "n1 final f")));
     }
 

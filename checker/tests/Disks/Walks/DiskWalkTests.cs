@@ -29,6 +29,6 @@ public sealed class DiskWalkTests
 
         DiskWalk.Entries(new Disk("n1").With(Sketch.Wal, new ForgedWal().Entry(2, 0, []).ToArray()).Image, notes, _ => { });
 
-        Assert.That(notes.Said(), Is.EqualTo([$"unreadable? {Sketch.Wal} of n1 cannot be read at {new ForgedWal().Length}: a record holds no entry"]));
+        Assert.That(notes.Said(), Is.EqualTo([$"unreadable? {Sketch.Wal} of n1 cannot be read at offset {new ForgedWal().Length}: a record holds no entry"]));
     }
 }

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 
 public sealed class GzipFileTests
 {
-    private const string Broken = "its gzip stream breaks off or is damaged: copy it again, or unpack with zcat what there is and judge that";
+    private const string Broken = "its gzip stream is truncated or damaged: copy it again, or recover what is there with zcat and check that";
 
     [TestCase(2, "aaaa")]
     [TestCase(4, "0300 000100")]
@@ -40,7 +40,7 @@ public sealed class GzipFileTests
     public void A_file_that_is_cut_is_refused()
     {
         foreach (var cut in Beginnings(Member(Utf8("a"))))
-            Assert.That(() => Unpacked(cut), Throws.TypeOf<InvalidDataException>().With.Message.EqualTo(cut.Length < 10 ? "its gzip stream breaks off in a header" : Broken));
+            Assert.That(() => Unpacked(cut), Throws.TypeOf<InvalidDataException>().With.Message.EqualTo(cut.Length < 10 ? "its gzip stream is truncated in a header" : Broken));
     }
 
     [Test]
@@ -56,7 +56,7 @@ public sealed class GzipFileTests
     {
         Assert.That(
             () => Unpacked([.. Member(Utf8("a")), .. Hex(rest)]),
-            Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("something follows the end of its gzip stream that is not packed: unpack it, and judge the whole"));
+            Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("uncompressed data follows the end of its gzip stream: decompress the file and check the whole result"));
     }
 
     [Test]

@@ -12,9 +12,9 @@ public sealed class RowSourcesTests
     [TestCase("1.sst", ExpectedResult = false)]
     public bool A_log_of_Pebble_is_named_by_a_number(string name) => RowSources.IsPebbleLog(FileOf([], name));
 
-    [TestCase("fsm.db/1.log", false, true, "(0, what stands here is neither a part of the log nor a sign of its end)")]
+    [TestCase("fsm.db/1.log", false, true, "(0, the data here is neither a log record nor an end-of-log marker)")]
     [TestCase("fsm.db/1.sst", false, true, "(30, it has no table footer)")]
-    [TestCase("fsm-snap/1.fsm", true, false, "(0, its store part begins with 7878787878787878, a format that is not read)")]
+    [TestCase("fsm-snap/1.fsm", true, false, "(0, its store part begins with 7878787878787878, an unsupported format)")]
     public void Each_source_tells_its_damage(string path, bool isWhole, bool isIntact, string damage)
     {
         var source = RowSources.Of(ImageOf(FileOf(Filled(30), path), FileOf([], "backup/2.log"), FileOf([], "fsm.db/LOCK"))).Single();

@@ -70,7 +70,7 @@ public sealed class FolderImageTests
             Assert.That(image.Beside.Select(file => file.Path), Is.EquivalentTo(new[] { "data/empty", "data/near", "data/fsm.db", "data/a (attribute user.note)" }));
             Assert.That(Captured.Bytes(image.Beside.Single(file => file.Name.Contains("attribute"))), Is.EqualTo("a value"u8.ToArray()));
             Assert.That(Captured.Bytes(image.Beside.Single(file => file.Name == "fsm.db")), Is.EqualTo("/mnt/elsewhere"u8.ToArray()));
-            Assert.That(image.Unseen, Is.EqualTo(new[] { "data/fsm.db is a link to /mnt/elsewhere, which lies elsewhere: give that as well" }));
+            Assert.That(image.Unseen, Is.EqualTo(new[] { "data/fsm.db is a link to /mnt/elsewhere, which is outside the folder: pass that path as well" }));
         });
     }
 

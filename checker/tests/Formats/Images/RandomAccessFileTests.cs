@@ -27,7 +27,7 @@ public sealed class RandomAccessFileTests
 
         Assert.That(
             () => new RandomAccessFile(new DiskFile("a", 0, () => new CountedStream(source))),
-            Throws.TypeOf<IOException>().With.Message.EqualTo("it can only be read from its beginning"));
+            Throws.TypeOf<IOException>().With.Message.EqualTo("it is not seekable"));
         Assert.That(source.CanRead, Is.False);
     }
 

@@ -18,7 +18,7 @@ public sealed class TarContentTests
 
         Assert.That(
             Listed(archive.Image("n1", "final").Unseen),
-            Is.EqualTo(isInside ? "" : $"{name} is a link to {target}, which the archive does not hold: give that as well"));
+            Is.EqualTo(isInside ? "" : $"{name} is a link to {target}, which is not in the archive: pass that path as well"));
         Assert.That(archive.Image("n2", "final", "n2").Unseen, Is.Empty);
     }
 
@@ -40,7 +40,7 @@ public sealed class TarContentTests
         Assert.That(TextOf(Drain(archive.Files.Single().Open())), Is.EqualTo("\0x\0yz\0"));
         Assert.That(
             () => TarImage.Read(ForgedArchive.Of(members), maximumBytes: 2),
-            Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("the archive is larger than the limit set for it"));
+            Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("the archive exceeds the size limit"));
     }
 
     [Test]
@@ -54,7 +54,7 @@ public sealed class TarContentTests
     [Test]
     public void An_empty_archive_was_cut_off()
     {
-        Assert.That(() => TarImage.Read(new MemoryStream()), Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("it ends before its end mark: it was cut off"));
+        Assert.That(() => TarImage.Read(new MemoryStream()), Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("it is truncated: the end-of-archive marker is missing"));
     }
 
     [Test]

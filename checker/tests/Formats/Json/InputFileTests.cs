@@ -35,7 +35,7 @@ public sealed class InputFileTests
     [Test]
     public void What_is_no_file_is_refused()
     {
-        Assert.That(() => InputFile.Open(_folder), Throws.TypeOf<MalformedInputException>().With.Message.EqualTo($"{_folder}: is a folder, and a file is wanted"));
+        Assert.That(() => InputFile.Open(_folder), Throws.TypeOf<MalformedInputException>().With.Message.EqualTo($"{_folder}: is a folder, not a file"));
         Assert.That(
             () => InputFile.Open(_folder + "/f"),
             Throws.TypeOf<MalformedInputException>().With.Message.EqualTo($"{_folder}/f: cannot be opened: Could not find file '{_folder}/f'"));

@@ -14,9 +14,9 @@ public sealed class JsonTextTests
     public bool An_object_breaks_off_when_it_is_right_as_far_as_it_goes(string text) => JsonText.BreaksOff(Utf8(text));
 
     [TestCase("""{"text":"a","text":null,"number":-1,"flag":true,"flag":false} """, ExpectedResult = "a null -1 True False")]
-    [TestCase("""{"text":1}""", ExpectedResult = "\"text\" is not a text")]
-    [TestCase("""{"number":1.5}""", ExpectedResult = "\"number\" is not a whole number of 64 bits")]
-    [TestCase("""{"number":"1"}""", ExpectedResult = "\"number\" is not a whole number of 64 bits")]
+    [TestCase("""{"text":1}""", ExpectedResult = "\"text\" is not a string")]
+    [TestCase("""{"number":1.5}""", ExpectedResult = "\"number\" is not a 64-bit integer")]
+    [TestCase("""{"number":"1"}""", ExpectedResult = "\"number\" is not a 64-bit integer")]
     [TestCase("""{"flag":1}""", ExpectedResult = "\"flag\" is neither true nor false")]
     [TestCase("1", ExpectedResult = "the line is not a JSON object")]
     [TestCase("[?", ExpectedResult = "the line is not a JSON object")]

@@ -7,13 +7,13 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 public sealed class LogRestTests
 {
     private const int Block = 32 << 10;
-    private const string NoEnd = "(0, 1); (12, what stands here is neither a part of the log nor a sign of its end)";
+    private const string NoEnd = "(0, 1); (12, the data here is neither a log record nor an end-of-log marker)";
     private const string End = "(0, 1); ";
     private static readonly byte[] Own = ForgedBlocks.Chunk(5, [1]);
     private static readonly byte[] Older = new ForgedPebbleLog(3).Record(Filled(20)).ToArray();
 
     [TestCase("02 03 04 01", ExpectedResult = "(0, 3) (24, 1); ")]
-    [TestCase("02 01", ExpectedResult = "(8, 1); (8, the record before has no end)")]
+    [TestCase("02 01", ExpectedResult = "(8, 1); (8, the previous record is incomplete)")]
     [TestCase("04 01 04", ExpectedResult = "(8, 1); (0, a record has no beginning) (16, a record has no beginning)")]
     public string A_record_needs_both_its_ends(string types) => Told([.. Hex(types).SelectMany(type => ForgedBlocks.Chunk(type, [1]))]);
 
@@ -68,13 +68,13 @@ public sealed class LogRestTests
     {
         var empty = ForgedBlocks.Chunk(1, []);
 
-        Assert.That(Told([.. empty, .. Filled(3), .. empty]), Is.EqualTo("(0, 0) (10, 0); (7, 3 bytes are no part of the log, though it goes on behind them)"));
-        Assert.That(Told([.. empty, .. Filled(Block - 7), .. empty]), Is.EqualTo("(0, 0) (32768, 0); (7, 32761 bytes are no part of the log, though it goes on behind them)"));
+        Assert.That(Told([.. empty, .. Filled(3), .. empty]), Is.EqualTo("(0, 0) (10, 0); (7, 3 bytes are not part of the log, although the log continues after them)"));
+        Assert.That(Told([.. empty, .. Filled(Block - 7), .. empty]), Is.EqualTo("(0, 0) (32768, 0); (7, 32761 bytes are not part of the log, although the log continues after them)"));
         Assert.That(Told([.. empty, .. empty]), Is.EqualTo("(0, 0) (7, 0); "));
     }
 
     [TestCase(18, ExpectedResult = "")]
-    [TestCase(19, ExpectedResult = "(32749, 19 bytes are no part of the log, though it goes on behind them)")]
+    [TestCase(19, ExpectedResult = "(32749, 19 bytes are not part of the log, although the log continues after them)")]
     public string Zeros_fill_a_block_only_where_no_header_fits(int zeros) =>
         Told([.. ForgedBlocks.Chunk(5, Filled(Block - 11 - zeros)), .. new byte[zeros], .. Own]).Split("; ")[1];
 

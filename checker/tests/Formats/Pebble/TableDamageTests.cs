@@ -8,7 +8,7 @@ public sealed class TableDamageTests
 {
     private const string Set = "\u0001\u0007\0\0\0\0\0\0";
     private const string IndexType = "rocksdb.block.based.table.index.type";
-    private const string NoValue = "(0, a value stands in a value block that cannot be read)";
+    private const string NoValue = "(0, a value is in a value block that cannot be read)";
 
     /// <summary>21 bytes, 26 with its trailer.</summary>
     private static readonly byte[] Row = ForgedBlocks.Entries(("k" + Set, Utf8("v")));
@@ -30,8 +30,8 @@ public sealed class TableDamageTests
     [TestCase(1, "00", ExpectedResult = "(0, a data block is malformed)")]
     [TestCase(1, "80", ExpectedResult = "(0, a data block is compressed with Snappy, but does not decompress)")]
     [TestCase(1, "05 00 61", ExpectedResult = "(0, a data block is compressed with Snappy, but does not decompress)")]
-    [TestCase(2, "00", ExpectedResult = "(0, a data block is compressed with zlib, which is not read)")]
-    [TestCase(8, "00", ExpectedResult = "(0, a data block is compressed with MinLZ, which is not read)")]
+    [TestCase(2, "00", ExpectedResult = "(0, a data block is compressed with zlib, which is not supported)")]
+    [TestCase(8, "00", ExpectedResult = "(0, a data block is compressed with MinLZ, which is not supported)")]
     [TestCase(9, "00", ExpectedResult = "(0, a data block is compressed in an unknown way (type 9))")]
     public string A_block_that_cannot_be_read_is_named(byte compression, string content)
     {
@@ -46,11 +46,11 @@ public sealed class TableDamageTests
         var bytes = table.Finish(table.Add(Row));
 
         Assert.That(Told(Changed(bytes, ^8, Hex("f7cff485b741e288"))), Is.EqualTo("Set 7 k=v"));
-        Assert.That(Told(Changed(Changed(bytes, 22, 0, 0), ^53, 3)), Is.EqualTo("Set 7 k=v(58, its checksums are of kind 3, which is not verified)"));
-        Assert.That(Told(Changed(bytes, ^12, 8)), Is.EqualTo("(111, it has table format 8, which is not read)"));
+        Assert.That(Told(Changed(Changed(bytes, 22, 0, 0), ^53, 3)), Is.EqualTo("Set 7 k=v(58, it has checksum type 3, which is not verified)"));
+        Assert.That(Told(Changed(bytes, ^12, 8)), Is.EqualTo("(111, it has table format 8, which is not supported)"));
         Assert.That(Told(Changed(bytes, ^1, 0)), Is.EqualTo("(111, it has no table footer)"));
         Assert.That(Told(Changed(bytes, ^50, Filled(11, 0xff))), Is.EqualTo("(111, it has no table footer)"));
-        Assert.That(Told(Changed(bytes, ^51, 127)), Is.EqualTo("Set 7 k=v(45, a metaindex reaches beyond the file) (177, a part of the table is named by no index)"));
+        Assert.That(Told(Changed(bytes, ^51, 127)), Is.EqualTo("Set 7 k=v(45, a metaindex extends beyond the file) (177, part of the table is referenced by no index)"));
     }
 
     [Test]
@@ -66,11 +66,11 @@ public sealed class TableDamageTests
     {
         Assert.That(
             Told(new ForgedBlocks().Finish([127, 1], 2, ("a", [0x80]))),
-            Is.EqualTo("(19, the metaindex names a block outside of the file) (0, the index names a block outside of the file)"));
+            Is.EqualTo("(19, the metaindex refers to a block outside the file) (0, the index refers to a block outside the file)"));
     }
 
     [TestCase("pebble.value_index", ExpectedResult = "Set 7 k=v(26, the index of its value blocks is malformed)")]
-    [TestCase("rocksdb.properties", ExpectedResult = "Set 7 k=v(26, the block of properties is malformed)")]
+    [TestCase("rocksdb.properties", ExpectedResult = "Set 7 k=v(26, the properties block is malformed)")]
     [TestCase("filter", ExpectedResult = "Set 7 k=v")]
     public string Only_known_meta_blocks_are_looked_into(string name)
     {
@@ -105,7 +105,7 @@ public sealed class TableDamageTests
         using var table = new TableFile(FileOf(forged.Finish(forged.Add(Snappier.Snappy.CompressToArray(new byte[1000]), 1))));
 
         Assert.That(Listed(table.Blocks().Select(block => (block.Content.Length, block.Compressed))), Is.EqualTo("(2, True) (1000, True) (14, False) (8, False)"));
-        Assert.That(Listed(table.Damage), Is.EqualTo("(0, a part of the table is named by no index, or by two)"));
+        Assert.That(Listed(table.Damage), Is.EqualTo("(0, part of the table is referenced by no index, or by two)"));
     }
 
     [Test]

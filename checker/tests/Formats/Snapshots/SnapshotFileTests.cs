@@ -50,8 +50,8 @@ public sealed class SnapshotFileTests
     }
 
     [TestCase(7, (byte)'9', "unknown version")]
-    [TestCase(16, (byte)'X', "a format that is not read")]
-    [TestCase(39, (byte)1, "longer than the file")]
+    [TestCase(16, (byte)'X', "an unsupported format")]
+    [TestCase(39, (byte)1, "extends beyond the file")]
     [TestCase(45, (byte)1, "checksum is wrong")]
     public void Damage_is_named(int at, byte value, string damage)
     {

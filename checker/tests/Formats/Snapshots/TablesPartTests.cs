@@ -35,8 +35,8 @@ public sealed class TablesPartTests
             Is.EqualTo($"({first}, file/000000.sst) ({second}, file/000001.sst)"));
         Assert.That(TablesPart.Of(FileOf(bytes[..^5])).Select(found => Drain(found.Table.Open())), Is.EqualTo(new[] { Table }));
         Assert.That(Told(bytes), Is.EqualTo($"{first} {second}; "));
-        Assert.That(Told(Changed(bytes, second, 0)), Is.EqualTo($"{first}; its table 000001.sst at {second} is not what the manifest says"));
-        Assert.That(Told([.. bytes, 0]), Is.EqualTo($"{first} {second}; something stands behind its last table, at {bytes.Length - 4}"));
+        Assert.That(Told(Changed(bytes, second, 0)), Is.EqualTo($"{first}; its table 000001.sst at offset {second} does not match the manifest"));
+        Assert.That(Told([.. bytes, 0]), Is.EqualTo($"{first} {second}; there is extra data after its last table, at offset {bytes.Length - 4}"));
     }
 
     [Test]
@@ -44,7 +44,7 @@ public sealed class TablesPartTests
     {
         var bytes = ForgedSnapshot.OfTables(5, [1], [2]);
 
-        Assert.That(Told(bytes), Is.EqualTo($"; its table 000000.sst cannot be read at {bytes.Length - 5}: it has no table footer"));
+        Assert.That(Told(bytes), Is.EqualTo($"; its table 000000.sst cannot be read at offset {bytes.Length - 5}: it has no table footer"));
     }
 
     private static string Told(byte[] file)

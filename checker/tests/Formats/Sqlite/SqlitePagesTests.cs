@@ -18,11 +18,11 @@ public sealed class SqlitePagesTests
         Assert.That((pages.Read(0) is null, pages.Read(2) is null, pages.Read(3) is null), Is.EqualTo((true, false, true)));
     }
 
-    [TestCase(16, "0100", 512, "it says a page size of 256")]
-    [TestCase(16, "0300", 512, "it says a page size of 768")]
-    [TestCase(14, "3400 0000", 512, "it is no database")]
-    [TestCase(0, "", 511, "it is no database")]
-    [TestCase(0, "", 99, "it is no database")]
+    [TestCase(16, "0100", 512, "it has the invalid page size 256")]
+    [TestCase(16, "0300", 512, "it has the invalid page size 768")]
+    [TestCase(14, "3400 0000", 512, "it is not a database")]
+    [TestCase(0, "", 511, "it is not a database")]
+    [TestCase(0, "", 99, "it is not a database")]
     public void A_wrong_header_is_refused(int at, string bytes, int length, string message)
     {
         Assert.That(
@@ -44,7 +44,7 @@ public sealed class SqlitePagesTests
     {
         Assert.That(
             () => new SqlitePages(FileOf([]), FileOf(ForgedDatabase.Log(false, (1, true, Filled(512))))),
-            Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("it is no database"));
+            Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("it is not a database"));
     }
 
     [Test]

@@ -32,13 +32,13 @@ public sealed class SqliteTreeTests
     public string Only_an_index_has_payloads_between_its_children(byte interior, byte leaf, string head) =>
         Told(ForgedDatabase.Page(interior, [Hex("00000003 0162")], 4), ForgedDatabase.Page(leaf, [Hex(head + "61")]), ForgedDatabase.Page(leaf, [Hex(head + "63")]));
 
-    [TestCase(7, "", 0, ExpectedResult = "(512, page 2 is of no known type)")]
+    [TestCase(7, "", 0, ExpectedResult = "(512, page 2 has an unknown type)")]
     [TestCase(13, "", 0, ExpectedResult = "(1024, a cell of page 2 is malformed)")]
     [TestCase(13, "01", 0, ExpectedResult = "(512, a cell of page 2 is malformed)")]
     [TestCase(10, "ff7f", 200, ExpectedResult = "(512, a cell of page 2 is malformed)")]
-    [TestCase(10, "05", 4, ExpectedResult = "(512, a cell of page 2 reaches beyond it)")]
-    [TestCase(10, "67", 42, ExpectedResult = "(512, a cell of page 2 reaches beyond it)")]
-    [TestCase(10, "67", 43, ExpectedResult = "(512, the overflow of a cell of page 2 is broken)")]
+    [TestCase(10, "05", 4, ExpectedResult = "(512, a cell of page 2 extends beyond the page)")]
+    [TestCase(10, "67", 42, ExpectedResult = "(512, a cell of page 2 extends beyond the page)")]
+    [TestCase(10, "67", 43, ExpectedResult = "(512, the overflow chain of a cell of page 2 is broken)")]
     public string Damage_is_named_with_its_page(byte type, string head, int rest) => Told(ForgedDatabase.Page(type, [[.. Hex(head), .. Filled(rest)]]));
 
     [Test]

@@ -11,12 +11,12 @@ public sealed class WalRecordTests
     [TestCase(2u, "0803 1001 1801", ExpectedResult = "a record holds no entry")]
     [TestCase(2u, "1001", ExpectedResult = "a record holds no entry")]
     [TestCase(2u, "1801 ff", ExpectedResult = "a record holds no entry")]
-    [TestCase(4u, "0801", ExpectedResult = "a record of type Crc holds something else")]
+    [TestCase(4u, "0801", ExpectedResult = "a record of type Crc has unexpected contents")]
     [TestCase(3u, "0801 1801", ExpectedResult = "")]
-    [TestCase(3u, "2001", ExpectedResult = "a record of type HardState holds something else")]
-    [TestCase(1u, "1a0161", ExpectedResult = "a record of type Metadata holds something else")]
+    [TestCase(3u, "2001", ExpectedResult = "a record of type HardState has unexpected contents")]
+    [TestCase(1u, "1a0161", ExpectedResult = "a record of type Metadata has unexpected contents")]
     [TestCase(5u, "1a0161", ExpectedResult = "")]
-    [TestCase(5u, "ff", ExpectedResult = "a record of type Snapshot holds something else")]
+    [TestCase(5u, "ff", ExpectedResult = "a record of type Snapshot has unexpected contents")]
     public string Its_content_must_fit_its_type(uint type, string data) =>
         Listed(Read(new ForgedWal().Append(type, Hex(data)).ToArray()).Damage.Select(damage => damage.Reason));
 
@@ -25,7 +25,7 @@ public sealed class WalRecordTests
     {
         var log = Read(Changed(new ForgedWal().Entry(1, 1, [1]).ToArray(0), ^1, 1));
 
-        Assert.That(log.Damage.Single().Reason, Is.EqualTo("a record of type Entry is damaged: its checksum is wrong, or it is not filled up with zeros"));
+        Assert.That(log.Damage.Single().Reason, Is.EqualTo("a record of type Entry is damaged: its checksum is wrong, or its padding is not zero"));
         Assert.That((log.Terms.Runs.Count, log.Stops.Single().Stop.Reason), Is.EqualTo((0, WalStopReason.EndOfFile)));
     }
 

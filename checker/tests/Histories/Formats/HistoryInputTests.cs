@@ -123,14 +123,14 @@ public sealed class HistoryInputTests
 
     [TestCase("{:process 0 :type :ok :f :read}\n{:process 0\n :type :maybe :f :read}", "test:2: an operation has no :type")]
     [TestCase("{:process 0 :type :ok :f :read", "test:1: the text ends before a }")]
-    [TestCase("[{:process 0 :type :ok :f :read}\n", "test:2: the history ends before its last bracket")]
+    [TestCase("[{:process 0 :type :ok :f :read}\n", "test:2: the history ends before its closing bracket")]
     [TestCase("{:process 0 :type}", "test:1: a map has a key without a value")]
     [TestCase("{:process 0 :f :read}", "test:1: an operation has no :type")]
     [TestCase("{:process 0 :type :ok}", "test:1: an operation has no :f")]
     [TestCase("[1 2]", "test:1: something that is not an operation")]
     [TestCase("({:process 0 :type :ok :f :read}))", "test:2: an unexpected )")]
     [TestCase("{:process 0 :type :ok :f :read :value \"abc", "test:1: the text ends in the middle of a string")]
-    [TestCase("INFO  jepsen.util - x\t:ok\t:read\t1", "test:1: \"x\" before :ok is not the number of a process")]
+    [TestCase("INFO  jepsen.util - x\t:ok\t:read\t1", "test:1: \"x\" before :ok is not a process number")]
     [TestCase("INFO  jepsen.util - 0\t:ok\t:read\t[1", "test:1: the text ends before a ]")]
     public void What_is_wrong_is_named_with_its_line(string text, string message)
     {
@@ -162,8 +162,8 @@ public sealed class HistoryInputTests
         }
     }
 
-    [TestCase(false, "breaks off")]
-    [TestCase(true, "something follows")]
+    [TestCase(false, "truncated")]
+    [TestCase(true, "uncompressed data follows")]
     public void A_gzip_file_that_does_not_end_as_it_should_is_bad_input(bool goesOn, string reason)
     {
         var packed = Pack("{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}\n");

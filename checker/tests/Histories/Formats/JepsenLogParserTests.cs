@@ -15,9 +15,9 @@ public sealed class JepsenLogParserTests
     public void Other_lines_are_skipped([Values("started", ":ok :read", "1:ok :read", "1 :okay :read", ":nemesis :info :start")] string line) =>
         Assert.That(Parse(line), Is.Null);
 
-    [TestCase("1x :ok :read", "\"1x\" before :ok is not the number of a process")]
-    [TestCase("-1 :fail :read", "\"-1\" before :fail is not the number of a process")]
-    [TestCase(" :ok :read", "\"\" before :ok is not the number of a process")]
+    [TestCase("1x :ok :read", "\"1x\" before :ok is not a process number")]
+    [TestCase("-1 :fail :read", "\"-1\" before :fail is not a process number")]
+    [TestCase(" :ok :read", "\"\" before :ok is not a process number")]
     [TestCase("1 :ok", "the text ends in the middle of a value")]
     [TestCase("1 :ok 2", "the line has no f")]
     public void What_is_wrong_is_named(string line, string message) => Assert.That(() => Parse(line), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));

@@ -9,47 +9,60 @@ internal sealed class AuditOptions
 {
     private readonly Option<string[]> _disks = new("--disk")
     {
-        Description = "NODE=PATH, once or more: what was copied of one node. NODE is its raft id. PATH is a folder, a .tar or .tar.gz of one, or a single file such as its log. "
-            + "If data and sidecar stand in different folders, give the node both. What brings the same again is a later capture of that node: give captures in order of time.",
+        Description =
+            "NODE=PATH, repeatable: the files copied from one node. NODE is its raft id. PATH is a folder, a .tar or "
+                + ".tar.gz of one, or a single file such as its log. If the data and the sidecar are in different "
+                + "folders, pass both for that node. A second copy of the same parts counts as a later capture, so "
+                + "pass captures oldest first.",
         Required = true,
         HelpName = "NODE=PATH",
     };
 
     private readonly Option<string[]> _processes = new("--pid")
     {
-        Description = "NODE=PID: the node still runs as this process here; files that it deleted and holds open are read as well.",
+        Description =
+            "NODE=PID: the node is still running as this local process. Files that it has deleted but holds open are "
+                + "read too.",
         HelpName = "NODE=PID",
     };
 
     private readonly Option<string> _kek = new("--kek")
     {
-        Description = "The file that the nodes were given with --kekFile: 32 bytes. Keep it outside of what is audited.",
+        Description = "The nodes' --kekFile: 32 raw bytes. Keep it outside the audited folders.",
         Required = true,
         HelpName = "FILE",
     };
 
     private readonly Option<string?> _canaries = new("--canaries")
     {
-        Description = "The values that were written, to search for in every encoding: JSON lines {\"phase\":\"phase1\",\"key\":\"k\",\"value\":\"<base64>\",\"acked\":true}, "
-            + "also gzipped; canaries.jsonl of a stored run. Without it disks are searched for keys only.",
+        Description =
+            "The values that were written, to search for in every encoding. JSON lines such as "
+                + "{\"phase\":\"phase1\",\"key\":\"k\",\"value\":\"<base64>\",\"acked\":true}, optionally gzipped, as "
+                + "in a stored run's canaries.jsonl. Without it, disks are searched only for encryption keys.",
         HelpName = "FILE",
     };
 
     private readonly Option<string?> _timeline = new("--phase-timeline")
     {
-        Description = "The phases in the order in which they were reached: timeline.jsonl of a stored run, or one name a line. [default: what the disks themselves show]",
+        Description =
+            "The phases in the order in which they were reached: a stored run's timeline.jsonl, or one name per line. "
+                + "[default: inferred from the disks]",
         HelpName = "FILE",
     };
 
     private readonly Option<string[]> _sidecars = new("--sidecar")
     {
-        Description = "NODE=PATH: where the node's sidecar lies below its disk, as in encryption/keys.json. Needed only where several files may be it. [default: the keys.json in a folder encryption, nearest to the top]",
+        Description =
+            "NODE=PATH: the path of the node's sidecar within its disk, such as encryption/keys.json. Needed only if "
+                + "several files could be the sidecar. [default: the topmost keys.json in a folder named encryption]",
         HelpName = "NODE=PATH",
     };
 
     private readonly Option<bool> _logs = new("--logs-out-of-scope")
     {
-        Description = "Do not judge values in what processes print and dump (logs, core and heap dumps): they are counted only. Upstream promises nothing about these files, but whoever gets the disk reads them, too.",
+        Description =
+            "Count values found in process output (logs, core and heap dumps), but do not report them as violations. "
+                + "Upstream promises nothing about these files, but anyone who obtains the disk can read them.",
     };
 
     private readonly Option<bool> _json = new("--json") { Description = "Print the report as JSON." };

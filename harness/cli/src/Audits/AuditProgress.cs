@@ -46,7 +46,8 @@ internal sealed class AuditProgress(AuditRequest request)
     {
         var seconds = request.Timeout?.TotalSeconds.ToString(CultureInfo.InvariantCulture);
         lock (_lock)
-            _results.Add(GaveUp($"did not finish within {seconds} s, and nothing after it ran: raise --timeout"));
+            _results.Add(GaveUp(
+                $"did not finish within {seconds} s, and the remaining checks did not run: raise --timeout"));
     }
 
     public void RunOutOfMemory()

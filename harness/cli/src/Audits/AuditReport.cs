@@ -32,13 +32,16 @@ internal sealed record AuditReport(
             if (Captures.IsEmpty)
                 yield break;
             if (Request.Canaries is null)
-                yield return "Whether values stand in the clear: the disks were searched for keys only. Give the values that were written with --canaries.";
+                yield return "Whether values are in cleartext: the disks were searched only for encryption keys. Pass "
+                    + "the written values with --canaries.";
             if (Request.Canaries is not null && Run.Canaries.All(canary => canary.Operation is null))
-                yield return "Whether the newest versions are the right ones: the values do not say in which order they were written. canaries.jsonl of a stored run does.";
+                yield return "Whether the newest versions are correct: the values do not record their write order. A "
+                    + "stored run's canaries.jsonl does.";
             if (Facts.Sidecars == 0)
-                yield return "Whether anything sealed opens: no disk holds a sidecar (keys.json). If the nodes have one, give its folder as well.";
+                yield return "Whether encrypted data can be decrypted: no disk has a sidecar (keys.json). If the "
+                    + "nodes have one, pass its folder as well.";
             if (Run.Nodes.Length == 1)
-                yield return "Whether the nodes agree: the disk of one node only was given.";
+                yield return "Whether the replicas agree: only one node's disk was given.";
         }
     }
 

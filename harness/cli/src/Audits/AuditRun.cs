@@ -69,7 +69,9 @@ internal static class AuditRun
         };
         var facts = DiskFacts.Of(run);
         if (facts.WrappedKeys > 0 && facts.Keys.IsEmpty)
-            throw new BadInputException($"--kek {request.Kek} opens none of the {facts.WrappedKeys} keys in the sidecars: give the KEK of this cluster.");
+            throw new BadInputException(
+                $"--kek {request.Kek} unwraps none of the {facts.WrappedKeys} keys in the sidecars: pass the KEK of "
+                    + "this cluster.");
         if (phases.IsEmpty)
             run = run with { PhasesReached = facts.Phases };
         progress.Begin(captures.All, run, facts);
@@ -86,15 +88,21 @@ internal static class AuditRun
         }
         catch (MalformedInputException exception)
         {
-            throw new BadInputException($"--canaries {exception.Message}: give one JSON object a line, as 'elastickv-jepsen audit --help' shows.", exception);
+            throw new BadInputException(
+                $"--canaries {exception.Message}: use one JSON object per line, as 'elastickv-jepsen audit --help' "
+                    + "shows.",
+                exception);
         }
 
         if (canaries.IsEmpty)
-            throw new BadInputException($"--canaries {path} holds no value: give one JSON object a line, or leave the option out.");
+            throw new BadInputException(
+                $"--canaries {path} contains no values: use one JSON object per line, or omit the option.");
         foreach (var (number, canary) in canaries.Index())
         {
             if (!Phase.All.Contains(canary.Phase))
-                throw new BadInputException($"--canaries {path}: value {number + 1}, of key {canary.Key}, names the phase '{canary.Phase}': the phases are {string.Join(", ", Phase.All)}.");
+                throw new BadInputException(
+                    $"--canaries {path}: value {number + 1}, of key {canary.Key}, has the unknown phase "
+                        + $"'{canary.Phase}': the phases are {string.Join(", ", Phase.All)}.");
         }
 
         return canaries;

@@ -15,22 +15,22 @@ internal static class AuditText
     {
         output.WriteLine(PrintableText.Of(Headline(report)));
         Section(output, "Violations, worst first", report.Violations.SelectMany(Group));
-        Section(output, "Could not be judged", report.Doubts.SelectMany(Group));
-        Section(output, "Not asked", report.NotAsked);
+        Section(output, "Inconclusive", report.Doubts.SelectMany(Group));
+        Section(output, "Not checked for lack of input", report.NotAsked);
         Section(output, "Not tested", report.Verdict.NotTested.Select(untested => $"{untested.Name}: {untested.Why}"));
         if (report.Captures.IsEmpty)
             return;
         Section(output, "What was read", Read(report));
         Section(output, "Keys", Keys(report));
         Section(output, "Phases", Phases(report));
-        Section(output, "Different values found in the clear", report.Run.Canaries.IsEmpty ? [] : Values(report));
+        Section(output, "Distinct values found in cleartext", report.Run.Canaries.IsEmpty ? [] : Values(report));
     }
 
     private static string Headline(AuditReport report) => report.Verdict.Verdict switch
     {
-        Verdict.Valid => "VALID: everything asked was looked at, and nothing is wrong.",
+        Verdict.Valid => "VALID: every check ran and found no violation.",
         Verdict.Invalid => Invariant($"INVALID: {Kinds(report.Violations.Length)} on {Nodes(report)}."),
-        _ => "UNKNOWN: nothing wrong was proven, but not everything could be judged.",
+        _ => "UNKNOWN: no violation was found, but some checks were inconclusive.",
     };
 
     private static string Kinds(int count) => count == 1 ? "one kind of violation" : Invariant($"{count} kinds of violations");
@@ -52,7 +52,7 @@ internal static class AuditText
         }
 
         if (group.Findings.Length > MostFindings)
-            yield return Invariant($"  - and {group.Findings.Length - MostFindings} more with --json");
+            yield return Invariant($"  - and {group.Findings.Length - MostFindings} more; --json lists them");
     }
 
     /// <summary>Where it stands and where it comes from.</summary>
@@ -62,7 +62,7 @@ internal static class AuditText
             return "";
         var offset = finding.Offset is { } at ? Invariant($", offset {at}") : "";
         var key = finding.Key is { } name ? $", key {name}" : "";
-        var operations = finding.Operations.IsDefaultOrEmpty ? "" : $", of operation {string.Join(" and ", finding.Operations)}";
+        var operations = finding.Operations.IsDefaultOrEmpty ? "" : $", written by operation {string.Join(" and ", finding.Operations)}";
         var capture = finding.Capture is null or Captures.Last ? "" : $", {finding.Capture}";
         return $"{finding.Node}{capture}: {finding.File}{offset}{key}{operations}";
     }
@@ -71,14 +71,14 @@ internal static class AuditText
     {
         foreach (var (capture, image) in report.Captures)
             yield return Invariant($"{capture.Node,-6} {image.Label,-10} {image.Files.Length,5} files  {image.Files.Sum(file => file.Length) / 1e6,8:0.0} MB  {capture.Paths}");
-        yield return Invariant($"searched  {report.Looked("canary-scan", "bytes") / 1e6:0.0} MB, holes left out, for {report.Looked("canary-scan", "canaries")} values and {report.Looked("canary-scan", "secrets")} keys in every encoding");
-        yield return Invariant($"store     {Envelopes("row-files")} files with {Envelopes("rows")} rows: {Envelopes("clear-rows")} clear, {Envelopes("tombstones")} deletions, {Envelopes("sealed-rows")} sealed, of which {Envelopes("opened-rows")} opened");
+        yield return Invariant($"searched  {report.Looked("canary-scan", "bytes") / 1e6:0.0} MB, excluding holes, for {report.Looked("canary-scan", "canaries")} values and {report.Looked("canary-scan", "secrets")} keys in every encoding");
+        yield return Invariant($"store     {Envelopes("row-files")} files with {Envelopes("rows")} rows: {Envelopes("clear-rows")} cleartext, {Envelopes("tombstones")} tombstones, {Envelopes("sealed-rows")} encrypted, of which {Envelopes("opened-rows")} decrypted");
         if (!report.Run.Canaries.IsEmpty)
             yield return Invariant($"values    {Envelopes("values-compared")} rows compared with what clients wrote to their keys, {Envelopes("newest-values-compared")} of them the newest of their key");
-        yield return Invariant($"Raft log  {Envelopes("wal-files")} files with {Envelopes("wal-entries")} entries: {Envelopes("sealed-entries")} sealed, of which {Envelopes("opened-entries")} opened");
-        yield return Invariant($"nonces    {report.Looked("nonces", "nonces")} different ones of {report.Looked("nonces", "writers")} registered writers");
+        yield return Invariant($"Raft log  {Envelopes("wal-files")} files with {Envelopes("wal-entries")} entries: {Envelopes("sealed-entries")} encrypted, of which {Envelopes("opened-entries")} decrypted");
+        yield return Invariant($"nonces    {report.Looked("nonces", "nonces")} distinct, from {report.Looked("nonces", "writers")} registered writers");
         yield return Invariant($"replicas  {report.Looked("replicas", "rows-compared")} rows compared between nodes in {report.Looked("replicas", "state-pairs")} pairs of stores");
-        yield return Invariant($"bytes     {Bytes("parsed")} belong to something known, {Bytes("left-behind")} were left behind lawfully, {Bytes("unexplained")} are not explained");
+        yield return Invariant($"bytes     {Bytes("parsed")} parsed, {Bytes("left-behind")} expected leftovers, {Bytes("unexplained")} unexplained");
         yield return Invariant($"sidecars  {report.Looked("sidecars", "sidecars")} with {report.Looked("sidecars", "wrapped-keys")} wrapped keys");
 
         long Bytes(string name) => report.Looked("bytes", name);
@@ -92,18 +92,18 @@ internal static class AuditText
             var active = key.IsActive ? "active" : "rotated";
             var opened = key.Purpose == KeyPurpose.Storage ? EnvelopeChecker.OpenedRows(key.Id) : EnvelopeChecker.OpenedEntries(key.Id);
             var things = key.Purpose == KeyPurpose.Storage ? "rows" : "log entries";
-            yield return Invariant($"key {key.Id,-10} {(key.Purpose == KeyPurpose.Storage ? "storage" : "raft"),-8} {active,-8} opened {report.Looked("envelopes", opened)} {things}");
+            yield return Invariant($"key {key.Id,-10} {(key.Purpose == KeyPurpose.Storage ? "storage" : "raft"),-8} {active,-8} decrypted {report.Looked("envelopes", opened)} {things}");
         }
     }
 
     private static IEnumerable<string> Phases(AuditReport report)
     {
-        var source = report.Request.Timeline is { } file ? $"by {file}" : "as the disks show them";
+        var source = report.Request.Timeline is { } file ? $"from {file}" : "inferred from the disks";
         yield return $"{string.Join(", ", report.Run.PhasesReached)} ({source})";
         if (report.Facts.StorageCutover > 0)
-            yield return Invariant($"values are sealed above Raft index {report.Facts.StorageCutover}");
+            yield return Invariant($"values are encrypted above Raft index {report.Facts.StorageCutover}");
         if (report.Facts.RaftCutover > 0)
-            yield return Invariant($"the Raft log is sealed above index {report.Facts.RaftCutover}");
+            yield return Invariant($"the Raft log is encrypted above index {report.Facts.RaftCutover}");
     }
 
     /// <summary>A column where nothing at all was found is left out, unless it is one of the three that a value may lawfully stand in.</summary>

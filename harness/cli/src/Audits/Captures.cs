@@ -47,7 +47,8 @@ internal sealed class Captures : IDisposable
     public void MustNotHold(string kek)
     {
         foreach (var part in All.SelectMany(entry => entry.Capture.Parts).Where(part => part.Holds(kek)))
-            throw new BadInputException($"--kek {kek} lies inside {part.Path}, where it would count as a leaked key: move it out first.");
+            throw new BadInputException(
+                $"--kek {kek} is inside {part.Path}, where it would count as a leaked key: move it out first.");
     }
 
     public void Dispose() => _paths.Dispose();
@@ -60,11 +61,13 @@ internal sealed class Captures : IDisposable
         {
             var path = Path.TrimEndingDirectorySeparator(Path.GetFullPath(disk.Path));
             if (!seen.TryAdd($"{disk.Node}={path}", disk))
-                throw new BadInputException($"--disk {disk.Node}={disk.Path} is given twice: give each capture of a node once.");
+                throw new BadInputException(
+                    $"--disk {disk.Node}={disk.Path} is given twice: pass each capture of a node once.");
             if (Directory.Exists(path) && seen.Values.FirstOrDefault(other => other.Node != disk.Node && Path.TrimEndingDirectorySeparator(Path.GetFullPath(other.Path)) == path) is { } other
                 && !HasFolderOf(path, disk) && !HasFolderOf(path, other))
             {
-                throw new BadInputException($"--disk {disk.Node}={disk.Path} was already given as {other.Node}: give every node its own disk.");
+                throw new BadInputException(
+                    $"--disk {disk.Node}={disk.Path} was already given as {other.Node}: each node needs its own disk.");
             }
         }
     }
@@ -89,9 +92,13 @@ internal sealed class Captures : IDisposable
     private void AddDeleted(NodePath process)
     {
         if (!int.TryParse(process.Path, NumberStyles.None, CultureInfo.InvariantCulture, out var pid) || !Directory.Exists($"/proc/{pid}"))
-            throw new BadInputException($"--pid {process.Node}={process.Path}: there is no such process here: give the id of the node's process on this machine.");
+            throw new BadInputException(
+                $"--pid {process.Node}={process.Path}: there is no such process: pass the id of the node's process on "
+                    + "this machine.");
         if (!_ofNode.TryGetValue(process.Node, out var captures))
-            throw new BadInputException($"--pid {process.Node}={process.Path} is about a node without a disk: give --disk {process.Node}=PATH too.");
+            throw new BadInputException(
+                $"--pid {process.Node}={process.Path} refers to a node without a disk: pass --disk {process.Node}=PATH "
+                    + "too.");
         var files = DeletedFiles.Of(pid).Select(found => FolderImage.File($"{found.Name.TrimStart('/')} (deleted, {found.Handle.TrimStart('/')})", found.Handle));
         captures[^1] = captures[^1] with { Parts = captures[^1].Parts.Add(new DiskPart($"deleted files of process {pid}", Folder: null, [.. files])) };
     }
@@ -99,11 +106,15 @@ internal sealed class Captures : IDisposable
     private void Name(NodePath sidecar)
     {
         if (!_ofNode.TryGetValue(sidecar.Node, out var captures))
-            throw new BadInputException($"--sidecar {sidecar.Node}={sidecar.Path} is about a node without a disk: give --disk {sidecar.Node}=PATH too.");
+            throw new BadInputException(
+                $"--sidecar {sidecar.Node}={sidecar.Path} refers to a node without a disk: pass --disk "
+                    + $"{sidecar.Node}=PATH too.");
         for (var i = 0; i < captures.Count; i++)
             captures[i] = captures[i] with { Sidecar = sidecar.Path };
         if (captures.TrueForAll(capture => capture.Image("").Files.All(file => file.Path != sidecar.Path)))
-            throw new BadInputException($"--sidecar {sidecar.Node}={sidecar.Path}: the disk holds no such file: give its path below what --disk names.");
+            throw new BadInputException(
+                $"--sidecar {sidecar.Node}={sidecar.Path}: the disk has no such file: pass its path relative to the "
+                    + "--disk path.");
     }
 
     private void Arrange()
@@ -121,7 +132,9 @@ internal sealed class Captures : IDisposable
         }
 
         foreach (var capture in _ofNode.Values.SelectMany(captures => captures).Where(capture => !capture.HasData && !capture.HasSidecar))
-            throw new BadInputException($"--disk {capture.Node}={capture.Parts[0].Path} holds nothing of a node: name the folder above wal/, fsm.db/ and fsm-snap/.");
+            throw new BadInputException(
+                $"--disk {capture.Node}={capture.Parts[0].Path} contains no node data: pass the folder that contains "
+                    + "wal/, fsm.db/ and fsm-snap/.");
         All = all.ToImmutable();
     }
 }

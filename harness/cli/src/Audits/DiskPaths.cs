@@ -43,9 +43,13 @@ internal sealed class DiskPaths(CancellationToken stop) : IDisposable
         }
 
         if (!File.Exists(path))
-            throw new BadInputException($"{option} {argument.Node}={path}: there is no such folder or file: name what was copied of the node.");
+            throw new BadInputException(
+                $"{option} {argument.Node}={path}: there is no such folder or file: pass the path of the node's copied "
+                    + "files.");
         if (!FolderImage.IsFile(path))
-            throw new BadInputException($"{option} {argument.Node}={path} is a pipe, socket or device: copy what comes out of it into a file, and name that.");
+            throw new BadInputException(
+                $"{option} {argument.Node}={path} is a pipe, socket or device: save its contents to a file and pass "
+                    + "that.");
         if (!IsArchive(option, argument))
             return new DiskPart(path, Path.GetDirectoryName(Path.GetFullPath(path)), [FolderImage.File(Path.GetFileName(path), path)]);
         using var stream = new CancellableFile(path, stop);
@@ -60,7 +64,9 @@ internal sealed class DiskPaths(CancellationToken stop) : IDisposable
             return part;
         return nodes.Contains(argument.Node)
             ? part.Below(argument.Node)
-            : throw new BadInputException($"{option} {argument.Node}={argument.Path} holds the disks of several nodes: name one of {string.Join(", ", nodes)}.");
+            : throw new BadInputException(
+                $"{option} {argument.Node}={argument.Path} contains the disks of several nodes: name one of "
+                    + $"{string.Join(", ", nodes)}.");
     }
 
     /// <summary>By its first bytes, whatever its name.</summary>
@@ -75,7 +81,9 @@ internal sealed class DiskPaths(CancellationToken stop) : IDisposable
         foreach (var (name, magic) in OtherPackings)
         {
             if (head.StartsWith(magic))
-                throw new BadInputException($"{option} {argument.Node}={argument.Path} is packed with {name}, which is not read: unpack it, or pack it again with 'tar czf'.");
+                throw new BadInputException(
+                    $"{option} {argument.Node}={argument.Path} is compressed with {name}, which is not supported: "
+                        + "unpack it, or repack it with 'tar czf'.");
         }
 
         return false;

@@ -11,7 +11,7 @@ internal static class KekFile
     /// <exception cref="BadInputException">It cannot be read, or is not a key.</exception>
     public static byte[] Read(string path)
     {
-        const string Remedy = "give the file of 32 raw bytes that the nodes were given with --kekFile.";
+        const string Remedy = "pass the nodes' --kekFile, a file of 32 raw bytes.";
         if (Directory.Exists(path))
             throw new BadInputException($"--kek {path} is a folder: {Remedy}");
         try

@@ -12,9 +12,12 @@ internal sealed record NodePath(string Node, string Path)
     {
         var at = text.IndexOf('=', StringComparison.Ordinal);
         if (at > 0 && at == text.Length - 1)
-            throw new BadInputException($"{option} {text} names nothing of node {text[..at]}: write {option} {text}PATH.");
+            throw new BadInputException(
+                $"{option} {text} has no path for node {text[..at]}: write {option} {text}PATH.");
         return at > 0
             ? new NodePath(text[..at], text[(at + 1)..])
-            : throw new BadInputException($"{option} {text} does not say which node it is about: write {option} NODE={(at == 0 ? text[1..] : text)} with the node's raft id.");
+            : throw new BadInputException(
+                $"{option} {text} does not name a node: write {option} NODE={(at == 0 ? text[1..] : text)} with the "
+                    + "node's raft id.");
     }
 }

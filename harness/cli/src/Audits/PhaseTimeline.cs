@@ -20,13 +20,17 @@ internal static class PhaseTimeline
             ? [.. File.ReadLines(path).Select(line => line.Trim()).Where(line => line.Length > 0)]
             : timeline.Where(happened => happened.Kind == RunEventKind.Phase).Select(happened => happened.Name).ToImmutableArray();
         if (phases.IsEmpty)
-            throw new BadInputException($"--phase-timeline {path} names no phase: give timeline.jsonl of a run, or a list of {Known}.");
+            throw new BadInputException(
+                $"--phase-timeline {path} contains no phase: pass a run's timeline.jsonl, or a list of {Known}.");
         foreach (var phase in phases)
         {
             if (!Phase.All.Contains(phase))
-                throw new BadInputException($"--phase-timeline {path} names the phase '{Shorten(phase)}': the phases are {Known}.");
+                throw new BadInputException(
+                    $"--phase-timeline {path} has the unknown phase '{Shorten(phase)}': the phases are {Known}.");
             if (phases.Count(other => other == phase) > 1)
-                throw new BadInputException($"--phase-timeline {path} names the phase '{phase}' twice: name each once, where it was first reached.");
+                throw new BadInputException(
+                    $"--phase-timeline {path} lists the phase '{phase}' twice: list each once, in the order in which "
+                        + "they were first reached.");
         }
 
         return (phases, timeline);

@@ -7,8 +7,10 @@ namespace Elastickv.Jepsen.Cli.Commands;
 /// <summary><c>audit</c>: judges copied disks.</summary>
 internal static class AuditCommand
 {
-    private const string Summary = "Decide from copied disks alone whether encryption at rest holds: whether values or keys stand in the clear, every sealed thing opens, no nonce was "
-        + "used twice, the nodes agree. The nodes are not asked, and nothing is changed. Ends with 0 valid, 1 invalid, 2 unknown, 254 wrong input.";
+    private const string Summary =
+        "Check encryption at rest from copied disks alone: no value or key is in cleartext, every envelope decrypts, "
+            + "no nonce is reused, and the replicas agree. It contacts no node and changes nothing. Exit codes: 0 "
+            + "valid, 1 invalid, 2 unknown, 254 bad input.";
 
     private static readonly string Example = "For example, with the data folders of two nodes copied to this machine:\n\n"
         + $"  {Executable.Name} audit --disk n1=copy/n1 --disk n2=copy/n2.tar.gz --kek kek";

@@ -32,9 +32,9 @@ public sealed class AuditCommandTests : IDisposable
         {
             Assert.That(run.Code, Is.Zero);
             Assert.That(run.Output, Does.StartWith("VALID"));
-            Assert.That(run.Output, Does.Match("key 4 +raft +active +opened 20 log entries"));
-            Assert.That(run.Output, Does.Contain("Not asked").And.Contain("--canaries"));
-            Assert.That(run.Output, Does.Contain("values are sealed above Raft index 163"));
+            Assert.That(run.Output, Does.Match("key 4 +raft +active +decrypted 20 log entries"));
+            Assert.That(run.Output, Does.Contain("Not checked for lack of input").And.Contain("--canaries"));
+            Assert.That(run.Output, Does.Contain("values are encrypted above Raft index 163"));
         });
     }
 
@@ -122,7 +122,7 @@ public sealed class AuditCommandTests : IDisposable
         Assert.Multiple(() =>
         {
             Assert.That(run.Code, Is.Zero);
-            Assert.That(run.Output, Does.Contain("capture 3").And.Contain("phase0, bootstrapped, phase1, phase2, rotated-storage, rotated-raft (as the disks show them)"));
+            Assert.That(run.Output, Does.Contain("capture 3").And.Contain("phase0, bootstrapped, phase1, phase2, rotated-storage, rotated-raft (inferred from the disks)"));
             Assert.That(run.Output, Does.Match(@"phase0 +15 +15 +15 +15\n +bootstrapped +15 +15 +15 +15\n +phase1 +15 +15 +0 +0\n +phase2 +15 +0 +0 +0\n"));
         });
     }
@@ -151,7 +151,7 @@ public sealed class AuditCommandTests : IDisposable
 
         var run = await AuditAsync("--disk", Disk("phase2.tar.gz"), "--canaries", InFolder("canaries.jsonl.gz"), "--phase-timeline", timeline);
 
-        Assert.That((run.Code, run.Output.Contains($"(by {timeline})", StringComparison.Ordinal)), Is.EqualTo((0, true)));
+        Assert.That((run.Code, run.Output.Contains($"(from {timeline})", StringComparison.Ordinal)), Is.EqualTo((0, true)));
     }
 
     [Test]
@@ -189,7 +189,7 @@ public sealed class AuditCommandTests : IDisposable
         Assert.Multiple(() =>
         {
             Assert.That(run.Code, Is.EqualTo(2));
-            Assert.That(run.Output, Does.StartWith("UNKNOWN").And.Contain("Could not be judged").And.Contain("00000000000001e1.fsm"));
+            Assert.That(run.Output, Does.StartWith("UNKNOWN").And.Contain("Inconclusive").And.Contain("00000000000001e1.fsm"));
         });
     }
 
@@ -207,7 +207,7 @@ public sealed class AuditCommandTests : IDisposable
         Assert.Multiple(() =>
         {
             Assert.That(run.Code, Is.EqualTo(1));
-            Assert.That(run.Output, Does.Contain("the KEK stands in clear").And.Contain("held (deleted"));
+            Assert.That(run.Output, Does.Contain("the KEK is in cleartext").And.Contain("held (deleted"));
         });
     }
 
@@ -222,7 +222,7 @@ public sealed class AuditCommandTests : IDisposable
         var sidecar = await AuditAsync("--disk", $"n1={InFolder("rotated/n1/encryption")}");
 
         Assert.That((bare.Code, sidecar.Code), Is.EqualTo((2, 2)));
-        Assert.That(bare.Output, Does.Contain("neither a row of the store nor an entry of the Raft log"));
+        Assert.That(bare.Output, Does.Contain("no store rows and no Raft log entries"));
     }
 
     [Test]
@@ -237,7 +237,7 @@ public sealed class AuditCommandTests : IDisposable
         {
             Assert.That(renamed.Code, Is.Zero, "the folder says n1, and the registry knows it");
             Assert.That(bare.Code, Is.EqualTo(2));
-            Assert.That(bare.Output, Does.Contain("which node the disk given as left is of").And.Contain("--disk RAFTID=PATH"));
+            Assert.That(bare.Output, Does.Contain("which node the disk given as left belongs to").And.Contain("--disk RAFTID=PATH"));
         });
     }
 
@@ -284,7 +284,7 @@ public sealed class AuditCommandTests : IDisposable
 
     [Test]
     public async Task A_value_of_an_unknown_phase_is_bad_input() =>
-        (await AuditAsync("--disk", Disk("rotated.tar.gz"), "--canaries", Write("given", """{"phase":"phase7","key":"k","value":"AAAA","acked":true}""" + "\n"))).IsBadInput("value 1, of key k, names the phase 'phase7'");
+        (await AuditAsync("--disk", Disk("rotated.tar.gz"), "--canaries", Write("given", """{"phase":"phase7","key":"k","value":"AAAA","acked":true}""" + "\n"))).IsBadInput("value 1, of key k, has the unknown phase 'phase7'");
 
     [Test]
     public async Task An_archive_that_is_cut_off_is_bad_input()
@@ -327,7 +327,7 @@ public sealed class AuditCommandTests : IDisposable
         (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", Write("short", "31 bytes are not enough for it."))).IsBadInput("32 raw bytes");
         (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", Write("other", new string('k', 32)))).IsBadInput("the KEK of this cluster");
         (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", InFolder("missing"))).IsBadInput("missing");
-        (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", _folder)).IsBadInput("is a folder: give the file");
+        (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", _folder)).IsBadInput("is a folder: pass the nodes' --kekFile");
     }
 
     [Test]
@@ -341,10 +341,10 @@ public sealed class AuditCommandTests : IDisposable
     }
 
     [TestCase("--canaries", "not json", "given:1: ")]
-    [TestCase("--canaries", "", "holds no value")]
+    [TestCase("--canaries", "", "contains no values")]
     [TestCase("--phase-timeline", "phase9", "the phases are phase0")]
     [TestCase("--phase-timeline", "phase0\nphase0", "twice")]
-    [TestCase("--phase-timeline", "", "names no phase")]
+    [TestCase("--phase-timeline", "", "contains no phase")]
     public async Task A_file_that_cannot_be_used_is_bad_input(string option, string content, string reason) =>
         (await AuditAsync("--disk", Disk("rotated.tar.gz"), option, Write("given", content))).IsBadInput(reason);
 
@@ -353,7 +353,7 @@ public sealed class AuditCommandTests : IDisposable
     {
         var run = await CommandLineRun.OfAsync("audit", "--help");
 
-        Assert.That(run.Output, Does.Contain("elastickv-jepsen audit --disk n1=copy/n1").And.Contain("0 valid, 1 invalid, 2 unknown, 254 wrong input"));
+        Assert.That(run.Output, Does.Contain("elastickv-jepsen audit --disk n1=copy/n1").And.Contain("0 valid, 1 invalid, 2 unknown, 254 bad input"));
     }
 
     private Task<CommandLineRun> AuditAsync(params string[] options) => CommandLineRun.OfAsync(["audit", .. options, "--kek", InFolder("kek")]);

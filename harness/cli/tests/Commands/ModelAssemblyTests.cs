@@ -30,13 +30,13 @@ public sealed class ModelAssemblyTests : IDisposable
 
     [Test]
     public async Task An_assembly_without_a_model_is_bad_input() =>
-        (await CommandLineRun.OfAsync("check", "--model-assembly", typeof(Assert).Assembly.Location, Write("take 1"))).IsBadInput("has no model");
+        (await CommandLineRun.OfAsync("check", "--model-assembly", typeof(Assert).Assembly.Location, Write("take 1"))).IsBadInput("contains no model");
 
     [Test]
     public async Task A_file_that_is_no_assembly_is_bad_input()
     {
         var history = Write("take 1");
-        (await CommandLineRun.OfAsync("check", "--model-assembly", history, history)).IsBadInput("is no assembly");
+        (await CommandLineRun.OfAsync("check", "--model-assembly", history, history)).IsBadInput("is not a model assembly");
     }
 
     [Test]

@@ -32,13 +32,15 @@ internal sealed class KafkaLogs : IInvariant
         if (!KafkaSteps.IsMessaging(call))
         {
             if (call.Function is not (FunctionName.Assign or FunctionName.Subscribe or "crash" or "debug-topic-partitions"))
-                observations.Unprovable(call.Key, "not-in-model", $"a log has no operation like {CallText.Of(call)}.");
+                observations.Unprovable(call.Key, "not-in-model",
+                    $"the kafka model does not support the operation {CallText.Of(call)}.");
             return;
         }
 
         if (!KafkaSteps.AreAll(call))
         {
-            observations.Unprovable(call.Key, "not-in-model", $"{CallText.Of(call)} has other steps than [send k v] and [poll].");
+            observations.Unprovable(call.Key, "not-in-model",
+                $"{CallText.Of(call)} has steps other than [send k v] and [poll].");
             return;
         }
 
@@ -73,9 +75,16 @@ internal sealed class KafkaLogs : IInvariant
         if (other.Value == message.Value && LogOf(message.Key).Resent.Contains(message.Value))
             DoubtResent(message, observations);
         else if (other.Value == message.Value)
-            observations.Violation("duplicate", $"{CallText.InFull(message.Value)} stands in log {CallText.InFull(message.Key)} at {other.Offset} (#{one.Index}) and at {message.Offset} (#{two.Index}).", one, two);
+            observations.Violation("duplicate",
+                $"duplicate message: {CallText.InFull(message.Value)} is in log {CallText.InFull(message.Key)} at "
+                    + $"offset {other.Offset} (#{one.Index}) and at offset {message.Offset} (#{two.Index}).",
+                one, two);
         else
-            observations.Violation("inconsistent-offsets", $"In log {CallText.InFull(message.Key)} at {message.Offset} stands {CallText.InFull(other.Value)} (#{one.Index}) and {CallText.InFull(message.Value)} (#{two.Index}).", one, two);
+            observations.Violation("inconsistent-offsets",
+                $"Log {CallText.InFull(message.Key)} has two messages at offset {message.Offset}: "
+                    + $"{CallText.InFull(other.Value)} (#{one.Index}) and {CallText.InFull(message.Value)} "
+                    + $"(#{two.Index}).",
+                one, two);
     }
 
     private static void DoubtResent(in KafkaMessage message, Observations observations) => observations.Doubt(
@@ -86,16 +95,25 @@ internal sealed class KafkaLogs : IInvariant
         if (!log.Sent.TryGetValue(message.Value, out var sent))
             observations.Violation(
                 "garbage-read",
-                $"#{poll.Index} polled {CallText.InFull(message.Value)} of log {CallText.InFull(log.Key)}, which nobody sent.",
+                $"#{poll.Index} polled {CallText.InFull(message.Value)} from log {CallText.InFull(log.Key)}, but it "
+                    + "was never sent.",
                 poll);
         else if (log.Resent.Contains(message.Value))
             DoubtResent(message, observations);
         else if (sent.Call == message.Call)
-            observations.Violation("precommitted-read", $"#{poll.Index} polled {CallText.InFull(message.Value)} of log {CallText.InFull(log.Key)}, which it sent itself and had not committed.", poll);
+            observations.Violation("precommitted-read",
+                $"#{poll.Index} polled {CallText.InFull(message.Value)} from log {CallText.InFull(log.Key)}, its own "
+                    + "uncommitted message.", poll);
         else if (table[sent.Call] is { Outcome: OperationType.Fail } failed)
-            observations.Violation("G1a", $"#{poll.Index} polled {CallText.InFull(message.Value)} of log {CallText.InFull(log.Key)}, but #{failed.Index}, which sent it, failed.", failed, poll);
+            observations.Violation("G1a",
+                $"#{poll.Index} polled {CallText.InFull(message.Value)} from log {CallText.InFull(log.Key)}, but "
+                    + $"#{failed.Index}, which sent it, failed.",
+                failed, poll);
         else if (table[sent.Call] is var later && poll.Precedes(later))
-            observations.Violation("future-read", $"#{poll.Index} polled {CallText.InFull(message.Value)} of log {CallText.InFull(log.Key)} before #{later.Index} began to send it.", poll, later);
+            observations.Violation("future-read",
+                $"#{poll.Index} polled {CallText.InFull(message.Value)} from log {CallText.InFull(log.Key)} before "
+                    + $"#{later.Index} began to send it.",
+                poll, later);
     }
 
     /// <summary>What stands before a message that was polled, and was acknowledged, was polled by somebody; what stands behind may only be late.</summary>
@@ -110,11 +128,17 @@ internal sealed class KafkaLogs : IInvariant
             {
                 var (writer, reader) = (table[sent.Call], table[polled.Call]);
                 observations.Violation(
-                    "lost-write", $"{CallText.InFull(value)} is lost: #{writer.Index} sent it to log {CallText.InFull(log.Key)} at {sent.Offset}, nobody polled it, but #{reader.Index} polled {CallText.InFull(polled.Value)} behind it, at {polled.Offset}.", writer, reader);
+                    "lost-write",
+                        $"{CallText.InFull(value)} is lost: #{writer.Index} sent it to log {CallText.InFull(log.Key)} "
+                            + $"at offset {sent.Offset} and it was never polled, but #{reader.Index} polled the later "
+                            + $"message {CallText.InFull(polled.Value)} at offset {polled.Offset}.",
+                        writer, reader);
             }
             else
             {
-                observations.Doubt("unseen", $"{CallText.InFull(value)} was sent to log {CallText.InFull(log.Key)} by #{table[sent.Call].Index} and never polled: let consumers poll everything in the end.");
+                observations.Doubt("unseen",
+                    $"{CallText.InFull(value)} was sent to log {CallText.InFull(log.Key)} by #{table[sent.Call].Index} "
+                        + "and never polled: have the consumers poll every message at the end of the test.");
             }
         }
     }

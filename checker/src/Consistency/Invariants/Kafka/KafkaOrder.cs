@@ -35,7 +35,9 @@ internal sealed class KafkaOrder(Dictionary<OperationValue, KafkaLog> logs, stri
         {
             observations.Violation(
                 $"{scope}nonmonotonic-{action}",
-                $"process {other.Process} {verb} {CallText.InFull(next.Message.Value)} of log {CallText.InFull(log.Key)} after {CallText.InFull(last.Message.Value)}, which stands behind it (#{one.Index}, #{other.Index}).",
+                $"process {other.Process} {verb} {CallText.InFull(next.Message.Value)} of log "
+                    + $"{CallText.InFull(log.Key)} after {CallText.InFull(last.Message.Value)}, which has a higher "
+                    + $"offset (#{one.Index}, #{other.Index}).",
                 one,
                 other);
         }
@@ -43,7 +45,9 @@ internal sealed class KafkaOrder(Dictionary<OperationValue, KafkaLog> logs, stri
         {
             observations.Violation(
                 $"{scope}{action}-skip",
-                $"process {other.Process} {verb} {CallText.InFull(next.Message.Value)} of log {CallText.InFull(log.Key)} right after {CallText.InFull(last.Message.Value)} and left out {CallText.InFull(skipped.Value)} (#{one.Index}, #{other.Index}).",
+                $"process {other.Process} {verb} {CallText.InFull(next.Message.Value)} of log "
+                    + $"{CallText.InFull(log.Key)} right after {CallText.InFull(last.Message.Value)} and skipped "
+                    + $"{CallText.InFull(skipped.Value)} (#{one.Index}, #{other.Index}).",
                 table[skipped.Call],
                 one,
                 other);

@@ -35,7 +35,7 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
     private static bool IsWrite(in Call call, Observations observations)
     {
         if (call is { IsRead: false, Function: not FunctionName.Write })
-            observations.NotInModel(call, $"{CallText.Of(call)} is no read, nor a write of [v milliseconds].");
+            observations.NotInModel(call, $"{CallText.Of(call)} is neither a read nor a write of [v milliseconds].");
         return !call.IsRead;
     }
 
@@ -44,11 +44,17 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
         var value = read.Value;
         var end = read.End;
         if (lives.Find(life => life.Value == value && life.Write.Start < end) is not { } seen)
-            Report("garbage-read", $"{CallText.Of(read)} saw a value that no write can have written.", read);
+            Report("garbage-read", $"{CallText.Of(read)} saw a value that no write could have produced.", read);
         else if (LastBefore(read, lives) is { } last && seen.Write.Precedes(last.Write))
-            Report("stale-read", $"{CallText.Of(read)} saw what {CallText.Of(seen.Write)} wrote, though {CallText.Of(last.Write)} had replaced it.", seen.Write, last.Write, read);
+            Report("stale-read",
+                $"{CallText.Of(read)} saw the value of {CallText.Of(seen.Write)}, although {CallText.Of(last.Write)} "
+                    + "had replaced it.",
+                seen.Write, last.Write, read);
         else if (seen.IsOverFor(read))
-            Report("served-after-end", $"{CallText.Of(read)} saw what {CallText.Of(seen.Write)} wrote for {seen.Milliseconds} ms, though that time was over.", seen.Write, read);
+            Report("served-after-end",
+                $"{CallText.Of(read)} saw the value of {CallText.Of(seen.Write)} after its TTL of {seen.Milliseconds} "
+                    + "ms had expired.",
+                seen.Write, read);
 
         void Report(string kind, string message, params ReadOnlySpan<Call> calls)
         {
@@ -72,7 +78,9 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
                 return;
         }
 
-        var message = $"key {read.Key}: {CallText.Of(read)} saw nothing, though {CallText.Of(last.Write)} had written a value for {last.Milliseconds} ms.";
+        var message =
+            $"key {read.Key}: {CallText.Of(read)} found no value, although {CallText.Of(last.Write)} had written one "
+                + $"whose TTL of {last.Milliseconds} ms had not expired.";
         observations.Violation("gone-before-end", message, last.Write, read);
     }
 

@@ -38,7 +38,9 @@ internal sealed class HeldMessages(long? clocksUntil) : IInvariant
     {
         if (Math.Max(other.CompleteTime - one.InvokeTime, one.CompleteTime - other.InvokeTime) >= Hidden)
             return;
-        var message = $"queue {one.Key}: {CallText.Of(one)} and {CallText.Of(other)} got the same message within {MessageVisibility.Promised.TotalSeconds} s.";
+        var message =
+            $"queue {one.Key}: {CallText.Of(one)} and {CallText.Of(other)} received the same message within its "
+                + $"visibility timeout of {MessageVisibility.Promised.TotalSeconds} s.";
         observations.Violation("delivered-twice", message, one, other);
     }
 
@@ -48,7 +50,7 @@ internal sealed class HeldMessages(long? clocksUntil) : IInvariant
         foreach (var call in table)
         {
             if (call.Function is not (FunctionName.Send or FunctionName.Receive or FunctionName.Delete or FunctionName.Drain))
-                observations.NotInModel(call, $"a queue has no operation like {CallText.Of(call)}.");
+                observations.NotInModel(call, $"the queue model does not support the operation {CallText.Of(call)}.");
         }
     }
 }

@@ -16,10 +16,13 @@ internal sealed class NodeClocks(CallTable table, long? until)
     public void Doubt(Observations observations)
     {
         if (!_hasTimes && table.Count > 0)
-            observations.Doubt("no-times", "The history does not tell when anything happened, so it is not known how long anything was there.");
+            observations.Doubt("no-times", "The history has no timestamps, so lifetimes cannot be checked.");
         else if (until < long.MaxValue && observations.Reads == 0)
-            observations.Doubt("clocks-set", "Somebody set the clock of a node before anything was seen that hangs on it.");
+            observations.Doubt("clocks-set",
+                "A node's clock was changed before any time-dependent result was observed.");
         else if (until is null && observations.HasViolations)
-            observations.Doubt("clocks-unknown", "No timeline.jsonl lies with the history: it is taken for granted that nobody set the clock of a node.");
+            observations.Doubt("clocks-unknown",
+                "There is no timeline.jsonl next to the history, so the check assumes that no node's clock was "
+                    + "changed.");
     }
 }

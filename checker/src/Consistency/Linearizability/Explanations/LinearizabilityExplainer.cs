@@ -68,11 +68,13 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
     private Reason NoOrder(Partition shown, int culprit, CallNames names)
     {
         if (shown.Count == 1)
-            return new Reason($"{names.Of(culprit)} cannot have seen that, whatever else took effect before it ended.");
+            return new Reason(
+                $"{names.Of(culprit)} cannot have returned this result, whichever other operations took effect before "
+                    + "it completed.");
         var wasTried = !budget.TimeIsUp && model.BySearch().Decide(shown, budget).Verdict == Verdict.Invalid;
         return new Reason(wasTried
-            ? FormattableString.Invariant($"Every order of these {shown.Count} operations was tried, and in none {names.Of(culprit)} fits before it ended.")
-            : FormattableString.Invariant($"No order of these {shown.Count} operations is possible."));
+            ? FormattableString.Invariant($"All orders of these {shown.Count} operations were tried; none linearizes {names.Of(culprit)} before it completed.")
+            : FormattableString.Invariant($"These {shown.Count} operations have no valid order."));
     }
 
     private bool IsOver() => budget.TimeIsUp || _unanswered == MostUnanswered;

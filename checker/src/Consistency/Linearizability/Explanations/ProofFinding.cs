@@ -18,6 +18,6 @@ internal static class ProofFinding
     {
         var named = shown.Where(call => call != proof.Culprit).TakeLast(MostNamed - 1).Append(proof.Culprit).Select(proof.Core.Describe);
         var more = proof.Core.Count > MostNamed ? FormattableString.Invariant($"{proof.Core.Count - MostNamed} more, ") : "";
-        return $"no order explains what clients saw of {more}{string.Join(", ", named)}.";
+        return $"not linearizable: no order explains the results of {more}{string.Join(", ", named)}.";
     }
 }

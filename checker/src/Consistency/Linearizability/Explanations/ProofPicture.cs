@@ -5,8 +5,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 /// <summary>A proof as a picture: the operation that cannot be placed in red, the others numbered in the order that explains them without it.</summary>
 internal static class ProofPicture
 {
-    private const string Hint = "time runs to the right, not to scale";
-    private const string OrderHint = Hint + "; the numbers are an order that explains them without the red one";
+    private const string Hint = "time runs left to right, not to scale";
+    private const string OrderHint = Hint + "; the numbers show a valid order without the red operation";
 
     public static string Draw(Proof proof)
     {
@@ -18,7 +18,7 @@ internal static class ProofPicture
         });
         var reasons = proof.Reasons.Select(reason => reason with { From = shown.IndexOf(reason.From), To = shown.IndexOf(reason.To) });
         return new Timeline(calls).Draw(
-            $"{proof.Core.Name}: {proof.Names.Of(proof.Culprit)} cannot be placed",
+            $"{proof.Core.Name}: {proof.Names.Of(proof.Culprit)} cannot be linearized",
             proof.Order is null ? Hint : OrderHint,
             [.. reasons],
             proof.Names.Legend.Select(entry => $"{entry.Letter} is {entry.Text}"));

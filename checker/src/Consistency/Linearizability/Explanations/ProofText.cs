@@ -26,13 +26,13 @@ internal sealed class ProofText(Proof proof)
         var name = Capital(proof.Core.Name);
         if (proof.IsFirst)
         {
-            Line($"{name} is not linearizable. Its first {proof.CompletedBefore} of {proof.Completed} completed operations can be put in order;");
-            Line($"with {proof.Names.Of(proof.Culprit)} no order explains what clients saw. These operations prove it:");
+            Line($"{name} is not linearizable. The first {proof.CompletedBefore} of its {proof.Completed} completed operations have a valid order;");
+            Line($"with {proof.Names.Of(proof.Culprit)}, no order explains the results. These operations prove it:");
         }
         else
         {
-            Line($"{name} is not linearizable. After {proof.CompletedBefore} of {proof.Completed} completed operations, at the latest with");
-            Line($"{proof.Names.Of(proof.Culprit)}, no order explains what clients saw any more. These operations prove it:");
+            Line($"{name} is not linearizable. After {proof.CompletedBefore} of {proof.Completed} completed operations, at the latest at");
+            Line($"{proof.Names.Of(proof.Culprit)}, no order explains the results. These operations prove it:");
         }
 
         Line($"");
@@ -51,7 +51,7 @@ internal sealed class ProofText(Proof proof)
         }
 
         if (shown.Count < proof.Core.Count)
-            Line($"    … and {proof.Core.Count - shown.Count} more before them");
+            Line($"    … and {proof.Core.Count - shown.Count} earlier operations");
         Line($"");
     }
 
@@ -70,9 +70,9 @@ internal sealed class ProofText(Proof proof)
         var more = order.Calls.Length > calls.Count ? "… " : "";
         var state = proof.Names.OfState(order.State);
         if (calls.Count == 0)
-            Line($"Without it nothing had happened, and the value was {state}.");
+            Line($"No operation precedes it, and the value was {state}.");
         else
-            Line($"Without it this order explains them: {more}{string.Join(", ", calls)}; then the value is {state}.");
+            Line($"Without it, this order is valid: {more}{string.Join(", ", calls)}; the value is then {state}.");
     }
 
     private static string Capital(string text) => char.ToUpperInvariant(text[0]) + text[1..];

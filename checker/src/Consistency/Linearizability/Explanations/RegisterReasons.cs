@@ -53,18 +53,20 @@ internal sealed class RegisterReasons(Partition core, Partition whole, CallNames
     }
 
     private Reason Unwritten(ValueSpan span) =>
-        new($"When {names.Of(span.FirstToEnd)} ended, no operation that can have written {names.Of(span.Value)} had begun.");
+        new(
+            $"When {names.Of(span.FirstToEnd)} completed, no operation that could have written {names.Of(span.Value)} "
+                + "had begun.");
 
     private List<Reason> Conflict(ValueSpan one, ValueSpan other)
     {
         // The one whose writer began first is the one that was seen again although it was over.
         var (old, young) = StartOfWriter(one) < StartOfWriter(other) ? (one, other) : (other, one);
-        var writer = old.Writer == ValueSpan.Beginning ? "nobody wrote it" : $"only {names.Of(old.Writer)} wrote it";
+        var writer = old.Writer == ValueSpan.Beginning ? "no operation wrote it" : $"only {names.Of(old.Writer)} wrote it";
         return
         [
             Order(old, young),
             Order(young, old),
-            new Reason($"So {names.Of(old.Value)} would have had to come back after {names.Of(young.Value)}, but {writer}."),
+            new Reason($"So {names.Of(old.Value)} would have to reappear after {names.Of(young.Value)}, but {writer}."),
             new Reason(Name(old, young)),
         ];
     }
@@ -74,10 +76,11 @@ internal sealed class RegisterReasons(Partition core, Partition whole, CallNames
     {
         // Some call on the young value ended: if no read did, it was the write.
         if (!WasSeen(young.Value))
-            return $"A lost write: {names.Of(young.Writer)} was acknowledged, and nobody ever saw it.";
+            return $"A lost write: {names.Of(young.Writer)} was acknowledged, but no read ever saw it.";
         return core.Calls[old.LastToStart].IsRead
-            ? $"A stale read: when {names.Of(old.LastToStart)} began, {names.Of(old.Value)} had been replaced."
-            : "The operations took effect outside the time in which they ran.";
+            ? $"A stale read: when {names.Of(old.LastToStart)} began, {names.Of(old.Value)} had already been "
+                + "overwritten."
+            : "An operation took effect before it was invoked or after it completed.";
     }
 
     private bool WasSeen(OperationValue value)
@@ -96,9 +99,11 @@ internal sealed class RegisterReasons(Partition core, Partition whole, CallNames
 
     private Reason Order(ValueSpan before, ValueSpan after)
     {
-        var claim = $"{names.Of(before.Value)} was there before {names.Of(after.Value)}";
+        var claim = $"{names.Of(before.Value)} came before {names.Of(after.Value)}";
         return before.FirstToEnd == ValueSpan.Beginning
-            ? new Reason($"{claim}: the register began with it.")
-            : new Reason($"{claim}: {names.Of(before.FirstToEnd)} had ended when {names.Of(after.LastToStart)} began.", before.FirstToEnd, after.LastToStart);
+            ? new Reason($"{claim}: it is the register's initial value.")
+            : new Reason(
+                $"{claim}: {names.Of(before.FirstToEnd)} completed before {names.Of(after.LastToStart)} began.",
+                before.FirstToEnd, after.LastToStart);
     }
 }

@@ -26,7 +26,7 @@ public sealed class CounterModel : IModel<long>
                 next = unchecked(state + 1);
                 return !call.IsOk || call.Value.IsNil || call.Value.Integer == next;
             default:
-                throw new ArgumentException($"a counter has no {call.Function}", nameof(call));
+                throw new ArgumentException($"a counter does not support {call.Function}", nameof(call));
         }
     }
 

@@ -26,7 +26,7 @@ public sealed class KeyValueModel : IModel<string>, IForesight<string>
                 next = state + TextOf(call.Value);
                 return true;
             default:
-                throw new ArgumentException($"a key has no {call.Function}", nameof(call));
+                throw new ArgumentException($"a key does not support {call.Function}", nameof(call));
         }
     }
 

@@ -32,7 +32,7 @@ public sealed class MessageGroupModel : IModel<ElementQueue>
                 next = ElementQueue.Empty;
                 return !call.IsOk || state.IsExactly(call.Value);
             default:
-                throw new ArgumentException($"a message group has no {call.Function}", nameof(call));
+                throw new ArgumentException($"a message group does not support {call.Function}", nameof(call));
         }
     }
 

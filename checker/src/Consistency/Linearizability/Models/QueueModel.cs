@@ -28,7 +28,7 @@ public sealed class QueueModel : IModel<ElementQueue>
             case FunctionName.Drain:
                 return Drain(call, ref next);
             default:
-                throw new ArgumentException($"a queue has no {call.Function}", nameof(call));
+                throw new ArgumentException($"a queue does not support {call.Function}", nameof(call));
         }
     }
 

@@ -25,7 +25,7 @@ public sealed class RegisterModel(OperationValue initial = default) : IModel<Ope
                 next = pair.New;
                 return state == pair.Old;
             default:
-                throw new ArgumentException($"a register has no {call.Function}", nameof(call));
+                throw new ArgumentException($"a register does not support {call.Function}", nameof(call));
         }
     }
 

@@ -23,7 +23,7 @@ public sealed class SetModel : IModel<ElementSet>
                 next = state.Without(call.Value);
                 return true;
             default:
-                throw new ArgumentException($"a set has no {call.Function}", nameof(call));
+                throw new ArgumentException($"a set does not support {call.Function}", nameof(call));
         }
     }
 

@@ -32,7 +32,7 @@ public sealed class UnorderedQueueModel : IModel<ElementBag>
             case FunctionName.Drain:
                 return Drain(call, ref next);
             default:
-                throw new ArgumentException($"a queue has no {call.Function}", nameof(call));
+                throw new ArgumentException($"a queue does not support {call.Function}", nameof(call));
         }
     }
 

@@ -6,19 +6,27 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 internal static class QueueFinding
 {
     public static Finding Garbage(Partition partition, int dequeue) =>
-        partition.FindingOf("garbage-read", $"{partition.Describe(dequeue)} saw a value that no operation can have written.", dequeue);
+        partition.FindingOf("garbage-read",
+            $"{partition.Describe(dequeue)} saw a value that no operation could have written.", dequeue);
 
     public static Finding Twice(Partition partition, int one, int other) =>
-        partition.FindingOf("dequeued-twice", $"{partition.Describe(one)} and {partition.Describe(other)} both took an element that was put in once.", one, other);
+        partition.FindingOf("dequeued-twice",
+            $"{partition.Describe(one)} and {partition.Describe(other)} both dequeued an element that was enqueued "
+                + "once.",
+            one, other);
 
     public static Finding TooEarly(Partition partition, int dequeue, int enqueue) =>
-        partition.FindingOf("future-read", $"{partition.Describe(dequeue)} took what {partition.Describe(enqueue)} put in, but ended before that began.", dequeue, enqueue);
+        partition.FindingOf("future-read",
+            $"{partition.Describe(dequeue)} dequeued the element of {partition.Describe(enqueue)}, but completed "
+                + "before that enqueue began.",
+            dequeue, enqueue);
 
     public static Finding OutOfOrder(Partition partition, in QueueElement first, in QueueElement second)
     {
-        var fate = first.WasDequeued ? $"{partition.Describe(first.Dequeue)} only began later" : "it was never taken out";
-        var message = $"{partition.Describe(first.Enqueue)} ended before {partition.Describe(second.Enqueue)} began, and {partition.Describe(second.Dequeue)} took out "
-            + $"the later element first: {fate}.";
+        var fate = first.WasDequeued ? $"{partition.Describe(first.Dequeue)} began only afterwards" : "the earlier one was never dequeued";
+        var message =
+            $"out of order: {partition.Describe(first.Enqueue)} completed before {partition.Describe(second.Enqueue)} "
+                + $"began, but {partition.Describe(second.Dequeue)} dequeued the later element first: {fate}.";
         return first.WasDequeued
             ? partition.FindingOf("out-of-order", message, first.Enqueue, second.Enqueue, second.Dequeue, first.Dequeue)
             : partition.FindingOf("out-of-order", message, first.Enqueue, second.Enqueue, second.Dequeue);
@@ -26,7 +34,8 @@ internal static class QueueFinding
 
     public static Finding NotEmpty(Partition partition, int dequeue, int enqueue) => partition.FindingOf(
         "not-empty",
-        $"{partition.Describe(dequeue)} found the queue empty, but there was an element in it all the time; at first that of {partition.Describe(enqueue)}.",
+        $"{partition.Describe(dequeue)} found the queue empty, but it was never empty during that call; at first it "
+            + $"held the element of {partition.Describe(enqueue)}.",
         dequeue,
         enqueue);
 }

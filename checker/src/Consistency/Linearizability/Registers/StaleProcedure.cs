@@ -41,10 +41,11 @@ internal sealed class StaleProcedure(OperationValue initial) : IProcedure
 
     private static Finding Describe(Partition partition, int witness, int read)
     {
-        var before = witness < 0 ? "the register had its initial value" : $"{partition.Describe(witness)} had ended";
+        var before = witness < 0 ? "the register had its initial value" : $"{partition.Describe(witness)} had completed";
         return partition.FindingOf(
             "stale-read",
-            $"{before} when {partition.Describe(read)} began, and nothing that ran since can have brought the value that it saw.",
+            $"stale read: {before} when {partition.Describe(read)} began, and no later or concurrent write explains "
+                + "the value that it saw.",
             witness,
             read);
     }

@@ -6,28 +6,37 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 internal static class ZoneFinding
 {
     public static Finding GarbageRead(Partition partition, int read) =>
-        partition.FindingOf("garbage-read", $"{Text(partition, read)} saw a value that no write can have written.", read);
+        partition.FindingOf("garbage-read",
+            $"{Text(partition, read)} saw a value that no write could have produced.", read);
 
     public static Finding GarbageCas(Partition partition, int cas) =>
-        partition.FindingOf("garbage-read", $"{Text(partition, cas)} replaced a value that no write can have written.", cas);
+        partition.FindingOf("garbage-read",
+            $"{Text(partition, cas)} replaced a value that no write could have produced.", cas);
 
     public static Finding ReplacedTwice(Partition partition, int one, int other) =>
-        partition.FindingOf("lost-update", $"{Text(partition, one)} and {Text(partition, other)} both replaced the same value, which was written once.", one, other);
+        partition.FindingOf("lost-update",
+            $"lost update: {Text(partition, one)} and {Text(partition, other)} both replaced the same value, which was "
+                + "written once.",
+            one, other);
 
     public static Finding Circular(Partition partition, int cas) =>
-        partition.FindingOf("circular-cas", $"{Text(partition, cas)} replaced a value that only came about through what it wrote itself.", cas);
+        partition.FindingOf("circular-cas",
+            $"{Text(partition, cas)} replaced a value that depends on its own write.", cas);
 
     /// <summary>By its value, one call follows another that began only after it had ended.</summary>
     public static Finding OutOfOrder(Partition partition, int before, int after) => partition.FindingOf(
         "future-read",
-        $"{Text(partition, after)} follows from {Text(partition, before)}, but ended before that began.",
+        $"{Text(partition, after)} depends on the value of {Text(partition, before)}, but completed before that "
+            + "operation began.",
         before,
         after);
 
     public static Finding Conflict(Partition partition, in Zone one, in Zone other)
     {
-        var message = $"no order is possible. {Order(partition, one.FirstToEnd, other.LastToStart)}, so its value came before the other's; "
-            + $"and {Order(partition, other.FirstToEnd, one.LastToStart)}, so it also came after it.";
+        var message =
+            "not linearizable: two values each precede the other. "
+                + $"{Order(partition, one.FirstToEnd, other.LastToStart)}, which puts one value first; "
+                + $"{Order(partition, other.FirstToEnd, one.LastToStart)}, which puts the other first.";
         var isStale = partition.Calls[one.LastToStart].IsRead || partition.Calls[other.LastToStart].IsRead;
         return partition.FindingOf(
             isStale ? "stale-read" : "not-linearizable",
@@ -40,7 +49,7 @@ internal static class ZoneFinding
 
     private static string Order(Partition partition, int first, int second) => first < 0
         ? $"the register had its initial value before {Text(partition, second)}"
-        : $"{Text(partition, first)} ended before {Text(partition, second)} began";
+        : $"{Text(partition, first)} completed before {Text(partition, second)} began";
 
     private static string Text(Partition partition, int call) => partition.Describe(call);
 }

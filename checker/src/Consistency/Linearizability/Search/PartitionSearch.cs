@@ -55,7 +55,8 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
 
     public void Dispose() => _search?.Dispose();
 
-    private Finding Foreign(in Call call) => new("not-in-model", $"{_partition.Name}: a {_model.Name} has no operation like {CallText.Of(call)}.")
+    private Finding Foreign(in Call call) => new("not-in-model",
+        $"{_partition.Name}: the {_model.Name} model does not support the operation {CallText.Of(call)}.")
     {
         Key = _partition.Key,
         Operations = [call.Index],
@@ -64,9 +65,11 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
     private Finding NoOrder(OrderSearch<TState> search)
     {
         var stuck = _partition.Full(search.Longest.Stuck);
-        var message = $"{_partition.Name}: no order of the operations explains what clients saw. After {search.Longest.CertainCalls} of "
-            + $"{CertainCalls()} completed ones {CallText.Of(stuck)} cannot be placed before it ended, "
-            + $"where the value is {CallText.Shorten(CallText.OfState(search.StuckState))}.";
+        var message =
+            $"{_partition.Name}: not linearizable: no order of the operations explains their results. After "
+                + $"{search.Longest.CertainCalls} of {CertainCalls()} completed operations, {CallText.Of(stuck)} "
+                + "cannot be linearized before it completed; the value at that point is "
+                + $"{CallText.Shorten(CallText.OfState(search.StuckState))}.";
         return new Finding("not-linearizable", message)
         {
             Key = _partition.Key,
@@ -100,6 +103,6 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
     private Finding GaveUp(OrderSearch<TState> search, SearchEnd end, SearchBudget turn)
     {
         var limit = end == SearchEnd.OutOfTime ? LimitText.OfTime(turn.Limits) : LimitText.OfMemory(turn.Limits);
-        return new Finding("gave-up", $"{_partition.Name}: undecided at {limit}, after {search.Configurations} configurations.") { Key = _partition.Key };
+        return new Finding("gave-up", $"{_partition.Name}: inconclusive: the search reached {limit} after {search.Configurations} configurations.") { Key = _partition.Key };
     }
 }

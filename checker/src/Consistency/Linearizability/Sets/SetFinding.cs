@@ -7,14 +7,16 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Sets;
 internal static class SetFinding
 {
     public static Finding Garbage(Partition partition, int read, OperationValue element) =>
-        partition.FindingOf("garbage-read", $"{partition.Describe(read)} saw {element}, a value that no operation can have written.", read);
+        partition.FindingOf("garbage-read",
+            $"{partition.Describe(read)} saw {element}, a value that no operation could have written.", read);
 
     public static Finding Duplicate(Partition partition, int read, OperationValue element) =>
         partition.FindingOf("duplicate-element", $"{partition.Describe(read)} saw {element} twice.", read);
 
     public static Finding Incompatible(Partition partition, int one, int other) => partition.FindingOf(
         "incompatible-reads",
-        $"{partition.Describe(one)} and {partition.Describe(other)} each miss something that the other saw, although nothing was ever removed.",
+        $"{partition.Describe(one)} and {partition.Describe(other)} each miss an element that the other saw, although "
+            + "nothing was ever removed.",
         one,
         other);
 
@@ -22,8 +24,8 @@ internal static class SetFinding
     public static Finding Disorder(Partition partition, int ended, int began)
     {
         var isStale = partition.Calls[began].IsRead;
-        var message = $"{partition.Describe(ended)} had ended when {partition.Describe(began)} began, "
-            + (isStale ? "but that did not see what was there by then." : "but was seen to come after it.");
+        var message = $"{partition.Describe(ended)} completed before {partition.Describe(began)} began, "
+            + (isStale ? "but the later read missed an element that was already in the set." : "but reads show them in the opposite order.");
         return partition.FindingOf(isStale ? "stale-read" : "not-linearizable", message, ended, began);
     }
 }

@@ -32,7 +32,9 @@ internal sealed class TextHistory
                 continue;
             cancellationToken.ThrowIfCancellationRequested();
             if (!_pieces.TryTake(KeyValueModel.TextOf(call.Value), writers))
-                return _partition.FindingOf("garbage-read", $"{_partition.Describe(read)} saw a text that no operations can have written.", read);
+                return _partition.FindingOf("garbage-read",
+                    $"{_partition.Describe(read)} saw a string that no sequence of operations could have "
+                        + "written.", read);
             var last = Pieces.None;
             foreach (var writer in writers)
             {
@@ -68,13 +70,17 @@ internal sealed class TextHistory
         var isAppend = KeyValueModel.IsAppend(_partition.Full(writer));
         if (!isAppend && last != Pieces.None)
         {
-            finding = _partition.FindingOf("garbage-read", $"{_partition.Describe(read)} saw something before what {_partition.Describe(writer)} put there alone.", read, writer);
+            finding = _partition.FindingOf("garbage-read",
+                $"{_partition.Describe(read)} saw text in front of the value of {_partition.Describe(writer)}, which "
+                    + "replaced the whole string.",
+                read, writer);
         }
         else if (isAppend && _before[writer] != Unseen && _before[writer] != last)
         {
             finding = _partition.FindingOf(
                 "incompatible-reads",
-                $"{_partition.Describe(_seenBy[writer])} and {_partition.Describe(read)} saw different texts before what {_partition.Describe(writer)} appended once.",
+                $"{_partition.Describe(_seenBy[writer])} and {_partition.Describe(read)} saw different prefixes before "
+                    + $"the text that {_partition.Describe(writer)} appended once.",
                 _seenBy[writer],
                 read);
         }

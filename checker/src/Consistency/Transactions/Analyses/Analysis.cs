@@ -87,8 +87,9 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
         Log.Clear();
         throw new UndecidedException(
             "written-twice",
-            $"{TransactionText.ValueAt(table, writtenTwice)} was written twice to {TransactionText.KeyAt(table, writtenTwice)}, at last by "
-                + $"{CommonAnomaly.NameAt(index, writtenTwice)}, so nobody can tell whose was read.");
+            $"{TransactionText.ValueAt(table, writtenTwice)} was written twice to "
+                + $"{TransactionText.KeyAt(table, writtenTwice)}, most recently by "
+                + $"{CommonAnomaly.NameAt(index, writtenTwice)}, so reads cannot be traced to one write.");
     }
 
     private void MarkCommitted(bool[] isObserved)

@@ -35,7 +35,8 @@ internal sealed class OrderChoices(KeyIndex index, DependencyGraph graph, OpenPa
         {
             throw new UndecidedException(
                 e.Kind,
-                $"{e.Message} What is known of the order of versions shows nothing wrong, but of {pairs.Count} pairs of writes nobody saw which came first, and not all ways were tried.");
+                $"{e.Message} The known version order shows no anomaly, but the order of {pairs.Count} pairs of writes "
+                    + "was not observed, and not all orders were tried.");
         }
     }
 

@@ -21,7 +21,8 @@ internal sealed class ShortestCycle(DependencyGraph graph, CheckBudget budget)
 
         // The first search must come to its end: any node of a component lies on a cycle.
         var best = new PathSearch(part, mask, new StepAllowance(long.MaxValue, budget)).Find(0, node => node == 0, int.MaxValue)
-            ?? throw new UndecidedException("time-limit", "There is a cycle, but no time was left to find it.");
+            ?? throw new UndecidedException("time-limit",
+                "There is a dependency cycle, but the time limit was reached before it was located.");
         for (var start = 1; start < part.Count && best.Length - 1 > Fewest; start++)
             best = search.Find(start, node => node == start, best.Length - 2) ?? best;
         return Cycle.Through(graph, Name(best.AsSpan()[..^1], component), mask);

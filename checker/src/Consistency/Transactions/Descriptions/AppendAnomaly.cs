@@ -27,8 +27,10 @@ internal static class AppendAnomaly
         return Of(
             index,
             AnomalyName.IncompatibleOrder,
-            $"{NameAt(index, first)} read {TransactionText.Key(table, key)} as {TransactionText.List(table, new ListRead(branch, common + 1))}, "
-                + $"{NameAt(index, second)} as {TransactionText.List(table, new ListRead(other, common + 1))}: neither list can become the other.",
+            $"{NameAt(index, first)} read {TransactionText.Key(table, key)} as "
+                + $"{TransactionText.List(table, new ListRead(branch, common + 1))}, and {NameAt(index, second)} read "
+                + $"it as {TransactionText.List(table, new ListRead(other, common + 1))}: neither list is a prefix of "
+                + "the other.",
             first,
             second);
     }
@@ -42,15 +44,17 @@ internal static class AppendAnomaly
         return Of(
             index,
             AnomalyName.Internal,
-            $"{NameAt(index, read)} read {TransactionText.KeyAt(table, read)} as {TransactionText.ListAt(table, read)} after it had itself {what}.",
+            $"{NameAt(index, read)} read {TransactionText.KeyAt(table, read)} as "
+                + $"{TransactionText.ListAt(table, read)}, although it had already {what}.",
             read);
     }
 
     public static Anomaly Intermediate(KeyIndex index, int read, int writer) => Of(
         index,
         AnomalyName.G1b,
-        $"{NameAt(index, read)} read {TransactionText.KeyAt(index.Table, read)} as {TransactionText.ListAt(index.Table, read)}, "
-            + $"a state in the middle of {NameAt(index, writer)}, which appended {TransactionText.ValueAt(index.Table, writer)} and then more.",
+        $"{NameAt(index, read)} read {TransactionText.KeyAt(index.Table, read)} as "
+            + $"{TransactionText.ListAt(index.Table, read)}, an intermediate state of {NameAt(index, writer)}, which "
+            + $"appended {TransactionText.ValueAt(index.Table, writer)} and then more.",
         read,
         writer);
 
@@ -61,7 +65,8 @@ internal static class AppendAnomaly
         return Of(
             index,
             AnomalyName.GarbageRead,
-            $"{NameAt(index, read)} read {TransactionText.KeyAt(table, read)} as {TransactionText.List(table, new ListRead(branch, position + 1))}, but nobody appended {value}.",
+            $"{NameAt(index, read)} read {TransactionText.KeyAt(table, read)} as "
+                + $"{TransactionText.List(table, new ListRead(branch, position + 1))}, but {value} was never appended.",
             read);
     }
 
@@ -85,8 +90,8 @@ internal static class AppendAnomaly
         return Of(
             index,
             AnomalyName.CyclicVersions,
-            $"{NameAt(index, earlier)} appended {TransactionText.ValueAt(table, earlier)} to {key} before {TransactionText.ValueAt(table, later)}, "
-                + "but reads show them the other way round.",
+            $"{NameAt(index, earlier)} appended {TransactionText.ValueAt(table, earlier)} to {key} before "
+                + $"{TransactionText.ValueAt(table, later)}, but reads show them in the opposite order.",
             earlier);
     }
 

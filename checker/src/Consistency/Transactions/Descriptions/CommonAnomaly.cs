@@ -27,7 +27,8 @@ internal static class CommonAnomaly
         return Of(
             index,
             AnomalyName.LostUpdate,
-            $"{NameAt(index, first)} and {NameAt(index, second)} both read {key} as {seen} and then wrote it: one update is lost on the other.",
+            $"{NameAt(index, first)} and {NameAt(index, second)} both read {key} as {seen} and then wrote it: one of "
+                + "the updates is lost.",
             first,
             second);
     }

@@ -8,13 +8,14 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions;
 internal static class RegisterAnomaly
 {
     public static Anomaly Garbage(KeyIndex index, int read) =>
-        Of(index, AnomalyName.GarbageRead, $"{Read(index, read)}, but nobody wrote that.", read);
+        Of(index, AnomalyName.GarbageRead, $"{Read(index, read)}, a value that was never written.", read);
 
     public static Anomaly Internal(KeyIndex index, int before, int read)
     {
         var table = index.Table;
         var verb = table.Steps[before].Kind == StepKind.Write ? "written" : "read";
-        return Of(index, AnomalyName.Internal, $"{Read(index, read)} after it had itself {verb} {TransactionText.ValueAt(table, before)}.", read);
+        return Of(index, AnomalyName.Internal,
+            $"{Read(index, read)}, although it had already {verb} {TransactionText.ValueAt(table, before)}.", read);
     }
 
     public static Anomaly Future(KeyIndex index, int read, int write) =>

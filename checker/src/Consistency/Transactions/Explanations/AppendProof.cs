@@ -32,8 +32,10 @@ internal sealed class AppendProof(KeyIndex index, StepChains chains, AppendOrder
             return null;
         var nextValue = TransactionText.ValueAt(_table, next);
         return orders.PositionOf(next) < 0
-            ? $"{earlier.Name} appended {value} to {key}; {later.Name} appended {nextValue}, which no read of it shows, so it came after all that they show"
-            : $"{earlier.Name} appended {value} to {key}, and {later.Name} appended {nextValue} after it, as {ReaderOf(next, earlier, later)} read them";
+            ? $"{earlier.Name} appended {value} to {key}; {later.Name} appended {nextValue}, which no read shows, so "
+                + "it came after every element that was read"
+            : $"{earlier.Name} appended {value} to {key}, and {later.Name} appended {nextValue} after it, in the order "
+                + $"in which {ReaderOf(next, earlier, later)} read them";
     }
 
     /// <summary>The first transaction that read what an append left.</summary>

@@ -30,7 +30,8 @@ internal sealed class ChoiceText(KeyIndex index, OpenPairs pairs, CycleText cycl
         var transactions = involved.SelectMany(pair => new[] { pairs[pair].Likely, pairs[pair].Other }).Select(step => index.TransactionOf[step]).Distinct().Order().ToArray();
         return new Anomaly(
             name,
-            $"No order of the writes is possible: of {involved.Count} pairs of writes nobody saw which came first, and every way to put them in order leads to a cycle.",
+            $"The writes have no valid order: the order of {involved.Count} pairs of writes was not observed, and "
+                + "every possible order leads to a dependency cycle.",
             TransactionText.Lines(index.Table, transactions.Take(ShownSteps)))
         {
             Operations = [.. transactions.Select(transaction => index.Table.Rows[transaction].Index)],
@@ -65,7 +66,9 @@ internal sealed class ChoiceText(KeyIndex index, OpenPairs pairs, CycleText cycl
     private Anomaly Describe(string name, List<ChoiceStep> steps)
     {
         var last = pairs[steps[^1].Pair];
-        var summary = $"No order of the writes is possible: whichever of {Write(last.Likely)} and {Write(last.Other)} came first, there is a cycle.";
+        var summary =
+            $"The writes have no valid order: whichever of {Write(last.Likely)} and {Write(last.Other)} came first, "
+                + "there is a dependency cycle.";
         var shown = steps.Take(ShownSteps - 1).Append(steps[^1]);
         foreach (var transaction in shown.SelectMany(step => step.Cycles).SelectMany(cycle => cycle).Select(edge => edge.From).Distinct().Order())
             _named.Add(transaction, new NamedTransaction(transaction, $"T{_named.Count + 1}"));
@@ -91,7 +94,7 @@ internal sealed class ChoiceText(KeyIndex index, OpenPairs pairs, CycleText cycl
         return new Anomaly(
             name,
             summary,
-            text.Append("  So there is no order.").ToString())
+            text.Append("  So there is no valid order.").ToString())
         {
             Operations = [.. _named.Keys.Select(transaction => index.Table.Rows[transaction].Index)],
             Key = TransactionText.KeyAt(index.Table, last.Likely),
@@ -106,8 +109,10 @@ internal sealed class ChoiceText(KeyIndex index, OpenPairs pairs, CycleText cycl
         {
             ChoiceStepKind.Deduced => $"  ({number}) {claim}. Otherwise:\n",
             ChoiceStepKind.Supposed => $"  ({number}) Suppose that {claim}.\n",
-            ChoiceStepKind.Concluded => $"  ({number}) {claim}, for ({_numberOfPair.GetValueOrDefault(step.Pair)}) leads nowhere:\n",
-            _ => $"  ({number}) Neither write can be the earlier:\n",
+            ChoiceStepKind.Concluded =>
+                $"  ({number}) {claim}, because ({_numberOfPair.GetValueOrDefault(step.Pair)}) leads to a "
+                    + "contradiction:\n",
+            _ => $"  ({number}) Neither write can come first:\n",
         });
         for (var i = 0; i < step.Cycles.Count; i++)
         {

@@ -45,13 +45,13 @@ internal sealed class CycleText(TransactionTable table, IDependencyProof proof)
         var order = cycle.Level switch
         {
             OrderLevel.Data => "",
-            OrderLevel.Process => ", in the order of each process",
-            _ => ", in the order of time",
+            OrderLevel.Process => ", given the order within each process",
+            _ => ", given real-time order",
         };
         return cycle.Class switch
         {
-            CycleClass.G0 => "a cycle of writes",
-            CycleClass.G1c => "a cycle of writes and reads of them",
+            CycleClass.G0 => "a cycle of write-write dependencies",
+            CycleClass.G1c => "a cycle of write-write and write-read dependencies",
             CycleClass.GSingle => "a cycle in which one read missed a write",
             CycleClass.GNonadjacent => "a cycle in which several reads missed writes, no two in a row",
             _ => "a cycle in which several reads missed writes",
@@ -69,7 +69,7 @@ internal sealed class CycleText(TransactionTable table, IDependencyProof proof)
             text.Append($"  {earlier.Name} is before {later.Name} ({Short(cycle.Dependencies[i])}): {Explain(earlier, later, cycle.Dependencies[i])}.\n");
         }
 
-        return text.Append("  So no one of them can be the first.").ToString();
+        return text.Append("  So none of them can be first.").ToString();
     }
 
     /// <summary>Why one transaction is known to come before another; a sentence without a full stop.</summary>

@@ -40,7 +40,7 @@ internal sealed class RegisterProof(KeyIndex index, RegisterSources sources, Reg
         if (edge.Level != OrderLevel.Data)
             return ReasonOfOrder(edge) ?? throw new InvalidOperationException("a version comes before another for no reason");
         if (edge.From == RegisterSources.Initial)
-            return $"nothing was there before {to}";
+            return $"the key had its initial value before {to}";
         if (edge.IsAssumed)
             return ReasonSeen(edge) ?? throw new InvalidOperationException("a version comes before another for no reason");
         var writer = TransactionText.Name(_table, index.TransactionOf[edge.To]);
@@ -87,7 +87,8 @@ internal sealed class RegisterProof(KeyIndex index, RegisterSources sources, Reg
         if (read.First == RegisterSources.Initial && level == OrderLevel.Data)
         {
             return Find(later, interaction => interaction.HasWritten) is { } write
-                ? $"{earlier.Name} read {name} as {Value(RegisterSources.Initial)}, before {later.Name} or anybody wrote it ({later.Name} wrote {Value(write.Last)})"
+                ? $"{earlier.Name} read {name} as {Value(RegisterSources.Initial)}, before {later.Name} or any other "
+                    + $"transaction wrote it ({later.Name} wrote {Value(write.Last)})"
                 : null;
         }
 
@@ -130,7 +131,8 @@ internal sealed class RegisterProof(KeyIndex index, RegisterSources sources, Reg
                     continue;
                 var left = earlier.HasWritten ? "wrote" : "read";
                 var found = later.HasRead ? "read" : "wrote";
-                return $"{Name(earlier)} {left} {Value(edge.From)} and was over before {Name(later)} began and {found} {Value(edge.To)}"
+                return $"{Name(earlier)} {left} {Value(edge.From)} and completed before {Name(later)} began and "
+                    + $"{found} {Value(edge.To)}"
                     + (edge.Level == OrderLevel.Process ? $", both by process {before.Process}" : "");
             }
         }

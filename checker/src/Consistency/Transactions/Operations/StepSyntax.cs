@@ -32,7 +32,7 @@ internal sealed class StepSyntax(TransactionTable table)
         if (!IsWrite(name))
             throw new FormatException($"{CallText.OfValue(step)} is not a step of a {table.Model.Name()} transaction");
         if (value.IsNil)
-            throw new FormatException($"{CallText.OfValue(step)} writes nothing");
+            throw new FormatException($"{CallText.OfValue(step)} has no value to write");
         return new Step { Key = key, Kind = StepKind.Write, Value = table.Codes[value] };
     }
 

@@ -123,7 +123,8 @@ public sealed class TransactionTable
     private void Invoke(in EventHeader header, ReadOnlySpan<Step> steps)
     {
         if (!_open.TryAdd(header.Process, Count))
-            throw new MalformedHistoryException(header.Index, $"process {header.Process} invokes while its last operation is still open");
+            throw new MalformedHistoryException(header.Index,
+                $"process {header.Process} invokes an operation before its previous one has completed");
         _rows.Add(new TransactionRow
         {
             InvokeIndex = header.Index,
@@ -162,13 +163,15 @@ public sealed class TransactionTable
     private static void TakeResults(long index, Span<Step> asked, ReadOnlySpan<Step> done)
     {
         if (asked.Length != done.Length)
-            throw new MalformedHistoryException(index, "a transaction completes with other steps than it was invoked with");
+            throw new MalformedHistoryException(index,
+                "a transaction's completion has different steps than its invocation");
         for (var i = 0; i < asked.Length; i++)
         {
             var isSame = asked[i].Key == done[i].Key
                 && (asked[i].Kind == StepKind.Write ? done[i].Kind == StepKind.Write && asked[i].Value == done[i].Value : done[i].Kind != StepKind.Write);
             if (!isSame)
-                throw new MalformedHistoryException(index, $"step {i + 1} of a transaction completes as another than it was invoked as");
+                throw new MalformedHistoryException(index,
+                    $"step {i + 1} of a transaction differs between its invocation and its completion");
             asked[i] = done[i];
         }
     }

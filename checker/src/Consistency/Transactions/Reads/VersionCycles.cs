@@ -78,7 +78,8 @@ internal sealed class VersionCycles(KeyIndex index, RegisterProof proof, Anomaly
         var writers = edges.Where(edge => edge.To >= 0).Select(edge => index.TransactionOf[edge.To]).Distinct().ToArray();
         return new Anomaly(
             name,
-            $"The versions of {keyName} cannot be put in an order: {string.Join(" before ", edges.Select(edge => Value(edge.From)))} before {Value(edges[0].From)}.",
+            $"The versions of {keyName} have a cyclic order: "
+                + $"{string.Join(" before ", edges.Select(edge => Value(edge.From)))} before {Value(edges[0].From)}.",
             TransactionText.Lines(index.Table, writers) + '\n' + string.Join('\n', reasons))
         {
             Operations = [.. writers.Select(writer => index.Table.Rows[writer].Index)],

@@ -17,7 +17,7 @@ internal sealed class VisibilityText(
     {
         var (writer, key) = (index.TransactionOf[missed.Missed], TransactionText.KeyAt(index.Table, missed.Read));
         var between = CausalReads.Between(reads, missed.Reader, writer);
-        var seen = between.Count == 0 ? "although it saw something else of it" : "although it saw what follows from that";
+        var seen = between.Count == 0 ? "although it saw another write of that transaction" : "although it saw a write that depends on that transaction";
         int[] all = [writer, .. between.AsEnumerable().Reverse(), missed.Reader];
         return new Anomaly(
             name,
@@ -39,8 +39,9 @@ internal sealed class VisibilityText(
         var missed = inferred[(earlier.Transaction, later.Transaction)];
         var between = CausalReads.Between(reads, missed.Reader, earlier.Transaction);
         var way = between.Count == 0 ? "" : $" through {string.Join(", ", between.Select(Name))}";
-        return $"{Name(missed.Reader)} saw {earlier.Name}{way}, but read {TransactionText.KeyAt(index.Table, missed.Read)} as {Seen(missed.Read)}, which {later.Name} {Verb}, "
-            + $"and not as {earlier.Name}'s {ValueAt(missed.Missed)}: so that is older";
+        return $"{Name(missed.Reader)} saw {earlier.Name}{way}, but read "
+            + $"{TransactionText.KeyAt(index.Table, missed.Read)} as {Seen(missed.Read)}, which {later.Name} {Verb}, "
+            + $"and not as {earlier.Name}'s {ValueAt(missed.Missed)}, which must therefore be older";
     }
 
     private bool IsList => index.Table.Model == TransactionModel.ListAppend;

@@ -155,7 +155,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         if (_depth == Layer.MaximumDepth)
         {
             if (streams.Exists(stream => stream.Packing.IsMarked))
-                budget.Leave(_origin, $"is packed more than {Layer.MaximumDepth} times over");
+                budget.Leave(_origin, $"is nested more than {Layer.MaximumDepth} layers deep");
             return;
         }
 
@@ -192,7 +192,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
             using var source = _depth == 0 ? UnpackBudget.OpenAt(_origin.File, _origin.Offset) : _texts[_depth]!.OpenAt(0);
             if (source is null || length >= CutStreams.LongestPiece)
             {
-                budget.Leave(_origin, $"is encoded as text and could not be followed beyond {length} bytes");
+                budget.Leave(_origin, $"is encoded as text and could not be decoded beyond {length} bytes");
                 return;
             }
 
@@ -231,7 +231,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         if (packed is ViewStream { IsExhausted: true })
             cut?.Add(text[offset..]);
         if (plain.IsBroken && packing.IsMarked && _depth == 0 && IsFileAt(offset))
-            budget.Leave(_origin, $"is {packing.Name} that breaks off or is damaged");
+            budget.Leave(_origin, $"is {packing.Name} that is truncated or damaged");
     }
 
     /// <summary>What a damaged stream of a log gives is text; what bytes give that only look like a stream is none.</summary>

@@ -23,7 +23,7 @@ internal sealed class UnpackBudget(long bytesPerFile = UnpackBudget.BytesPerFile
     {
         if (_spent.GetValueOrDefault(origin.File) < bytesPerFile)
             return false;
-        Leave(origin, "holds more than is unpacked for one file");
+        Leave(origin, "exceeds the limit on decompressed data for one file");
         return true;
     }
 

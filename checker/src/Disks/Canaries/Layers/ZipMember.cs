@@ -42,7 +42,7 @@ internal static class ZipMember
             14 => Lzma(packed),
             93 => Packing.Zstandard.Unpack(packed),
             95 => Packing.Xz.Unpack(packed),
-            _ => throw new NotSupportedException($"is packed by method {method}, which is not undone"),
+            _ => throw new NotSupportedException($"uses compression method {method}, which is not supported"),
         };
     }
 

@@ -26,7 +26,7 @@ internal sealed class PaxRecords
     /// <exception cref="InvalidDataException">It is no number that is not negative.</exception>
     public static long ParseNumber(string text) => long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
         ? number
-        : throw new InvalidDataException("an extended header of the archive holds a number that is none");
+        : throw new InvalidDataException("an extended header of the archive has an invalid number");
 
     /// <summary>Adds the records of an extended header.</summary>
     /// <exception cref="InvalidDataException">It is malformed.</exception>

@@ -29,7 +29,7 @@ internal static class SparseMap
         if (numbers.Count == 0 && records.Find("GNU.sparse.map") is null && records.Find("GNU.sparse.numblocks") is null)
             return null;
         if (numbers.Count % 2 != 0)
-            throw new InvalidDataException("the list of holes of a file in the archive is malformed");
+            throw new InvalidDataException("the sparse map of a file in the archive is malformed");
         var extents = new List<TarExtent>();
         for (var i = 0; i < numbers.Count; i += 2)
             Add(extents, PaxRecords.ParseNumber(numbers[i]), PaxRecords.ParseNumber(numbers[i + 1]));
@@ -51,11 +51,12 @@ internal static class SparseMap
         foreach (var extent in extents)
         {
             if (extent.Offset < position || extent.Length > length - extent.Offset)
-                throw new InvalidDataException("the list of holes of a file in the archive is malformed");
+                throw new InvalidDataException("the sparse map of a file in the archive is malformed");
             position = extent.Offset + extent.Length;
             stored -= extent.Length;
         }
 
-        return stored == 0 ? [.. extents] : throw new InvalidDataException("a sparse file in the archive holds more or less than its list of holes says");
+        return stored == 0 ? [.. extents] : throw new InvalidDataException(
+            "the size of a sparse file in the archive does not match its sparse map");
     }
 }

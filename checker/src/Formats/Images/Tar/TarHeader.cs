@@ -66,14 +66,15 @@ internal sealed record TarHeader(string Name, UnixFileMode Mode, long Size, char
             foreach (var part in field[1..])
             {
                 if (value > long.MaxValue >> 9)
-                    throw new InvalidDataException("a header of the archive holds a number that is too large");
+                    throw new InvalidDataException("a header of the archive has a number that is too large");
                 value = (value << 8) | part;
             }
 
             return value;
         }
 
-        return TryOctal(field, out var number) ? number : throw new InvalidDataException("a header of the archive holds a number that is none");
+        return TryOctal(field, out var number) ? number : throw new InvalidDataException(
+            "a header of the archive has an invalid number");
     }
 
     private static bool TryOctal(ReadOnlySpan<byte> field, out long value)

@@ -47,7 +47,8 @@ public sealed class TarWalk(Stream archive)
                     _everywhere.Add(ReadSmall());
                     break;
                 case TarHeader.GnuContinued:
-                    throw new InvalidDataException("it is a later part of an archive of several: join them first");
+                    throw new InvalidDataException(
+                        "it is a later volume of a multi-volume archive: join the volumes first");
                 default:
                     if (Member(header, name, link, next) is { } member)
                         return member;
@@ -147,7 +148,7 @@ public sealed class TarWalk(Stream archive)
             digits.Append(digit);
         }
 
-        throw new InvalidDataException("the list of holes of a file in the archive is malformed");
+        throw new InvalidDataException("the sparse map of a file in the archive is malformed");
     }
 
     /// <summary>The next header; null at the mark of the end.</summary>
@@ -157,7 +158,8 @@ public sealed class TarWalk(Stream archive)
         Fill(_block);
         if (!_block.AsSpan().ContainsAnyExcept((byte)0))
             return null;
-        return TarHeader.Parse(_block) ?? throw new InvalidDataException("something in the archive is no header where one should stand");
+        return TarHeader.Parse(_block) ?? throw new InvalidDataException(
+            "the archive has invalid data where a header is expected");
     }
 
     private void Begin(long size)
@@ -192,6 +194,6 @@ public sealed class TarWalk(Stream archive)
     private void Fill(Span<byte> buffer)
     {
         if (archive.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false) < buffer.Length)
-            throw new InvalidDataException("it ends before its end mark: it was cut off");
+            throw new InvalidDataException("it is truncated: the end-of-archive marker is missing");
     }
 }

@@ -62,17 +62,17 @@ public class ExpiringValuesTests
     [Test]
     public void Without_a_read_nothing_is_known() => Assert.That(Judge().Verdict, Is.EqualTo(Verdict.Unknown));
 
-    [TestCase("read/k 1; write/k [1 9]", "garbage-read #1: key k: #1 (read 1 by process 0) saw a value that no write can have written.")]
+    [TestCase("read/k 1; write/k [1 9]", "garbage-read #1: key k: #1 (read 1 by process 0) saw a value that no write could have produced.")]
     [TestCase(
         "write/k 1; write/k 2; read/k 1",
-        "stale-read #1 #3 #5: key k: #5 (read 1 by process 2) saw what #1 (write 1 by process 0) wrote, though #3 (write 2 by process 1) had replaced it.")]
+        "stale-read #1 #3 #5: key k: #5 (read 1 by process 2) saw the value of #1 (write 1 by process 0), although #3 (write 2 by process 1) had replaced it.")]
     [TestCase(
         "write/k [1 9]; read/k 1 @900-901",
-        "served-after-end #1 #3: key k: #3 (read 1 by process 1) saw what #1 (write [1 9] by process 0) wrote for 9 ms, though that time was over.")]
+        "served-after-end #1 #3: key k: #3 (read 1 by process 1) saw the value of #1 (write [1 9] by process 0) after its TTL of 9 ms had expired.")]
     [TestCase(
         "write/k [1 900]; read/k",
-        "gone-before-end #1 #3: key k: #3 (read nil by process 1) saw nothing, though #1 (write [1 900] by process 0) had written a value for 900 ms.")]
-    [TestCase("fly 1", "not-in-model: #1 (fly 1 by process 0) is no read, nor a write of [v milliseconds].")]
+        "gone-before-end #1 #3: key k: #3 (read nil by process 1) found no value, although #1 (write [1 900] by process 0) had written one whose TTL of 900 ms had not expired.")]
+    [TestCase("fly 1", "not-in-model: #1 (fly 1 by process 0) is neither a read nor a write of [v milliseconds].")]
     public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("expiry", history), Is.EqualTo(expected));
 
     [TestCase("write [1 1000] @100-200; read 1 @1700-1800", "")]

@@ -39,7 +39,7 @@ public class HeldMessagesTests
 
     [TestCase(
         "receive/q 1 @100-200; receive/q 1 @300-1599",
-        "delivered-twice #1 #3: queue q: #1 (receive 1 by process 0) and #3 (receive 1 by process 1) got the same message within 2 s.")]
+        "delivered-twice #1 #3: queue q: #1 (receive 1 by process 0) and #3 (receive 1 by process 1) received the same message within its visibility timeout of 2 s.")]
     [TestCase("receive/q 1 @100-200; receive/q 1 @300-1600", "")]
     [TestCase("receive/q 1 @100-1800; receive/q 1 @300-400", "")]
     public void The_moments_farthest_apart_decide(string history, string expected) => Assert.That(CallScript.Told("visibility", history), Is.EqualTo(expected));

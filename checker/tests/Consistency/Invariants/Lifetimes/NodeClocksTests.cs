@@ -4,9 +4,9 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.Lifetimes;
 
 public sealed class NodeClocksTests
 {
-    [TestCase("read @0-0", null, "no-times: The history does not tell when anything happened, so it is not known how long anything was there.")]
-    [TestCase("read @1-2", 2, "clocks-set: Somebody set the clock of a node before anything was seen that hangs on it.")]
-    [TestCase("read 7 @1-2", null, "clocks-unknown: No timeline.jsonl lies with the history: it is taken for granted that nobody set the clock of a node.")]
+    [TestCase("read @0-0", null, "no-times: The history has no timestamps, so lifetimes cannot be checked.")]
+    [TestCase("read @1-2", 2, "clocks-set: A node's clock was changed before any time-dependent result was observed.")]
+    [TestCase("read 7 @1-2", null, "clocks-unknown: There is no timeline.jsonl next to the history, so the check assumes that no node's clock was changed.")]
     [TestCase("read @1-2", 3, null)]
     [TestCase("read @1-2", null, null)]
     public void What_is_not_known_of_clocks_is_told_where_it_matters(string history, int? until, string? expected)

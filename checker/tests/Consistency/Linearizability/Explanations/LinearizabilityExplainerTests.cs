@@ -27,7 +27,7 @@ public sealed class LinearizabilityExplainerTests
         var proof = Prove(Sketch.Of($"{Writes(12)}; write 1; write 2; read 1"), Budgets.OfLooks(0));
 
         Assert.That(proof.Needed, Is.EquivalentTo(new[] { 12, 13, 14 }));
-        Assert.That(proof.Reasons.Single().Text, Does.StartWith("No order is possible. #27 (write 2 by process 13 at n13) ended before #29 (read 1"));
+        Assert.That(proof.Reasons.Single().Text, Does.StartWith("Not linearizable: two values each precede the other. #27 (write 2 by process 13 at n13) completed before #29 (read 1"));
     }
 
     /// <summary>Two more searches are for the text: for an order without the culprit, and whether every order can be tried.</summary>
@@ -55,7 +55,7 @@ public sealed class LinearizabilityExplainerTests
         var proof = new LinearizabilityExplainer(LinearizableModel.MultiRegister(), Budgets.Of()).Prove(Sketch.Of("write [[1 5] [2 5]]; read [[1 5]]; read [[2 nil]]"));
 
         Assert.That(proof.Needed, Is.EquivalentTo(new[] { 0, 2 }));
-        Assert.That(proof.Reasons.Single().Text, Does.StartWith("Every order of these 2 operations was tried"));
+        Assert.That(proof.Reasons.Single().Text, Does.StartWith("All orders of these 2 operations were tried"));
     }
 
     private static string Writes(int count) => Sketch.Times(count, i => $"write {10 + i}");

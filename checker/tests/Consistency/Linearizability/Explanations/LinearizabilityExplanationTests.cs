@@ -52,7 +52,7 @@ public sealed class LinearizabilityExplanationTests
     {
         var history = new HistoryBuilder().Write(1, 0, 1).Write(2, 2, 3).Read(1, 4, 5).Read(2, 6, 7).Read(1, 8, 9);
 
-        Assert.That(Explain(history.ToHistory()).Text, Does.Contain("first 2 of 5 completed").And.Contain("with #5 (read 1)"));
+        Assert.That(Explain(history.ToHistory()).Text, Does.Contain("first 2 of its 5 completed").And.Contain("with #5 (read 1)"));
     }
 
     [Test]
@@ -69,7 +69,7 @@ public sealed class LinearizabilityExplanationTests
     [Test]
     public void A_future_read_says_that_the_value_was_not_written_yet() => Assert.That(
         Explain(new HistoryBuilder().Read(7, 0, 1).Write(7, 2, 3).ToHistory()).Text,
-        Does.Contain("When #1 (read 7) ended, no operation that can have written 7 had begun."));
+        Does.Contain("When #1 (read 7) completed, no operation that could have written 7 had begun."));
 
     [Test]
     public void Long_values_get_letters()
@@ -77,7 +77,7 @@ public sealed class LinearizabilityExplanationTests
         var (first, second) = (OperationValue.Of(new string('a', 30)), OperationValue.Of(new string('b', 30)));
         var text = Explain(new HistoryBuilder().Write(first, 0, 1).Write(second, 2, 3).Read(first, 4, 5).ToHistory()).Text;
 
-        Assert.That(text, Does.Contain("(read A)").And.Contain("A is aaaa").And.Contain("value is B"));
+        Assert.That(text, Does.Contain("(read A)").And.Contain("A is aaaa").And.Contain("value is then B"));
     }
 
     [Test]
@@ -86,7 +86,7 @@ public sealed class LinearizabilityExplanationTests
             new HistoryBuilder().Add("enqueue", "q", 1, 1, 0, 1, OperationType.Ok, null).Add("enqueue", "q", 2, 2, 2, 3, OperationType.Ok, null)
                 .Add("dequeue", "q", default, 2, 4, 5, OperationType.Ok, null).ToHistory(),
             LinearizableModel.Queue()).Text,
-        Does.Contain("with #5 (dequeue 2)").And.Contain("#1 (enqueue 1), #3 (enqueue 2); then the value is [1 2]"));
+        Does.Contain("with #5 (dequeue 2)").And.Contain("#1 (enqueue 1), #3 (enqueue 2); the value is then [1 2]"));
 
     private static Explanation Explain(IEnumerable<Operation> history, LinearizableModel? model = null) =>
         new LinearizabilityChecker(model).CheckAndExplain(CallTable.Pair(history), CancellationToken.None).Explanation!;

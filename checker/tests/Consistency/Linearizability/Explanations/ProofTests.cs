@@ -8,11 +8,11 @@ public sealed class ProofTests
     [TestCase(3, "of #1 (add 1")]
     [TestCase(4, "of 1 more, #3 (add 1")]
     public void A_finding_names_four_calls_and_counts_the_others(int adds, string beginning) =>
-        Assert.That(ProofFinding.Of(OneTooFew(adds)).Message, Does.StartWith($"key x: no order explains what clients saw {beginning}"));
+        Assert.That(ProofFinding.Of(OneTooFew(adds)).Message, Does.StartWith($"key x: not linearizable: no order explains the results {beginning}"));
 
     [Test]
     public void A_picture_without_an_order_does_not_speak_of_one() =>
-        Assert.That(ProofPicture.Draw(OneTooFew(2) with { Order = null }), Does.Contain("not to scale").And.Not.Contain("the numbers are an order"));
+        Assert.That(ProofPicture.Draw(OneTooFew(2) with { Order = null }), Does.Contain("not to scale").And.Not.Contain("the numbers show a valid order"));
 
     [Test]
     public void A_call_outside_the_core_has_no_number_in_it() => Assert.That(

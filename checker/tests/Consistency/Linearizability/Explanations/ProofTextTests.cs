@@ -14,7 +14,7 @@ public sealed class ProofTextTests
         var proof = Prove(LinearizableModel.Register(), new HistoryBuilder().Write(1, 0, 1).Write(2, 2, 3).Read(1, 4, 5));
 
         Assert.That(new ProofText(proof with { IsFirst = false }).Write(), Does.StartWith(
-            "Key x is not linearizable. After 2 of 3 completed operations, at the latest with\n#5 (read 1), no order explains what clients saw any more. These operations prove it:\n"));
+            "Key x is not linearizable. After 2 of 3 completed operations, at the latest at\n#5 (read 1), no order explains the results. These operations prove it:\n"));
     }
 
     /// <summary>Twenty were added one by one, and a read saw sixteen: seventeen of them prove it.</summary>
@@ -32,7 +32,7 @@ public sealed class ProofTextTests
         Assert.That(shown, Has.Count.EqualTo(ShownCalls.MaxCalls));
         Assert.That(shown[^1], Does.StartWith("  > #41"));
         Assert.That(shown.SkipLast(1).Select(line => line[4..8].Trim()), Is.EqualTo(Enumerable.Range(20 - ShownCalls.MaxCalls + 1, ShownCalls.MaxCalls - 1).Select(i => $"#{(2 * i) + 1}")));
-        Assert.That(text, Does.Contain($"    … and {proof.Core.Count - ShownCalls.MaxCalls} more before them\n").And.Contain("explains them: … #"));
+        Assert.That(text, Does.Contain($"    … and {proof.Core.Count - ShownCalls.MaxCalls} earlier operations\n").And.Contain("is valid: … #"));
     }
 
     /// <summary>Sixteen characters are told whole. After the letters come numbers.</summary>

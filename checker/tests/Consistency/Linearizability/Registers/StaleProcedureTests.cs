@@ -7,8 +7,8 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Registers;
 
 public sealed class StaleProcedureTests
 {
-    [TestCase("write 1; read nil", "key x: #1 (write 1 by process 0 at n0) had ended when #3 (read nil")]
-    [TestCase("read 1; write 1", "key x: the register had its initial value when #1 (read 1")]
+    [TestCase("write 1; read nil", "key x: stale read: #1 (write 1 by process 0 at n0) had completed when #3 (read nil")]
+    [TestCase("read 1; write 1", "key x: stale read: the register had its initial value when #1 (read 1")]
     public void It_tells_what_was_there_before_the_read(string calls, string beginning) => Assert.That(Decide(calls, Budgets.Of())!.Finding!.Message, Does.StartWith(beginning));
 
     [Test]

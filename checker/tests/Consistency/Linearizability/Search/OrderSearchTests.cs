@@ -63,7 +63,7 @@ public sealed class OrderSearchTests
     {
         var finding = LinearizableModel.Register().BySearch().Decide(Sketch.Of(calls), Budgets.Of()).Finding!;
 
-        Assert.That(finding.Message, Does.Contain($"After {placed} completed ones"));
+        Assert.That(finding.Message, Does.Contain($"After {placed} completed operations"));
         Assert.That(finding.Operations, Is.EqualTo(named));
     }
 

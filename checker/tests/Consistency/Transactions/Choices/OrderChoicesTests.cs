@@ -48,8 +48,8 @@ public sealed class OrderChoicesTests
         Assert.Multiple(() =>
         {
             Assert.That(error.Kind, Is.EqualTo("memory-limit"));
-            Assert.That(error.Message, Does.StartWith("Undecided at the memory limit").And.EndWith(
-                ". What is known of the order of versions shows nothing wrong, but of 2 pairs of writes nobody saw which came first, and not all ways were tried."));
+            Assert.That(error.Message, Does.StartWith("Inconclusive: the check reached the memory limit").And.EndWith(
+                ". The known version order shows no anomaly, but the order of 2 pairs of writes was not observed, and not all orders were tried."));
             Assert.That(choices.FindArgument(), Is.Null);
         });
     }

@@ -22,6 +22,6 @@ public sealed class ShortestCycleTests
         var meter = new StepMeter();
         meter.RunOut();
         var error = Assert.Throws<UndecidedException>(() => new ShortestCycle(DrawnGraph.Of("0 ww 1, 1 ww 0"), meter.Budget).Within([0, 1], DependencyMask.All))!;
-        Assert.That((error.Kind, error.Message), Is.EqualTo(("time-limit", "There is a cycle, but no time was left to find it.")));
+        Assert.That((error.Kind, error.Message), Is.EqualTo(("time-limit", "There is a dependency cycle, but the time limit was reached before it was located.")));
     }
 }

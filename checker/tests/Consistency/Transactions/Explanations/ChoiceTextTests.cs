@@ -22,7 +22,7 @@ public sealed class ChoiceTextTests
           (1) T1's k0 = 0 came before T2's k0 = 1. Otherwise:
               T2 is before T1 (ww): then T2's k0 = 1 came before T1's k0 = 0;
               T1 is before T2 (rw): as is known;
-          (2) Neither write can be the earlier:
+          (2) Neither write can come first:
             if T3's k1 = 2 came before T4's k1 = 3:
               T3 is before T4 (ww): then T3's k1 = 2 came before T4's k1 = 3;
               T4 is before T1 (wr): as is known;
@@ -33,7 +33,7 @@ public sealed class ChoiceTextTests
               T3 is before T1 (wr): as is known;
               T1 is before T2 (ww): by (1) T1's k0 = 0 came before T2's k0 = 1;
               T2 is before T4 (wr): as is known;
-          So there is no order.
+          So there is no valid order.
         """));
 
     [Test]

@@ -34,7 +34,7 @@ internal sealed class RegisterProofTests
     [Test]
     public void A_transaction_without_an_invocation_was_not_over_before_it_began() => Assert.That(
         ProofOf(InTurn.Completions("w x 1 | r x 1; w x 2 | r x 1")).Reason(0, new VersionEdge(2, 0, OrderLevel.Process, IsAssumed: true)),
-        Is.EqualTo("#1 wrote 2 and was over before #2 began and read 1, both by process 0"));
+        Is.EqualTo("#1 wrote 2 and completed before #2 began and read 1, both by process 0"));
 
     private static string Explain(string history, DependencyKind kind) =>
         ProofOf(InTurn.Table(history)).Explain(new NamedTransaction(0, "T1"), new NamedTransaction(1, "T2"), new Dependency(kind, OrderLevel.Data));

@@ -27,18 +27,18 @@ public sealed class TransactionLineParserTests
     public void A_line_without_a_process_is_read_alike_with_and_without_white_space() =>
         Assert.That(Parse("{'type':'invoke','value':[]}"), Is.EqualTo(Parse("{'type':'invoke', 'value':[]}")));
 
-    [TestCase(Invocation, "process 0 invokes while its last operation is still open")]
+    [TestCase(Invocation, "process 0 invokes an operation before its previous one has completed")]
     [TestCase("{'process':1,'type':'ok','value':[]}", "process 1 completes an operation that it did not invoke")]
     [TestCase("{'process':1,'type':'invoke','f':'txn'}", "the value is not a list of steps such as [r k v]")]
     public void An_event_that_cannot_follow_is_refused(string line, string reason) =>
         Assert.That(() => Parse(Invocation, line), Throws.TypeOf<MalformedHistoryException>().With.Message.EqualTo($"operation 1: {reason}"));
 
-    [TestCase("['append','x',1]", "a transaction completes with other steps than it was invoked with")]
-    [TestCase("['append','x',2],['r','y',[]]", "step 1 of a transaction completes as another than it was invoked as")]
-    [TestCase("['append','x',1],['append','y',1]", "step 2 of a transaction completes as another than it was invoked as")]
+    [TestCase("['append','x',1]", "a transaction's completion has different steps than its invocation")]
+    [TestCase("['append','x',2],['r','y',[]]", "step 1 of a transaction differs between its invocation and its completion")]
+    [TestCase("['append','x',1],['append','y',1]", "step 2 of a transaction differs between its invocation and its completion")]
     [TestCase("7", "7 is not a step such as [r k v]")]
     [TestCase("['w','x',1]", "[w x 1] is not a step of a list-append transaction")]
-    [TestCase("['append','x',null]", "[append x nil] writes nothing")]
+    [TestCase("['append','x',null]", "[append x nil] has no value to write")]
     [TestCase("['r','y',7]", "a list was read as 7")]
     public void Wrong_steps_are_refused(string steps, string reason) => Assert.That(
         () => Parse(Invocation, $"{{'process':0,'type':'ok','value':[{steps}]}}"), Throws.TypeOf<MalformedHistoryException>().With.Message.EqualTo($"operation 1: {reason}"));

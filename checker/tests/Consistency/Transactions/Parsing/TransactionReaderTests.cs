@@ -70,7 +70,7 @@ public sealed class TransactionReaderTests
     [TestCase("""
         {"process":0,"type":"invoke","f":"txn","value":[["r",1,null]]}
         {"process":0,"type":"ok","f":"txn","value":[["r",2,[3,4]]]}
-        """, TransactionModel.ListAppend, "test:2: operation 1: step 1 of a transaction completes as another than it was invoked as")]
+        """, TransactionModel.ListAppend, "test:2: operation 1: step 1 of a transaction differs between its invocation and its completion")]
     [TestCase("""
         {"process":0,"type":"invoke","f":"read","key":"x"}
         """, TransactionModel.ListAppend, "test:1: operation 0: the value is not a list of steps such as [r k v]")]

@@ -5,8 +5,8 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Reads;
 public sealed class VersionCyclesTests
 {
     [TestCase("r x 1; w x 3 | r x 2; w x 1 | r x 1; w x 2", "x = 1: #5 itself read 1 before it wrote 2", "x = 2: #3 itself read 2 before it wrote 1")]
-    [TestCase("w x 1 | r x nil", "x = 1: #1 wrote 1 and was over before #3 began and read nil", "x = nil: nothing was there before 1")]
-    [TestCase("r x nil | w x 1 | r x nil", "x = 1: #3 wrote 1 and was over before #5 began and read nil", "x = nil: nothing was there before 1")]
+    [TestCase("w x 1 | r x nil", "x = 1: #1 wrote 1 and completed before #3 began and read nil", "x = nil: the key had its initial value before 1")]
+    [TestCase("r x nil | w x 1 | r x nil", "x = 1: #3 wrote 1 and completed before #5 began and read nil", "x = nil: the key had its initial value before 1")]
     public void Each_version_of_the_cycle_is_shown_with_why_it_is_before_the_next(string history, string one, string other)
     {
         var part = Find(history).Single().Parts.Single();

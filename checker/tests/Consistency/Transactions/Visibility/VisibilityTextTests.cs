@@ -20,7 +20,7 @@ public sealed class VisibilityTextTests
     [Test]
     public void An_inference_names_the_way_from_the_reader_back_to_the_writer() => Assert.That(
         OfChain().Explain(new NamedTransaction(0, "T1"), new NamedTransaction(4, "T2"), new Dependency(DependencyKind.Inferred, OrderLevel.Data)),
-        Is.EqualTo("#7 saw T1 through #5, #3, but read x as 2, which T2 wrote, and not as T1's 1: so that is older"));
+        Is.EqualTo("#7 saw T1 through #5, #3, but read x as 2, which T2 wrote, and not as T1's 1, which must therefore be older"));
 
     private static VisibilityText OfChain()
     {

@@ -88,7 +88,7 @@ public sealed class LayerScannerTests
     public void Twelve_packings_are_undone_and_a_thirteenth_is_told()
     {
         Assert.That(Scan(Nested(Scans.Late, 12, Gzip)), Is.EqualTo(Views.Repeat("a gzip stream inside ", 11) + "a gzip stream at 0"));
-        Assert.That(Scan(Nested(Scans.Late, 13, Gzip)), Is.EqualTo("is packed more than 12 times over"));
+        Assert.That(Scan(Nested(Scans.Late, 13, Gzip)), Is.EqualTo("is nested more than 12 layers deep"));
         Assert.That(Scan(Nested([0x78, 0x9C, .. Deflate(Wall)], 12, Gzip)), Is.Empty, "the header of zlib may be an accident");
     }
 
@@ -120,7 +120,7 @@ public sealed class LayerScannerTests
     {
         byte[] broken = [0x1F, 0x8B, 8, .. new byte[7], .. Wall];
 
-        Assert.That(Scan(broken), Is.EqualTo("is a gzip stream that breaks off or is damaged"));
+        Assert.That(Scan(broken), Is.EqualTo("is a gzip stream that is truncated or damaged"));
         Assert.That(new[] { Scan([.. Wall, .. broken]), Scan([.. Wall, .. broken], at: 50), Scan(Gzip(broken)), Scan(Deflate(Wall, end: 286)) }, Has.All.Empty);
     }
 

@@ -101,7 +101,7 @@ public sealed class QuotedLeakTests
 
     private static bool IsFound(string log, string value) =>
         Scans.Of(Encoding.UTF8.GetBytes(log), Scans.Written(Encoding.UTF8.GetBytes(value)))
-            .Exists(found => found.Message.Contains("stands in clear", StringComparison.Ordinal));
+            .Exists(found => found.Message.Contains("is in cleartext", StringComparison.Ordinal));
 
     private static byte[] Gzip(byte[] plain)
     {

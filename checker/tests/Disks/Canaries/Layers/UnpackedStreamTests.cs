@@ -90,7 +90,7 @@ public sealed class UnpackedStreamTests
 
         var result = Scan("old.gz", content);
 
-        Assert.That((result.Verdict, result.Findings.Single().Message.Contains("packed more than", StringComparison.Ordinal)), Is.EqualTo((Verdict.Unknown, true)));
+        Assert.That((result.Verdict, result.Findings.Single().Message.Contains("nested more than", StringComparison.Ordinal)), Is.EqualTo((Verdict.Unknown, true)));
     }
 
     [Test]
@@ -109,7 +109,7 @@ public sealed class UnpackedStreamTests
             read += inner.Piece.Length - inner.Seen;
 
         Assert.That(read, Is.InRange(Most / 2, Most + 4096));
-        Assert.That(budget.Left.Single().Reason, Does.Contain("more than is unpacked"));
+        Assert.That(budget.Left.Single().Reason, Does.Contain("exceeds the limit on decompressed data"));
     }
 
     [Test]

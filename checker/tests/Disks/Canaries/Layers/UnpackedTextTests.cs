@@ -45,7 +45,7 @@ public sealed class UnpackedTextTests
         using var text = new UnpackedText(new MemoryStream(Plain), AsItIs, Somewhere, budget);
 
         Assert.That(Drain(text), Is.EqualTo(Piece + 4096));
-        Assert.That(budget.Left, Is.EqualTo(new[] { (Somewhere, "holds more than is unpacked for one file") }));
+        Assert.That(budget.Left, Is.EqualTo(new[] { (Somewhere, "exceeds the limit on decompressed data for one file") }));
     }
 
     [Test]

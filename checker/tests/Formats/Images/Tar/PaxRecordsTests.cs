@@ -14,7 +14,7 @@ public sealed class PaxRecordsTests
         Assert.That(Listed(records.Attributes.Select(attribute => (attribute.Name, TextOf(attribute.Value)))), Is.EqualTo("(n, v)"));
         Assert.That(
             () => records.FindNumber("b"),
-            Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("an extended header of the archive holds a number that is none"));
+            Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("an extended header of the archive has an invalid number"));
     }
 
     [Test]

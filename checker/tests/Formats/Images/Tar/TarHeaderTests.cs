@@ -23,12 +23,12 @@ public sealed class TarHeaderTests
     [TestCase("80 3fffffffffffffff", ExpectedResult = long.MaxValue / 2)]
     public long A_number_is_octal_or_binary(string field) => TarHeader.Number(Hex(field));
 
-    [TestCase("38", "none")]
-    [TestCase("2f", "none")]
-    [TestCase("80 4000000000000000", "too large")]
+    [TestCase("38", "an invalid number")]
+    [TestCase("2f", "an invalid number")]
+    [TestCase("80 4000000000000000", "a number that is too large")]
     public void Other_numbers_are_refused(string field, string what)
     {
-        Assert.That(() => TarHeader.Number(Hex(field)), Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("a header of the archive holds a number that is " + what));
+        Assert.That(() => TarHeader.Number(Hex(field)), Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("a header of the archive has " + what));
     }
 
     [Test]

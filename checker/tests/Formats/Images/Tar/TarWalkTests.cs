@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.Images.Tar;
 
 public sealed class TarWalkTests
 {
-    private const string Malformed = "the list of holes of a file in the archive is malformed";
+    private const string Malformed = "the sparse map of a file in the archive is malformed";
 
     [Test]
     public void Extended_headers_go_before_long_names_and_hold_for_one_member([Values('1', '2')] char type)
@@ -39,7 +39,7 @@ public sealed class TarWalkTests
     [TestCase("size=9 map=1", "abc", ExpectedResult = Malformed)]
     [TestCase("size=9 map=1,2,2,1", "abc", ExpectedResult = Malformed)]
     [TestCase("size=9 map=7,3", "abc", ExpectedResult = Malformed)]
-    [TestCase("size=9 map=1,2", "abc", ExpectedResult = "a sparse file in the archive holds more or less than its list of holes says")]
+    [TestCase("size=9 map=1,2", "abc", ExpectedResult = "the size of a sparse file in the archive does not match its sparse map")]
     [TestCase("map=1,3", "abc", ExpectedResult = "a sparse file in the archive has no length")]
     [TestCase("realsize=9 major=1", "0\n", ExpectedResult = Malformed)]
     public string Ranges_of_a_sparse_file_lie_in_order_inside_it(string records, string content) =>
@@ -70,10 +70,10 @@ public sealed class TarWalkTests
     [Test]
     public void What_cannot_be_walked_is_refused_with_its_reason()
     {
-        Assert.That(Told(ForgedArchive.Member('M', "a")), Is.EqualTo("it is a later part of an archive of several: join them first"));
-        Assert.That(Told(Filled(512)), Is.EqualTo("something in the archive is no header where one should stand"));
+        Assert.That(Told(ForgedArchive.Member('M', "a")), Is.EqualTo("it is a later volume of a multi-volume archive: join the volumes first"));
+        Assert.That(Told(Filled(512)), Is.EqualTo("the archive has invalid data where a header is expected"));
         Assert.That(Told(ForgedArchive.Member('L', "a", "", (124, "4000001"))), Is.EqualTo("a name or an extended header of the archive is too long"));
-        Assert.That(Told(ForgedArchive.Member('L', "a", "", (124, "4000000"))), Is.EqualTo("it ends before its end mark: it was cut off"));
+        Assert.That(Told(ForgedArchive.Member('L', "a", "", (124, "4000000"))), Is.EqualTo("it is truncated: the end-of-archive marker is missing"));
     }
 
     private static string Told(params byte[][] members)
