@@ -18,11 +18,11 @@ public static class DiskAudit
     public static ImmutableArray<IChecker> Checkers { get; } =
     [
         new CanaryScanChecker(),
-        new SingleGroupChecker(new EnvelopeChecker()),
-        new SingleGroupChecker(new NonceChecker()),
-        new SingleGroupChecker(new ReplicaChecker()),
-        new SingleGroupChecker(new RegistryChecker()),
-        new SingleGroupChecker(new SidecarChecker()),
+        new EnvelopeChecker(),
+        new NonceChecker(),
+        new ReplicaChecker(),
+        new RegistryChecker(),
+        new SidecarChecker(),
         new AccountChecker(),
     ];
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
@@ -20,6 +21,12 @@ public sealed record DiskFacts(
     ulong RaftCutover,
     ImmutableArray<string> Phases)
 {
+    /// <summary>The ids of the Raft groups that have a folder <c>group-N</c>, in ascending order.</summary>
+    public ImmutableArray<ulong> Groups { get; init; } = [];
+
+    /// <summary>The one of <see cref="Groups"/> whose log the cutover indexes refer to, if any.</summary>
+    public ulong? DefaultGroup { get; init; }
+
     /// <summary>Reads them from the sidecars, and the order of rotations from the logs.</summary>
     /// <param name="run">The disks and the KEK; if there are values, the order in which they were written decides where the logs do not.</param>
     public static DiskFacts Of(RunRecord run)
@@ -27,12 +34,17 @@ public sealed record DiskFacts(
         using var keys = new DiskKeys(run);
         var sidecars = run.Disks.Select(keys.SidecarOf).OfType<Sidecar>().ToList();
         var last = run.Disks.Where(image => image.Label == run.Disks[^1].Label).Select(keys.SidecarOf).OfType<Sidecar>().ToList();
+        var groups = new RaftGroups(run);
         return new DiskFacts(
             sidecars.Count,
             sidecars.SelectMany(sidecar => sidecar.Keys.Values).Select(key => Convert.ToHexString(key.Wrapped.Span)).Distinct(StringComparer.Ordinal).Count(),
             [.. keys.Ring.Keys.Select(key => new KeyFact(key.Id, key.Purpose, last.Exists(sidecar => sidecar.ActiveStorage == key.Id || sidecar.ActiveRaft == key.Id)))],
             keys.StorageCutover,
             keys.RaftCutover,
-            ShownPhases.Of(run, keys, sidecars));
+            ShownPhases.Of(groups.DefaultRun, keys, sidecars))
+        {
+            Groups = [.. groups.All.Select(group => group.Id).OfType<ulong>()],
+            DefaultGroup = groups.All.FirstOrDefault(group => group.IsDefault)?.Id,
+        };
     }
 }

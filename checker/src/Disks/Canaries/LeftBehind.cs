@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Walks;
@@ -18,9 +19,10 @@ internal sealed class LeftBehind
     {
         if (!run.PhasesReached.Contains(Phase.Phase2))
             return;
-        using var keys = new DiskKeys(run);
-        var committed = CommittedLog.Of(run);
-        foreach (var image in run.Disks)
+        var group = new RaftGroups(run).DefaultRun;
+        using var keys = new DiskKeys(group);
+        var committed = CommittedLog.Of(group);
+        foreach (var image in group.Disks)
             Add(image, keys, committed);
     }
 

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Registry;
@@ -31,7 +32,42 @@ public sealed class EnvelopeChecker : IChecker
         var notes = new AuditNotes(Name);
         using var keys = new DiskKeys(run);
         notes.Count("keys", keys.Ring.Keys.Count);
+        var groups = new RaftGroups(run);
         var written = new WrittenValues(run);
+        var isRewritten = IsRewritten(run);
+        var newest = new NewestValues(keys.Ring, written, notes);
+        var owners = new KeyOwners(groups, keys.Ring, written);
+        var unencrypted = new List<RaftGroup>();
+        Rotations? rotations = null;
+        groups.CheckEach(notes, (group, groupKeys) =>
+        {
+            var (opened, live) = (notes.Counted("opened-rows"), LiveRows(notes));
+            var logged = JudgeGroup(group.Run, groupKeys, written, isRewritten, notes, cancellationToken);
+            rotations = group.IsDefault ? logged : rotations;
+            JudgeValues(group.Run, groupKeys, newest, key => owners.Locate(key, group), cancellationToken);
+
+            // The group for timestamps, and one whose key range is unused, has no rows to encrypt.
+            if (notes.Counted("opened-rows") == opened && (group.IsDefault || LiveRows(notes) > live))
+                unencrypted.Add(group);
+        });
+        newest.Close();
+        Control(run, groups, unencrypted, notes);
+        NoteRuledOut(run, rotations, isRewritten, notes);
+        NoteGroupLimits(groups, keys, notes);
+        return notes.Result();
+    }
+
+    private static long LiveRows(AuditNotes notes) => notes.Counted("clear-rows") + notes.Counted("sealed-rows");
+
+    /// <summary>Checks the rows, snapshots and log entries of one group, and returns the rotations in its log.</summary>
+    private static Rotations JudgeGroup(
+        RunRecord run,
+        DiskKeys keys,
+        WrittenValues written,
+        bool isRewritten,
+        AuditNotes notes,
+        CancellationToken cancellationToken)
+    {
         var origins = new Origins(keys, written);
         var committed = CommittedLog.Of(run);
         var resting = new RestingCaptures(run);
@@ -41,7 +77,6 @@ public sealed class EnvelopeChecker : IChecker
         var rows = new RowAuditor(keys, resting, written, origins, retired, writes, notes);
         var effect = new RotationEffect(keys, rotations, notes);
         var entries = new EntryAuditor(keys, committed, rotations, resting, origins, retired, effect, notes);
-        var isRewritten = IsRewritten(run);
         var placed = new PlacedRows(
             run,
             keys,
@@ -67,6 +102,8 @@ public sealed class EnvelopeChecker : IChecker
                 if (source is SnapshotRows snapshot)
                     snapshots.Judge(snapshot, meta);
             });
+            if (!keys.IsDefaultGroup)
+                new WriteOrderRules(keys, rows).Judge(image);
             DiskWalk.Guard(image, notes, "snap", () => snapshots.JudgeTokens(image));
             DiskWalk.Guard(image, notes, "data", () => missing.Judge(image, entries.Judge(image), applied, snapshotted));
             if (notes.Counted("rows") + notes.Counted("wal-entries") == before)
@@ -74,13 +111,24 @@ public sealed class EnvelopeChecker : IChecker
         }
 
         effect.Close();
-        JudgeValues(run, keys, written, notes, cancellationToken);
-        Control(run, notes);
-        NoteRuledOut(run, rotations, isRewritten, notes);
-        return notes.Result();
+        return rotations;
     }
 
-    private static void NoteRuledOut(RunRecord run, Rotations rotations, bool isRewritten, AuditNotes notes)
+    private static void NoteGroupLimits(RaftGroups groups, DiskKeys keys, AuditNotes notes)
+    {
+        if (groups.All.Length > 1 && !keys.HasRaftEnvelope)
+            notes.Unsupported(
+                "raft-envelope",
+                "elastickv refuses the raft envelope with several Raft groups, so values stay readable in the Raft "
+                    + "logs: anyone with a disk can read every value that its logs still hold");
+        if (keys.HasStorageEnvelope && groups.All.Any(group => !group.IsDefault))
+            notes.NotApplicable(
+                "group-cutover",
+                "only the default group's log holds the cutover and the rotations, so the rows of other groups were "
+                    + "checked by their write order, not by Raft index");
+    }
+
+    private static void NoteRuledOut(RunRecord run, Rotations? rotations, bool isRewritten, AuditNotes notes)
     {
         if (notes.Counted("sealed-rows") + notes.Counted("sealed-entries") == 0 && !run.PhasesReached.Contains(Phase.Phase1))
             notes.NotApplicable("envelopes",
@@ -92,7 +140,7 @@ public sealed class EnvelopeChecker : IChecker
             notes.NotApplicable("versions", "there is no list of written values to compare the rows with");
         foreach (var (purpose, phase) in new[] { (KeyPurpose.Storage, Phase.RotatedStorage), (KeyPurpose.Raft, Phase.RotatedRaft) })
         {
-            if (run.PhasesReached.Contains(phase) && rotations.First(purpose) == 0)
+            if (run.PhasesReached.Contains(phase) && (rotations?.First(purpose) ?? 0) == 0)
                 notes.NotApplicable(
                     $"{phase}-index",
                     "no log still holds the rotation, so use of the old key was not checked by Raft index");
@@ -125,32 +173,39 @@ public sealed class EnvelopeChecker : IChecker
         return isRewritten;
     }
 
-    private static void JudgeValues(RunRecord run, DiskKeys keys, WrittenValues written, AuditNotes notes, CancellationToken cancellationToken)
+    private static void JudgeValues(
+        RunRecord run,
+        DiskKeys keys,
+        NewestValues newest,
+        Func<string, KeyLocation> locate,
+        CancellationToken cancellationToken)
     {
         // What cannot be read was reported when the rows were judged.
         var ignored = new AuditNotes();
-        var newest = new NewestValues(keys.Ring, written, notes);
         var before = new AnsweredBefore(run, keys);
         foreach (var state in run.Disks.SelectMany(image => ReplicaStates.Of(image, ignored)))
         {
             cancellationToken.ThrowIfCancellationRequested();
-            newest.Judge(state, before.In(state));
+            newest.Judge(state, before.In(state), locate);
         }
-
-        newest.Close();
     }
 
     /// <summary>Only a string is a row by itself that can be compared: where clients wrote none, there is nothing to miss.</summary>
-    private static void Control(RunRecord run, AuditNotes notes)
+    private static void Control(RunRecord run, RaftGroups groups, List<RaftGroup> unencrypted, AuditNotes notes)
     {
         if (run.Canaries.Any(canary => !CanaryType.IsPart(canary.Type)) && notes.Counted("rows") > 0 && notes.Counted("values-compared") == 0)
             notes.Doubt(new Finding("control-dark",
                 "positive control not found: no store has a row for any key that clients wrote, so no values were "
                     + "compared"));
-        if (run.PhasesReached.Contains(Phase.Phase1) && notes.Counted("opened-rows") == 0)
-            notes.Doubt(new Finding("control-dark",
-                "positive control not found: phase 1 was reached, but no encrypted row could be decrypted on any "
+        foreach (var group in unencrypted.Where(_ => run.PhasesReached.Contains(Phase.Phase1)))
+        {
+            var rows = groups.All.Length > 1 ? $"row of {group.Name}" : "row";
+            notes.Doubt(new Finding(
+                "control-dark",
+                $"positive control not found: phase 1 was reached, but no encrypted {rows} could be decrypted on any "
                     + "disk"));
+        }
+
         if (run.PhasesReached.Contains(Phase.Phase2) && notes.Counted("opened-entries") == 0)
             notes.Doubt(new Finding("control-dark",
                 "positive control not found: phase 2 was reached, but no encrypted log entry could be decrypted on "

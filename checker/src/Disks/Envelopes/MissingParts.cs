@@ -60,7 +60,7 @@ internal sealed class MissingParts(
             Missing(image, what);
         var last = runs.Count == 0 ? 0 : runs[^1].Last;
         var known = Math.Max(snapshot, log.Committed);
-        var reached = Math.Max(Math.Max(applied, known), keys.SidecarOf(image)?.RaftAppliedIndex ?? 0);
+        var reached = Math.Max(Math.Max(applied, known), keys.AppliedIndexOf(image));
         if (log.Files.Count > 0 && Math.Max(last, Received(image, log, applied)) < reached)
             Missing(image, $"entries {last + 1} to {reached} of its Raft log, which it has applied");
         if (resting.Contains(image) && applied > 0 && applied + InFlight + (writes?.IdleBetween(applied, known) ?? 0) < known)

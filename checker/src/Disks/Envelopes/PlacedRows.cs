@@ -24,7 +24,7 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
     {
         if (row.Kind != RowKind.Version || row.Header.IsTombstone)
             return row.Kind == RowKind.Version;
-        var index = writes.IndexOf(row.CommitTimestamp);
+        var index = row.IsTransactionRecord ? null : writes.IndexOf(row.CommitTimestamp);
         var order = row.Sequence == 0 ? null : OrderOf(source.Image);
 
         // A version from below may have been written again.

@@ -22,8 +22,11 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
     private readonly Dictionary<(string Log, ushort Node, uint Key), (ushort Epoch, ulong Count)> _firstUse = [];
     private readonly Dictionary<(string Log, ushort Node, ulong Term, ulong Rotation), long> _firstAnswer = [];
 
-    /// <summary>Whether a row holds a value that was written after the rotation, under a key from before it.</summary>
-    public bool SealedLate(KnownKey key, WrittenValue value) => key.Purpose == KeyPurpose.Storage && IsAfter(value, Phase.RotatedStorage) && IsBeforeRotation(key);
+    /// <summary>
+    /// Whether a row holds a value that was written after the rotation, under a key from before it. Other groups than
+    /// the default one may do so: a node applies their entries independently of the rotation.
+    /// </summary>
+    public bool SealedLate(KnownKey key, WrittenValue value) => keys.IsDefaultGroup && key.Purpose == KeyPurpose.Storage && IsAfter(value, Phase.RotatedStorage) && IsBeforeRotation(key);
 
     /// <summary>Judges the entries of one log in their order; says why an entry was sealed too late, or null.</summary>
     /// <param name="log">Tells logs apart.</param>

@@ -46,10 +46,10 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
 
     private void JudgeSealed(RowSource source, StoredRow row)
     {
-        if (source.Index is { } index && (keys.StorageCutover == 0 ? keys.HasSidecars : index < keys.StorageCutover))
+        if (source.Index is { } index && (keys.HasStorageEnvelope ? index < keys.StorageCutover : keys.HasSidecars))
             Found(source, row, "sealed-too-early",
                 $"is encrypted in a snapshot at index {index}, before the storage cutover ({keys.StorageCutover})");
-        else if (source.Index is null && keys.StorageCutover == 0 && keys.HasSidecars)
+        else if (source.Index is null && !keys.HasStorageEnvelope && keys.HasSidecars)
             Found(source, row, "sealed-too-early",
                 "is encrypted, although no sidecar has the storage envelope enabled");
         var envelope = new Envelope(row.Body);

@@ -16,8 +16,11 @@ internal sealed class DiskKeys : IDisposable
     private readonly bool _isOneMissing;
     private readonly ImmutableArray<(string RaftId, uint KeyId, ushort Epoch)> _lost;
 
-    public DiskKeys(RunRecord run)
+    /// <param name="run">The disks, or one Raft group's share of them.</param>
+    /// <param name="isDefaultGroup">Whether the indexes in the sidecars refer to the log on these disks.</param>
+    public DiskKeys(RunRecord run, bool isDefaultGroup = true)
     {
+        IsDefaultGroup = isDefaultGroup;
         _identities = new Lazy<NodeIdentities>(() => new NodeIdentities(run));
         _moments = new CaptureMoments(run);
         _lost = [.. NotedSidecar.In(run.Timeline, RunNote.SidecarLost).SelectMany(lost => lost.Epochs.Select(key => (lost.RaftId, key.Key, key.Value)))];
@@ -35,6 +38,15 @@ internal sealed class DiskKeys : IDisposable
 
     /// <summary>Every key that could be unwrapped.</summary>
     public KeyRing Ring { get; } = new();
+
+    /// <summary>Whether the indexes in the sidecars refer to this group's log. If not, both cutovers are 0.</summary>
+    public bool IsDefaultGroup { get; }
+
+    /// <summary>Whether any sidecar has passed the storage cutover.</summary>
+    public bool HasStorageEnvelope { get; private set; }
+
+    /// <summary>Whether any sidecar has passed the raft cutover.</summary>
+    public bool HasRaftEnvelope { get; private set; }
 
     /// <summary>The index above which values are sealed, 0 when no sidecar knows one.</summary>
     public ulong StorageCutover { get; private set; }
@@ -74,6 +86,9 @@ internal sealed class DiskKeys : IDisposable
 
     public Sidecar? SidecarOf(DiskImage image) => _sidecars.GetValueOrDefault(image);
 
+    /// <summary>The index of this group's log that a node's sidecar proves it has applied, or 0.</summary>
+    public ulong AppliedIndexOf(DiskImage image) => IsDefaultGroup ? SidecarOf(image)?.RaftAppliedIndex ?? 0 : 0;
+
     public void Dispose() => Ring.Dispose();
 
     private void Add(RunRecord run, DiskImage image, Sidecar sidecar)
@@ -81,6 +96,10 @@ internal sealed class DiskKeys : IDisposable
         _sidecars[image] = sidecar;
         Ring.Add(run.Kek.Span, sidecar);
         Ring.Add(run.NextKek.Span, sidecar);
+        HasStorageEnvelope |= sidecar.StorageEnvelopeActive && sidecar.StorageCutover != 0;
+        HasRaftEnvelope |= sidecar.RaftCutover != 0;
+        if (!IsDefaultGroup)
+            return;
         if (sidecar.StorageEnvelopeActive)
             StorageCutover = Math.Max(StorageCutover, sidecar.StorageCutover);
         RaftCutover = Math.Max(RaftCutover, sidecar.RaftCutover);

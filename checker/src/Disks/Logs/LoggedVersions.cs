@@ -38,8 +38,6 @@ internal sealed class LoggedVersions
         _understood = new Lazy<ulong[]>(() => [.. _entries.Where(entry => entry.Value).Select(entry => entry.Key)]);
     }
 
-    private static ReadOnlySpan<byte> OfTransactions => "!txn|"u8;
-
     public static LoggedVersions Of(RunRecord run, DiskKeys keys, CommittedLog committed)
     {
         // What cannot be read here is reported by the checkers that judge it.
@@ -70,7 +68,7 @@ internal sealed class LoggedVersions
     {
         var version = row.CommitTimestamp;
         return row.IsRouteCatalog
-            || row.UserKey.Span.StartsWith(OfTransactions)
+            || row.IsTransactionRecord
             || _rows.Contains((version, RowDigest.Of(row.UserKey.Span)))
             || (NeedsBeginning && _open.GetViewBetween(version - Math.Min(version, _requests), version).Count > 0);
     }

@@ -1,4 +1,6 @@
+using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Registry;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Disks.Walks;
@@ -26,15 +28,20 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IChecke
         var notes = new AuditNotes(Name);
         using var keys = new DiskKeys(run);
         JudgeKeys(keys, notes);
-        var writers = KnownWriters.Of(run, keys);
+        var groups = new RaftGroups(run);
+        var writers = KnownWriters.Of(groups.DefaultRun, keys);
         var collector = new NonceCollector(keys, writers, new Origins(keys, new WrittenValues(run)), new NonceLedger(most), notes);
         var resting = new RestingCaptures(run);
-        foreach (var image in run.Disks)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            Collect(image, collector, keys, notes, resting.Contains(image));
-        }
 
+        // One ledger serves all groups, because they share keys and each node's counter.
+        groups.CheckEach(notes, (group, groupKeys) =>
+        {
+            foreach (var (whole, image) in run.Disks.Zip(group.Run.Disks))
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                Collect(image, keys.IdentityOf(whole), collector, groupKeys, notes, resting.Contains(image));
+            }
+        });
         JudgeWriters(collector, writers, keys, notes);
         notes.Count("nonces", collector.Ledger.Count);
         if (collector.Ledger.Dropped > 0)
@@ -46,9 +53,9 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IChecke
         return notes.Result();
     }
 
-    private static void Collect(DiskImage image, NonceCollector collector, DiskKeys keys, AuditNotes notes, bool isAtRest)
+    private static void Collect(
+        DiskImage image, NodeIdentity identity, NonceCollector collector, DiskKeys keys, AuditNotes notes, bool isAtRest)
     {
-        var identity = keys.IdentityOf(image);
         var own = identity.Short;
         long ownRows = 0, foreignRows = 0, mixedRows = 0;
         var store = new StoreNonces(image, identity.IsKnown ? own : null, notes);
@@ -76,7 +83,8 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IChecke
             collector.Entry(image, entry);
         });
         // A node that was stopped may have stored a snapshot of another that it had not installed yet.
-        var appliedAll = isAtRest && !log.InstalledSnapshot && first <= keys.StorageCutover;
+        var firstEncrypted = keys.IsDefaultGroup ? keys.StorageCutover : LoggedVersions.First;
+        var appliedAll = isAtRest && !log.InstalledSnapshot && first <= firstEncrypted;
         if (identity.IsKnown && appliedAll && (ownRows == 0 ? foreignRows : mixedRows) >= ManyForeignRows)
         {
             notes.Violation(new Finding("shared-ciphertext",

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.States;
@@ -19,7 +20,11 @@ public sealed class RegistryChecker : IChecker
 {
     public string Name => "writer-registry";
 
-    public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
+    public CheckResult Check(RunRecord run, CancellationToken cancellationToken) =>
+        CheckDefaultGroup(new RaftGroups(run).DefaultRun, cancellationToken);
+
+    /// <summary>Only the default group holds the registry.</summary>
+    private CheckResult CheckDefaultGroup(RunRecord run, CancellationToken cancellationToken)
     {
         var notes = new AuditNotes(Name);
         using var keys = new DiskKeys(run);

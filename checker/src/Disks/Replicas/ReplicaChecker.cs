@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.States;
@@ -20,8 +21,21 @@ public sealed class ReplicaChecker : IChecker
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var notes = new AuditNotes(Name);
-        using var keys = new DiskKeys(run);
-        var origins = new Origins(keys, new WrittenValues(run));
+        var written = new WrittenValues(run);
+        new RaftGroups(run).CheckEach(notes, (group, keys) => Compare(group, keys, written, notes, cancellationToken));
+        return notes.Result();
+    }
+
+    private static void Compare(
+        RaftGroup raftGroup,
+        DiskKeys keys,
+        WrittenValues written,
+        AuditNotes notes,
+        CancellationToken cancellationToken)
+    {
+        var run = raftGroup.Run;
+        var pairsBefore = notes.Counted("state-pairs");
+        var origins = new Origins(keys, written);
         var states = run.Disks.SelectMany(image => ReplicaStates.Of(image, notes)).ToList();
         notes.Count("states", states.Count);
         var last = run.Disks.IsEmpty ? "" : run.Disks[^1].Label;
@@ -63,8 +77,10 @@ public sealed class ReplicaChecker : IChecker
                 new Finding(
                     "too-many-rows",
                     $"the logs write more than {LogWrites.Maximum} rows; the rest were not compared with the stores"));
-        if (nodes > 1 && notes.Counted("state-pairs") == 0)
+
+        // The group for timestamps, and one whose key range is unused, has a store that was never written.
+        var isEmpty = states.Count == 0 && !raftGroup.IsDefault;
+        if (nodes > 1 && notes.Counted("state-pairs") == pairsBefore && !isEmpty)
             notes.Doubt(new Finding("nothing-compared", "no two nodes have store states that can be compared"));
-        return notes.Result();
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Registry;
@@ -22,7 +23,11 @@ public sealed class SidecarChecker : IChecker
 
     public string Name => "sidecars";
 
-    public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
+    public CheckResult Check(RunRecord run, CancellationToken cancellationToken) =>
+        CheckDefaultGroup(new RaftGroups(run).DefaultRun);
+
+    /// <summary>Only the default group's log changes the sidecar.</summary>
+    private CheckResult CheckDefaultGroup(RunRecord run)
     {
         var findings = new List<Finding>();
         var read = ReadAll(run, findings);

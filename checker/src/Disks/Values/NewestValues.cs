@@ -13,11 +13,14 @@ namespace Elastickv.Jepsen.Checker.Disks.Values;
 internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNotes notes)
 {
     private readonly PartFinder _parts = new(ring, written);
+    private readonly HashSet<string> _nowhere = new(StringComparer.Ordinal);
 
     /// <param name="state">A whole state of a node's store.</param>
     /// <param name="answeredBefore">What was answered before this place in the history is in the state; null if only its own values tell.</param>
-    public void Judge(ReplicaState state, long? answeredBefore)
+    /// <param name="locate">Finds the Raft group of a key; null if the state's group has all keys.</param>
+    public void Judge(ReplicaState state, long? answeredBefore, Func<string, KeyLocation>? locate = null)
     {
+        var locks = new PendingLocks();
         var newest = new Dictionary<string, (StoredRow Row, WrittenValue? Value)>(StringComparer.Ordinal);
         var ledger = new VersionLedger(state, written, notes);
         var parts = new PartLedger(_parts, ledger, notes);
@@ -25,6 +28,7 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
         var horizon = answeredBefore ?? -1;
         foreach (var row in state.Read().Where(row => row.Kind == RowKind.Version))
         {
+            locks.Take(row);
             if (OpenedRow.Of(row, ring, written) is not { } opened)
             {
                 retained.Take(row, value: null);
@@ -47,24 +51,46 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
                 newest[opened.Key] = (row, opened.Value);
         }
 
-        ledger.Close(newest.Keys, horizon, retained);
-        parts.Close(horizon, retained);
+        var locked = locks.Strings.ToHashSet(StringComparer.Ordinal);
+        ledger.Close(newest.Keys.Where(key => !locked.Contains(key)), horizon, retained);
+        if (locks.HasParts)
+            notes.NotApplicable(
+                "part-versions",
+                $"a transaction has locked a collection on {state.Node}, so that state was not checked for lost elements");
+        else
+            parts.Close(horizon, retained, IsOwn);
         if (retained.MayHaveDropped && horizon >= 0)
             notes.NotApplicable(
                 "old-versions",
                 $"{state.Node} may have dropped versions below its retention mark, so only newer ones were required");
         foreach (var (key, (row, value)) in newest)
         {
-            if (value is not null && row.Header.ExpireAt == 0)
+            if (value is not null && row.Header.ExpireAt == 0 && !locked.Contains(key))
                 Compare(state, key, row, value, horizon);
         }
 
-        foreach (var key in written.ObservedKeys.Where(key => !newest.ContainsKey(key)))
-            JudgeMissing(state, key, horizon, retained);
+        foreach (var key in written.ObservedKeys.Where(key => !newest.ContainsKey(key) && !locked.Contains(key)))
+            JudgeMissing(state, key, horizon, retained, IsOwn);
+
+        bool IsOwn(string key) => MustHold(key, locate?.Invoke(key) ?? KeyLocation.ThisGroup);
     }
 
     /// <summary>Says which values had no ledger; to be called after all states were judged.</summary>
     public void Close() => _parts.Report(notes);
+
+    /// <summary>Whether a state must hold a key that it lacks. A key that no group shows is inconclusive.</summary>
+    private bool MustHold(string key, KeyLocation location)
+    {
+        if (location == KeyLocation.Unknown && _nowhere.Add(key))
+        {
+            var message =
+                $"key {key} may be lost: a client wrote or read it, and no store of any Raft group holds it, although "
+                    + "this group has applied later writes";
+            notes.Doubt(new Finding("part-missing", message) { Key = key });
+        }
+
+        return location == KeyLocation.ThisGroup;
+    }
 
     private void Compare(ReplicaState state, string key, StoredRow row, WrittenValue value, long horizon)
     {
@@ -86,9 +112,10 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
     }
 
     /// <summary>A key that was written has a version, unless the node need not retain that write.</summary>
-    private void JudgeMissing(ReplicaState state, string key, long horizon, RetainedWrites retained)
+    private void JudgeMissing(
+        ReplicaState state, string key, long horizon, RetainedWrites retained, Func<string, bool> isOwn)
     {
-        if (Last(key, horizon) is not { } last || !retained.Includes(last.Value))
+        if (Last(key, horizon) is not { } last || !retained.Includes(last.Value) || !isOwn(key))
             return;
         notes.Violation(new Finding("lost-value",
             $"lost key: {state.Node} holds no version of {key}, although operation {last.Begin} "

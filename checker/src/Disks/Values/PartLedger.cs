@@ -30,7 +30,7 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
     }
 
     /// <summary>Demands every part that was acknowledged before a place in the history, of workloads whose values the rows show.</summary>
-    public void Close(long horizon, RetainedWrites retained)
+    public void Close(long horizon, RetainedWrites retained, Func<string, bool> isOwn)
     {
         // The envelope check reports a row that does not open. It may hold any value.
         if (_isUnclear)
@@ -43,7 +43,7 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
         var shown = _held.Keys.Select(PartFinder.FamilyOf).ToHashSet(StringComparer.Ordinal);
         foreach (var value in finder.Values.Where(value => value.Acknowledged < horizon && !_held.ContainsKey(value)))
         {
-            if (retained.Includes(value) && shown.Contains(PartFinder.FamilyOf(value)))
+            if (retained.Includes(value) && shown.Contains(PartFinder.FamilyOf(value)) && isOwn(value.Key))
                 ledger.Found("lost-version", value, row: null,
                     "although the write was acknowledged and the node has applied later writes");
         }

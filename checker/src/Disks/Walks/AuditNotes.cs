@@ -23,8 +23,11 @@ internal sealed class AuditNotes(string checker = "")
     private readonly List<Untested> _notTested = [];
     private readonly SortedDictionary<string, long> _looked = new(StringComparer.Ordinal);
 
+    /// <summary>What is being checked, such as <c>group 3</c>. While it is set, messages begin with it.</summary>
+    public string? Scope { get; set; }
+
     /// <summary>Something that must not be: the verdict becomes invalid.</summary>
-    public void Violation(Finding finding) => Keep(_violations, finding);
+    public void Violation(Finding finding) => Keep(_violations, InScope(finding));
 
     /// <summary>The same for findings that cost something to describe: only those that are kept are made.</summary>
     public void Violation(string kind, string? node, Func<string, Finding> describe)
@@ -39,12 +42,12 @@ internal sealed class AuditNotes(string checker = "")
     public void ViolationOfKey(string kind, string node, string key, Func<Finding> describe)
     {
         if (_keys.Count < KeptKeys && _keys.Add((kind, node, key)))
-            _violations.Add(describe());
+            _violations.Add(InScope(describe()));
         Count(kind);
     }
 
     /// <summary>Something that could not be judged: the verdict becomes unknown unless it is invalid.</summary>
-    public void Doubt(Finding finding) => Keep(_doubts, finding with { IsDoubt = true });
+    public void Doubt(Finding finding) => Keep(_doubts, InScope(finding) with { IsDoubt = true });
 
     /// <inheritdoc cref="Violation(string, string?, Func{string, Finding})"/>
     public void Doubt(string kind, string? node, Func<string, Finding> describe)
@@ -76,8 +79,12 @@ internal sealed class AuditNotes(string checker = "")
     public void NotApplicable(string check, string why)
     {
         if (!_notTested.Exists(other => other.Name == check))
-            _notTested.Add(new Untested(UntestedReason.NotApplicable, check, why));
+            _notTested.Add(new Untested(UntestedReason.NotApplicable, check, InScope(why)));
     }
+
+    /// <summary>Protection that the node does not offer. It does not change the verdict.</summary>
+    public void Unsupported(string feature, string why) =>
+        _notTested.Add(new Untested(UntestedReason.Unsupported, feature, why));
 
     /// <summary>Looks at something of which it is known only afterwards whether it is damaged: then nothing that was found in it is a violation, but all of it damage.</summary>
     /// <param name="look">Finds violations and doubts.</param>
@@ -95,8 +102,10 @@ internal sealed class AuditNotes(string checker = "")
         foreach (var (kind, count) in seen)
             _seen[kind] = count;
         foreach (var finding in unproven)
-            Doubt(finding with { Kind = "damaged", Message =
-                $"{finding.File} is damaged (wrong checksum), which explains this: {finding.Message}" });
+        {
+            var message = $"{finding.File} is damaged (wrong checksum), which explains this: {finding.Message}";
+            Keep(_doubts, finding with { Kind = "damaged", Message = message, IsDoubt = true });
+        }
     }
 
     /// <summary>Parts of a file that could not be read.</summary>
@@ -131,6 +140,10 @@ internal sealed class AuditNotes(string checker = "")
             NotTested = [.. _notTested],
         };
     }
+
+    private string InScope(string text) => Scope is null ? text : $"{Scope}: {text}";
+
+    private Finding InScope(Finding finding) => finding with { Message = InScope(finding.Message) };
 
     private bool IsKept(string kind, string? node)
     {

@@ -36,7 +36,7 @@ internal sealed class PebbleRows(DiskImage image, DiskFile file) : RowSource(ima
             {
                 if (row.Kind == RowKind.Meta)
                     meta.Take(row);
-                if (row.Kind != RowKind.Version)
+                if (row.Kind != RowKind.Version || row.IsTransactionRecord)
                     continue;
                 isOne &= version is null || version == row.CommitTimestamp;
                 version = row.CommitTimestamp;

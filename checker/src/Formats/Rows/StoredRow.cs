@@ -42,6 +42,12 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
     internal bool IsRouteCatalog =>
         Key.Span.StartsWith("!dist|meta|"u8) || Key.Span.StartsWith("!dist|route|"u8) || Key.Span.StartsWith("!dist|delta|"u8);
 
+    /// <summary>
+    /// Whether it is a lock, intent or outcome of a two-phase transaction. Its version may be the transaction's start
+    /// timestamp, which can equal the version of an earlier write.
+    /// </summary>
+    internal bool IsTransactionRecord => Key.Span.StartsWith("!txn|"u8);
+
     /// <summary>The key without its version; for <see cref="RowKind.Version"/> rows.</summary>
     public ReadOnlyMemory<byte> UserKey => Key[..^TimestampSize];
 

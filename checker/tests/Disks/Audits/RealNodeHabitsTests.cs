@@ -168,18 +168,6 @@ public sealed class RealNodeHabitsTests
         Assert.That(result.Findings.Select(found => found.Kind), Has.All.EqualTo("rotation-without-effect"));
     }
 
-    [Test]
-    public void Disks_with_several_Raft_groups_are_inconclusive()
-    {
-        var cluster = new ForgedCluster();
-        cluster["n1"].Extra["data/n1/group-2/wal/0000000000000000-0000000000000000.wal"] =
-            new ForgedWal().Entry(2, 55, Sealer.Proposal(1, [2])).ToArray();
-
-        var found = DiskAudit.Run(cluster.Run(), CancellationToken.None).SelectMany(result => result.Findings).ToList();
-
-        Assert.That(found.Select(one => (one.Kind, one.IsDoubt)).Distinct(), Is.EqualTo(new[] { ("several-groups", true) }));
-    }
-
     private static List<string> Kinds(IChecker checker, RunRecord run) =>
         [.. checker.Check(run, CancellationToken.None).Findings.Select(found => found.Kind)];
 }

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Cli.Audits;
 
 /// <summary>
 /// The report for machines: <c>version verdict violations doubts notAsked notTested disks keys storageCutover
-/// raftCutover phases values checkers</c>. A violation or doubt has
+/// raftCutover groups defaultGroup phases values checkers</c>. A violation or doubt has
 /// <c>kind meaning findings</c>, a finding <c>message</c> and where they apply <c>node capture file offset key operations</c>.
 /// </summary>
 internal static class AuditJson
@@ -33,6 +33,9 @@ internal static class AuditJson
             WriteList(json, "keys", report.Facts.Keys, key => WriteKey(json, report, key));
             json.WriteNumber("storageCutover", report.Facts.StorageCutover);
             json.WriteNumber("raftCutover", report.Facts.RaftCutover);
+            WriteList(json, "groups", report.Facts.Groups, json.WriteNumberValue);
+            if (report.Facts.DefaultGroup is { } defaultGroup)
+                json.WriteNumber("defaultGroup", defaultGroup);
             WriteList(json, "phases", report.Run.PhasesReached, json.WriteStringValue);
             WriteList(json, "values", ValueTable.Rows(report), row => WriteValues(json, row.Phase, row.Written, row.Found));
             WriteList(json, "checkers", report.Verdict.Results, result => WriteChecker(json, result));

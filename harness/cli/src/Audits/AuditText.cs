@@ -14,10 +14,12 @@ internal static class AuditText
     public static void Write(AuditReport report, TextWriter output)
     {
         output.WriteLine(PrintableText.Of(Headline(report)));
+        var gaps = report.Verdict.NotTested.ToLookup(untested => untested.Reason == UntestedReason.Unsupported, Describe);
+        Section(output, "Not protected", gaps[true]);
         Section(output, "Violations, worst first", report.Violations.SelectMany(Group));
         Section(output, "Inconclusive", report.Doubts.SelectMany(Group));
         Section(output, "Not checked for lack of input", report.NotAsked);
-        Section(output, "Not tested", report.Verdict.NotTested.Select(untested => $"{untested.Name}: {untested.Why}"));
+        Section(output, "Not tested", gaps[false]);
         if (report.Captures.IsEmpty)
             return;
         Section(output, "What was read", Read(report));
@@ -25,6 +27,8 @@ internal static class AuditText
         Section(output, "Phases", Phases(report));
         Section(output, "Distinct values found in cleartext", report.Run.Canaries.IsEmpty ? [] : Values(report));
     }
+
+    private static string Describe(Untested untested) => $"{untested.Name}: {untested.Why}";
 
     private static string Headline(AuditReport report) => report.Verdict.Verdict switch
     {
@@ -100,6 +104,10 @@ internal static class AuditText
     {
         var source = report.Request.Timeline is { } file ? $"from {file}" : "inferred from the disks";
         yield return $"{string.Join(", ", report.Run.PhasesReached)} ({source})";
+        if (!report.Facts.Groups.IsEmpty)
+            yield return $"Raft groups: {string.Join(", ", report.Facts.Groups)}";
+        if (report.Facts.DefaultGroup is { } group)
+            yield return Invariant($"the cutover index refers to the log of group {group}, the default group");
         if (report.Facts.StorageCutover > 0)
             yield return Invariant($"values are encrypted above Raft index {report.Facts.StorageCutover}");
         if (report.Facts.RaftCutover > 0)

@@ -31,6 +31,7 @@ internal sealed record DiskPart(string Path, string? Folder, ImmutableArray<Disk
                 .GroupBy(file => file.Path[..file.Path.IndexOf('/', StringComparison.Ordinal)], StringComparer.Ordinal)
                 .Where(top => top.Any(file => Places.Of(file.Path) == Place.RaftLog && file.Path.Contains("/wal/", StringComparison.Ordinal)))
                 .Select(top => top.Key)
+                .Where(top => !IsGroupFolder(top))
                 .Order(StringComparer.Ordinal)
                 .ToImmutableArray();
             return tops.Length > 1 && Files.Count(IsSidecar) is 0 or > 1 ? tops : [];
@@ -53,6 +54,10 @@ internal sealed record DiskPart(string Path, string? Folder, ImmutableArray<Disk
 
     private static ImmutableArray<DiskFile> Below(string folder, ImmutableArray<DiskFile> files) =>
         [.. files.Where(file => file.Path.StartsWith(folder + "/", StringComparison.Ordinal)).Select(file => file with { Path = file.Path[(folder.Length + 1)..] })];
+
+    /// <summary>A node with several Raft groups has a folder <c>group-N</c>, with a log, for each.</summary>
+    private static bool IsGroupFolder(string name) =>
+        name.Split('-') is ["group", { Length: > 0 } id] && id.All(char.IsAsciiDigit);
 
     private static bool IsSidecar(DiskFile file) => file.Name == SidecarReader.FileName;
 }

@@ -92,7 +92,7 @@ internal sealed record FindingKind(string Kind, string Meaning)
         new("envelope-version", "Rows use an envelope version that this suite does not support."),
         new("format-version", "A log, snapshot or store has a format version that this suite does not support."),
         new("too-many-rows", "A store is too large to be checked as a whole."),
-        new("several-groups", "A disk holds several Raft groups; most checks support only one."),
+        new("several-groups", "The raft envelope is enabled with several Raft groups, so only the default group was checked in full."),
         new("gave-up", "The audit reached its time or memory limit."),
         new("sidecar-ambiguous",
             "A disk has several files that could be the node's sidecar: choose one with --sidecar."),

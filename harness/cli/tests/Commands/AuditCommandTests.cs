@@ -39,6 +39,20 @@ public sealed class AuditCommandTests : IDisposable
     }
 
     [Test]
+    public async Task Group_folders_are_one_node_and_its_Raft_logs_are_reported_as_readable()
+    {
+        foreach (var group in new[] { "group-1", "group-2" })
+        {
+            var wal = Directory.CreateDirectory(InFolder($"sharded/{group}/wal")).FullName;
+            await File.WriteAllBytesAsync(Path.Combine(wal, "0000000000000000-0000000000000000.wal"), []);
+        }
+
+        var run = await AuditAsync("--disk", $"n1={InFolder("sharded")}");
+
+        Assert.That(run.Output, Does.Contain("Raft groups: 1, 2").And.Contain("stay readable in the Raft logs"), run.Error);
+    }
+
+    [Test]
     public async Task The_kek_is_read_through_a_symbolic_link()
     {
         File.CreateSymbolicLink(InFolder("link"), InFolder("kek"));
@@ -280,7 +294,7 @@ public sealed class AuditCommandTests : IDisposable
     [TestCase("\u00fd7zXZ", "xz")]
     [TestCase("PK\u0003\u0004", "zip")]
     public async Task A_packing_that_is_not_read_is_bad_input(string content, string name) =>
-        (await AuditAsync("--disk", $"n1={Write("disk.packed", content)}")).IsBadInput($"packed with {name}");
+        (await AuditAsync("--disk", $"n1={Write("disk.packed", content)}")).IsBadInput($"compressed with {name}");
 
     [Test]
     public async Task A_value_of_an_unknown_phase_is_bad_input() =>
@@ -292,7 +306,7 @@ public sealed class AuditCommandTests : IDisposable
         using (var stream = File.OpenWrite(InFolder("rotated.tar.gz")))
             stream.SetLength(stream.Length / 2);
 
-        (await AuditAsync("--disk", Disk("rotated.tar.gz"))).IsBadInput("cut off");
+        (await AuditAsync("--disk", Disk("rotated.tar.gz"))).IsBadInput("truncated");
     }
 
     [TestCase("n1", "NODE=n1")]

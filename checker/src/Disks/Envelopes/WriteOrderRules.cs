@@ -1,0 +1,57 @@
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.States;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+
+namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
+
+/// <summary>
+/// Checks a Pebble store whose own log has no cutover and no rotations, by the order in which it wrote its rows. Once
+/// it has encrypted a row it writes no cleartext, and once it has moved to a new key it does not return to the old one.
+/// </summary>
+internal sealed class WriteOrderRules(DiskKeys keys, RowAuditor rows)
+{
+    public void Judge(DiskImage image)
+    {
+        var order = StoreOrder.Of(image);
+        var firstUses = new Dictionary<uint, ulong>();
+        Visit(image, order, (_, row) =>
+        {
+            if (KeyOf(row) is { } key)
+                firstUses[key.Id] = Math.Min(row.Sequence, firstUses.GetValueOrDefault(key.Id, ulong.MaxValue));
+        });
+        Visit(image, order, (source, row) => Judge(source, row, firstUses));
+    }
+
+    /// <summary>Visits the live rows that the node wrote itself. Those of a restored snapshot have no order.</summary>
+    private static void Visit(DiskImage image, StoreOrder order, Action<RowSource, StoredRow> visit) =>
+        DiskWalk.Rows(image, new AuditNotes(), source =>
+        {
+            foreach (var row in source.Read().Where(row => row is { Kind: RowKind.Version, Sequence: > 0 }))
+            {
+                if (!row.Header.IsTombstone && order.AppliedBefore(row.Sequence) > 0)
+                    visit(source, row);
+            }
+        });
+
+    private void Judge(RowSource source, StoredRow row, Dictionary<uint, ulong> firstUses)
+    {
+        var earlier = firstUses.Where(use => use.Value < row.Sequence);
+        if (row.Header.Flags == RowHeader.ClearLive && earlier.Any())
+        {
+            rows.Found(
+                source, row, "clear-after-cutover", "is in cleartext, although this store had already encrypted rows");
+        }
+        else if (KeyOf(row) is { } key && !keys.IsActive(key.Id)
+            && earlier.FirstOrDefault(use => use.Value > firstUses.GetValueOrDefault(key.Id)) is { Key: not 0 } newer)
+        {
+            rows.FoundRetired(source, row, key, $"although this store had already moved on to key {newer.Key}");
+        }
+    }
+
+    private KnownKey? KeyOf(StoredRow row) =>
+        row.Header.IsSealed && Envelope.Fits(row.Body) ? keys.Ring.Find(new Envelope(row.Body).KeyId) : null;
+}

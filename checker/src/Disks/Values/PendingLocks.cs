@@ -1,0 +1,36 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+
+namespace Elastickv.Jepsen.Checker.Disks.Values;
+
+/// <summary>
+/// The keys that two-phase transactions have locked in one state of a store. A transaction is acknowledged once its
+/// primary key is committed, so the value of a locked key may be acknowledged and not be a version yet.
+/// </summary>
+internal sealed class PendingLocks
+{
+    private readonly Dictionary<UInt128, StoredRow> _newest = [];
+
+    /// <summary>The names of the locked strings.</summary>
+    public IEnumerable<string> Strings => Held.Select(StringKeyOf).OfType<string>();
+
+    /// <summary>Whether a row of any collection is locked.</summary>
+    public bool HasParts => Held.Any(row => PartFinder.KindOf(row.UserKey.Span[Prefix.Length..]) != PartRows.None);
+
+    private static ReadOnlySpan<byte> Prefix => "!txn|lock|"u8;
+
+    private IEnumerable<StoredRow> Held => _newest.Values.Where(row => !row.Header.IsTombstone);
+
+    /// <summary>Takes any version of the state.</summary>
+    public void Take(StoredRow row)
+    {
+        if (!row.UserKey.Span.StartsWith(Prefix))
+            return;
+        var key = RowDigest.Of(row.UserKey.Span);
+        if (!_newest.TryGetValue(key, out var known) || known.CommitTimestamp < row.CommitTimestamp)
+            _newest[key] = row;
+    }
+
+    private static string? StringKeyOf(StoredRow row) =>
+        StringValue.TryKey(row.UserKey.Span[Prefix.Length..], out var key) ? Encoding.UTF8.GetString(key) : null;
+}
