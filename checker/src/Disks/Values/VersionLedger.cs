@@ -52,8 +52,8 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
         WrittenValue value,
         StoredRow? row,
         string why) => notes.ViolationOfKey(kind, state.Node, value.Key, () => new Finding(
-        kind, row is null ? $"{state.Node} holds no version of {value.Key} with the value of operation {value.Invoked}, {why}"
-            : $"{state.Node} holds the value of operation {value.Invoked} as version {row.CommitTimestamp} of {value.Key}, {why}")
+        kind, row is null ? $"{state.Node} holds no version of {value.Key} with {Describe(value)}, {why}"
+            : $"{state.Node} holds {Describe(value)} as version {row.CommitTimestamp} of {value.Key}, {why}")
         {
             Node = state.Node,
             Capture = state.Label,
@@ -62,4 +62,7 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
             Key = value.Key,
             Operations = WrittenValues.OperationsOf(value),
         });
+
+    private static string Describe(WrittenValue value) =>
+        value.Invoked is { } operation ? $"the value of operation {operation}" : "a client's value";
 }
