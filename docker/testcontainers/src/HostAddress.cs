@@ -19,6 +19,6 @@ internal static class HostAddress
     {
         var result = await toolbox.ExecAsync(["sh", "-c", script]);
         if (result.ExitCode != 0)
-            throw new ElastickvException($"a node cannot take the address of its host: {result.Stderr.Trim().ReplaceLineEndings("; ")}");
+            throw new ElastickvException($"a node cannot use its host's address: {result.Stderr.Trim().ReplaceLineEndings("; ")}");
     }
 }

@@ -39,7 +39,7 @@ internal sealed record ImageUser(int Uid, int Gid)
     }
 
     private static ElastickvException Unknown(string user) =>
-        new($"the image runs as {user}, which its /etc/passwd and /etc/group do not know: name one that runs as a number");
+        new($"the image runs as {user}, which is not in its /etc/passwd or /etc/group: use an image with a numeric USER");
 
     /// <summary>The line of a name, or of a number.</summary>
     private static string[]? Find(string file, string name) =>

@@ -19,7 +19,7 @@ internal static class Readiness
         while (!await ServesAsync(node, cancellationToken))
         {
             if (TimeProvider.System.GetElapsedTime(start) > Limit)
-                throw new TimeoutException($"{node.Id} serves no read within {Limit.TotalSeconds:0} s: {await LastLinesAsync(node.Container)}");
+                throw new TimeoutException($"{node.Id} did not serve a read within {Limit.TotalSeconds:0} s: {await LastLinesAsync(node.Container)}");
             await Task.Delay(Pause, cancellationToken);
         }
     }

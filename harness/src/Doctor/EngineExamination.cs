@@ -14,6 +14,8 @@ namespace Elastickv.Jepsen.Harness.Doctor;
 public sealed class EngineExamination(TimeProvider time, string? build, ImmutableArray<Fault> faults)
 {
     private const string Subject = "Docker Engine";
+    private const string NodeRemedy = "only the reference node needs it (make images); name your own image with --image";
+    private const string ToolboxRemedy = "the first run with containers builds it; run doctor again then to check the kernel";
     private const long MemoryForOneRun = 1L << 30;
     private const long EnoughMemory = 2L << 30;
     private const long DiskForOneRun = 256L << 20;
@@ -28,18 +30,18 @@ public sealed class EngineExamination(TimeProvider time, string? build, Immutabl
         }
         catch (EngineException e)
         {
-            return [new Examination(Subject, Grade.Missing, e.Message, "runs use processes until one answers: apt-get install docker.io, or set DOCKER_HOST")];
+            return [new Examination(Subject, Grade.Missing, e.Message, "install Docker (apt-get install docker.io) or set DOCKER_HOST; until then, runs use processes")];
         }
     }
 
     private async Task<IReadOnlyList<Examination>> ExamineAsync(EngineClient engine, CancellationToken cancellationToken)
     {
         var (memory, system) = await engine.MachineAsync(cancellationToken);
-        var toolbox = await ImageAsync(engine, "toolbox image", DockerClusterOptions.DefaultToolbox, cancellationToken);
+        var toolbox = await ImageAsync(engine, "toolbox image", DockerClusterOptions.DefaultToolbox, ToolboxRemedy, cancellationToken);
         return
         [
             new Examination(Subject, Grade.Good, $"{engine.ServerVersion} at {engine.Address} ({engine.Address.Why}), API {engine.ApiVersion}, {system}, kernel {engine.KernelVersion}"),
-            MachineExamination.Amount("Engine's memory", memory, MemoryForOneRun, EnoughMemory, "give its machine more, or run fewer --nodes"),
+            MachineExamination.Amount("Engine's memory", memory, MemoryForOneRun, EnoughMemory, "add memory to its machine, or lower --nodes"),
             await NodeImageAsync(engine, cancellationToken),
             toolbox,
             .. toolbox.Grade == Grade.Good ? await KernelAsync(engine, cancellationToken) : [],
@@ -49,19 +51,20 @@ public sealed class EngineExamination(TimeProvider time, string? build, Immutabl
     /// <summary>Runs choose containers by themselves only if the image holds what was built here.</summary>
     private async Task<Examination> NodeImageAsync(EngineClient engine, CancellationToken cancellationToken)
     {
-        var found = await ImageAsync(engine, "node image", DockerClusterOptions.DefaultImage, cancellationToken);
+        var found = await ImageAsync(engine, "node image", DockerClusterOptions.DefaultImage, NodeRemedy, cancellationToken);
         if (found.Grade != Grade.Good || build is null)
             return found;
         var image = await engine.Things.FindImageAsync(DockerClusterOptions.DefaultImage, cancellationToken);
         return image?.Labels.GetValueOrDefault(DockerClusterOptions.BuildLabel) == build
             ? found
-            : found with { Grade = Grade.Limited, Finding = $"{found.Finding}, of another build: a run takes it only with --driver docker", Remedy = "make images" };
+            : found with { Grade = Grade.Limited, Finding = $"{found.Finding}, from a different build: runs use it only with --driver docker", Remedy = "make images" };
     }
 
-    private static async Task<Examination> ImageAsync(EngineClient engine, string subject, string name, CancellationToken cancellationToken) =>
+    private static async Task<Examination> ImageAsync(
+        EngineClient engine, string subject, string name, string remedy, CancellationToken cancellationToken) =>
         await engine.Things.FindImageAsync(name, cancellationToken) is { } image
             ? new Examination(subject, Grade.Good, string.Create(CultureInfo.InvariantCulture, $"{name}, {image.Size >> 20} MB"))
-            : new Examination(subject, Grade.Missing, $"{name} is not there", "make images");
+            : new Examination(subject, Grade.Limited, $"{name} has not been built", remedy);
 
     private async Task<IReadOnlyList<Examination>> KernelAsync(EngineClient engine, CancellationToken cancellationToken)
     {
@@ -70,17 +73,17 @@ public sealed class EngineExamination(TimeProvider time, string? build, Immutabl
         return
         [
             await probe.FreeDiskAsync(cancellationToken) is { } free
-                ? MachineExamination.Amount("Engine's disk", free, DiskForOneRun, EnoughDisk, "docker system prune, or a larger disk for the Engine")
+                ? MachineExamination.Amount("Engine's disk", free, DiskForOneRun, EnoughDisk, "run docker system prune, or give the Engine a larger disk")
                 : new Examination("Engine's disk", Grade.Limited, "its free space could not be read", "docker system df"),
             await probe.CanAsync(KernelProbe.Filter, cancellationToken)
-                ? new Examination("packet filter", Grade.Good, "partitions and lost packets")
+                ? new Examination("packet filter", Grade.Good, "iptables can partition nodes and drop packets")
                 : new Examination("packet filter", Grade.Missing, "iptables does not work in a container", "the kernel of the Engine's machine needs nf_tables with xt_statistic"),
             machine.DuplicationObstacle is null
-                ? new Examination("packet duplication", Grade.Good, "by TEE")
-                : new Examination("packet duplication", Grade.Limited, "the kernel has no TEE", "leave out the --faults that double packets"),
+                ? new Examination("packet duplication", Grade.Good, "with the iptables TEE target")
+                : new Examination("packet duplication", Grade.Limited, "the kernel lacks xt_TEE", "leave packet duplication out of --faults"),
             machine.ResetObstacle is { } obstacle
-                ? new Examination("connection resets", Grade.Limited, obstacle, "another kernel, or --driver process")
-                : new Examination("connection resets", Grade.Good, "by ss -K"),
+                ? new Examination("connection resets", Grade.Limited, obstacle, "use another kernel, or --driver process")
+                : new Examination("connection resets", Grade.Good, "with ss -K"),
             .. FaultExamination.Examine(faults, machine),
         ];
     }

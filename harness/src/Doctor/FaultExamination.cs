@@ -21,7 +21,7 @@ public static class FaultExamination
     {
         var undone = faults.Where(fault => fault.ObstacleOn(machine) is not null).ToLookup(fault => fault.ObstacleOn(machine)!, fault => fault.Name);
         return undone
-            .Select(names => new Examination(Subject, Grade.Limited, $"not {string.Join(", ", names)}: {names.Key.Reason}", names.Key.Remedy))
-            .Prepend(new Examination(Subject, Grade.Good, string.Create(CultureInfo.InvariantCulture, $"{faults.Length - undone.Sum(names => names.Count())} of {faults.Length} can be done")));
+            .Select(names => new Examination(Subject, Grade.Limited, $"cannot inject {string.Join(", ", names)}: {names.Key.Reason}", names.Key.Remedy))
+            .Prepend(new Examination(Subject, Grade.Good, string.Create(CultureInfo.InvariantCulture, $"{faults.Length - undone.Sum(names => names.Count())} of {faults.Length} can be injected")));
     }
 }

@@ -22,14 +22,14 @@ public sealed class MachineExamination(string nodeBinary, string store)
 
     private Examination Binary() => File.Exists(nodeBinary)
         ? new Examination("node binary", Grade.Good, nodeBinary)
-        : new Examination("node binary", Grade.Missing, $"{nodeBinary} is not there", "make build, or name another with --node-binary");
+        : new Examination("node binary", Grade.Missing, $"{nodeBinary} does not exist", "reinstall the suite or run make build, or name your own node with --node-binary");
 
     private static Examination Processors() => Environment.ProcessorCount >= 2
         ? new Examination("processors", Grade.Good, string.Create(CultureInfo.InvariantCulture, $"{Environment.ProcessorCount}"))
         : new Examination("processors", Grade.Limited, "1", "expect elections under load; a lower --rate helps");
 
     private static Examination Memory() =>
-        Amount("memory", GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, MemoryForOneRun, EnoughMemory, "close other programs, or run fewer --nodes");
+        Amount("memory", GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, MemoryForOneRun, EnoughMemory, "close other programs, or lower --nodes");
 
     private Examination Disk()
     {
@@ -37,7 +37,7 @@ public sealed class MachineExamination(string nodeBinary, string store)
         while (!Directory.Exists(folder) && Path.GetDirectoryName(folder) is { } parent)
             folder = parent;
         var drive = new DriveInfo(folder);
-        return Amount($"disk of {store}", drive.AvailableFreeSpace, DiskForOneRun, EnoughDisk, "remove old runs with make clean, or name another --store");
+        return Amount($"disk of {store}", drive.AvailableFreeSpace, DiskForOneRun, EnoughDisk, "remove old runs with elastickv-jepsen prune, or choose another --store");
     }
 
     private static Examination LoopbackPorts()
@@ -47,11 +47,11 @@ public sealed class MachineExamination(string nodeBinary, string store)
         {
             for (var i = 0; i < Ports; i++)
                 reserved.Add(new PortReservation(0));
-            return new Examination("loopback ports", Grade.Good, string.Create(CultureInfo.InvariantCulture, $"{Ports} free ones"));
+            return new Examination("loopback ports", Grade.Good, string.Create(CultureInfo.InvariantCulture, $"{Ports} are free"));
         }
         catch (ClusterException e)
         {
-            return new Examination("loopback ports", Grade.Missing, e.Message, "see net.ipv4.ip_local_port_range and what listens");
+            return new Examination("loopback ports", Grade.Missing, e.Message, "check net.ipv4.ip_local_port_range and which ports are in use");
         }
         finally
         {

@@ -40,7 +40,7 @@ public sealed class EngineExaminationTests
         var findings = await new EngineExamination(TimeProvider.System, build: "another", []).ExamineAsync(default);
 
         Assert.That(findings.Single(finding => finding.Subject == "node image"), Is.EqualTo(findings[2]).And.Property(nameof(Examination.Grade)).EqualTo(Grade.Limited));
-        Assert.That(findings[2].Finding, Does.Contain("of another build"));
+        Assert.That(findings[2].Finding, Does.Contain("from a different build"));
         Assert.That(findings[2].Remedy, Is.EqualTo("make images"));
     }
 }

@@ -12,9 +12,9 @@ public sealed class FaultExaminationTests
     {
         var findings = FaultExamination.Examine([new FakeKill(), new FakeDelay()], new MachineAbilities(Delays: delays, Packets: true)).ToList();
 
-        Assert.That(findings[0], Is.EqualTo(new Examination("faults", Grade.Good, delays ? "2 of 2 can be done" : "1 of 2 can be done")));
+        Assert.That(findings[0], Is.EqualTo(new Examination("faults", Grade.Good, delays ? "2 of 2 can be injected" : "1 of 2 can be injected")));
         Assert.That(
             findings.Skip(1),
-            Is.EqualTo(delays ? [] : (Examination[])[new Examination("faults", Grade.Limited, "not delay: nothing can be late", "buy a slower cable")]));
+            Is.EqualTo(delays ? [] : (Examination[])[new Examination("faults", Grade.Limited, "cannot inject delay: nothing can be late", "buy a slower cable")]));
     }
 }

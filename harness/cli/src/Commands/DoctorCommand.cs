@@ -12,8 +12,8 @@ internal static class DoctorCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var store = new Option<string>("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => "store" };
-        var command = new Command("doctor", "Say what this machine offers a run: node, memory, disk, ports, Docker Engine, images, kernel; each with the remedy.") { store };
+        var store = new Option<string>("--store") { Description = "The folder that stores the runs.", DefaultValueFactory = _ => "store" };
+        var command = new Command("doctor", "Check whether this machine can run a cluster: node, memory, disk, ports, Docker Engine, images and kernel.") { store };
         command.SetAction((parsed, stop) => ExamineAsync(parsed.GetRequiredValue(store), faults, parsed.InvocationConfiguration.Output, stop));
         return command;
     }

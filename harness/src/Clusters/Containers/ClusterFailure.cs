@@ -19,6 +19,6 @@ internal static class ClusterFailure
 
     private static ClusterException Refused(string message, Exception cause, DockerClusterOptions options) =>
         options.BasePort is { } port && (message.Contains("port is already allocated", StringComparison.Ordinal) || message.Contains("address already in use", StringComparison.Ordinal))
-            ? new ClusterException($"a port that --base-port {port} asks for is in use on the Docker Engine's host ({message}): choose another --base-port, or leave it out.", cause)
-            : new ClusterException($"the Docker Engine at {options.Engine} refuses: {message}", cause);
+            ? new ClusterException($"a port in the range of --base-port {port} is in use on the Docker Engine's host ({message}): choose another --base-port, or leave it out.", cause)
+            : new ClusterException($"the Docker Engine at {options.Engine} rejected a request: {message}", cause);
 }

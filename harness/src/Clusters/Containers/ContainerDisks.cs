@@ -33,7 +33,7 @@ internal sealed class ContainerDisks : IAsyncDisposable
         {
             foreach (var node in options.Nodes)
                 await disks.AddAsync(Path.GetFullPath(options.RunDirectory), node);
-            disks.Obstacle = await disks.IsSeenAsync(new OneShot(engine, time), labels, options.Toolbox, cancellationToken) ? null : "the Docker Engine does not see the files of this machine";
+            disks.Obstacle = await disks.IsSeenAsync(new OneShot(engine, time), labels, options.Toolbox, cancellationToken) ? null : "the Docker Engine cannot access this machine's files";
         }
         catch (IOException exception)
         {

@@ -5,11 +5,12 @@ namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 /// <summary>Finds out what the machine of an Engine lets be done to nodes, before there are any.</summary>
 public static class ContainerMachine
 {
-    /// <summary>As if everything could be done where the Engine has no toolbox to ask with: a run says so itself.</summary>
+    /// <summary>Builds the toolbox first if it is missing, and reports that on standard error.</summary>
+    /// <exception cref="ClusterException">The toolbox cannot be built.</exception>
     public static async Task<MachineAbilities> ExamineAsync(EngineClient engine, CancellationToken cancellationToken)
     {
-        if (await engine.Things.FindImageAsync(DockerClusterOptions.DefaultToolbox, cancellationToken) is null)
-            return MachineAbilities.OfContainers;
+        var images = new ImageSupply(engine, Console.Error.WriteLine, TimeProvider.System);
+        await images.ToolboxAsync(DockerClusterOptions.DefaultToolbox, cancellationToken);
         await using var probe = await KernelProbe.StartAsync(engine);
         return await probe.AbilitiesAsync(cancellationToken);
     }

@@ -76,8 +76,10 @@ public sealed class DockerCluster : ICluster
             foreach (var line in (await new Leftovers(engine).RemoveDeadRunsAsync(options.SavesDeadDisks, cancellationToken)).Notes)
                 options.Say(line);
             await KilledSuites.CleanUpAsync(ProcessRegistry.DefaultFolder);
+            var image = await NodeImage.FindAsync(engine, labels, options, time, cancellationToken);
+            await new ImageSupply(engine, options.Say, time).ToolboxAsync(options.Toolbox, cancellationToken);
             disks = await ContainerDisks.CreateAsync(engine, labels, options, time, cancellationToken);
-            return await PrepareAsync(engine, labels, options, disks, time, cancellationToken);
+            return await PrepareAsync(engine, labels, options, image, disks, time, cancellationToken);
         }
         catch (Exception e)
         {
@@ -122,14 +124,12 @@ public sealed class DockerCluster : ICluster
     }
 
     private static async Task<DockerCluster> PrepareAsync(
-        EngineClient engine, RunLabels labels, DockerClusterOptions options, ContainerDisks disks, TimeProvider time, CancellationToken cancellationToken)
+        EngineClient engine, RunLabels labels, DockerClusterOptions options, NodeImage image, ContainerDisks disks,
+        TimeProvider time, CancellationToken cancellationToken)
     {
-        var image = await NodeImage.FindAsync(engine, labels, options, time, cancellationToken);
-        if (await engine.Things.FindImageAsync(options.Toolbox, cancellationToken) is null)
-            throw new ClusterException($"the Docker Engine at {engine.Address} has no image {options.Toolbox}: build it with make images.");
         Directory.CreateDirectory(options.RunDirectory);
         var keks = options.Keks ?? KekPair.Create(Path.Combine(options.RunDirectory, "kek"));
-        options.Say($"making {options.NodeCount} nodes of {options.Image} on the Docker Engine at {engine.Address}: a network, volumes, a toolbox beside each node");
+        options.Say($"creating {options.NodeCount} nodes from {options.Image} on the Docker Engine at {engine.Address}, with a network, volumes and a toolbox for each node");
         var probe = image.ProbeAsync(cancellationToken);
         // Only a defect makes the containers depend on the probe before their command lines are needed.
         var defect = options.Defect is null ? default : (await probe).RouteDefect(options.Defect, $"image {options.Image}");

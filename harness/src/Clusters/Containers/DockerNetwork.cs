@@ -47,7 +47,7 @@ internal sealed class DockerNetwork : INetwork
 
     public Task SlowAsync(string from, string to, TimeSpan delay, long bytesPerSecond, CancellationToken cancellationToken) =>
         delay > TimeSpan.Zero && !Abilities.Delays
-            ? throw new NotSupportedException("the kernel has no netem: packets cannot be made late")
+            ? throw new NotSupportedException("the kernel has no netem: packets cannot be delayed")
             : Find(from).LeavingAsync(Find(to).Node, faults => faults with { Delay = delay, BytesPerSecond = bytesPerSecond }, cancellationToken);
 
     public Task ResetAsync(string from, string to, CancellationToken cancellationToken) => ResetAndCountAsync(from, to, cancellationToken);
@@ -74,5 +74,5 @@ internal sealed class DockerNetwork : INetwork
     private NodeFilter Find(string node) => _filters.TryGetValue(node, out var filter) ? filter : throw new ArgumentException($"there is no node {node}");
 
     private static double Checked(double share) =>
-        share is > 0 and < 1 ? share : throw new ArgumentOutOfRangeException(nameof(share), share, "above 0 and below 1");
+        share is > 0 and < 1 ? share : throw new ArgumentOutOfRangeException(nameof(share), share, "must be above 0 and below 1");
 }

@@ -85,7 +85,7 @@ public sealed class DockerNode : INode, IDisposable
     public async Task<NodeStart> TryStartAsync(StartChange change, TimeSpan limit, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
-        RequireStopped("it is stopped before it is started in another way");
+        RequireStopped("stop it before starting it with other settings");
         var changed = change.After(_change);
         var settings = changed.Apply(_parts.Settings);
         try
@@ -112,7 +112,7 @@ public sealed class DockerNode : INode, IDisposable
     public async Task ChangeStartAsync(StartChange change, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
-        RequireStopped("it is stopped before it is started in another way");
+        RequireStopped("stop it before starting it with other settings");
         var changed = change.After(_change);
         var command = await BesideToolboxAsync(_parts.CommandLine.Start(changed.Apply(_parts.Settings), changed), cancellationToken);
         var next = await _parts.Image.CreateAsync($"{Id}-{++_changes}", command);
@@ -124,7 +124,7 @@ public sealed class DockerNode : INode, IDisposable
     public async Task WipeAsync(CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
-        RequireStopped("its files are removed once it is stopped");
+        RequireStopped("stop it before removing its files");
         await _parts.Toolbox.RunAsync(["find", NodePaths.Data, NodePaths.SidecarFolder, "-mindepth", "1", "-delete"], cancellationToken, $"{_parts.Owner}");
         _isWiped = true;
     }
@@ -227,7 +227,7 @@ public sealed class DockerNode : INode, IDisposable
     public async Task<CommandResult> ResyncSidecarAsync(CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
-        RequireStopped("a sidecar is rebuilt offline");
+        RequireStopped("stop it before rebuilding its sidecar");
         if (!_parts.CommandLine.Abilities.ResyncsSidecar)
             throw new InvalidOperationException("this node has no command to rebuild a sidecar");
         var command = await BesideToolboxAsync(_parts.CommandLine.ResyncSidecar(Settings), cancellationToken);
@@ -239,7 +239,7 @@ public sealed class DockerNode : INode, IDisposable
         using var turn = await _turn.TakeAsync(cancellationToken);
         var copy = Path.Combine(_runDirectory, "captures", label, Id);
         if (Directory.Exists(copy))
-            throw new InvalidOperationException($"there is a capture '{label}' of {Id} already");
+            throw new InvalidOperationException($"the capture '{label}' of {Id} already exists");
         string? unseen = null;
         await CaptureFolder.FillAsync(copy, async () => unseen = await CopyAllAsync(copy, cancellationToken));
         return FolderImage.Read(Id, label, copy) with { Unseen = unseen is null ? [] : [$"files that {Id} has deleted and holds open: {unseen}"] };

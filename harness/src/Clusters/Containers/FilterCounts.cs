@@ -32,5 +32,5 @@ internal readonly record struct FilterCounts(long Packets, long Bytes)
     private static FilterCounts Parse(string counts) =>
         counts.Split(':') is [var packets, var bytes]
             ? new FilterCounts(long.Parse(packets, CultureInfo.InvariantCulture), long.Parse(bytes, CultureInfo.InvariantCulture))
-            : throw new FormatException($"iptables counts '{counts}'");
+            : throw new FormatException($"cannot parse the iptables counters '{counts}'");
 }

@@ -84,7 +84,7 @@ public sealed class HostsCluster : ICluster
     private static async Task<IPAddress> HostAsync(string node, EngineAddress engine, CancellationToken cancellationToken)
     {
         if (engine.Socket is not null)
-            throw new ClusterException($"--engine {node}={engine} is a socket of this machine, which says nothing about the address that other hosts reach it by: give tcp://host:port or ssh://user@host.");
+            throw new ClusterException($"--engine {node}={engine} is a local socket, which has no address that other hosts can reach: use tcp://host:port or ssh://user@host.");
         if (IPAddress.TryParse(engine.Host, out var address))
             return address;
         return (await Dns.GetHostAddressesAsync(engine.Host, cancellationToken)).OrderBy(found => found.AddressFamily).First();

@@ -30,7 +30,7 @@ internal static class KernelFeatures
         {
             Delays = await delays,
             DuplicationObstacle = await duplicates ? null : "the Engine's kernel has no iptables TEE target (xt_TEE)",
-            ResetObstacle = await resets ? null : "ss -K ends no connection: the Engine's kernel needs CONFIG_INET_DIAG_DESTROY",
+            ResetObstacle = await resets ? null : "ss -K cannot close connections: the Engine's kernel needs CONFIG_INET_DIAG_DESTROY",
         };
     }
 }

@@ -45,12 +45,12 @@ public sealed class Leftovers(EngineClient engine)
                 if (await new DeadRun(engine, run.Key.Folder, [.. run]).SaveDisksAsync(cancellationToken) is not { } saved)
                     kept.Add(run.Key.Id);
                 else if (saved.Count > 0)
-                    notes.Add($"a run was killed and left its disks in the Engine: those of {string.Join(", ", saved.Order(StringComparer.Ordinal))} are saved; judge it with {OwnCommand.Name} judge {run.Key.Folder}");
+                    notes.Add($"saved the disks of {string.Join(", ", saved.Order(StringComparer.Ordinal))}, which a killed run left in the Engine; check that run with {OwnCommand.Name} judge {run.Key.Folder}");
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException or EngineException { Status: not null })
             {
                 kept.Add(run.Key.Id);
-                notes.Add($"the disks of the killed run {run.Key.Folder} stay in the Engine, for they cannot be saved: {e.Message}; clean --discard-disks removes them unsaved");
+                notes.Add($"the disks of the killed run {run.Key.Folder} stay in the Engine because they cannot be saved: {e.Message}; clean --discard-disks removes them without saving");
             }
         }
 

@@ -37,12 +37,11 @@ internal sealed class NodeImage
     /// <summary>The environment of every container of it.</summary>
     public ImmutableDictionary<string, string> Environment => _environment;
 
-    /// <exception cref="ClusterException">The Engine has no such image.</exception>
+    /// <exception cref="ClusterException">The image is missing and cannot be pulled.</exception>
     public static async Task<NodeImage> FindAsync(
         EngineClient engine, RunLabels labels, DockerClusterOptions options, TimeProvider time, CancellationToken cancellationToken)
     {
-        var info = await engine.Things.FindImageAsync(options.Image, cancellationToken)
-            ?? throw new ClusterException($"the Docker Engine at {engine.Address} has no image {options.Image}: make images builds the reference node's; load or pull any other first.");
+        var info = await new ImageSupply(engine, options.Say, time).NodeAsync(options.Image, cancellationToken);
         return new NodeImage(engine, labels, info, NodeCommandLine.Environment(options.Tuning), time);
     }
 

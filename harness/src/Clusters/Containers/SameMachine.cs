@@ -15,7 +15,7 @@ internal static class SameMachine
     {
         var inside = await engine.Containers.ExecAsync(toolbox, ["sh", "-c", Names], user: null, cancellationToken);
         var pid = await PidAsync(engine, toolbox, cancellationToken);
-        return inside.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).SequenceEqual(NamesOf(pid)) ? null : "the processes of containers are not this machine's, or not this user's";
+        return inside.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).SequenceEqual(NamesOf(pid)) ? null : "the containers run on another machine, or this user may not access their processes";
     }
 
     /// <summary>The first process of a container, as its machine counts.</summary>

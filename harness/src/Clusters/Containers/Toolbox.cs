@@ -36,7 +36,7 @@ internal sealed class Toolbox(EngineClient engine, ElastickvNode node, TimeProvi
         var result = await TryAsync(command, cancellationToken, user);
         return result.ExitCode == 0
             ? result.Output
-            : throw new EngineException($"the toolbox of {Node} cannot do '{command[^1].ReplaceLineEndings("; ")}': exit {result.ExitCode}: {result.Output.Trim().ReplaceLineEndings("; ")}");
+            : throw new EngineException($"the toolbox of {Node} failed to run '{command[^1].ReplaceLineEndings("; ")}': exit {result.ExitCode}: {result.Output.Trim().ReplaceLineEndings("; ")}");
     }
 
     /// <summary>Its commands may be given twice, so one that a host took down with it is given again.</summary>
@@ -66,6 +66,6 @@ internal sealed class Toolbox(EngineClient engine, ElastickvNode node, TimeProvi
         await engine.Containers.StartAsync(Id, cancellationToken);
         var result = await engine.Containers.ExecAsync(Id, ["sh", "-c", $"set -e\n{script}\n{Rules()}"], user: null, cancellationToken);
         if (result.ExitCode != 0)
-            throw new EngineException($"the toolbox of {Node} does not come back as it was: {result.Output.Trim().ReplaceLineEndings("; ")}");
+            throw new EngineException($"the toolbox of {Node} could not be restored after its host restarted: {result.Output.Trim().ReplaceLineEndings("; ")}");
     }
 }

@@ -21,6 +21,7 @@ public sealed class EngineClient : IDisposable
         (_docker, Address, ApiVersion, _lost, _time, _returnLimit) = (docker, address, version, lost, time, returnLimit);
         Containers = new EngineContainers(docker, time);
         Things = new EngineThings(docker);
+        Images = new EngineImages(docker);
     }
 
     public EngineAddress Address { get; }
@@ -41,6 +42,8 @@ public sealed class EngineClient : IDisposable
 
     /// <summary>Its images, networks and volumes.</summary>
     public EngineThings Things { get; }
+
+    internal EngineImages Images { get; }
 
     /// <summary>The same road to the same Engine, for Testcontainers; refusals are Docker's own exceptions there.</summary>
     internal IDockerEndpointAuthenticationConfiguration Endpoint => new EngineEndpoint(Address, ApiVersion, _time, _returnLimit);
@@ -63,7 +66,7 @@ public sealed class EngineClient : IDisposable
         catch (JsonException e)
         {
             lost.Dispose();
-            throw new EngineException($"what answers at {address} is no Docker Engine: {e.Message}", e);
+            throw new EngineException($"the server at {address} is not a Docker Engine: {e.Message}", e);
         }
         catch
         {

@@ -152,7 +152,7 @@ public sealed class EngineContainers
         using (var answer = await _docker.Exec.StartContainerExecAsync(exec, new ContainerExecStartParameters(), cancellationToken))
             await consume(FramesAsync(answer, cancellationToken));
         var end = await _docker.Exec.InspectContainerExecAsync(exec, cancellationToken);
-        return new ExecResult((int)(end.ExitCode ?? throw new EngineException($"exec {exec} ended and the Engine says it runs")), output.ToString());
+        return new ExecResult((int)(end.ExitCode ?? throw new EngineException($"exec {exec} ended, but the Engine reports no exit code")), output.ToString());
     }
 
     private static async IAsyncEnumerable<LogFrame> FramesAsync(MultiplexedStream stream, [EnumeratorCancellation] CancellationToken cancellationToken)

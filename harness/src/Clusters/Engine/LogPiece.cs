@@ -14,7 +14,7 @@ public sealed record LogPiece(LogTime Time, byte[] Bytes)
     {
         var space = frame.Span.IndexOf((byte)' ');
         if (space < 0 || !LogTime.TryParse(Encoding.ASCII.GetString(frame.Span[..space]), out var time))
-            throw new EngineException("the Docker Engine sent a line of a log without its time");
+            throw new EngineException("the Docker Engine sent a log line without a timestamp");
         return new LogPiece(time, frame[(space + 1)..].ToArray());
     }
 }

@@ -262,7 +262,7 @@ public sealed class DockerClusterTests
         var before = await ThingsAsync("elastickv-jepsen.run");
 
         Assert.That(
-            async () => await DockerCluster.CreateAsync(Options(_folder.At("missing")) with { Image = "no-such-image:1" }, TimeProvider.System, default),
+            async () => await DockerCluster.CreateAsync(Options(_folder.At("missing")) with { Image = "elastickv-jepsen/no-such-image:1" }, TimeProvider.System, default),
             Throws.TypeOf<ClusterException>().With.Message.Contains("no-such-image:1"));
         Assert.That(await ThingsAsync("elastickv-jepsen.run"), Is.EqualTo(before));
     }

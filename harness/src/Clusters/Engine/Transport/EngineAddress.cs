@@ -44,7 +44,7 @@ public sealed record EngineAddress(Uri Endpoint, string Why, string? Certificate
         return isUsable
             ? new EngineAddress(endpoint!, why, certificates)
             : throw new EngineException(string.Create(
-                CultureInfo.InvariantCulture, $"{text} ({why}) names no Docker Engine that can be used: want unix:///path, tcp://host:port or ssh://user@host."));
+                CultureInfo.InvariantCulture, $"{text} ({why}) is not a supported Docker Engine address: use unix:///path, tcp://host:port or ssh://user@host."));
     }
 
     public override string ToString() => Endpoint.OriginalString;

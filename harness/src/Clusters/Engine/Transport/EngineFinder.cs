@@ -21,7 +21,7 @@ internal sealed class EngineFinder(Func<string, string?> variable) : IDockerCliS
 
     public string? DockerContext => Variable("DOCKER_CONTEXT");
 
-    private string ConfigFolder => DockerConfig ?? Path.Combine(Variable("HOME") ?? "/", ".docker");
+    public string ConfigFolder => DockerConfig ?? Path.Combine(Variable("HOME") ?? "/", ".docker");
 
     /// <exception cref="EngineException">What is configured cannot be used.</exception>
     public EngineAddress Find()
@@ -46,7 +46,7 @@ internal sealed class EngineFinder(Func<string, string?> variable) : IDockerCliS
         }
         catch (Exception e) when (e is JsonException or IOException or UnauthorizedAccessException or InvalidOperationException)
         {
-            throw new EngineException($"{file} cannot be read, which names the Docker context: {e.Message}", e);
+            throw new EngineException($"cannot read the Docker context from {file}: {e.Message}", e);
         }
     }
 
@@ -61,7 +61,7 @@ internal sealed class EngineFinder(Func<string, string?> variable) : IDockerCliS
         }
         catch (DockerConfigurationException e)
         {
-            throw new EngineException($"{e.Message} ({why}): docker context ls lists what there is.", e);
+            throw new EngineException($"{e.Message} ({why}): docker context ls lists the contexts.", e);
         }
     }
 
@@ -69,7 +69,7 @@ internal sealed class EngineFinder(Func<string, string?> variable) : IDockerCliS
     {
         string[] rootless = [Path.Combine(Variable("XDG_RUNTIME_DIR") ?? "/nowhere", "docker.sock"), Path.Combine(ConfigFolder, "run", "docker.sock")];
         return !File.Exists(UsualSocket) && Array.Find(rootless, File.Exists) is { } socket
-            ? EngineAddress.Parse($"unix://{socket}", "the socket of an Engine without root")
-            : EngineAddress.Parse($"unix://{UsualSocket}", "the usual socket");
+            ? EngineAddress.Parse($"unix://{socket}", "the socket of rootless Docker")
+            : EngineAddress.Parse($"unix://{UsualSocket}", "the default socket");
     }
 }

@@ -22,7 +22,9 @@ internal sealed class EngineGuard(HttpMessageHandler inner, EngineAddress addres
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
         var path = request.RequestUri!.AbsolutePath;
-        var waits = path.EndsWith("/wait", StringComparison.Ordinal);
+        var waits = path.EndsWith("/wait", StringComparison.Ordinal)
+            || path.EndsWith("/images/create", StringComparison.Ordinal)
+            || path.EndsWith("/build", StringComparison.Ordinal);
         var follows = path.EndsWith("/logs", StringComparison.Ordinal);
         // What a container sends may break off with the container, or with a file that is replaced meanwhile: that is no end of the Engine.
         var isStream = follows || path.EndsWith("/archive", StringComparison.Ordinal) || path.EndsWith("/start", StringComparison.Ordinal);

@@ -13,7 +13,7 @@ public sealed record EngineVersion(int Major, int Minor)
     public static EngineVersion Negotiate(EngineVersion oldest, EngineVersion newest)
     {
         if (newest.IsOlderThan(Spoken))
-            throw new EngineException($"the Docker Engine speaks API {newest} at most, and the suite needs {Spoken}: install Docker 20.10 or later.");
+            throw new EngineException($"the Docker Engine supports API versions up to {newest}, but the suite needs {Spoken}: install Docker 20.10 or later.");
         return Spoken.IsOlderThan(oldest) ? oldest : Spoken;
     }
 
@@ -23,7 +23,7 @@ public sealed record EngineVersion(int Major, int Minor)
         && int.TryParse(major, NumberStyles.None, CultureInfo.InvariantCulture, out var first)
         && int.TryParse(minor, NumberStyles.None, CultureInfo.InvariantCulture, out var second)
             ? new EngineVersion(first, second)
-            : throw new EngineException($"what answers as the Docker Engine calls its API version '{text}': is it a Docker Engine?");
+            : throw new EngineException($"the server reports the invalid API version '{text}': check that it is a Docker Engine.");
 
     public bool IsOlderThan(EngineVersion other) => (Major, Minor).CompareTo((other.Major, other.Minor)) < 0;
 
