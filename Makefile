@@ -31,80 +31,92 @@ subject = $(call option,--defect,DEFECT) $(call option,--node-binary,NODE_BINARY
 
 # Options of a single run.
 run = $(call option,--seed,SEED) $(call each,--engine,$(value ENGINE)) $(call option,--base-port,BASE_PORT) $(call option,--client,CLIENT) \
-  $(call switch,--keep,KEEP) $(call switch,--discard-disks,DISCARD_DISKS) $(subject)
+  $(call switch,--keep,KEEP) $(call switch,--discard-disks,DISCARD_DISKS) $(call switch,--verbose,VERBOSE) \
+  $(call switch,--no-compact,NO_COMPACT) $(subject)
 
 options = $(call option,--time-limit,TIME_LIMIT) $(call option,--rate,RATE) $(call option,--concurrency,CONCURRENCY) $(call option,--workload,WORKLOAD) \
   $(call option,--value-size,VALUE_SIZE) $(call option,--value-shape,VALUE_SHAPE) $(call option,--nodes,NODES) $(call option,--faults,FAULTS) \
   $(call option,--captures,CAPTURES) $(call option,--plan,PLAN) $(run_name) $(run)
 
-.PHONY: help build images doctor rollout repro defects sensitivity mutants soak test test-one format format-check lint bench clean
+.PHONY: help build install uninstall dist docs images doctor rollout repro defects sensitivity mutants soak test test-one format format-check lint bench clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z%-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-# Compiled for this machine beforehand: a run starts its nodes dozens of times, and half of its work was to compile them.
-PUBLISH := dotnet publish -c $(CONFIGURATION) --use-current-runtime -p:PublishReadyToRun=true -p:NuGetLockFilePath=obj/native.lock.json -v q -nologo
+PACKAGING := CONFIGURATION=$(CONFIGURATION) harness/packaging
 
-build: ## Build everything; leaves artifacts/bin/elastickv-jepsen and artifacts/bin/elastickv-node
-	@$(PUBLISH) harness/cli/src --no-self-contained -o artifacts/lib/jepsen
-	@$(PUBLISH) docker/node/src --no-self-contained -o artifacts/lib/node
-	@mkdir -p $(BIN)
-	@ln -sfn ../lib/jepsen/elastickv-jepsen $(BIN)/elastickv-jepsen
-	@ln -sfn ../lib/node/elastickv-node $(BIN)/elastickv-node
+build: ## Build artifacts/bin/elastickv-jepsen and artifacts/bin/elastickv-node, if their sources changed
+	@$(PACKAGING)/build
+
+PREFIX ?= /usr/local
+
+install: ## Install the suite, with its own .NET runtime, under PREFIX (/usr/local) and DESTDIR
+	@$(PACKAGING)/install add $(call text,PREFIX) $(call text,DESTDIR)
+
+uninstall: ## Remove what make install put under PREFIX and DESTDIR
+	@$(PACKAGING)/install remove $(call text,PREFIX) $(call text,DESTDIR)
 
 # Any image with glibc and apt, or with OpenSSL, iptables and iproute2 in it. The default is made of Debian packages, which needs root and debootstrap.
 BASE_IMAGE ?= elastickv-jepsen/base
 
-images: build ## Build the images of the node and of the toolbox; BASE_IMAGE=debian:bookworm-slim where a registry can be reached
-	@$(PUBLISH) docker/node/src --self-contained -p:RunAnalyzers=false -o artifacts/image/node
-	@docker/images/build $(BASE_IMAGE)
+images: build ## Build the reference node and toolbox images; BASE_IMAGE=debian:bookworm-slim if you can reach a registry
+	@CONFIGURATION=$(CONFIGURATION) docker/images/build $(BASE_IMAGE)
 
-doctor: build ## Say what this machine offers a run: Engine, images, kernel, disk, memory, each with the remedy
+SUITE_IMAGE ?= elastickv-jepsen/suite
+
+dist: ## Build the tarball, NuGet packages and checksums in artifacts/dist, and the suite's image; RUNTIMES="linux-x64 linux-arm64"
+	@$(PACKAGING)/dist $(BASE_IMAGE) $(SUITE_IMAGE) $(RUNTIMES)
+
+doctor: build ## Check this machine for a run: Docker Engine, images, kernel, disk and memory
 	@$(JEPSEN) doctor
 
-rollout: build ## The main job: a three-node cluster through the rollout under faults, then the verdict
+rollout: build ## Run a three-node cluster through the encryption rollout under faults, and check the result
 	@$(JEPSEN) rollout $(options)
 
-repro: build ## List what make repro-NAME can show: scenarios and planted defects, one a line, the name first
+repro: build ## List the scenarios and planted defects that make repro-NAME can run
 	@$(JEPSEN) scenarios
 	@$(JEPSEN) defects
 
-repro-%: build ## Show one kind of mistake: a scenario, or a planted defect in its scenario; with NODE_BINARY or IMAGE, whether that node has it
+repro-%: build ## Run one scenario, or one planted defect in its scenario; NODE_BINARY or IMAGE tests your node for that bug
 	@$(JEPSEN) scenario $* $(call option,--repeat,REPEAT) $(run)
 
 # Options of a campaign: SEED is for nightly only.
-campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) $(subject)
+campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) \
+  $(call option,--jobs,JOBS) $(call option,--baseline,BASELINE) $(subject)
 
-.PHONY: nightly gate
+.PHONY: nightly gate pull-request
 
-nightly: build ## Scenarios and random plans, new ones every day, for as long as BUDGET=1h lasts; SHARD=2/4 is one machine's part
+nightly: build ## Run scenarios and random plans with new seeds every day; BUDGET=1h, SHARD=2/4, JOBS=2, BASELINE=PATH
 	@$(JEPSEN) campaign nightly $(call option,--seed,SEED) $(campaign)
 
-gate: build ## The proof that a release needs: every scenario, workload and fault; unknown if BUDGET did not suffice, or if anything is skipped that ALLOW_SKIP does not name
+gate: build ## Run the release gate: every scenario, workload and fault; unknown if BUDGET runs out or a skip is not in ALLOW_SKIP
 	@$(JEPSEN) campaign gate $(campaign)
+
+pull-request: build ## Run the campaign for a pull request, which takes at most 10 minutes
+	@$(JEPSEN) campaign pull-request $(campaign)
 
 DEFECTS := stale-read ack-before-commit storage-envelope-skipped
 SEEDS ?= 1 2 3 4 5 6 7 8 9 10
 
-defects: build ## Three planted defects in the main job's random plans, over SEEDS: each must be found in nine of ten
+defects: build ## Plant three defects in random rollouts over SEEDS; each must be found in nine runs out of ten
 	@scripts=0; for defect in $(DEFECTS); do found=0; total=0; for seed in $(SEEDS); do total=$$((total+1)); \
 	  code=0; $(JEPSEN) rollout --defect $$defect --workload $(or $(WORKLOAD),registers) --seed $$seed --name defect-$$defect $(call option,--driver,DRIVER) $(call option,--store,STORE) >/dev/null 2>&1 || code=$$?; \
 	  [ $$code -eq 1 ] && found=$$((found+1)) || echo "  $$defect seed $$seed: exit $$code"; done; \
 	  echo "$$defect: found in $$found of $$total runs"; [ $$((found*10)) -ge $$((total*9)) ] || scripts=1; done; exit $$scripts
 
-sensitivity: build ## Each planted defect over SEEDS, and a sound node beside it: who found what; SHARD=1/4, ONLY="H-01 stale-read", RESULTS=FILE to go on, REPORT=docs/sensitivity.md
+sensitivity: build ## Measure how often each planted defect is found over SEEDS; SHARD=1/4, ONLY="H-01 stale-read", RESULTS=FILE to resume, REPORT=FILE
 	@$(JEPSEN) sensitivity --seeds "$(SEEDS)" $(call option,--shard,SHARD) $(call option,--only,ONLY) $(call option,--results,RESULTS) $(call option,--report,REPORT) \
 	  $(call option,--driver,DRIVER) $(call option,--store,STORE)
 
-mutants: ## Plant small mistakes in the checker, one at a time, and see whether its tests notice; AREA=Disks/Nonces, SAMPLE=600, SURVIVORS=1; leaves artifacts/mutants/report.html
+mutants: ## Mutation-test the checker into artifacts/mutants/report.html; AREA=Disks/Nonces, SAMPLE=600, SURVIVORS=1
 	@.ci/mutants artifacts/mutants $(call option,--area,AREA) $(call option,--sample,SAMPLE) $(call option,--seed,SEED) $(call option,--patience,PATIENCE) \
 	  $(call option,--filter,TESTS) $(call switch,--survivors,SURVIVORS)
 
-soak: build ## Clean runs over SEEDS; every one must be judged valid
+soak: build ## Run rollouts without a defect over SEEDS; every one must be valid
 	@bad=0; for seed in $(SEEDS); do code=0; $(JEPSEN) rollout --seed $$seed --name soak $(call option,--driver,DRIVER) $(call option,--store,STORE) >/dev/null 2>&1 || code=$$?; \
 	  echo "seed $$seed: exit $$code"; [ $$code -eq 0 ] || bad=1; done; exit $$bad
 
-test: ## Build and run every test; the last line is N passed, N failed, N skipped
+test: ## Build with analyzers and run every test; the last line is N passed, N failed, N skipped
 	@CONFIGURATION=$(CONFIGURATION) .ci/test
 
 test-one: ## Run the tests whose name contains NAME: make test-one NAME=Sidecar
@@ -119,16 +131,19 @@ format: ## Format the code
 format-check: ## Fail if the code is not formatted
 	@dotnet restore $(SOLUTION) -v q && $(FORMAT) --verify-no-changes
 
-lint: ## Lint the shell scripts and the JavaScript; the build lints C#
+lint: ## Lint the shell scripts and the JavaScript; make test lints C#
 	@.ci/lint
 
-bench: build ## Measure: node throughput, checkers, scans; ratios in one run; the report and the store in a browser, where there is Chromium
+docs: build ## Regenerate docs/faults.md and docs/scenarios.md
+	@$(JEPSEN) docs docs
+
+bench: build ## Benchmark the node, the checkers, the disk scan and, if Chromium is installed, the web pages
 	@$(JEPSEN) bench node
 	@$(JEPSEN) bench scan
 	@$(JEPSEN) bench checkers
 	@dotnet test workloads/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  history of\|^ *Failed' || true
 	@dotnet test harness/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  report of\|^  store of\|^ *Failed\|Chromium' || true
 
-clean: ## Remove what was built, every stored run, and what runs left in a Docker Engine
-	@if [ -x $(JEPSEN) ]; then $(JEPSEN) clean --discard-disks || true; else echo 'nothing is built here: what killed runs left in an Engine goes with make build clean, or with the next run'; fi
+clean: ## Remove build output, all stored runs, and what killed runs left in the Docker Engine
+	@if [ -x $(JEPSEN) ]; then $(JEPSEN) clean --discard-disks || true; else echo 'The suite is not built, so the Docker Engine was not cleaned: make build clean or the next run does that.'; fi
 	@rm -rf artifacts store && find . -name bin -o -name obj | grep -v '^./.git' | xargs rm -rf

@@ -1,15 +1,16 @@
 # The reference node alone: its files, the shared libraries that they load, and nothing else. No shell, no package manager, an unprivileged user.
-# Context: the self-contained build of docker/node (see make images).
+# Context: lib/elastickv-jepsen of the self-contained tree (see harness/packaging/stage).
 ARG BASE_IMAGE=elastickv-jepsen/base
 
 FROM ${BASE_IMAGE} AS libraries
 LABEL elastickv-jepsen.stage=libraries
 RUN [ -e /usr/lib/x86_64-linux-gnu/libssl.so.3 ] || [ -e /usr/lib/aarch64-linux-gnu/libssl.so.3 ] \
  || { apt-get update -qq && apt-get install -y -qq --no-install-recommends libssl3 libstdc++6; }
-COPY . /root-of-image/opt/elastickv/
+COPY node /root-of-image/opt/elastickv/
+COPY dotnet /root-of-image/opt/dotnet/
 # What the node's files are linked with, and what its runtime opens by name: OpenSSL.
 RUN set -eu; cd /root-of-image/opt/elastickv; rm -f ./*.pdb ./*.xml; \
-    needed=$(for file in elastickv-node ./*.so $(ls -d /usr/lib/*/libssl.so.3 /usr/lib/*/libcrypto.so.3 /usr/lib/*/libnss_dns.so.2 /usr/lib/*/libresolv.so.2 2>/dev/null); do \
+    needed=$(for file in elastickv-node ./*.so $(find ../dotnet -name '*.so') $(ls -d /usr/lib/*/libssl.so.3 /usr/lib/*/libcrypto.so.3 /usr/lib/*/libnss_dns.so.2 /usr/lib/*/libresolv.so.2 2>/dev/null); do \
         echo "$file"; ldd "$file" 2>/dev/null | grep -o '/[^ ]*' || true; done | grep '^/' | sort -u); \
     for file in $needed; do case $file in /root-of-image/*) ;; *) mkdir -p "/root-of-image$(dirname "$file")"; cp -L "$file" "/root-of-image$file" ;; esac; done; \
     mkdir -p /root-of-image/etc /root-of-image/tmp /root-of-image/var/lib/elastickv/data /root-of-image/var/lib/elastickv/encryption; \

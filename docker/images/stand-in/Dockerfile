@@ -14,7 +14,7 @@ COPY --from=node /lib /lib
 COPY --from=node /lib64 /lib64
 COPY --from=node /usr /usr
 COPY --from=node /tmp /tmp
-COPY --from=node /opt/elastickv /opt/elastickv
+COPY --from=node /opt /opt
 COPY --from=link /root-of-image/ /
 ENV DOTNET_EnableDiagnostics=0 ELASTICKV_PROFILE=upstream
 CMD ["/app"]

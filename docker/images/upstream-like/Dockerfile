@@ -8,7 +8,7 @@ COPY --from=node /lib /lib
 COPY --from=node /lib64 /lib64
 COPY --from=node /usr /usr
 COPY --from=node /tmp /tmp
-COPY --from=node /opt/elastickv /opt/elastickv
+COPY --from=node /opt /opt
 ENV DOTNET_EnableDiagnostics=0 ELASTICKV_NODE_EXTRAS=off
 USER 65532
 ENTRYPOINT ["/opt/elastickv/elastickv-node"]

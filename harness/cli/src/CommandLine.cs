@@ -19,8 +19,9 @@ namespace Elastickv.Jepsen.Cli;
 /// </summary>
 public static class CommandLine
 {
-    private const string Summary = "Black-box verification of an encrypted elastickv cluster: runs it through the encryption rollout under faults and judges "
-        + "what clients saw and what stands on the disks. Exit codes: 0 valid, 1 invalid, 2 unknown, 254 wrong input, 255 the suite itself failed.";
+    private const string Summary = "Black-box tests for elastickv: runs a cluster through the encryption rollout while injecting faults, "
+        + "then checks the clients' history and the nodes' disks. "
+        + "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 bad input, 255 the suite itself failed.";
 
     public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter error) => RunAsync(args, output, error, FaultCatalogue.All);
 
@@ -28,13 +29,21 @@ public static class CommandLine
     /// <param name="output">Standard output.</param>
     /// <param name="error">Standard error.</param>
     /// <param name="faults">Everything that can go wrong.</param>
-    internal static async Task<int> RunAsync(string[] args, TextWriter output, TextWriter error, ImmutableArray<Fault> faults)
+    /// <param name="isLinux">Overrides the operating system, for tests.</param>
+    internal static async Task<int> RunAsync(
+        string[] args, TextWriter output, TextWriter error, ImmutableArray<Fault> faults, bool? isLinux = null)
     {
         using var signals = new Signals();
         var parsed = CreateRoot(faults, signals).Parse(args);
         if (parsed.Errors.Count > 0)
         {
             await error.WriteLineAsync(ParseErrorText.Of(parsed));
+            return ExitCode.BadInput;
+        }
+
+        if (!(isLinux ?? OperatingSystem.IsLinux()) && LinuxOnly.CommandOf(parsed) is { } command)
+        {
+            await error.WriteLineAsync($"{command} needs Linux: on this system, run it in the suite's Docker image (see docs/install.md).");
             return ExitCode.BadInput;
         }
 
@@ -61,7 +70,8 @@ public static class CommandLine
         }
         catch (EngineException exception) when (exception.Status is not null)
         {
-            await error.WriteLineAsync($"the Docker Engine refused what the run cannot do without: {ErrorLine.Of(exception.Message)}. Is its disk full? Look at docker system df and its log.");
+            await error.WriteLineAsync($"the Docker Engine rejected a request that the run depends on: {ErrorLine.Of(exception.Message)}. "
+                + "Its disk may be full: check docker system df and the Engine's log.");
             return ExitCode.Failure;
         }
         catch (Exception exception) when (exception

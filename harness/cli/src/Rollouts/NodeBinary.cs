@@ -13,7 +13,12 @@ internal static class NodeBinary
         get
         {
             var folder = Path.GetDirectoryName(Environment.ProcessPath) ?? AppContext.BaseDirectory;
-            string[] places = [Path.Combine(folder, Name), Path.GetFullPath(Path.Combine(folder, "..", "node", Name))];
+            string[] places =
+            [
+                Path.Combine(folder, Name),
+                Path.GetFullPath(Path.Combine(folder, "..", "node", Name)),
+                Path.Combine(AppContext.BaseDirectory, "node", Name),
+            ];
             return Array.Find(places, File.Exists) ?? places[0];
         }
     }
