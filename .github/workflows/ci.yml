@@ -1,4 +1,4 @@
-# Every push and pull request: format, build, tests and the main job, as .ci/run has them.
+# Runs .ci/run for every push and pull request, and a short campaign against upstream for every pull request.
 name: ci
 on:
   push:
@@ -18,7 +18,11 @@ jobs:
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json
-      # As root: the images are made of Debian packages, and some faults need loop devices.
+      # .ci/run installs actionlint with it.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      # Root is needed to build the base image from Debian packages, and for the faults that use loop devices.
       - run: sudo --preserve-env=CI,DOTNET_ROOT env "PATH=$PATH" .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
@@ -28,3 +32,10 @@ jobs:
             store/**/summary.txt
             store/**/report.html
             store/**/plan.json
+  # The commit that the shipped known issues describe, so that a change upstream cannot fail a pull request here.
+  upstream:
+    if: github.event_name == 'pull_request'
+    uses: ./.github/workflows/campaign.yml
+    with:
+      campaign: pull-request
+      commit: d9a031d086291c54f9f53907773f829f5856df76

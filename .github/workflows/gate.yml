@@ -1,74 +1,139 @@
-# The proof that a release needs. A release workflow calls it with the image that it is about to publish, and goes on only if it succeeds:
-#
-#   gate:
-#     uses: OWNER/REPOSITORY/.github/workflows/gate.yml@main
-#     with:
-#       image: some/elastickv:tag
-#       suite: OWNER/REPOSITORY
+# The release gate: every scenario, workload and fault. A release workflow calls it with the image that it is about to
+# publish, and continues only if it succeeds. If the budget runs out, the gate fails. See docs/ci.md.
 name: gate
 on:
   workflow_call:
     inputs:
+      name:
+        description: The prefix of the artifacts. Two calls in one workflow need different names.
+        type: string
+        default: gate
       image:
-        description: The node under test
-        type: string
-        required: true
-      suite:
-        description: The repository that holds this workflow; only a caller in another one must say it
+        description: The node under test, as an image. Use a tag that does not move, so that all shards test the same one.
         type: string
         default: ""
-      budget:
-        description: How long each shard may take; if it does not suffice, the gate stays closed
+      binary:
+        description: The node under test, as the path of a program in the artifact
         type: string
-        default: 60m
+        default: ""
+      artifact:
+        description: An artifact of the calling workflow to download first, which holds the binary or a known-issues file
+        type: string
+        default: ""
+      source:
+        description: Without image or binary, the repository whose Dockerfile builds the node. Empty tests the reference node.
+        type: string
+        default: bootjp/elastickv
+      commit:
+        description: The commit, branch or tag of source to build, or the commit that image or binary was built from
+        type: string
+        default: ""
       known-issues:
-        description: A file of known issues in this repository, or elastickv for the list that ships with the suite
+        description: A file of known issues in the calling repository, or elastickv for the list that ships with the suite
         type: string
-        default: ""
+        default: elastickv
       accept-known:
-        description: Whether the gate opens although known issues still show
+        description: Whether runs pass if they show only known issues
         type: boolean
         default: false
       allow-skip:
-        description: What may stay untested, with commas between the names; the gate prints this value before its first run
+        description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
         type: string
         default: ""
-permissions:
-  contents: read
+      budget:
+        description: How long each shard may take, such as 30m
+        type: string
+        default: 60m
+      shards:
+        description: How many machines share the campaign
+        type: number
+        default: 2
+      jobs:
+        description: How many clusters each machine runs side by side
+        type: number
+        default: 1
+      baseline:
+        description: The folder of an earlier campaign to compare with. The default is this workflow's previous result.
+        type: string
+        default: ""
+      registry:
+        description: The registry to log in to. The default is Docker Hub.
+        type: string
+        default: ""
+      registry-username:
+        description: The user name for the registry
+        type: string
+        default: ""
+      suite:
+        description: The repository of the suite. The default is the one that holds this workflow.
+        type: string
+        default: ""
+    secrets:
+      archive:
+        description: The PostgreSQL database that keeps the runs, as postgres://user:password@host/database
+        required: false
+      registry-password:
+        description: The password or token for the registry
+        required: false
+    outputs:
+      verdict:
+        description: valid, invalid, unknown or error
+        value: ${{ jobs.gate.outputs.verdict }}
+  workflow_dispatch:
+    inputs:
+      image:
+        description: The node under test, as an image. Use a tag that does not move, so that all shards test the same one.
+        type: string
+        default: ""
+      source:
+        description: Without image or binary, the repository whose Dockerfile builds the node. Empty tests the reference node.
+        type: string
+        default: bootjp/elastickv
+      commit:
+        description: The commit, branch or tag of source to build, or the commit that image or binary was built from
+        type: string
+        default: ""
+      known-issues:
+        description: A file of known issues in the calling repository, or elastickv for the list that ships with the suite
+        type: string
+        default: elastickv
+      accept-known:
+        description: Whether runs pass if they show only known issues
+        type: boolean
+        default: false
+      allow-skip:
+        description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
+        type: string
+        default: ""
+      budget:
+        description: How long each shard may take, such as 30m
+        type: string
+        default: 60m
+      shards:
+        description: How many machines share the campaign
+        type: number
+        default: 2
 jobs:
   gate:
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
-    strategy:
-      fail-fast: false
-      matrix:
-        shard: [1, 2]
-    env:
-      BUDGET: ${{ inputs.budget }}
-      IMAGE: ${{ inputs.image }}
-      KNOWN_ISSUES: ${{ inputs.known-issues }}
-      ACCEPT_KNOWN: ${{ inputs.accept-known }}
-      ALLOW_SKIP: ${{ inputs.allow-skip }}
-      SHARD: ${{ matrix.shard }}/2
-    steps:
-      - uses: actions/checkout@v4
-        with:
-          repository: ${{ inputs.suite || github.repository }}
-      - uses: actions/setup-dotnet@v4
-        with:
-          global-json-file: global.json
-      - run: docker pull "$IMAGE"
-      - run: make images BASE_IMAGE=debian:bookworm-slim
-      # As root: disk faults need loop devices, and a gate that skips them stays closed.
-      - run: sudo --preserve-env env "PATH=$PATH" make gate
-      - if: always()
-        run: sudo chown -R "$USER" .
-      - if: always()
-        uses: actions/upload-artifact@v4
-        with:
-          name: gate-${{ matrix.shard }}
-          path: |
-            store/campaigns
-            store/**/plan.json
-            store/**/summary.txt
-            store/**/report.html
+    uses: ./.github/workflows/campaign.yml
+    with:
+      campaign: gate
+      name: ${{ inputs.name || 'gate' }}
+      image: ${{ inputs.image }}
+      binary: ${{ inputs.binary }}
+      artifact: ${{ inputs.artifact }}
+      source: ${{ inputs.source }}
+      commit: ${{ inputs.commit }}
+      known-issues: ${{ inputs.known-issues }}
+      accept-known: ${{ inputs.accept-known }}
+      allow-skip: ${{ inputs.allow-skip }}
+      budget: ${{ inputs.budget }}
+      shards: ${{ fromJSON(inputs.shards) }}
+      jobs: ${{ inputs.jobs || 1 }}
+      baseline: ${{ inputs.baseline }}
+      registry: ${{ inputs.registry }}
+      registry-username: ${{ inputs.registry-username }}
+      suite: ${{ inputs.suite }}
+    secrets:
+      archive: ${{ secrets.archive }}
+      registry-password: ${{ secrets.registry-password }}

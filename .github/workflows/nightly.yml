@@ -1,82 +1,139 @@
-# New plans every night, on several machines, for as long as the budget lasts. The page of each job says what was found and how to see it again.
+# Runs scenarios and random plans with new seeds until the budget is spent. Call it on a schedule, as scheduled.yml does.
+# Started by hand without an image or a source, it tests the reference node. See docs/ci.md.
 name: nightly
 on:
-  schedule:
-    - cron: "23 1 * * *"
+  workflow_call:
+    inputs:
+      name:
+        description: The prefix of the artifacts. Two calls in one workflow need different names.
+        type: string
+        default: nightly
+      image:
+        description: The node under test, as an image. Use a tag that does not move, so that all shards test the same one.
+        type: string
+        default: ""
+      binary:
+        description: The node under test, as the path of a program in the artifact
+        type: string
+        default: ""
+      artifact:
+        description: An artifact of the calling workflow to download first, which holds the binary or a known-issues file
+        type: string
+        default: ""
+      source:
+        description: Without image or binary, the repository whose Dockerfile builds the node. Empty tests the reference node.
+        type: string
+        default: bootjp/elastickv
+      commit:
+        description: The commit, branch or tag of source to build, or the commit that image or binary was built from
+        type: string
+        default: ""
+      known-issues:
+        description: A file of known issues in the calling repository, or elastickv for the list that ships with the suite
+        type: string
+        default: elastickv
+      accept-known:
+        description: Whether runs pass if they show only known issues
+        type: boolean
+        default: true
+      allow-skip:
+        description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
+        type: string
+        default: ""
+      budget:
+        description: How long each shard may take, such as 30m
+        type: string
+        default: 90m
+      shards:
+        description: How many machines share the campaign
+        type: number
+        default: 4
+      jobs:
+        description: How many clusters each machine runs side by side
+        type: number
+        default: 1
+      baseline:
+        description: The folder of an earlier campaign to compare with. The default is this workflow's previous result.
+        type: string
+        default: ""
+      registry:
+        description: The registry to log in to. The default is Docker Hub.
+        type: string
+        default: ""
+      registry-username:
+        description: The user name for the registry
+        type: string
+        default: ""
+      suite:
+        description: The repository of the suite. The default is the one that holds this workflow.
+        type: string
+        default: ""
+    secrets:
+      archive:
+        description: The PostgreSQL database that keeps the runs, as postgres://user:password@host/database
+        required: false
+      registry-password:
+        description: The password or token for the registry
+        required: false
+    outputs:
+      verdict:
+        description: valid, invalid, unknown or error
+        value: ${{ jobs.nightly.outputs.verdict }}
   workflow_dispatch:
     inputs:
-      budget:
-        description: How long each shard runs, for example 90m
-        default: 90m
       image:
-        description: The node under test; empty for the reference node
+        description: The node under test, as an image. Use a tag that does not move, so that all shards test the same one.
+        type: string
         default: ""
-permissions:
-  contents: read
+      source:
+        description: Without image or binary, the repository whose Dockerfile builds the node. Empty tests the reference node.
+        type: string
+        default: ""
+      commit:
+        description: The commit, branch or tag of source to build, or the commit that image or binary was built from
+        type: string
+        default: ""
+      known-issues:
+        description: A file of known issues in the calling repository, or elastickv for the list that ships with the suite
+        type: string
+        default: ""
+      accept-known:
+        description: Whether runs pass if they show only known issues
+        type: boolean
+        default: true
+      allow-skip:
+        description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
+        type: string
+        default: ""
+      budget:
+        description: How long each shard may take, such as 30m
+        type: string
+        default: 90m
+      shards:
+        description: How many machines share the campaign
+        type: number
+        default: 4
 jobs:
-  campaign:
-    runs-on: ubuntu-latest
-    timeout-minutes: 180
-    strategy:
-      fail-fast: false
-      matrix:
-        shard: [1, 2, 3, 4]
-    env:
-      BUDGET: ${{ inputs.budget || '90m' }}
-      IMAGE: ${{ inputs.image }}
-      SHARD: ${{ matrix.shard }}/4
-      # The same for all shards, also if midnight comes between them.
-      SEED: ${{ github.run_number }}000
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
-        with:
-          global-json-file: global.json
-      # A node that is an image needs the toolbox beside it.
-      - if: inputs.image
-        run: make images BASE_IMAGE=debian:bookworm-slim
-      - run: make nightly
-      - if: always()
-        uses: actions/upload-artifact@v4
-        with:
-          name: nightly-${{ matrix.shard }}
-          path: |
-            store/campaigns
-            store/**/plan.json
-            store/**/summary.txt
-            store/**/report.html
-  # What a valid verdict is worth: every planted defect over five seeds, and every mutant of the checker.
-  sensitivity:
-    runs-on: ubuntu-latest
-    timeout-minutes: 180
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
-        with:
-          global-json-file: global.json
-      - run: make build
-      - run: sudo --preserve-env=CI,DOTNET_ROOT env "PATH=$PATH" .ci/sensitivity nightly
-      - if: failure()
-        uses: actions/upload-artifact@v4
-        with:
-          name: sensitivity
-          path: |
-            store/**/plan.json
-            store/**/summary.txt
-  mutants:
-    runs-on: ubuntu-latest
-    timeout-minutes: 180
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
-        with:
-          global-json-file: global.json
-      - run: make mutants
-      - if: always()
-        uses: actions/upload-artifact@v4
-        with:
-          name: mutants
-          path: |
-            artifacts/mutants/report.html
-            artifacts/mutants/scores.md
-            artifacts/mutants/survivors.txt
+  nightly:
+    uses: ./.github/workflows/campaign.yml
+    with:
+      campaign: nightly
+      name: ${{ inputs.name || 'nightly' }}
+      image: ${{ inputs.image }}
+      binary: ${{ inputs.binary }}
+      artifact: ${{ inputs.artifact }}
+      source: ${{ inputs.source }}
+      commit: ${{ inputs.commit }}
+      known-issues: ${{ inputs.known-issues }}
+      accept-known: ${{ inputs.accept-known }}
+      allow-skip: ${{ inputs.allow-skip }}
+      budget: ${{ inputs.budget }}
+      shards: ${{ fromJSON(inputs.shards) }}
+      jobs: ${{ inputs.jobs || 1 }}
+      baseline: ${{ inputs.baseline }}
+      registry: ${{ inputs.registry }}
+      registry-username: ${{ inputs.registry-username }}
+      suite: ${{ inputs.suite }}
+    secrets:
+      archive: ${{ secrets.archive }}
+      registry-password: ${{ secrets.registry-password }}

@@ -1,0 +1,219 @@
+# Runs a campaign on one or more machines and merges the shards into one verdict. nightly.yml and gate.yml call it;
+# call it directly for a pull request. It has the permissions of its caller. See docs/ci.md.
+name: campaign
+on:
+  workflow_call:
+    inputs:
+      campaign:
+        description: pull-request, nightly, gate, or the path of a campaign file in the calling repository
+        type: string
+        default: pull-request
+      name:
+        description: The prefix of the artifacts. Two calls in one workflow need different names.
+        type: string
+        default: jepsen
+      image:
+        description: The node under test, as an image. Use a tag that does not move, so that all shards test the same one.
+        type: string
+        default: ""
+      binary:
+        description: The node under test, as the path of a program in the artifact
+        type: string
+        default: ""
+      artifact:
+        description: An artifact of the calling workflow to download first, which holds the binary or a known-issues file
+        type: string
+        default: ""
+      source:
+        description: Without image or binary, the repository whose Dockerfile builds the node. Empty tests the reference node.
+        type: string
+        default: bootjp/elastickv
+      commit:
+        description: The commit, branch or tag of source to build, or the commit that image or binary was built from
+        type: string
+        default: ""
+      known-issues:
+        description: A file of known issues in the calling repository, or elastickv for the list that ships with the suite
+        type: string
+        default: elastickv
+      accept-known:
+        description: Whether runs pass if they show only known issues
+        type: boolean
+        default: true
+      allow-skip:
+        description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
+        type: string
+        default: ""
+      budget:
+        description: How long each shard may take, such as 30m
+        type: string
+        default: ""
+      shards:
+        description: How many machines share the campaign
+        type: number
+        default: 1
+      jobs:
+        description: How many clusters each machine runs side by side
+        type: number
+        default: 1
+      baseline:
+        description: The folder of an earlier campaign to compare with. The default is this workflow's previous result.
+        type: string
+        default: ""
+      registry:
+        description: The registry to log in to. The default is Docker Hub.
+        type: string
+        default: ""
+      registry-username:
+        description: The user name for the registry
+        type: string
+        default: ""
+      suite:
+        description: The repository of the suite. The default is the one that holds this workflow.
+        type: string
+        default: ""
+    secrets:
+      archive:
+        description: The PostgreSQL database that keeps the runs, as postgres://user:password@host/database
+        required: false
+      registry-password:
+        description: The password or token for the registry
+        required: false
+    outputs:
+      verdict:
+        description: valid, invalid, unknown or error
+        value: ${{ jobs.verdict.outputs.verdict }}
+jobs:
+  # The image is built once, so that every shard tests the same one.
+  prepare:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    outputs:
+      shards: ${{ steps.shards.outputs.list }}
+      commit: ${{ steps.source.outputs.commit }}
+    steps:
+      - id: shards
+        name: Number the shards
+        env:
+          SHARDS: ${{ inputs.shards }}
+        run: echo "list=[$(seq -s, "$SHARDS")]" >>"$GITHUB_OUTPUT"
+      - id: source
+        if: inputs.source && !inputs.image && !inputs.binary
+        uses: actions/checkout@v4
+        with:
+          repository: ${{ inputs.source }}
+          ref: ${{ inputs.commit }}
+          persist-credentials: false
+      - if: steps.source.outputs.commit
+        name: Build the node's image with its own Dockerfile
+        env:
+          IMAGE: elastickv:${{ steps.source.outputs.commit }}
+        run: docker build -t "$IMAGE" . && docker save -o "$RUNNER_TEMP/image.tar" "$IMAGE"
+      - if: steps.source.outputs.commit
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ inputs.name }}-image
+          path: ${{ runner.temp }}/image.tar
+          overwrite: true
+  shard:
+    needs: prepare
+    runs-on: ubuntu-latest
+    timeout-minutes: 360
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: ${{ fromJSON(needs.prepare.outputs.shards) }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - name: Check out the suite at this workflow's own commit
+        uses: actions/checkout@v4
+        with:
+          repository: ${{ inputs.suite || job.workflow_repository }}
+          ref: ${{ job.workflow_sha }}
+          path: .elastickv-jepsen
+          persist-credentials: false
+      - if: inputs.artifact
+        uses: actions/download-artifact@v4
+        with:
+          name: ${{ inputs.artifact }}
+      - if: needs.prepare.outputs.commit
+        uses: actions/download-artifact@v4
+        with:
+          name: ${{ inputs.name }}-image
+          path: ${{ runner.temp }}
+      - if: needs.prepare.outputs.commit
+        name: Load the node's image
+        run: docker load -i "$RUNNER_TEMP/image.tar"
+      - name: Run the shard
+        uses: ./.elastickv-jepsen
+        with:
+          version: ${{ job.workflow_ref }}
+          repository: ${{ inputs.suite || job.workflow_repository }}
+          campaign: ${{ inputs.campaign }}
+          image: ${{ needs.prepare.outputs.commit && format('elastickv:{0}', needs.prepare.outputs.commit) || inputs.image }}
+          binary: ${{ inputs.binary }}
+          commit: ${{ needs.prepare.outputs.commit || inputs.commit }}
+          known-issues: ${{ inputs.known-issues }}
+          accept-known: ${{ inputs.accept-known }}
+          allow-skip: ${{ inputs.allow-skip }}
+          budget: ${{ inputs.budget }}
+          shard: ${{ matrix.shard }}/${{ inputs.shards }}
+          jobs: ${{ inputs.jobs }}
+          # The default seed is the date, which would differ between shards that start around midnight.
+          seed: ${{ inputs.campaign == 'nightly' && format('{0}000', github.run_number) || '' }}
+          archive: ${{ secrets.archive }}
+          registry: ${{ inputs.registry }}
+          registry-username: ${{ inputs.registry-username }}
+          registry-password: ${{ secrets.registry-password }}
+          artifact: ${{ inputs.name }}-shard-${{ matrix.shard }}
+          fail-on-verdict: false
+  # This also runs if a shard failed: a missing shard makes the verdict unknown.
+  verdict:
+    needs: [prepare, shard]
+    if: ${{ !cancelled() && needs.prepare.result == 'success' }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    outputs:
+      verdict: ${{ steps.merge.outputs.verdict }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - name: Check out the suite at this workflow's own commit
+        uses: actions/checkout@v4
+        with:
+          repository: ${{ inputs.suite || job.workflow_repository }}
+          ref: ${{ job.workflow_sha }}
+          path: .elastickv-jepsen
+          persist-credentials: false
+      - if: inputs.artifact && inputs.baseline
+        uses: actions/download-artifact@v4
+        with:
+          name: ${{ inputs.artifact }}
+      - id: previous
+        name: Restore the previous result
+        uses: actions/cache/restore@v4
+        with:
+          path: jepsen-previous
+          key: ${{ inputs.name }}-result-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: ${{ inputs.name }}-result-
+      - id: merge
+        name: Merge the shards
+        uses: ./.elastickv-jepsen
+        with:
+          version: ${{ job.workflow_ref }}
+          repository: ${{ inputs.suite || job.workflow_repository }}
+          merge: ${{ inputs.name }}-shard-*
+          baseline: ${{ inputs.baseline || steps.previous.outputs.cache-matched-key && 'jepsen-previous' || '' }}
+          artifact: ${{ inputs.name }}-verdict
+      - id: keep
+        if: ${{ !cancelled() && hashFiles('jepsen-merged/verdict.json') }}
+        name: Keep this result as the next baseline
+        run: rm -rf jepsen-previous && mv jepsen-merged jepsen-previous
+      - if: ${{ !cancelled() && steps.keep.outcome == 'success' }}
+        uses: actions/cache/save@v4
+        with:
+          path: jepsen-previous
+          key: ${{ steps.previous.outputs.cache-primary-key }}

@@ -1,0 +1,67 @@
+# This repository's nightly jobs: campaigns against upstream and the reference node, and the checks that are too slow for CI.
+name: scheduled
+on:
+  schedule:
+    - cron: "23 1 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  upstream:
+    uses: ./.github/workflows/nightly.yml
+    with:
+      name: upstream
+      source: bootjp/elastickv
+      known-issues: elastickv
+  reference-node:
+    uses: ./.github/workflows/nightly.yml
+    with:
+      name: reference-node
+      source: ""
+      known-issues: ""
+  # Every planted defect must be found, over five seeds.
+  sensitivity:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - run: make build
+      - run: sudo --preserve-env=CI,DOTNET_ROOT env "PATH=$PATH" .ci/sensitivity nightly
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: sensitivity
+          path: |
+            store/**/plan.json
+            store/**/summary.txt
+  mutants:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - run: make mutants
+      - if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: mutants
+          path: |
+            artifacts/mutants/report.html
+            artifacts/mutants/scores.md
+            artifacts/mutants/survivors.txt
+  # CI builds the packages for x64 only.
+  arm64:
+    runs-on: ubuntu-24.04-arm
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - run: make install "PREFIX=$RUNNER_TEMP/suite"
+      - run: .ci/decided "$RUNNER_TEMP/suite/bin/elastickv-jepsen" rollout --driver process --seed 1

@@ -1,0 +1,122 @@
+name: elastickv-jepsen
+description: Runs a campaign of Jepsen-style tests against an elastickv image or binary, or merges the shards of one.
+inputs:
+  campaign:
+    description: pull-request, nightly, gate, or the path of a campaign file
+    default: pull-request
+  image:
+    description: The node under test, as an image. It is pulled if the runner does not have it.
+  binary:
+    description: The node under test, as the path of a program. With neither image nor binary, the reference node is tested.
+  commit:
+    description: The commit that the node was built from, for reports and trends
+  known-issues:
+    description: A file of known issues, or elastickv for the list that ships with the suite
+    default: elastickv
+  accept-known:
+    description: Whether runs pass if they show only known issues (true or false)
+    default: "true"
+  allow-skip:
+    description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
+  budget:
+    description: How long the campaign may take, such as 30m
+  shard:
+    description: The part of the campaign that this job runs, such as 2/4
+  jobs:
+    description: How many clusters run side by side
+  seed:
+    description: The first seed of a nightly campaign. All shards need the same one.
+  baseline:
+    description: The folder of an earlier campaign, to report which causes are new, still there or gone
+  archive:
+    description: The PostgreSQL database that keeps the runs, as postgres://user:password@host/database. Pass a secret.
+  registry:
+    description: The registry to log in to. The default is Docker Hub.
+  registry-username:
+    description: The user name for the registry
+  registry-password:
+    description: The password or token for the registry. Without it there is no login.
+  merge:
+    description: Instead of running a campaign, merge the shards whose artifacts match this pattern
+  artifact:
+    description: The name of the artifact to upload
+    default: elastickv-jepsen
+  fail-on-verdict:
+    description: Whether an invalid or unknown verdict fails the step (true or false). Errors always do.
+    default: "true"
+  version:
+    description: The release of the suite to download. If this is not a release tag, the action builds its own source.
+    default: ${{ github.action_ref }}
+  repository:
+    description: The repository that has the release
+    default: ${{ github.action_repository }}
+outputs:
+  verdict:
+    description: valid, invalid, unknown or error
+    value: ${{ steps.run.outputs.verdict }}
+runs:
+  using: composite
+  steps:
+    - id: download
+      name: Download the suite
+      shell: bash
+      env:
+        INPUT_VERSION: ${{ inputs.version }}
+        INPUT_REPOSITORY: ${{ inputs.repository }}
+      run: '"$GITHUB_ACTION_PATH/.github/action/download"'
+    - if: steps.download.outputs.found != 'true'
+      uses: actions/setup-dotnet@v4
+      with:
+        dotnet-version: 10.0.x
+    - if: steps.download.outputs.found != 'true'
+      name: Build the suite
+      shell: bash
+      env:
+        ELASTICKV_JEPSEN_VERSION: ${{ steps.download.outputs.version }}
+      run: make -C "$GITHUB_ACTION_PATH" install "PREFIX=$RUNNER_TEMP/elastickv-jepsen"
+    - if: inputs.registry-password
+      uses: docker/login-action@v3
+      with:
+        registry: ${{ inputs.registry }}
+        username: ${{ inputs.registry-username }}
+        password: ${{ inputs.registry-password }}
+    - if: inputs.merge
+      uses: actions/download-artifact@v4
+      with:
+        pattern: ${{ inputs.merge }}
+        path: ${{ runner.temp }}/jepsen-shards
+        merge-multiple: true
+    # Disk and clock faults need root. Root still reads the registry login of the runner's user.
+    - id: run
+      name: Run the suite
+      shell: bash
+      env:
+        INPUT_CAMPAIGN: ${{ inputs.campaign }}
+        INPUT_IMAGE: ${{ inputs.image }}
+        INPUT_BINARY: ${{ inputs.binary }}
+        INPUT_COMMIT: ${{ inputs.commit }}
+        INPUT_KNOWN_ISSUES: ${{ inputs.known-issues }}
+        INPUT_ACCEPT_KNOWN: ${{ inputs.accept-known }}
+        INPUT_ALLOW_SKIP: ${{ inputs.allow-skip }}
+        INPUT_BUDGET: ${{ inputs.budget }}
+        INPUT_SHARD: ${{ inputs.shard }}
+        INPUT_JOBS: ${{ inputs.jobs }}
+        INPUT_SEED: ${{ inputs.seed }}
+        INPUT_BASELINE: ${{ inputs.baseline }}
+        INPUT_ARCHIVE: ${{ inputs.archive }}
+        INPUT_MERGE: ${{ inputs.merge }}
+        INPUT_FAIL_ON_VERDICT: ${{ inputs.fail-on-verdict }}
+      run: sudo --preserve-env --set-home "DOCKER_CONFIG=${DOCKER_CONFIG:-$HOME/.docker}" "$GITHUB_ACTION_PATH/.github/action/run"
+    - if: always()
+      name: Collect the results
+      shell: bash
+      env:
+        INPUT_ARTIFACT: ${{ inputs.artifact }}
+        INPUT_MERGE: ${{ inputs.merge }}
+      run: sudo --preserve-env "$GITHUB_ACTION_PATH/.github/action/collect"
+    - if: always()
+      uses: actions/upload-artifact@v4
+      with:
+        name: ${{ inputs.artifact }}
+        path: ${{ runner.temp }}/jepsen-upload
+        overwrite: true
