@@ -36,8 +36,10 @@ public static class CauseFinder
         FollowDetails(clues);
         var damage = new DamageRules(run, logs, clues);
         damage.Apply();
+        ImplicationRules.ApplyToDisks(clues);
         new ClientRules(run, clues).Apply();
         damage.ApplyToClients();
+        ImplicationRules.ApplyToClients(clues);
         OutageRules.Apply(run, clues);
         if (clues.Find(clue => clue.Finding.Kind == StoreFull.Note) is { } full)
             clues.FindAll(clue => !clue.IsViolation).ForEach(clue => clue.Follow(full));

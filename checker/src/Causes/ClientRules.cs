@@ -116,6 +116,13 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
                 clue.Follow(proof);
         }
 
+        // A disk is compared with the last read of its key, so a stale read makes a correct row look outdated.
+        foreach (var clue in Open().Where(clue => clue.Finding.Kind == "stale-value" && clue.Operations.Any(IsDeposedRead)))
+            clue.SumUp(proof ?? stale[0].Clue);
+
+        bool IsDeposedRead(Operation operation) =>
+            ReadingCalls.OnlyReads(operation.Function, operation.Value) && FindDeposition(operation) is not null;
+
         static bool IsRead(Operation operation) =>
             operation.Type == OperationType.Ok && ReadingCalls.OnlyReads(operation.Function, operation.Value);
     }

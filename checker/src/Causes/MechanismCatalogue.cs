@@ -243,6 +243,12 @@ internal static class MechanismCatalogue
             MechanismScope.Itself,
             "bare-error"),
         new(
+            "redis-incompatible",
+            "a command does not behave as in Redis",
+            "a supported command has the reply and the effect that it has in Redis",
+            MechanismScope.Itself,
+            "redis-incompatible"),
+        new(
             KeysMissed,
             "a new member never got the keys",
             "a member has the cluster's keys before it applies encrypted data",

@@ -31,6 +31,18 @@ public sealed class ClientCauseTests
         Assert.That(run.Signatures(), Is.EqualTo(["stale-read: deposed leader"]));
     }
 
+    [TestCase("n2", 1)]
+    [TestCase("n1", 2)]
+    public void A_row_that_differs_from_a_deposed_leaders_last_read_is_no_cause_of_its_own(string readThrough, int causes)
+    {
+        var run = new RunSketch().Fault(5, 10, "partition-leader", "n2");
+        run.Found("linearizable", Read(run, "stale-read", 9, "n2", "r1"));
+        var invocation = run.Call(9.5, readThrough, "read", "r2") - 1;
+        run.Found("envelopes", new Finding("stale-value", "") { Key = "r2", Capture = "final", Operations = [invocation] });
+
+        Assert.That(run.Causes(), Has.Length.EqualTo(causes));
+    }
+
     [Test]
     public void Stale_reads_at_all_times_are_not_blamed_on_a_deposed_leader()
     {

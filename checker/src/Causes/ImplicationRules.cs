@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Causes;
+
+/// <summary>
+/// Lists a violation under another that implies it. Checkers look at the same data from several sides, so one wrong
+/// row, nonce or sidecar breaks the rules of several of them.
+/// </summary>
+internal static class ImplicationRules
+{
+    private const string ReplicasDiffer = "replicas-differ";
+
+    /// <summary>In order: the root of an earlier line may itself follow from a later one.</summary>
+    private static readonly ImmutableArray<Implication> OnDisks =
+    [
+        // A row that is missing or wrong differs from the other replicas, from the log and from what was written.
+        new(MechanismCatalogue.WriteLost, SameKey, ReplicasDiffer, "log-not-applied"),
+        new("foreign-value", SameKey, ReplicasDiffer, "log-not-applied", "future-value", MechanismCatalogue.WriteLost),
+        new("double-envelope", SameKey, ReplicasDiffer),
+        new(MechanismCatalogue.Cleartext, SameNode, "row-flags"),
+
+        // Nonces are attributed to their writers through the registry of their key.
+        new("nonce-reused", Anywhere, "counter-fell"),
+        new("nonce-unregistered", Anywhere, "shared-ciphertext", "nonce-reused", "counter-fell"),
+        new("key-purpose", Anywhere, "nonce-unregistered"),
+
+        // A node encrypts as its sidecar says.
+        new("sidecar-not-as-logged", Anywhere, "sidecar-differs"),
+        new("sidecar-not-as-logged", SameNode, "retired-key", "key-missing"),
+        new("sidecar-behind", Anywhere, "sidecar-differs"),
+        new("sidecar-behind", SameNode, "sidecar-not-as-logged", "sealed-too-early", MechanismCatalogue.Cleartext),
+
+        // Nothing can be read, or registered, under a key that every node has dropped.
+        new("key-unknown", Anywhere, "registry-stray"),
+        new("key-unknown", NamesAKey, MechanismCatalogue.KeepsFailing, "node-died", MechanismCatalogue.NodeRefused),
+    ];
+
+    /// <summary>Applies to what the disks prove, before the anomalies that clients saw are grouped.</summary>
+    public static void ApplyToDisks(List<Clue> clues)
+    {
+        foreach (var implication in OnDisks)
+            Apply(implication, clues, root => root.Finding.Capture is not null || root.Mechanism.Scope != MechanismScope.Key);
+    }
+
+    /// <summary>A node that acknowledges writes which it can still lose also serves reads without them.</summary>
+    public static void ApplyToClients(List<Clue> clues) => Apply(
+        new Implication(MechanismCatalogue.WriteLost, Anywhere, MechanismCatalogue.StaleRead),
+        clues,
+        root => root.Signature == MechanismCatalogue.WriteLost);
+
+    /// <summary>Checkers report only a sample of their findings, so one related pair decides for a whole signature.</summary>
+    private static void Apply(Implication implication, List<Clue> clues, Predicate<Clue> isRoot)
+    {
+        var open = clues.FindAll(clue => clue.IsViolation && !clue.IsExplained);
+        var roots = open.FindAll(clue => clue.Mechanism.Name == implication.Root && isRoot(clue));
+        var groups = open.Where(clue => implication.Implied.Contains(clue.Mechanism.Name))
+            .GroupBy(clue => clue.Signature, StringComparer.Ordinal)
+            .ToList();
+        foreach (var group in groups)
+        {
+            if (roots.Find(root => group.Any(clue => implication.IsRelated(root, clue))) is not { } cause)
+                continue;
+            foreach (var clue in group)
+                clue.Follow(cause);
+        }
+    }
+
+    private static bool Anywhere(Clue root, Clue other) => true;
+
+    private static bool SameNode(Clue root, Clue other) => root.Node is not null && root.Node == other.Node;
+
+    private static bool SameKey(Clue root, Clue other) => ClientKey(root) is { } key && key == ClientKey(other);
+
+    private static bool NamesAKey(Clue root, Clue other) =>
+        other.Finding.Variant?.Contains("unknown key", StringComparison.Ordinal) == true;
+
+    /// <summary>A row's key is the client's key after a prefix such as <c>!redis|str|</c>.</summary>
+    private static string? ClientKey(Clue clue) => clue.Finding.Key is { } key ? key[(key.LastIndexOf('|') + 1)..] : null;
+
+    /// <param name="Root">The mechanism that explains the others.</param>
+    /// <param name="IsRelated">Whether a clue of the root and another concern the same data.</param>
+    /// <param name="Implied">The mechanisms that it explains.</param>
+    private sealed record Implication(string Root, Func<Clue, Clue, bool> IsRelated, params ImmutableArray<string> Implied);
+}
