@@ -64,9 +64,15 @@ internal sealed class DockerNetwork : INetwork
     public Task SetIsolatedAsync(string node, bool isIsolated, CancellationToken cancellationToken) =>
         Find(node).SetIsolatedAsync(isIsolated, cancellationToken);
 
-    public async Task HealAsync(string from, string to, CancellationToken cancellationToken) => await Task.WhenAll(
-        Find(to).ArrivingAsync(Find(from).Node, _ => LinkFaults.None, cancellationToken),
-        Find(from).LeavingAsync(Find(to).Node, _ => LinkFaults.None, cancellationToken));
+    public async Task HealAsync(string from, string to, CancellationToken cancellationToken)
+    {
+        var leaving = Find(from).LeavingAsync(Find(to).Node, _ => LinkFaults.None, cancellationToken);
+        await Task.WhenAll(leaving, Find(to).ArrivingAsync(Find(from).Node, _ => LinkFaults.None, cancellationToken));
+
+        // Traffic is counted by the receiver, whose rules a fault at the sender does not touch.
+        if (await leaving)
+            await Find(to).CountAsync(cancellationToken);
+    }
 
     public Task HealAllAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(_filters.Values.Select(filter => filter.HealAsync(cancellationToken)));

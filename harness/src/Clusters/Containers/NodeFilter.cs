@@ -41,7 +41,8 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     }
 
     /// <summary>Changes what happens to packets that leave for a node.</summary>
-    public async Task LeavingAsync(string to, Func<LinkFaults, LinkFaults> change, CancellationToken cancellationToken)
+    /// <returns>Whether that changed anything.</returns>
+    public async Task<bool> LeavingAsync(string to, Func<LinkFaults, LinkFaults> change, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
         var before = _leaving[to];
@@ -51,6 +52,14 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
             await RestoreAsync(FilterRules.Leaving(Peer(to), after), cancellationToken);
         if ((before.Delay, before.BytesPerSecond) != (after.Delay, after.BytesPerSecond))
             await ShapeAsync(cancellationToken);
+        return before != after;
+    }
+
+    /// <summary>Brings <see cref="Traffic"/> up to date without changing a rule.</summary>
+    public async Task CountAsync(CancellationToken cancellationToken)
+    {
+        using var turn = await _turn.TakeAsync(cancellationToken);
+        Read(await toolbox.RunAsync(["sh", "-c", "iptables-save -c -t filter"], cancellationToken), replaced: []);
     }
 
     /// <summary>Ends every connection with a node; both sides are told (RST).</summary>
@@ -101,6 +110,11 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     private async Task ReplaceAsync(IEnumerable<string> rules, IReadOnlyList<string> replaced, CancellationToken cancellationToken)
     {
         var saved = await toolbox.RunAsync(["sh", "-c", $"iptables-save -c -t filter\n{Restore(string.Concat(rules))}"], cancellationToken);
+        Read(saved, replaced);
+    }
+
+    private void Read(string saved, IReadOnlyList<string> replaced)
+    {
         lock (_countsLock)
         {
             foreach (var (peer, counts) in _counts)
