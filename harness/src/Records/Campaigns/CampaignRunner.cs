@@ -87,6 +87,9 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
             .Where(gap => campaign.IsComplete && gap is { IsWaived: false, Item.Reason: UntestedReason.NotReached })
             .Select(gap => gap.Item.Name)
             .ToHashSet(StringComparer.Ordinal);
+
+        // One repeat for each: a fault that was missed twice is unlikely to be reached by every other long plan.
+        missed.ExceptWith(attempts.SelectMany(run => run.Skip(1)).SelectMany(again => again.NotTested).Select(item => item.Name));
         var next = campaign.Runs
             .Where(run => !running.Any(other => other.Id == run.Id))
             .Where(run =>
