@@ -40,7 +40,7 @@ internal static class BenchCommand
         };
         var binary = new Option<string>("--node-binary")
         {
-            Description = "The node executable to measure. [default: elastickv-node beside this executable]",
+            Description = "The node executable to measure.",
             DefaultValueFactory = _ => NodeBinary.Default,
         };
         var command = new Command(
@@ -77,7 +77,7 @@ internal static class BenchCommand
         };
         var folder = new Option<string>("--folder")
         {
-            Description = "Directory for the test files. [default: the system's temporary directory]",
+            Description = "Directory for the test files.",
             DefaultValueFactory = _ => Path.GetTempPath(),
         };
         var command = new Command(

@@ -26,15 +26,17 @@ public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
     public static ImmutableArray<Expectation> Always { get; } =
     [
         new("No acknowledged write is lost, and no read is stale.", ["linearizable", "durable"]),
-        new("What has an end is served until then, and not after it.", ["expiry"]),
-        new("Every node serves writes again once all is over.", ["live"]),
+        new("A value with a TTL is served until it expires, and not afterwards.", ["expiry"]),
+        new("Every node accepts writes again after all faults are healed.", ["live"]),
         new("No operation keeps failing on a healthy cluster.", ["persistent-errors"]),
-        new("A node starts whenever it is started, refuses only a sidecar that lacks something, and never ends by itself.", ["refusals"]),
-        new("No value lies in clear where its phase forbids it, everything opens, and no nonce comes twice.", ["canary-scan", "bytes", "envelopes", "nonces"]),
-        new("All nodes hold the same values, keys and writers.", ["replicas", "sidecars", "writer-registry"]),
-        new("Every admin call is refused that would harm the cluster.", ["admin"]),
-        new("The rollout goes through.", ["rollout"]),
-        new("Everything that was planned was done and seen.", ["coverage", "stats"]),
+        new("A node starts unless it must refuse, and never exits unexpectedly.", ["refusals"]),
+        new(
+            "No disk holds forbidden cleartext, every envelope decrypts, and no nonce is reused.",
+            ["canary-scan", "bytes", "envelopes", "nonces"]),
+        new("All nodes have the same data, keys and writer registry.", ["replicas", "sidecars", "writer-registry"]),
+        new("Every unsafe admin call is rejected.", ["admin"]),
+        new("The rollout completes.", ["rollout"]),
+        new("Every planned fault was injected and its effect observed.", ["coverage", "stats"]),
     ];
 
     /// <summary>Whether it is one of <see cref="Always"/>, also in the words that older plans have.</summary>

@@ -50,7 +50,7 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
             waiting.RemoveAll(speakers.Contains);
             if (speakers.Count == 0)
                 continue;
-            var isOwn = Expectation.Always.All(always => always.Text != expectation.Text);
+            var isOwn = !expectation.IsCommon();
             var gaps = speakers.SelectMany(Gaps)
                 .Concat(isOwn ? ofPlan : [])
                 .Concat(verdict.NotTested.Where(untested => untested.Name == expectation.Needs));
