@@ -11,6 +11,7 @@ public static class ScenarioCatalogue
     [
         new RolloutQuiet(),
         new RestartAfterEntry(),
+        new RestartAfterRotation(),
         new RollingRestartEachPhase(),
         new PowerLossEachStep(),
         new KilledAtEachStep(),

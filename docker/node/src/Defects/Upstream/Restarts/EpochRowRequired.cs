@@ -14,7 +14,7 @@ internal sealed class EpochRowRequired() : Defect("epoch-row-required", "U-06")
     public override string Summary =>
         "A node that stops after a storage key rotation, before it has registered under the new key, cannot restart.";
 
-    public override Detector FoundBy => new("power-loss-each-step", "refusals");
+    public override Detector FoundBy => new("restart-after-rotation", "refusals");
 
     public override NodeSeams Plant(NodeSeams seams) =>
         seams with { Start = seams.Start with { CheckRegistry = Check }, RegistersAtOnce = false };
