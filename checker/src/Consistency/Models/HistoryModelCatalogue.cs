@@ -36,6 +36,7 @@ public static class HistoryModelCatalogue
             "the same as queue, but in any order", _ => LinearizableModel.UnorderedQueue()),
         new SortedSetModel(),
         new MessageQueueModel(),
+        new RedisHistoryModel(),
         new LinearizableHistoryModel("mutex", "acquire and release of a lock", _ => LinearizableModel.Mutex()),
         new TransactionHistoryModel(TransactionModel.ListAppend,
             "txn [[append k v] [r k [v …]]]; each v is unique within its key"),

@@ -31,6 +31,7 @@ public sealed class PictureTests
         ["bank"] = ["read nil [[a 1] [b 2]]", "read nil [[a 1] [b 3]]"],
         ["bank-balances"] = ["read nil [[a 1] [b 2]]", "read nil [[a 1] [b 3]]"],
         ["sorted-set"] = ["add [m 1] [m 1]", "read nil []"],
+        ["redis"] = ["command [[SET k a nil]] [[SET k a OK]]", "read [[GET k nil]] [[GET k nil]]"],
         ["expiry"] = ["write [a 1000] [a 1000]", "read nil b"],
         ["visibility"] = ["receive nil 1", "receive nil 1"],
         ["unique-ids"] = ["generate nil 1", "generate nil 1"],

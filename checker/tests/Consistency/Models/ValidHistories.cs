@@ -24,6 +24,8 @@ internal sealed class ValidHistories(Random random)
         return $"{name}{outcome}{(key is null ? "" : $"/{key}")}{call[name.Length..]}";
     }
 
+    private string KeyOf(List<int> held) => held == _held["x"] ? "x" : "y";
+
     private string Call(string model, List<int> held, int fresh)
     {
         var all = $"[{string.Join(' ', held)}]";
@@ -50,6 +52,8 @@ internal sealed class ValidHistories(Random random)
             "visibility" => reads ? Take($"receive nil -> {first}") : Add($"send [g {fresh}]"),
             "sorted-set" => reads ? $"read [{string.Join(' ', held.Select(one => $"[m{one} {one}]"))}]"
                 : isVariant && held.Count > 0 ? Take($"remove m{first}") : Add($"add [m{fresh} {fresh}]"),
+            "redis" => reads ? $"read [[LLEN {KeyOf(held)} nil]] -> [[LLEN {KeyOf(held)} {held.Count}]]"
+                : Add($"command [[RPUSH {KeyOf(held)} a nil]] -> [[RPUSH {KeyOf(held)} a {held.Count + 1}]]"),
             "mutex" => held.Count == 0 ? Add("acquire") : Take("release"),
             "bank" or "bank-balances" =>
                 reads ? $"read [[a {500 - held.Sum()}] [b {held.Sum()}]]" : Add($"transfer [a b {fresh}]"),

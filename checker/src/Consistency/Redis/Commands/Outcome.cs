@@ -1,0 +1,9 @@
+using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
+
+/// <summary>One way in which a command may end.</summary>
+/// <param name="Keyspace">The contents afterwards.</param>
+/// <param name="Reply">The reply.</param>
+/// <param name="Emptied">The key whose last element it removed, if any.</param>
+internal sealed record Outcome(Keyspace Keyspace, RedisReply Reply, (string Key, string Type)? Emptied = null);

@@ -1,0 +1,87 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Redis;
+
+/// <summary>An operation of a history, parsed.</summary>
+/// <param name="Call">The operation.</param>
+/// <param name="Steps">Its commands, without those that the node does not support; default if it is malformed.</param>
+/// <param name="Time">What the server's clock may have shown while it ran.</param>
+internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, TimeRange Time)
+{
+    private const long Millisecond = 1_000_000;
+
+    /// <summary>Applies to the call that sets a TTL and to the one that sees it, so each gets half.</summary>
+    private const long Tolerance = TouchedClocks.Tolerance / Millisecond / 2;
+
+    public bool IsMalformed => Steps.IsDefault;
+
+    public bool IsTransaction => Call.Function == RedisHistory.Multi;
+
+    public IEnumerable<RedisCommand> Commands => IsMalformed ? [] : Steps.Select(step => step.Command);
+
+    public bool IsReadOnly => !IsMalformed && Commands.All(command => command.IsReadOnly);
+
+    /// <summary>Whether it says or may change anything.</summary>
+    public bool Matters =>
+        Call.Outcome != OperationType.Fail && (IsMalformed || (!Steps.IsEmpty && (Call.IsOk || !IsReadOnly)));
+
+    /// <summary>Whether Redis refuses the whole transaction while queueing it.</summary>
+    public bool IsAborted => IsTransaction && Commands.Any(command => command.HasWrongArity);
+
+    /// <param name="call">The operation.</param>
+    /// <param name="clocksUntil">See <see cref="TouchedClocks"/>; null if the clocks were never touched.</param>
+    public static RedisCall Parse(Call call, long? clocksUntil)
+    {
+        var time = new TimeRange(
+            (call.InvokeTime / Millisecond) - Tolerance,
+            call.IsOk ? (call.CompleteTime / Millisecond) + Tolerance : TimeRange.Far);
+        var trustsClocks = (call.IsOk ? call.CompleteTime : long.MaxValue) <= (clocksUntil ?? long.MaxValue);
+        return new RedisCall(call, ParseSteps(call), trustsClocks ? time : TimeRange.Any);
+    }
+
+    /// <summary>Every way in which one of its commands may end.</summary>
+    public List<Outcome> Run(RedisCommand command, IEnumerable<Keyspace> candidates) => IsAborted
+        ? [.. candidates.Select(keyspace => new Outcome(keyspace, RedisReply.Error("EXECABORT")))]
+        : [.. candidates.SelectMany(keyspace => command.Run(keyspace, Time))];
+
+    private static ImmutableArray<RedisStep> ParseSteps(Call call)
+    {
+        var isExpected = call.Function switch
+        {
+            FunctionName.Read or RedisHistory.Command => call.Value.Count == 1,
+            RedisHistory.Multi or RedisHistory.Sequence => call.Value.Count >= 0,
+            _ => false,
+        };
+        var steps = WithTexts(call.Value).Items ?? [];
+        if (!isExpected || !steps.All(IsStep))
+            return default;
+
+        return
+        [
+            .. steps
+                .Select(step => step.Items!.Value)
+                .Where(step => !IsUnsupported(step[^1]))
+                .Select(step => new RedisStep(
+                    new RedisCommand([.. step[..^1].Select(word => word.Text ?? word.ToString())]), step[^1])),
+        ];
+    }
+
+    /// <summary>EDN histories may spell words as keywords or symbols.</summary>
+    private static OperationValue WithTexts(OperationValue value) => value switch
+    {
+        { Items: { } items } => OperationValue.Of([.. items.Select(WithTexts)]),
+        { IsWord: true } => OperationValue.Of(value.Text ?? value.ToString()),
+        _ => value,
+    };
+
+    private static bool IsStep(OperationValue step) =>
+        step.Count >= 2 && step.Items!.Value[..^1].All(word => word.Text is not null || word.IsNumber);
+
+    private static bool IsUnsupported(OperationValue reply) => RedisReply.ErrorOf(reply) is { } error
+        && (error.StartsWith("ERR unsupported command", StringComparison.Ordinal)
+            || error.StartsWith("ERR unknown command", StringComparison.Ordinal));
+}

@@ -1,0 +1,31 @@
+using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Redis;
+
+/// <summary>
+/// The history format of the model <c>redis</c>. The value of an operation is a list of steps. A step holds the words
+/// of a command and then its reply, which is nil in the invocation: <c>[["SET", "k", "v", "OK"]]</c>. Status replies
+/// and bulk strings are both texts, and both kinds of nil are nil.
+/// </summary>
+public static class RedisHistory
+{
+    public const string ModelName = "redis";
+
+    /// <summary>
+    /// The function of one command. One that changes nothing may use <see cref="FunctionName.Read"/>.
+    /// </summary>
+    public const string Command = "command";
+
+    /// <summary>The function of the commands between MULTI and EXEC.</summary>
+    public const string Multi = "multi";
+
+    /// <summary>The function of commands that are sent one by one, on keys that no other process uses.</summary>
+    public const string Sequence = "sequence";
+
+    /// <summary>The kind of finding for a reply that differs from Redis's without any concurrency.</summary>
+    public const string Incompatible = "redis-incompatible";
+
+    /// <summary>An error reply: <c>[["error", text]]</c>.</summary>
+    public static OperationValue Error(string text) => RedisReply.Error(text).Value;
+}

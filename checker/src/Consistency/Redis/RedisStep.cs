@@ -1,0 +1,7 @@
+using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Redis;
+
+/// <summary>A command of an operation with its reply, which means nothing unless the operation is ok.</summary>
+internal sealed record RedisStep(RedisCommand Command, OperationValue Reply);

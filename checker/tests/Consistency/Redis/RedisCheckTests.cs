@@ -1,0 +1,90 @@
+using Elastickv.Jepsen.Checker.Consistency.Limits;
+using Elastickv.Jepsen.Checker.Consistency.Models;
+using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Histories.Formats;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Consistency.Redis;
+
+public sealed class RedisCheckTests
+{
+    private const string WrongType = "[[error WRONGTYPE]]";
+
+    [TestCase("command [[SET k a OK]]; read [[GET k a]]", Verdict.Valid)]
+    [TestCase("command [[SET k a OK]]; read [[GET k nil]]", Verdict.Invalid)]
+    [TestCase("command [[SET k a OK]] @0-9; read [[GET k nil]] @1-2", Verdict.Valid)]
+    [TestCase("command? [[RPUSH k a nil]]; read [[LLEN k 0]]; read [[LLEN k 1]]", Verdict.Valid)]
+    [TestCase("command? [[RPUSH k a nil]]; read [[LLEN k 2]]", Verdict.Invalid)]
+    [TestCase("command! [[RPUSH k a nil]]; read [[LLEN k 1]]", Verdict.Invalid)]
+    [TestCase("command [[SADD k a 1]] @0-5; command [[RPUSH k a 1]] @1-6", Verdict.Invalid)]
+    [TestCase($"command [[SADD k a 1]] @0-5; command [[RPUSH k a {WrongType}]] @1-6", Verdict.Valid)]
+    [TestCase("command [[SET a v OK]] @0-1; command [[RENAME a b OK]] @2-9; read [[GET b v]] @3-4; read [[GET a v]] @5-6", Verdict.Invalid)]
+    [TestCase("multi [[SET a v OK] [SET b v OK]] @0-9; multi [[GET a v] [GET b nil]] @1-2", Verdict.Invalid)]
+    [TestCase("command [[SET k a OK]]; command [[FLUSHALL OK]]; read [[GET k nil]]", Verdict.Valid)]
+    [TestCase("command [[SET k a PX 2000 OK]] @0-1; read [[GET k nil]] @100-101", Verdict.Invalid)]
+    [TestCase("command [[SET k a PX 2000 OK]] @0-1; read [[GET k nil]] @1900-1901; read [[GET k a]] @2100-2101",
+        Verdict.Valid)]
+    [TestCase("command [[SET k a PX 2000 OK]] @0-1; read [[GET k a]] @100-101; read [[GET k a]] @3000-3001",
+        Verdict.Invalid)]
+    [TestCase("command [[SET k a EX 100 OK]]; read [[TTL k 50]]", Verdict.Invalid)]
+    [TestCase("command [[SET k a OK]]; command [[APPEND k b 2]]; read [[GET k ab]]", Verdict.Unknown)]
+    [TestCase("0:command [[SET k a OK]]; 0:command [[SELECT 1 OK]]; 0:read [[GET k nil]]", Verdict.Unknown)]
+    [TestCase("sequence [[SET k a OK] [GET k b]]; command [[SET k b OK]]", Verdict.Unknown)]
+    public void Shared_keys_are_checked_for_linearizability(string history, Verdict expected)
+    {
+        var result = CallScript.Check(RedisHistory.ModelName, history);
+
+        Assert.That(result.Verdict, Is.EqualTo(expected));
+        Assert.That(result.Findings.Select(finding => finding.Kind), Has.None.EqualTo(RedisHistory.Incompatible));
+    }
+
+    [Test]
+    public void A_key_may_expire_at_any_time_after_a_clock_fault()
+    {
+        const string History = "command [[SET k a EX 100 OK]] @0-1; read [[GET k nil]] @10-11";
+
+        var result = CallScript.Check(RedisHistory.ModelName, History,
+            new CheckRequest { ClocksUntil = 5 * CallScript.Millisecond });
+
+        Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
+    }
+
+    [TestCase("[SET k a OK] [RENAME k k OK] [TYPE k none] [GET k nil]", "RENAME of a key to itself")]
+    [TestCase("[SET k a OK] [RENAME k k OK] [INCR k 1]", "RENAME of a key to itself")]
+    [TestCase("[SADD k a b 2] [SREM k a a 2] [SCARD k 0]", "SREM with a repeated name")]
+    [TestCase("[RPUSH k a b 2] [LTRIM k 0 0 OK] [LRANGE k 0 -1 [b]]", "LTRIM leaves the wrong contents")]
+    [TestCase("[RPUSH k a 1] [LLEN k 2] [DEL k 1] [RPUSH k a 1] [LLEN k 2] [SET k 1 OK] [INCR k 3]",
+        "LLEN returns the wrong reply, INCR returns the wrong reply")]
+    [TestCase("[SADD k a 1] [INCR k 1]", "INCR is not rejected")]
+    public void A_difference_without_concurrency_is_named_once(string steps, string expected)
+    {
+        var result = CallScript.Check(RedisHistory.ModelName, $"sequence [{steps}]");
+
+        Assert.That(result.Findings.Select(finding => finding.Kind), Has.All.EqualTo(RedisHistory.Incompatible));
+        Assert.That(string.Join(", ", result.Findings.Select(finding => finding.Variant)), Is.EqualTo(expected));
+    }
+
+    /// <summary>Both histories are the same requests, recorded from elastickv d9a031d and from Redis 8.8.0.</summary>
+    [Test]
+    public void The_recorded_replies_of_elastickv_show_its_bugs() => Assert.That(
+        CheckRecorded("redis-elastickv.jsonl").Findings.Select(finding => finding.Variant),
+        Is.EquivalentTo(new[]
+        {
+            "HDEL with a repeated name", "SREM with a repeated name", "RENAME of a key to itself",
+                "FLUSHDB leaves keys",
+            "an emptied list is not deleted",
+        }));
+
+    [Test]
+    public void The_recorded_replies_of_Redis_are_valid() =>
+        Assert.That(CheckRecorded("redis-8.8.jsonl").Verdict, Is.EqualTo(Verdict.Valid));
+
+    private static CheckResult CheckRecorded(string file)
+    {
+        using var input =
+            HistoryInput.Read(typeof(RedisCheckTests).Assembly.GetManifestResourceStream($"redis/{file}")!, file);
+        var check = (IFileHistoryCheck)HistoryModelCatalogue.Find(RedisHistory.ModelName)!.Begin(new CheckRequest());
+        check.ReadAll(input, _ => { });
+        return check.Decide(SearchLimits.Default, CancellationToken.None).Result;
+    }
+}
