@@ -28,8 +28,6 @@ public sealed class TranscriptTests
     /// </summary>
     private static readonly (string Transcript, int Line, string Request)[] Substitutions =
     [
-        ("redis", 422, "ZADD l:z 9 e"),
-        ("redis", 1624, "ZADD f:z 9 e"),
         ("scan", 11, "SETNX l:p a"),
         ("scan", 49, "SETNX f:p a"),
     ];

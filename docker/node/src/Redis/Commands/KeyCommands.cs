@@ -14,6 +14,9 @@ internal static class KeyCommands
         new("del", -2, Del),
         new("exists", -2, Exists),
         new("type", 2, Type),
+        new("rename", 3, Rename),
+        new("flushdb", -1, Flush),
+        new("flushall", -1, Flush),
         new("expire", -3, (view, arguments, reply) => SetExpiry(view, arguments, reply, Expiry.Second, "expire")),
         new("pexpire", -3, (view, arguments, reply) => SetExpiry(view, arguments, reply, Expiry.Millisecond, "pexpire")),
         new("ttl", 2, (view, arguments, reply) => TimeToLive(view, arguments, reply, Expiry.Second)),
@@ -48,14 +51,39 @@ internal static class KeyCommands
             _ => "none"u8,
         });
 
+    private static void Rename(WriteView view, Arguments arguments, RespWriter reply)
+    {
+        RedisType type = Keyspace.Open(view, arguments[1]);
+        if (type == RedisType.None)
+            throw CommandException.NoSuchKey();
+        if (!arguments[1].SequenceEqual(arguments[2]))
+        {
+            Keyspace.Remove(view, arguments[2]);
+            ValueCopy.Copy(view, type, arguments[1], arguments[2]);
+            Keyspace.Remove(view, arguments[1]);
+        }
+
+        reply.SimpleString("OK"u8);
+    }
+
+    private static void Flush(WriteView view, Arguments arguments, RespWriter reply)
+    {
+        if (arguments.Count > 2 || (arguments.Count == 2 && !arguments.Is(1, "SYNC"u8) && !arguments.Is(1, "ASYNC"u8)))
+            throw CommandException.Syntax();
+        foreach (byte[] key in AllKeys.Of(view.Read).ToList())
+            Keyspace.Remove(view, key);
+        reply.SimpleString("OK"u8);
+    }
+
     private static void SetExpiry(WriteView view, Arguments arguments, RespWriter reply, long unit, string command)
     {
         long amount = arguments.Integer(2);
-        if (arguments.Count > 3)
+        bool onlyIfPersistent = arguments.Count == 4 && arguments.Is(3, "NX"u8);
+        if (arguments.Count > 3 && !onlyIfPersistent)
             throw CommandException.Syntax();
         ReadOnlySpan<byte> key = arguments[1];
         RedisType type = Keyspace.Open(view, key);
-        if (type == RedisType.None)
+        if (type == RedisType.None || (onlyIfPersistent && Keyspace.ExpiresAt(view.Read, key) != 0))
         {
             reply.Integer(0);
             return;

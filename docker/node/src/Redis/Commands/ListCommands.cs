@@ -18,6 +18,9 @@ internal static class ListCommands
         new("lindex", 3, LIndex),
         new("lset", 4, LSet),
         new("lrem", 4, LRem),
+        new("ltrim", 4, LTrim),
+        new("lpos", -3, LPos),
+        new("rpoplpush", 3, RPopLPush),
     ];
 
     private static void RPush(WriteView view, Arguments arguments, RespWriter reply)
@@ -156,6 +159,62 @@ internal static class ListCommands
         if (removed > 0)
             Rewrite(view, key, meta, items);
         reply.Integer(removed);
+    }
+
+    private static void LTrim(WriteView view, Arguments arguments, RespWriter reply)
+    {
+        (long from, long to) = (arguments.Integer(2), arguments.Integer(3));
+        ReadOnlySpan<byte> key = arguments[1];
+        ListMeta meta = Open(view, key);
+        (long first, long count) = IndexRange.Resolve(from, to, meta.Length);
+        var kept = new ListMeta(meta.Head + first, count);
+        for (long sequence = meta.Head; sequence < meta.Tail; sequence++)
+        {
+            if (sequence < kept.Head || sequence >= kept.Tail)
+                Lists.DeleteItem(view, key, sequence);
+        }
+
+        if (count < meta.Length)
+            Lists.PutMeta(view, key, kept);
+        reply.SimpleString("OK"u8);
+    }
+
+    /// <summary>Finds the first match. The real node has none of the options, so they are refused.</summary>
+    private static void LPos(ReadView view, Arguments arguments, RespWriter reply)
+    {
+        if (arguments.Count > 3)
+            throw CommandException.Syntax();
+        ListMeta meta = Find(view, arguments[1]);
+        for (long offset = 0; offset < meta.Length; offset++)
+        {
+            if (!arguments[2].SequenceEqual(Lists.Item(view, arguments[1], meta.Head + offset)))
+                continue;
+            reply.Integer(offset);
+            return;
+        }
+
+        reply.NullBulk();
+    }
+
+    /// <summary>Pushes before it pops, so that rotating a list of one item keeps its TTL.</summary>
+    private static void RPopLPush(WriteView view, Arguments arguments, RespWriter reply)
+    {
+        ListMeta source = Open(view, arguments[1]);
+        if (source.Length == 0)
+        {
+            reply.NullBulk();
+            return;
+        }
+
+        ListMeta target = Open(view, arguments[2]);
+        byte[] item = Lists.Item(view.Read, arguments[1], source.Tail - 1);
+        Lists.PutItem(view, arguments[2], target.Head - 1, item);
+        Lists.PutMeta(view, arguments[2], new ListMeta(target.Head - 1, target.Length + 1));
+
+        source = Lists.Meta(view.Read, arguments[1]);
+        Lists.DeleteItem(view, arguments[1], source.Tail - 1);
+        Lists.PutMeta(view, arguments[1], source with { Length = source.Length - 1 });
+        reply.Bulk(item);
     }
 
     private static int RemoveEqual(List<byte[]> items, ReadOnlySpan<byte> wanted, long limit, bool fromTail)

@@ -16,7 +16,9 @@ internal static class SortedSetCommands
         new("zcount", 4, ZCount),
         new("zrange", -4, (view, arguments, reply) => ZRange(view, arguments, reply, isReversed: false)),
         new("zrevrange", -4, (view, arguments, reply) => ZRange(view, arguments, reply, isReversed: true)),
-        new("zrangebyscore", -4, ZRangeByScore),
+        new("zrangebyscore", -4, (view, arguments, reply) => ZRangeByScore(view, arguments, reply, isReversed: false)),
+        new("zrevrangebyscore", -4, (view, arguments, reply) =>
+            ZRangeByScore(view, arguments, reply, isReversed: true)),
         new("zpopmin", -2, ZPopMin),
         new("bzpopmin", -3, BZPopMin),
         new("zremrangebyrank", 4, ZRemRangeByRank),
@@ -25,16 +27,20 @@ internal static class SortedSetCommands
 
     private static void ZAdd(WriteView view, Arguments arguments, RespWriter reply)
     {
-        if (arguments.Count % 2 != 0)
-            throw CommandException.Syntax();
-        for (int i = 2; i < arguments.Count; i += 2)
+        ZAddOptions options = ZAddOptions.Parse(arguments);
+        for (int i = options.FirstScore; i < arguments.Count; i += 2)
             arguments.Float(i);
 
         ReadOnlySpan<byte> key = arguments[1];
         long length = Open(view, key);
         int added = 0;
-        for (int i = 2; i < arguments.Count; i += 2)
-            added += Put(view, key, arguments[i + 1], arguments.Float(i)) ? 1 : 0;
+        for (int i = options.FirstScore; i < arguments.Count; i += 2)
+        {
+            double score = arguments.Float(i);
+            if (options.Allows(SortedSets.Score(view.Read, key, arguments[i + 1]), score))
+                added += Put(view, key, arguments[i + 1], score) ? 1 : 0;
+        }
+
         if (added > 0)
             SortedSets.PutLength(view, key, length + added);
         reply.Integer(added);
@@ -158,7 +164,17 @@ internal static class SortedSetCommands
     {
         long from = arguments.Integer(2);
         long to = arguments.Integer(3);
-        bool withScores = WithScores(arguments);
+        bool withScores = false;
+        for (int i = 4; i < arguments.Count; i++)
+        {
+            if (arguments.Is(i, "WITHSCORES"u8))
+                withScores = true;
+            else if (arguments.Is(i, "REV"u8) && !isReversed)
+                isReversed = true;
+            else
+                throw CommandException.Syntax();
+        }
+
         List<ScoredMember> members = Members(view, arguments[1]);
         if (isReversed)
             members.Reverse();
@@ -166,18 +182,25 @@ internal static class SortedSetCommands
         ReplyMembers(members.GetRange((int)first, (int)count), withScores, reply);
     }
 
-    private static void ZRangeByScore(ReadView view, Arguments arguments, RespWriter reply)
+    private static void ZRangeByScore(ReadView view, Arguments arguments, RespWriter reply, bool isReversed)
     {
-        ScoreRange range = ScoreRange.Parse(arguments[2], arguments[3]);
-        bool withScores = WithScores(arguments);
-        ReplyMembers(Members(view, arguments[1]).FindAll(member => range.Contains(member.Score)), withScores, reply);
-    }
+        ScoreRange range = ScoreRange.Parse(arguments[isReversed ? 3 : 2], arguments[isReversed ? 2 : 3]);
+        (bool withScores, long offset, long count) = (false, 0, -1);
+        for (int i = 4; i < arguments.Count; i++)
+        {
+            if (arguments.Is(i, "WITHSCORES"u8))
+                withScores = true;
+            else if (arguments.Is(i, "LIMIT"u8) && i + 2 < arguments.Count)
+                (offset, count) = (arguments.Integer(++i), arguments.Integer(++i));
+            else
+                throw CommandException.Syntax();
+        }
 
-    private static bool WithScores(Arguments arguments)
-    {
-        if (arguments.Count == 4)
-            return false;
-        return arguments.Count == 5 && arguments.Is(4, "WITHSCORES"u8) ? true : throw CommandException.Syntax();
+        List<ScoredMember> members = Members(view, arguments[1]).FindAll(member => range.Contains(member.Score));
+        if (isReversed)
+            members.Reverse();
+        ReplyMembers([.. members.Where((_, at) => offset >= 0 && at >= offset && (count < 0 || at - offset < count))],
+            withScores, reply);
     }
 
     private static void ReplyMembers(List<ScoredMember> members, bool withScores, RespWriter reply)

@@ -22,6 +22,8 @@ internal static class WrittenKeys
             { IsScript: true } => (FirstKeyOfScript, CountScriptKeys(command)),
             { HasManyKeys: true } => (1, command.Count - 1),
             { Waits: true } => (1, command.Count - 2),
+            { Name: "rename" or "rpoplpush" } => (1, 2),
+            { Name: "flushdb" or "flushall" } => (1, 0),
             _ => (1, 1),
         };
         return Enumerable.Range(first, count).Select(index => Encoding.Latin1.GetString(command[index]));

@@ -56,7 +56,12 @@ internal sealed class UpstreamRedisDialect : RedisDialect
 
     public override string? FindArityError(CommandSpec spec, int words)
     {
-        bool isRight = spec.Name is "lpop" or "rpop" ? words == 2 : spec.Accepts(words);
+        bool isRight = spec.Name switch
+        {
+            "lpop" or "rpop" => words == 2,
+            "flushdb" or "flushall" => words == 1,
+            _ => spec.Accepts(words),
+        };
         return isRight ? null : CommandException.WrongArity(spec.Name.ToUpperInvariant()).Message;
     }
 

@@ -35,9 +35,15 @@ internal sealed class Script : IDisposable
         _lua.PushCFunction(_called);
         _lua.PushInteger(MostInstructions);
         Call(arguments: 2, results: 0);
+        if (source.IndexOf("cjson"u8) >= 0)
+        {
+            Load(Encoding.ASCII.GetBytes(ScriptJson.Source), "cjson");
+            Call(arguments: 0, results: 0);
+        }
+
         SetGlobal("KEYS", keys);
         SetGlobal("ARGV", arguments);
-        Load(source.ToArray(), "user_script");
+        Load(ScriptSource.Adapt(source), "user_script");
         Call(arguments: 0, results: 1);
         ScriptValues.Write(_lua, reply);
     }

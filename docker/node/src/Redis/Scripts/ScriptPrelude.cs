@@ -2,7 +2,8 @@ namespace Elastickv.Node.Redis.Scripts;
 
 /// <summary>
 /// What scripts find in Lua besides the language. Every replica runs a script by itself, so nothing may be there that differs from one process to the next:
-/// clocks, chance, addresses, the order of a table's keys. Nothing can catch an error, so that the end of a script that runs too long cannot be put off.
+/// clocks, chance, addresses, the order of a table's keys. <c>pcall</c> does not catch the errors of the time and
+/// memory limits.
 /// </summary>
 internal static class ScriptPrelude
 {
@@ -34,7 +35,28 @@ internal static class ScriptPrelude
           return function() i = i + 1 if keys[i] ~= nil then return keys[i], t[keys[i]] end end
         end
 
-        function tostring(v) if type(v) == 'table' or type(v) == 'function' then return type(v) end return text(v) end
+        local kind, try, isOver = math.type, pcall, false
+
+        local function show(v) if kind(v) == 'float' then return format('%.14g', v) end return text(v) end
+
+        function tostring(v) if type(v) == 'table' or type(v) == 'function' then return type(v) end return show(v) end
+
+        local function operand(v)
+          if type(v) == 'string' then return v end
+          if type(v) == 'number' then return show(v) end
+          error('attempt to concatenate a ' .. type(v) .. ' value', 3)
+        end
+
+        local right
+        local joined = setmetatable({}, { __concat = function(left) return operand(left) .. right end })
+        __join = setmetatable({}, { __concat = function(_, v) right = operand(v) return joined end })
+
+        local function caught(done, ...)
+          if not done and (isOver or ... == 'not enough memory') then error(..., 0) end
+          return done, ...
+        end
+
+        function pcall(...) return caught(try(...)) end
 
         function string.format(pattern, ...)
           local values = { n = select('#', ...), ... }
@@ -44,9 +66,9 @@ internal static class ScriptPrelude
           return format(pattern, ...)
         end
 
-        debug.sethook(function() error('ERR script runs too long', 0) end, '', limit)
+        debug.sethook(function() isOver = true error('ERR script runs too long', 0) end, '', limit)
         unpack = table.unpack
-        _G.next, print, load, loadfile, dofile, require, collectgarbage, pcall, xpcall, setmetatable, getmetatable = nil
+        _G.next, print, load, loadfile, dofile, require, collectgarbage, xpcall, setmetatable, getmetatable = nil
         debug, coroutine, io, os, package, math.random, math.randomseed, string.dump = nil
         """;
 }

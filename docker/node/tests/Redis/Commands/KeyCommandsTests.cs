@@ -90,7 +90,7 @@ public sealed class KeyCommandsTests
     }
 
     [TestCase("EXPIRE s x", "-ERR value is not an integer or out of range")]
-    [TestCase("EXPIRE s 1 NX", "-ERR syntax error")]
+    [TestCase("EXPIRE s 1 GT", "-ERR syntax error")]
     [TestCase("PEXPIRE s 9223372036854775807", "-ERR invalid expire time in 'pexpire' command")]
     public void A_malformed_expiry_is_refused(string line, string error) => Assert.That(_redis.Line(line), Is.EqualTo(error));
 }

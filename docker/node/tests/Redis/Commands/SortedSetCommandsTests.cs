@@ -43,7 +43,7 @@ public sealed class SortedSetCommandsTests
     [TestCase("ZADD z nan m", "-ERR value is not a valid float")]
     [TestCase("ZADD z 1 a x b", "-ERR value is not a valid float")]
     [TestCase("ZADD z 1 a 2", "-ERR syntax error")]
-    [TestCase("ZRANGE z 0 -1 REV", "-ERR syntax error")]
+    [TestCase("ZREVRANGE z 0 -1 REV", "-ERR syntax error")]
     [TestCase("ZRANGEBYSCORE z x 1", "-ERR min or max is not a float")]
     public void Malformed_commands_change_nothing(string line, string error)
     {
