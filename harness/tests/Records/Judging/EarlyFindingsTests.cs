@@ -27,7 +27,7 @@ public class EarlyFindingsTests
 
         Assert.Multiple(() =>
         {
-            Assert.That(early.Add(new RunEvent(4_000_000_000, RunEventKind.NodeExit, ExitReason.Itself, ["n1"], "exit 1: bang")).Single(), Does.Contain("n1 ended by itself"));
+            Assert.That(early.Add(new RunEvent(4_000_000_000, RunEventKind.NodeExit, ExitReason.Itself, ["n1"], "exit 1: bang")).Single(), Does.Contain("n1 exited unexpectedly"));
             Assert.That(early.Add(new RunEvent(5_000_000_000, RunEventKind.ForbiddenCall, "a second bootstrap", ["n3"], AdminAnswer.Accepted)).Single(), Does.Contain("a second bootstrap"));
         });
     }
