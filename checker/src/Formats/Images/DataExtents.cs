@@ -15,6 +15,8 @@ internal static partial class DataExtents
     /// <param name="from">From where on.</param>
     public static IEnumerable<(long Start, long End)> Of(Stream stream, long length, long from = 0)
     {
+        if (stream is PaddedStream { Stored: var stored })
+            return from < stored ? [(from, Math.Min(stored, length))] : [];
         if (stream is not FileStream { SafeFileHandle: { IsInvalid: false } handle } || !OperatingSystem.IsLinux())
             return [(from, length)];
         return Walk(handle, from, length);

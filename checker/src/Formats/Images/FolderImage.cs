@@ -7,8 +7,10 @@ public static class FolderImage
     /// <exception cref="IOException">The folder itself cannot be listed.</exception>
     public static DiskImage Read(string node, string label, string folder)
     {
-        var walk = new FolderWalk(System.IO.Path.GetFullPath(folder)).Run();
-        return new DiskImage(node, label, [.. walk.Files]) { Beside = [.. walk.Beside], Unseen = [.. walk.Unseen] };
+        var root = System.IO.Path.GetFullPath(folder);
+        var walk = new FolderWalk(root).Run();
+        var image = new DiskImage(node, label, [.. walk.Files]) { Beside = [.. walk.Beside], Unseen = [.. walk.Unseen] };
+        return CompactedDisk.Expand(image, root);
     }
 
     /// <summary>Whether a path names a regular file, and not a pipe, a socket or a device, which reading might never end at.</summary>

@@ -45,6 +45,7 @@ public sealed class TarImage : IDisposable
         try
         {
             image.Spill(archive, maximumBytes);
+            image.ExpandCompactedDisks();
             return image;
         }
         catch
@@ -90,6 +91,14 @@ public sealed class TarImage : IDisposable
         Beside = [.. tar.Beside.Select(beside => DiskFile.Of(Normalise(beside.Name), beside.Content)).Where(beside => beside.Path.Length > 0 && !(beside.Length == 0 && folders.Contains(beside.Path)))];
         Unseen = [.. tar.Links.Where(link => !LeadsInside(link)).Select(link =>
             $"{Normalise(link.Name)} is a link to {link.Target}, which is not in the archive: pass that path as well")];
+    }
+
+    private void ExpandCompactedDisks()
+    {
+        var whole = CompactedDisk.Expand(new DiskImage("", "", Files) { Beside = Beside, Unseen = Unseen });
+        _files.Clear();
+        _files.AddRange(whole.Files);
+        (Beside, Unseen) = (whole.Beside, whole.Unseen);
     }
 
     private DiskFile SpillOne(TarWalk tar, TarMember member, ref long left)
