@@ -115,6 +115,8 @@ public static class CommandLine
             DocsCommand.Create(faults),
             DoctorCommand.Create(faults),
             CleanCommand.Create(),
+            PruneCommand.Create(),
+            CompactCommand.Create(),
         };
         DetailedHelp.Install(root);
         return root;

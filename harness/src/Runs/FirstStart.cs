@@ -18,11 +18,11 @@ internal static class FirstStart
         if (stopped.Select(node => FlagRejection.Find(node.Id, node.LastExit)).FirstOrDefault(found => found is not null) is { } rejection)
             throw rejection.ToException(hasUserArguments || settings.Defect is not null);
         if (stopped is [var failed, ..] && !settings.NodeArgs.IsEmpty)
-            throw new ClusterException($"{failed.Id} does not start with --node-arg; it said: {ReasonOf(failed)}");
+            throw new ClusterException($"{failed.Id} does not start with --node-arg; its error was: {ReasonOf(failed)}");
         foreach (var node in cluster.Nodes)
             keeper.Record(node, StartReason.First, new NodeStart(node.State == NodeState.Running, node.LastExit));
         if (stopped.Count == cluster.Nodes.Count)
-            throw new ClusterException($"no node started; {stopped[0].Id} said: {ReasonOf(stopped[0])}");
+            throw new ClusterException($"no node started; {stopped[0].Id} failed with: {ReasonOf(stopped[0])}");
     }
 
     /// <summary>Exit code 2 comes with the reason first and a usage text or a stack after it (spec §10.3).</summary>

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Cli.Archives;
 internal sealed class ArchiveOption : Option<string?>
 {
     public ArchiveOption()
-        : this("--archive", "The PostgreSQL that keeps the run, with its history, for trends: postgres://user@host/database, or a connection string of Npgsql. [default: the file archive.db in the store]")
+        : this("--archive", "PostgreSQL database that archives the run and its history for trends: postgres://user@host/database, or an Npgsql connection string. [default: the file archive.db in the store]")
     {
     }
 
@@ -41,6 +41,6 @@ internal sealed class ArchiveOption : Option<string?>
         var file = new RunStore(store).Archive;
         return File.Exists(file)
             ? new SqliteArchive(file)
-            : throw new BadInputException($"{store} has no archive yet: each run makes one, and {Executable.Name} archive {store} takes those that are there. Or name another with {Name} or --store.");
+            : throw new BadInputException($"{store} has no archive yet: start a run, add the stored runs with {Executable.Name} archive {store}, or name another archive with {Name} or --store.");
     }
 }

@@ -47,7 +47,7 @@ internal static class ArchiveUpload
                     run.Folder.Target,
                     .. archive is null ? [] : (string[])["--to", archive.Address]
                 ]);
-            await output.WriteLineAsync($"not archived: {reason}. The run is in its folder; this sends it later: {command}");
+            await output.WriteLineAsync($"not archived: {reason}. The run is stored; archive it later with: {command}");
         }
     }
 }

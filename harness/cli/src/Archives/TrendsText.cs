@@ -37,7 +37,7 @@ internal static class TrendsText
                 $"{run.Folder} is invalid, and its verdict is too old to name causes: judge it first with {Executable.Name} judge")
             .ToList();
         return causes.Count == 0
-            ? unexplained.DefaultIfEmpty("no run showed anything")
+            ? unexplained.DefaultIfEmpty("no run has a cause")
             : ColumnText.Lines(
                 ["cause", " runs", "first", "last", " runs since"],
                 causes

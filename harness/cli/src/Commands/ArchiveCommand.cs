@@ -17,9 +17,9 @@ internal static class ArchiveCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var folders = new Argument<string[]>("run") { Description = "Folders of judged runs, or of a store with all its runs.", DefaultValueFactory = _ => ["store"] };
-        var to = new ArchiveOption("--to", "The PostgreSQL that keeps them, as --archive of rollout takes it. [default: the file archive.db in the store]");
-        var command = new Command("archive", "Keep stored runs where trends finds them, with their histories. What is there already is left alone, so that this can be repeated.") { folders, to };
+        var folders = new Argument<string[]>("run") { Description = "Folders of runs that have a verdict, or the folder of a store for all its runs.", DefaultValueFactory = _ => ["store"] };
+        var to = new ArchiveOption("--to", "PostgreSQL database to archive them in, written as for rollout --archive. [default: the file archive.db in the store]");
+        var command = new Command("archive", "Add stored runs and their histories to the archive that trends reads. Runs that are already archived are skipped.") { folders, to };
         command.SetAction((parsed, stop) => ArchiveAsync(parsed.GetRequiredValue(folders), to.Read(parsed), faults, parsed.InvocationConfiguration.Output, stop));
         return command;
     }
@@ -69,7 +69,7 @@ internal static class ArchiveCommand
     }
 
     private static RunStore StoreOf(RunFolder run) =>
-        RunStore.Of(run) ?? throw new BadInputException($"{run.Root} is in no store, and so has no archive: name one with --to postgres://…");
+        RunStore.Of(run) ?? throw new BadInputException($"{run.Root} is not in a store, so it has no default archive: name one with --to postgres://…");
 
     private static ArchivedRun Read(RunFolder folder, ImmutableArray<Fault> faults)
     {

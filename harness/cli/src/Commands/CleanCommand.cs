@@ -15,9 +15,9 @@ internal static class CleanCommand
 {
     public static Command Create()
     {
-        var all = new Option<bool>("--all") { Description = "Also containers of runs that go on, or that other machines started." };
+        var all = new Option<bool>("--all") { Description = "Also removes the containers of runs that are in progress or were started from other machines." };
         var discard = ClusterOptions.DiscardDisks();
-        var command = new Command("clean", "End the processes and remove the containers, networks and volumes that dead runs left behind; their disks are saved to their folders.") { all, discard };
+        var command = new Command("clean", "Stop the processes and remove the containers, networks and volumes that killed runs left behind. Their disks are saved to their run folders.") { all, discard };
         command.SetAction((parsed, stop) => CleanAsync(parsed.GetValue(all), !parsed.GetValue(discard), parsed.InvocationConfiguration.Output, stop));
         return command;
     }

@@ -13,8 +13,8 @@ internal static class ExplainCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var directory = new Argument<string>("directory") { Description = "Folder of a judged run, for example store/latest." };
-        var command = new Command("explain", "Print a bug report in Markdown: what was expected and seen, what proves it, how to reproduce it.") { directory };
+        var directory = new Argument<string>("directory") { Description = "Folder of a run with a verdict, for example store/latest." };
+        var command = new Command("explain", "Print a bug report in Markdown: build, expected and observed behaviour, proof, and steps to reproduce.") { directory };
         command.SetAction((parsed, _) => ExplainAsync(parsed.GetRequiredValue(directory), faults, parsed.InvocationConfiguration.Output));
         return command;
     }

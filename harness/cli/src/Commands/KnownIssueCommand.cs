@@ -13,7 +13,7 @@ internal static class KnownIssueCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var directory = new Argument<string>("directory") { Description = "Folder of a judged run, for example store/latest." };
+        var directory = new Argument<string>("directory") { Description = "Folder of a run with a verdict, for example store/latest." };
         var command = new Command(
             "known-issue",
             $"Print entries for {KnownIssueFile.Name}, one for each cause of a run that is not known yet.")
@@ -32,7 +32,7 @@ internal static class KnownIssueCommand
             throw new BadInputException($"{directory} is {VerdictName.Of(verdict.Verdict)}, so it shows no bug; name an invalid run.");
         if (verdict.Causes.Any(cause => cause.Signature is null))
             throw new BadInputException(
-                $"the verdict of {directory} is of an older build, which gave no signatures; {StoredVerdict.JudgeIt(directory)}");
+                $"the verdict of {directory} comes from an older version of the suite and has no signatures; {StoredVerdict.JudgeIt(directory)}");
         var causes = verdict.Causes.Where(cause => cause.Known is null || !cause.NotAccepted.IsEmpty);
         await output.WriteLineAsync(KnownIssueDraft.Format(causes, run.Plan.Scenario?.Name, run.Timeline));
         return ExitCode.Of(Verdict.Valid);

@@ -9,8 +9,8 @@ namespace Elastickv.Jepsen.Cli.Commands;
 /// <summary><c>rollout</c>: the main job.</summary>
 internal static class RolloutCommand
 {
-    private const string Summary = "Run a cluster through the whole encryption rollout while clients write and read and things go wrong, then judge what clients saw "
-        + "and what stands on the disks. Ends with 0 valid, 1 invalid, 2 unknown. Ctrl-C heals, judges what there is and cleans up; twice, it only cleans up.";
+    private const string Summary = "Run a cluster through the whole encryption rollout under client load and injected faults, then check the client history "
+        + "and the nodes' disks. Exit codes: 0 valid, 1 invalid, 2 unknown. Ctrl-C heals the faults, checks the run so far and cleans up; a second Ctrl-C only cleans up.";
 
     public static Command Create(ImmutableArray<Fault> faults, Signals signals)
     {

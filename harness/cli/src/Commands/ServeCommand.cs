@@ -15,8 +15,8 @@ internal static class ServeCommand
     {
         var store = new Option<string>("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => "store" };
         var port = new Option<int>("--port") { Description = "Port on this machine's loopback address; 0 for a free one.", DefaultValueFactory = _ => DefaultPort };
-        var archive = new ArchiveOption("--archive", "The PostgreSQL whose trends are drawn. [default: the file archive.db in the store]");
-        var command = new Command("serve", "Show the store in a browser of this machine, until Ctrl-C: runs, causes, reports, files, trends, and two runs side by side.") { store, port, archive };
+        var archive = new ArchiveOption("--archive", "PostgreSQL database to read trends from. [default: the file archive.db in the store]");
+        var command = new Command("serve", "Serve the store to a local browser until Ctrl-C: runs, causes, reports, files, trends, and two runs side by side.") { store, port, archive };
         command.SetAction((parsed, stop) => ServeAsync(parsed.GetRequiredValue(store), parsed.GetValue(port), archive.Read(parsed), parsed.InvocationConfiguration.Output, stop));
         return command;
     }
@@ -24,7 +24,7 @@ internal static class ServeCommand
     private static async Task<int> ServeAsync(string store, int port, IArchive? archive, TextWriter output, CancellationToken stop)
     {
         if (!Directory.Exists(store))
-            throw new BadInputException($"there is no store {store}: run something first, or name another with --store.");
+            throw new BadInputException($"there is no store {store}: start a run first, or name another with --store.");
         if (port is < 0 or > ushort.MaxValue)
             throw new BadInputException($"--port {port} is out of range: give 1 to {ushort.MaxValue}, or 0 for a free one.");
         await using var server = await StartAsync(store, port, archive);

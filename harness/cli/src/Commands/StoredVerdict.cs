@@ -16,7 +16,7 @@ internal static class StoredVerdict
         var verdict = VerdictFile.Read(stream, folder.Verdict);
         return verdict.Verdict == Verdict.Valid || !verdict.Causes.IsEmpty
             ? verdict
-            : throw new BadInputException($"the verdict of {directory} is of an older build, which named no causes; {JudgeIt(directory)}");
+            : throw new BadInputException($"the verdict of {directory} comes from an older version of the suite and has no causes; {JudgeIt(directory)}");
     }
 
     public static string JudgeIt(string directory) => $"judge it first: {Executable.Name} judge {directory}";

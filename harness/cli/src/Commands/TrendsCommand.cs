@@ -14,8 +14,8 @@ internal static class TrendsCommand
     {
         var archive = new ArchiveOption();
         var store = new Option<string>("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => "store" };
-        var last = new Option<int>("--last") { Description = "How many of the newest runs are looked at.", DefaultValueFactory = _ => DefaultLast };
-        var command = new Command("trends", "Say when each cause first and last showed, which scenarios are flaky, and how fast each phase was with each commit.") { archive, store, last };
+        var last = new Option<int>("--last") { Description = "Number of most recent runs to include.", DefaultValueFactory = _ => DefaultLast };
+        var command = new Command("trends", "Show when each cause was first and last seen, which scenarios are flaky, and the throughput and latency of each phase by commit.") { archive, store, last };
         command.SetAction((parsed, stop) => TellAsync(archive.ReadOrStore(parsed, parsed.GetRequiredValue(store)), parsed.GetValue(last), parsed.InvocationConfiguration.Output, stop));
         return command;
     }
@@ -26,7 +26,7 @@ internal static class TrendsCommand
             throw new BadInputException($"--last {last} is out of range: give 1 or more.");
         var runs = await archive.ReadRunsAsync(last, stop);
         if (runs.IsEmpty)
-            throw new BadInputException($"the archive {archive.Address} is empty: run something, or fill it with {Executable.Name} archive.");
+            throw new BadInputException($"the archive {archive.Address} is empty: start a run, or add stored runs with {Executable.Name} archive.");
         foreach (var line in TrendsText.Lines(runs, await archive.ReadSpeedsAsync(last, stop)))
             await output.WriteLineAsync(line);
         return ExitCode.Valid;

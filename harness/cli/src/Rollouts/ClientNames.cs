@@ -22,8 +22,8 @@ internal static class ClientNames
     /// <summary>For people who read what a run was.</summary>
     public static string Describe(ClientKind client) => client switch
     {
-        ClientKind.Strict => "clients: StackExchange.Redis, set up to send nothing twice",
-        ClientKind.Raw => "clients: the suite's own, without a library",
-        _ => "clients: StackExchange.Redis with its defaults, as applications connect it",
+        ClientKind.Strict => "clients: StackExchange.Redis, with retries disabled",
+        ClientKind.Raw => "clients: the suite's own RESP client",
+        _ => "clients: StackExchange.Redis with its default settings",
     };
 }

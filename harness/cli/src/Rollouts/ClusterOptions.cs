@@ -15,13 +15,13 @@ internal sealed class ClusterOptions
 {
     private readonly Option<string?> _driver = new("--driver")
     {
-        Description = "How nodes are started: docker, as containers, or process. [default: docker where an Engine answers that has the images of this build]",
+        Description = "How nodes are started: docker, as containers, or process. [default: docker if a Docker Engine with this build's images is available]",
     };
 
-    private readonly Option<string?> _nodeBinary = new("--node-binary") { Description = "The node under test, as a program. [default: elastickv-node beside this executable]" };
+    private readonly Option<string?> _nodeBinary = new("--node-binary") { Description = "The node binary to test. [default: elastickv-node beside this executable]" };
     private readonly Option<string?> _image = new("--image")
     {
-        Description = $"The node under test, as an image whose entry point or command is the node. [default: {DockerClusterOptions.DefaultImage}]",
+        Description = $"The image to test; its entry point or command must start the node. [default: {DockerClusterOptions.DefaultImage}]",
     };
 
     private readonly Option<string[]> _engines = new("--engine")
@@ -33,18 +33,29 @@ internal sealed class ClusterOptions
     private readonly Option<int?> _basePort = new("--base-port") { Description = "First of ten ports for each node. [default: free ones]" };
     private readonly Option<string> _client = new("--client")
     {
-        Description = "What clients use: strict, StackExchange.Redis that sends nothing twice; raw, no library; default, the library as it comes, to see what that does to the nodes.",
+        Description = "The Redis client: strict (StackExchange.Redis without retries), raw (the suite's own), or default (StackExchange.Redis with its default settings).",
         DefaultValueFactory = _ => ClientNames.Strict,
     };
 
     private readonly Option<string?> _commit = Commit();
     private readonly ArchiveOption _archive = new();
     private readonly KnownIssueOptions _known = new();
-    private readonly Option<bool> _keep = new("--keep") { Description = "Leaves the cluster running after the verdict, for a look around, until Ctrl-C." };
+    private readonly Option<bool> _keep = new("--keep") { Description = "Keeps the cluster running for inspection after the verdict, until Ctrl-C." };
     private readonly Option<bool> _discardDisks = DiscardDisks();
+    private readonly Option<bool> _verbose = RunEnding.CreateVerboseOption();
+
+    private readonly Option<bool> _noCompact = new("--no-compact")
+    {
+        Description = "Leaves the files of the stored disks as the nodes wrote them, without trimming or compression.",
+    };
+
     private readonly Option<string> _store = new("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => "store" };
 
-    public IEnumerable<Option> All => [_driver, _nodeBinary, _image, _engines, _basePort, _client, _commit, _archive, _keep, _discardDisks, .. _known.All, _store];
+    public IEnumerable<Option> All =>
+    [
+        _driver, _nodeBinary, _image, _engines, _basePort, _client, _commit, _archive, _keep, _discardDisks,
+        .. _known.All, _verbose, _noCompact, _store,
+    ];
 
     /// <summary>The option of every command that removes what dead runs left in an Engine.</summary>
     public static Option<bool> DiscardDisks() => new("--discard-disks")
@@ -54,7 +65,7 @@ internal sealed class ClusterOptions
 
     public static Option<string?> Commit() => new("--commit")
     {
-        Description = "Commit of the node under test, which trends tells apart. [default: where the node is this build's or says it in its binary, that]",
+        Description = "Commit of the node under test; trends groups runs by it. [default: read from the node's binary, or this build's for the reference node]",
     };
 
     /// <summary>How many Engines are named: each has one node; 0 for one Engine or none.</summary>
@@ -97,6 +108,8 @@ internal sealed class ClusterOptions
             Keep = parsed.GetValue(_keep),
             DiscardsDisks = parsed.GetValue(_discardDisks),
             KnownIssues = known,
+            IsVerbose = parsed.GetValue(_verbose),
+            Compacts = !parsed.GetValue(_noCompact),
             Store = parsed.GetRequiredValue(_store),
             Name = name,
         };

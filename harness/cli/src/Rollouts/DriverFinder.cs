@@ -18,9 +18,9 @@ internal static class DriverFinder
     {
         request.Check();
         if (request.NodeBinary is not null)
-            return new DriverChoice(Driver.Process, "--node-binary names a program");
+            return new DriverChoice(Driver.Process, "--node-binary was given");
         if (request.Driver == DriverRequest.Process)
-            return new DriverChoice(Driver.Process, "as asked for");
+            return new DriverChoice(Driver.Process, "--driver process was given");
         if (request.Engines.Count > 0)
             return new DriverChoice(Driver.Docker, $"a node on each of {string.Join(", ", request.Engines.Select(engine => $"{engine.Key} {engine.Value}"))}");
         try
@@ -45,8 +45,8 @@ internal static class DriverFinder
             return new DriverChoice(Driver.Docker, $"--image {image}, {found}");
         var missing = await MissingAsync(engine, cancellationToken);
         if (request.Driver == DriverRequest.Docker)
-            return new DriverChoice(Driver.Docker, missing is null ? found : $"{found}; mind that {missing}");
-        return missing is null ? new DriverChoice(Driver.Docker, found) : new DriverChoice(Driver.Process, $"{found} answers, but {missing}");
+            return new DriverChoice(Driver.Docker, missing is null ? found : $"{found}; note that {missing}");
+        return missing is null ? new DriverChoice(Driver.Docker, found) : new DriverChoice(Driver.Process, $"{found} is available, but {missing}");
     }
 
     /// <summary>What keeps the images from being those of this build; null if nothing does.</summary>
@@ -61,6 +61,6 @@ internal static class DriverFinder
         var node = await engine.Things.FindImageAsync(DockerClusterOptions.DefaultImage, cancellationToken);
         return node?.Labels.GetValueOrDefault(DockerClusterOptions.BuildLabel) == NodeBinary.Digest()
             ? null
-            : $"its image {DockerClusterOptions.DefaultImage} is not of this build: make images builds it anew";
+            : $"its image {DockerClusterOptions.DefaultImage} is from another build: make images rebuilds it";
     }
 }

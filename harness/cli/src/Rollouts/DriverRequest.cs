@@ -22,10 +22,10 @@ internal sealed record DriverRequest(string? Driver, string? NodeBinary, string?
         if (Driver is not (null or Process or Docker))
             throw new BadInputException($"--driver {Driver} is unknown: use --driver process or --driver docker.");
         if (Image is not null && (Driver == Process || NodeBinary is not null))
-            throw new BadInputException("--image names what containers run: leave out --driver process and --node-binary.");
+            throw new BadInputException("--image needs the Docker driver: leave out --driver process and --node-binary.");
         if (Engines.Count > 0 && (Driver == Process || NodeBinary is not null))
             throw new BadInputException("--engine puts nodes on Docker hosts: leave out --driver process and --node-binary.");
         if (NodeBinary is not null && Driver == Docker)
-            throw new BadInputException("--node-binary names what processes run: leave out --driver docker, or name an image with --image.");
+            throw new BadInputException("--node-binary needs the process driver: leave out --driver docker, or name an image with --image.");
     }
 }

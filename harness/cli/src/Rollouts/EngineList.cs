@@ -24,7 +24,7 @@ internal static class EngineList
         var wanted = NodeIds.All(engines.Count);
         return engines.Keys.SequenceEqual(wanted)
             ? engines.ToImmutable()
-            : throw new BadInputException($"--engine names {string.Join(", ", engines.Keys)}: the nodes of such a cluster are {string.Join(", ", wanted)}, each with an Engine of its own.");
+            : throw new BadInputException($"--engine names {string.Join(", ", engines.Keys)}: the nodes must be {string.Join(", ", wanted)}, each with its own Engine.");
     }
 
     private static EngineAddress Address(string text)

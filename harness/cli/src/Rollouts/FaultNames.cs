@@ -35,10 +35,10 @@ internal static class FaultNames
             throw new BadInputException($"--faults names no fault: use {Everything}, {Nothing}, or a list of {List(faults)}.");
         var wanted = names.Where(name => name[0] != Without).ToList();
         if (wanted.Find(name => name is Everything or Nothing) is { } alone && wanted.Count > 1)
-            throw new BadInputException($"--faults {value} says {alone} and more: give {alone} alone, or only faults.");
+            throw new BadInputException($"--faults {value} combines {alone} with other names: give {alone} alone, or only fault names.");
         var left = names.Where(name => name[0] == Without).SelectMany(name => Named(name[1..])).ToHashSet(StringComparer.Ordinal);
         var chosen = (wanted.Count == 0 ? Named(Everything) : wanted.SelectMany(Named)).Distinct(StringComparer.Ordinal).Where(name => !left.Contains(name)).ToImmutableArray();
-        return chosen.IsEmpty ? throw new BadInputException($"--faults {value} leaves out all that it names: use {Nothing} for a run without faults.") : chosen;
+        return chosen.IsEmpty ? throw new BadInputException($"--faults {value} excludes every fault that it selects: use {Nothing} for a run without faults.") : chosen;
 
         IEnumerable<string> Named(string name) =>
             name == Everything ? usual.Select(fault => fault.Name)

@@ -21,13 +21,13 @@ internal static class KeptCluster
             return;
         var starts = await starting;
         await output.WriteLineAsync();
-        await output.WriteLineAsync("The cluster runs again, with the disks that were captured:");
+        await output.WriteLineAsync("The cluster is running again, with the disks that were captured:");
         foreach (var (node, start) in cluster.Nodes.Zip(starts))
-            await output.WriteLineAsync($"  {node.Id}  {(start.Ready ? $"redis-cli -h {node.Redis.Address} -p {node.Redis.Port}    gRPC at {node.Admin}" : $"does not start: {start.Exit?.LastLine ?? "it does not answer"}")}");
+            await output.WriteLineAsync($"  {node.Id}  {(start.Ready ? $"redis-cli -h {node.Redis.Address} -p {node.Redis.Port}    gRPC at {node.Admin}" : $"does not start: {start.Exit?.LastLine ?? "it does not respond"}")}");
         await output.WriteLineAsync($"  its KEK is {kek}");
         if (cluster is DockerCluster containers)
-            await output.WriteLineAsync($"  its containers: docker ps --filter label={containers.Label}; each node's toolbox has its network and its volumes");
-        await output.WriteLineAsync("Ctrl-C ends and removes it.");
+            await output.WriteLineAsync($"  its containers: docker ps --filter label={containers.Label}; each node's toolbox container shares its network and volumes");
+        await output.WriteLineAsync("Press Ctrl-C to stop and remove it.");
         await Task.Delay(Timeout.InfiniteTimeSpan, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 }

@@ -12,6 +12,6 @@ internal static class PlanText
         var faults = plan.Steps.OfType<FaultBeginStep>().ToList();
         var kinds = faults.Select(step => step.Fault.Name).Distinct(StringComparer.Ordinal).Count();
         var what = plan.Scenario is { } scenario ? $"scenario {scenario.Name}" : "plan";
-        return string.Create(CultureInfo.InvariantCulture, $"{what}: {faults.Count} faults of {kinds} kinds, about {PlanTimes.Estimate(plan).TotalSeconds:0} s, and some more to start, heal and judge");
+        return string.Create(CultureInfo.InvariantCulture, $"{what}: {faults.Count} faults of {kinds} kinds, about {PlanTimes.Estimate(plan).TotalSeconds:0} s plus start-up, healing and checking");
     }
 }

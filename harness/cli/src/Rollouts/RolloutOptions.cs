@@ -18,13 +18,13 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
     private readonly ClusterOptions _cluster = new();
     private readonly Option<int> _nodes = new("--nodes")
     {
-        Description = "Nodes of the cluster, 1 to 9.",
+        Description = "Number of nodes, 1 to 9.",
         DefaultValueFactory = _ => Defaults.Nodes
     };
-    private readonly Option<ulong?> _seed = new("--seed") { Description = "What the plan is made from; the same seed gives the same plan. [default: random]" };
+    private readonly Option<ulong?> _seed = new("--seed") { Description = "Seed of the random plan; the same seed gives the same plan. [default: random]" };
     private readonly Option<int> _timeLimit = new("--time-limit")
     {
-        Description = "How many seconds things go wrong for.",
+        Description = "Duration of the fault phase, in seconds.",
         DefaultValueFactory = _ => (int)Defaults.TimeLimit.TotalSeconds
     };
 
@@ -36,25 +36,25 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
 
     private readonly Option<int> _concurrency = new("--concurrency")
     {
-        Description = "Clients; they are bound to the nodes in turn.",
+        Description = "Number of clients; they are assigned to the nodes round-robin.",
         DefaultValueFactory = _ => Defaults.Concurrency
     };
     private readonly NodeSetupOptions _setup = new();
     private readonly WorkloadOptions _workload = new();
     private readonly Option<string> _faults = new("--faults")
     {
-        Description = $"What goes wrong: all, none, or a list of {FaultNames.List(faults)}, or of their groups, with a dash before what is left out; {Executable.Name} faults explains them. Of all and of groups a plan has as many as there is time for.",
+        Description = $"Faults to inject: all, none, or a list of {FaultNames.List(faults)}, or of their groups; a leading dash excludes a name. {Executable.Name} faults describes them. From all or a group, the plan takes as many as fit the time limit.",
         DefaultValueFactory = _ => FaultNames.Everything,
     };
 
     private readonly Option<int> _captures = new("--captures")
     {
-        Description = "How many times, at most, the disk of a stopped or paused node is captured while the run goes on; all disks are captured at the end.",
+        Description = "Maximum number of disk captures of stopped or paused nodes during the run; all disks are captured at the end.",
         DefaultValueFactory = _ => Defaults.Captures,
     };
 
     private readonly Option<string?> _defect = new("--defect") { Description = "Plants a defect in the reference node, to show that it is found; elastickv-node --help lists them." };
-    private readonly Option<string?> _plan = new("--plan") { Description = "Replays the plan.json of an earlier run as it stands, instead of making one from a seed." };
+    private readonly Option<string?> _plan = new("--plan") { Description = "Replays the plan.json of an earlier run instead of generating a plan from a seed." };
     private readonly Option<string> _name = new("--name") { Description = "Name of the run's folder in the store.", DefaultValueFactory = _ => "rollout" };
 
     public IEnumerable<Option> All =>
@@ -95,7 +95,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         foreach (var option in SettledByPlan)
         {
             if (parsed.GetResult(option) is { Implicit: false })
-                throw new BadInputException($"{option.Name} is settled by the plan {file}: leave it out, or edit the plan.");
+                throw new BadInputException($"{option.Name} is already set by the plan {file}: leave it out, or edit the plan.");
         }
 
         return PlanFile.Read(file, faults);

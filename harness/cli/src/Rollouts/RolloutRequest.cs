@@ -49,6 +49,12 @@ internal sealed record RolloutRequest
     /// <summary>What is known to be wrong with the nodes.</summary>
     public KnownIssueChoice KnownIssues { get; init; } = KnownIssueChoice.Nothing;
 
+    /// <summary>Whether progress is printed every second, and the whole summary at the end.</summary>
+    public bool IsVerbose { get; init; }
+
+    /// <summary>Whether the disks are made smaller once the run is checked.</summary>
+    public bool Compacts { get; init; } = true;
+
     public required string Store { get; init; }
 
     public required string Name { get; init; }

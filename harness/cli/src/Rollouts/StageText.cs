@@ -8,9 +8,9 @@ internal static class StageText
     public static string Of(RunStage stage) => stage switch
     {
         RunStage.Starting => "starting the nodes",
-        RunStage.Running => "clients at work",
+        RunStage.Running => "running the workload",
         RunStage.Healing => "healing",
-        RunStage.Probing => "asking whether the cluster serves",
+        RunStage.Probing => "checking that the cluster accepts writes",
         RunStage.FinalReads => "reading every key",
         RunStage.Stopping => "capturing the disks",
         RunStage.Done => "captured",

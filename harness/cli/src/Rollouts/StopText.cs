@@ -6,21 +6,21 @@ namespace Elastickv.Jepsen.Cli.Rollouts;
 /// <summary>What a person who stops a run is told at once: what is done now, how long that takes as a rule, and what stopping once more does.</summary>
 internal static class StopText
 {
-    private static readonly string Third = $"A third time ends the process at once; what it leaves behind, {Executable.Name} clean removes.";
+    private static readonly string Third = $"A third Ctrl-C exits at once; {Executable.Name} clean then removes what is left.";
 
     /// <param name="stage">What the run is doing.</param>
     /// <param name="again">Whether it was asked to stop before.</param>
     public static string Of(RunStage stage, bool again) => (stage, again) switch
     {
-        (_, true) => $"Giving up: everything is ended and removed, in a few seconds, without captures and verdict. {Third}",
-        (RunStage.Starting, _) => $"Stopping: no client has written yet, so there is nothing to judge. What was made is removed, in a few seconds. {Third}",
-        (RunStage.Running, _) => "Stopping: faults end, every node is healed, read from and captured, then the verdict follows: 10 to 30 s as a rule. Ctrl-C again gives that up and only cleans up.",
-        _ => "The plan is done; what is left is at work, then the verdict follows: 5 to 20 s as a rule. Ctrl-C again gives that up and only cleans up.",
+        (_, true) => $"Giving up: removing the cluster without disk captures or a verdict (a few seconds). {Third}",
+        (RunStage.Starting, _) => $"Stopping: no client has written yet, so there is nothing to check. Removing the cluster (a few seconds). {Third}",
+        (RunStage.Running, _) => "Stopping: healing the faults, reading every key and capturing the disks for a verdict (usually 10 to 30 s). Press Ctrl-C again to skip this and only clean up.",
+        _ => "The plan is done; finishing the final reads and disk captures for a verdict (usually 5 to 20 s). Press Ctrl-C again to skip this and only clean up.",
     };
 
     /// <param name="folder">The folder of the run.</param>
     /// <param name="again">Whether it was asked to stop before.</param>
     public static string WhileJudging(string folder, bool again) => again
-        ? $"Leaving without a verdict: {Executable.Name} judge {folder} makes up for it."
-        : "The run is over; only the verdict is left: a few seconds as a rule. Ctrl-C again leaves without it.";
+        ? $"Leaving without a verdict. To get it later: {Executable.Name} judge {folder}"
+        : "The run is over; checking it usually takes a few seconds. Press Ctrl-C again to exit without a verdict.";
 }

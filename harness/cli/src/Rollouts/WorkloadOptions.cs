@@ -10,14 +10,14 @@ internal sealed class WorkloadOptions
 {
     private readonly Option<string> _workload = new("--workload")
     {
-        Description = $"What clients do: one or several of {string.Join(", ", WorkloadCatalogue.All.Select(workload => workload.Name))}, with commas between them; {Executable.Name} workloads explains them.",
+        Description = $"Client workloads: one or more of {string.Join(", ", WorkloadCatalogue.All.Select(workload => workload.Name))}, separated by commas; {Executable.Name} workloads describes them.",
         DefaultValueFactory = _ => WorkloadCatalogue.Usual,
     };
 
-    private readonly Option<int> _size = new("--value-size") { Description = "Bytes of each value, up to 1048576. [default: as many as it takes to find it on a disk]" };
+    private readonly Option<int> _size = new("--value-size") { Description = "Size of each value in bytes, up to 1048576. [default: just long enough to be recognized on a disk]" };
     private readonly Option<string> _shape = new("--value-shape")
     {
-        Description = $"What fills values up to their size: {string.Join(", ", ValueShapeNames.All)}. Of empty every third value of a register is empty; odd has lengths and first bytes of its own, up to 1 MiB.",
+        Description = $"How values are padded to their size: {string.Join(", ", ValueShapeNames.All)}. With empty, every third register value is empty; odd uses unusual lengths (up to 1 MiB) and first bytes.",
         DefaultValueFactory = _ => ValueShapeNames.Random,
     };
 

@@ -18,7 +18,7 @@ internal static class ParseErrorText
     private static string Commands(Command command, IReadOnlyList<string> unmatched)
     {
         var known = string.Join(", ", command.Subcommands.Select(subcommand => subcommand.Name));
-        return unmatched is [var first, ..] ? $"{first} is no command of {NameOf(command)}: use {known}." : $"{NameOf(command)} needs a command: use {known}.";
+        return unmatched is [var first, ..] ? $"{first} is not a command of {NameOf(command)}: use {known}." : $"{NameOf(command)} needs a command: use {known}.";
     }
 
     private static string Reason(ParseError error) =>

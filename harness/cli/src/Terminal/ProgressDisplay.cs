@@ -1,20 +1,27 @@
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Runs;
 using Spectre.Console;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>Shows how a run stands: in place on a terminal, one line a second elsewhere.</summary>
+/// <summary>Shows how a run stands: in place on a terminal, in a few lines elsewhere, or in one a second if verbose.</summary>
 internal sealed class ProgressDisplay
 {
+    private const int MaxFindings = 3;
+    private const int MaxWidth = 160;
+
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
     private readonly TextWriter _output;
     private readonly IAnsiConsole _console;
     private readonly bool _isTerminal;
+    private readonly bool _isVerbose;
+    private int _findings;
 
-    public ProgressDisplay(TextWriter output)
+    public ProgressDisplay(TextWriter output, bool isVerbose = false)
     {
+        _isVerbose = isVerbose;
         _output = output;
         _console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(output) });
         _isTerminal = !Console.IsOutputRedirected && ReferenceEquals(output, Console.Out) && _console.Profile.Capabilities is { Ansi: true, Interactive: true };
@@ -32,24 +39,40 @@ internal sealed class ProgressDisplay
         }
     }
 
+    /// <summary>Shows a violation that is proven while the run goes on. A crash loop proves many, so only the first are shown.</summary>
+    public void ShowFinding(string message)
+    {
+        if (Interlocked.Increment(ref _findings) <= MaxFindings || _isVerbose)
+            Say(TextLayout.Clip($"FOUND: {message}", _isVerbose ? int.MaxValue : MaxWidth));
+    }
+
     /// <summary>Until <paramref name="work"/> is over, whose exception is passed on.</summary>
     public async Task ShowAsync(Func<RunSnapshot> snapshot, Task work)
     {
+        var log = new ProgressLog(snapshot());
         if (_isTerminal)
-            await _console.Status().StartAsync("starting", context => FollowAsync(snapshot, work, line => Update(context, line)));
+            await _console.Status().StartAsync("starting", context => FollowAsync(snapshot, work, (before, now) => Update(context, ProgressLine.Of(before, now))));
         else
-            await FollowAsync(snapshot, work, Say);
+            await FollowAsync(snapshot, work, Print);
         await work;
+
+        void Print(RunSnapshot before, RunSnapshot now)
+        {
+            if (_isVerbose)
+                Say(ProgressLine.Of(before, now));
+            else if (log.Next(now) is { } line)
+                Say(TextLayout.Clip(line, MaxWidth));
+        }
     }
 
-    private static async Task FollowAsync(Func<RunSnapshot> snapshot, Task work, Action<string> show)
+    private static async Task FollowAsync(Func<RunSnapshot> snapshot, Task work, Action<RunSnapshot, RunSnapshot> show)
     {
         var before = snapshot();
         while (!work.IsCompleted)
         {
             await Task.WhenAny(work, Task.Delay(Interval));
             var now = snapshot();
-            show(ProgressLine.Of(before, now));
+            show(before, now);
             before = now;
         }
     }

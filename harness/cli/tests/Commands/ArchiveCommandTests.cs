@@ -111,7 +111,7 @@ public sealed class ArchiveCommandTests : IDisposable
     [TestCase("archive", "no-such-store", "holds no run")]
     [TestCase("serve", "--store", "no-such-store", "there is no store no-such-store")]
     [TestCase("serve", "--store", ".", "--port", "70000", "--port 70000 is out of range")]
-    [TestCase("judge", "store/latest", "--archive", "mysql://ann:secret@db", "--archive: the archive is named as postgres://")]
+    [TestCase("judge", "store/latest", "--archive", "mysql://ann:secret@db", "--archive: the archive address is not valid")]
     public async Task Bad_input_is_told_with_its_remedy(params string[] line)
     {
         var run = await CommandLineRun.OfAsync(line[..^1]);

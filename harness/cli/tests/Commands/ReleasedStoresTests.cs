@@ -33,6 +33,25 @@ public sealed class ReleasedStoresTests : IDisposable
     }
 
     [Test]
+    public async Task A_compacted_run_has_the_same_findings_and_its_output_ends_with_the_verdict()
+    {
+        await UnpackAsync("store-529d455-invalid");
+        await CommandLineRun.OfAsync("judge", Run.Root);
+        var (verdict, size) = (ReadVerdict(), FolderSize.Measure(Run.Root));
+
+        var compacted = await CommandLineRun.OfAsync("compact", Run.Root);
+        var lines = (await CommandLineRun.OfAsync("judge", Run.Root)).Output.TrimEnd().Split('\n');
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(FolderSize.Measure(Run.Root), Is.LessThan(size / 2), compacted.Error);
+            Assert.That(ReadVerdict(), Is.EqualTo(verdict));
+            Assert.That(lines, Has.Length.LessThanOrEqualTo(25));
+            Assert.That(lines[^1], Does.StartWith("INVALID"));
+        });
+    }
+
+    [Test]
     public async Task A_run_whose_disks_were_pruned_keeps_its_stored_verdict()
     {
         await UnpackAsync("store-f87a7f5-valid");
@@ -63,9 +82,13 @@ public sealed class ReleasedStoresTests : IDisposable
         Assert.Multiple(() =>
         {
             Assert.That(archived.Output, Does.Contain("1 archived"), archived.Error);
-            Assert.That(trends.Output, Does.Contain("judge it first").And.Not.Contain("no run showed anything"));
+            Assert.That(trends.Output, Does.Contain("judge it first").And.Not.Contain("no run has a cause"));
         });
     }
+
+    /// <summary>Without the number of bytes that were searched, which depends on where the files have holes.</summary>
+    private List<string> ReadVerdict() =>
+        [.. File.ReadLines(Run.Verdict).Where(line => !line.Contains("\"bytes\":", StringComparison.Ordinal))];
 
     private async Task UnpackAsync(string name) =>
         Assert.That(

@@ -21,7 +21,7 @@ public sealed class ScenarioCommandTests : IDisposable
         PlanFile.Write(ScenarioCatalogue.All[0].PlanOf(7, ScenarioOptions.Usual), _run.Plan);
         await File.WriteAllBytesAsync(_run.Kek, new byte[32]);
 
-        var output = (await CommandLineRun.OfAsync("judge", _run.Root)).Output;
+        var output = (await CommandLineRun.OfAsync("judge", "--verbose", _run.Root)).Output;
 
         var checkers = Regex.Matches(output, "(?m)^  (valid|unknown|invalid) +(?<checker>[a-z-]+)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(5)).Select(match => match.Groups["checker"].Value).ToList();
         Assert.Multiple(() =>

@@ -11,7 +11,7 @@ public class DriverFinderTests
 
     [Test]
     public async Task Processes_are_taken_where_they_are_asked_for() =>
-        Assert.That($"{await DriverFinder.FindAsync(new DriverRequest("process", null, null), default)}", Is.EqualTo("driver process: as asked for"));
+        Assert.That($"{await DriverFinder.FindAsync(new DriverRequest("process", null, null), default)}", Is.EqualTo("driver process: --driver process was given"));
 
     [TestCase("carrier-pigeon", null, null, "--driver docker")]
     [TestCase("process", null, "image", "--image")]

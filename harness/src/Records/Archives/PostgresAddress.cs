@@ -74,7 +74,7 @@ public static class PostgresAddress
         {
             // The text may hold a password, and so may what the library says of it.
             var reason = e is FormatException ? $": {e.Message}" : "";
-            throw new ArchiveException($"the archive is named as postgres://user:password@host:5432/database or as Host=…;Username=…;Database=…, and what was given is neither{reason}.", e);
+            throw new ArchiveException($"the archive address is not valid{reason}. Write postgres://user:password@host:5432/database or Host=…;Username=…;Database=….", e);
         }
     }
 
@@ -116,7 +116,7 @@ public static class PostgresAddress
             }
             catch (Exception e) when (e is ArgumentException or FormatException or OverflowException or InvalidCastException)
             {
-                throw new ArchiveException($"the variable {variable} is no valid {parameter}: correct it or unset it.", e);
+                throw new ArchiveException($"the variable {variable} is not a valid {parameter}: correct it or unset it.", e);
             }
         }
 
@@ -171,7 +171,7 @@ public static class PostgresAddress
         if (value.Length == 0)
             return;
         if (!Names.TryGetValue(name, out var known))
-            throw new FormatException($"{name} is not understood");
+            throw new FormatException($"{name} is not a supported parameter");
         var text = Uri.UnescapeDataString(value);
         // libpq writes verify-full, and Npgsql VerifyFull; only the attributes of a session keep their dashes.
         builder[known] = name is "sslmode" or "channel_binding" ? text.Replace("-", "", StringComparison.Ordinal) : text;

@@ -20,7 +20,7 @@ public sealed record RunIdentity(string Fingerprint, string Judgement)
         // The first event that has a time has it to the nanosecond: no two runs share that, not even of the same plan.
         var first = File.Exists(folder.Timeline) ? File.ReadLines(folder.Timeline).FirstOrDefault(line => !line.StartsWith(AtTheStart, StringComparison.Ordinal)) : null;
         if (first is null)
-            throw new StoreException($"{folder.Root} is a run that never began: there is nothing to keep of it.");
+            throw new StoreException($"{folder.Root} is a run that never started, so there is nothing to archive.");
         using var digest = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         digest.AppendData(File.ReadAllBytes(folder.Plan));
         digest.AppendData(System.Text.Encoding.UTF8.GetBytes(first));

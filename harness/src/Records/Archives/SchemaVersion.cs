@@ -20,7 +20,7 @@ internal static class SchemaVersion
         await takeLock();
         var version = await ReadAsync(session, dialect);
         if (version > steps.Count)
-            throw new ArchiveException($"the archive has tables of version {version}, and this build knows {steps.Count}: use a newer build.");
+            throw new ArchiveException($"the archive has schema version {version}, but this build supports only up to {steps.Count}: use a newer build.");
         if (version == 0)
             await session.ExecuteAsync("create table schema_version (version bigint not null)");
         foreach (var step in steps.Skip(version))

@@ -65,7 +65,7 @@ public abstract class SqlArchive : IArchive
         catch (Exception e) when (e is DbException or IOException or SocketException or TimeoutException or UnauthorizedAccessException)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            throw new ArchiveException($"the archive {Address} does not do it: {e.Message.ReplaceLineEndings(" ")}", e);
+            throw new ArchiveException($"Cannot access archive {Address}: {e.Message.ReplaceLineEndings(" ")}", e);
         }
     }
 }

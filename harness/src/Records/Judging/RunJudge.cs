@@ -28,8 +28,11 @@ public static class RunJudge
             using var canaries = new CanaryWriter(stream);
             canaries.Append(record.Canaries.AsSpan());
         });
-        foreach (var (name, history) in workload.Split(run.History))
+        var parts = workload.Split(run.History).ToList();
+        foreach (var (name, history) in parts)
             Write(run.Folder.HistoryOf(name), history);
+        if (parts.Count == 0 && run.History.Count > 0)
+            Write(run.Folder.HistoryOf(run.Plan.Settings.Workload), run.History);
         var verdict = FullStore.Apply(record, RunVerdict.Judge(record, Checkers(run, workload), cancellationToken));
         var causes = CauseFinder.Find(record, verdict.Results, NameRequests(workload));
         verdict = verdict with { Causes = KnownCauses.Name(causes, run.KnownIssues, run.Timeline) };

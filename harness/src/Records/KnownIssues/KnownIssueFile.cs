@@ -48,7 +48,7 @@ public static class KnownIssueFile
             throw new MalformedInputException(
                 source,
                 (exception.LineNumber ?? -1) + 1,
-                $"is no list of known issues: {exception.Message}",
+                $"is not a list of known issues: {exception.Message}",
                 exception);
         }
     }

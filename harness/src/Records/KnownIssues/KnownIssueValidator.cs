@@ -67,7 +67,7 @@ public static class KnownIssueValidator
         _ = MatchesAnything(issue.After, issue, source);
         if (MatchesAnything(issue.Message, issue, source) && issue.Mechanism is null && issue.Signature.IsEmpty)
         {
-            var remedy = "give it a signature, a mechanism or a telling message, or it would explain everything";
+            var remedy = "give it a signature, a mechanism or a specific message, or it would match every cause";
             throw new MalformedInputException(source, 0, $"does not say what {issue.Id} looks like: {remedy}");
         }
 
@@ -96,5 +96,5 @@ public static class KnownIssueValidator
     }
 
     private static MalformedInputException Unknown(string source, KnownIssue issue, string what, string name, IEnumerable<string> known) =>
-        new(source, 0, $"{issue.Id} names the unknown {what} {name}; known are {string.Join(", ", known)}");
+        new(source, 0, $"{issue.Id} names the unknown {what} {name}; valid names are {string.Join(", ", known)}");
 }

@@ -14,7 +14,7 @@ internal sealed class TextOrListConverter : JsonConverter<ImmutableArray<string>
         {
             JsonTokenType.String => [reader.GetString()!],
             JsonTokenType.StartArray => [.. JsonSerializer.Deserialize<string[]>(ref reader, options)!],
-            _ => throw new JsonException("A signature must be a text or a list of texts."),
+            _ => throw new JsonException("A signature must be a string or a list of strings."),
         };
 
     public override void Write(Utf8JsonWriter writer, ImmutableArray<string> value, JsonSerializerOptions options)

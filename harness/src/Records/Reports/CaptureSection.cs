@@ -12,8 +12,8 @@ internal static class CaptureSection
     {
         { Kind: RunEventKind.Capture } => $"{EventText.Time(happened)}  {EventText.Nodes(happened),-8} {happened.Name,-20} {happened.Detail}",
         { Kind: RunEventKind.Note, Name: RunNote.CaptureSkipped } => $"{EventText.Time(happened)}  {EventText.Nodes(happened),-8} not taken, {happened.Detail}",
-        { Kind: RunEventKind.Note, Name: RunNote.CaptureGivenUp } => $"{EventText.Time(happened)}  {EventText.Nodes(happened),-8} given up, {happened.Detail}",
-        { Kind: RunEventKind.Note, Name: RunNote.CaptureIncomplete } => $"{EventText.Time(happened)}  {EventText.Nodes(happened),-8} not whole, {happened.Detail}",
+        { Kind: RunEventKind.Note, Name: RunNote.CaptureGivenUp } => $"{EventText.Time(happened)}  {EventText.Nodes(happened),-8} abandoned, {happened.Detail}",
+        { Kind: RunEventKind.Note, Name: RunNote.CaptureIncomplete } => $"{EventText.Time(happened)}  {EventText.Nodes(happened),-8} incomplete, {happened.Detail}",
         _ => null,
     };
 }

@@ -35,7 +35,7 @@ internal static class CauseSection
             yield return $"and {rest.Count} more in verdict.json: {string.Join(", ", rest.Select(cause => cause.Mechanism))}";
     }
 
-    private static bool IsCovered(Cause cause) => cause.Known is not null && cause.NotAccepted.IsEmpty;
+    internal static bool IsCovered(Cause cause) => cause.Known is not null && cause.NotAccepted.IsEmpty;
 
     private static IEnumerable<string> Details(Cause cause)
     {
@@ -46,9 +46,9 @@ internal static class CauseSection
         if (!cause.InFlight.IsEmpty)
             yield return $"requests in flight: {string.Join("; ", cause.InFlight)}";
         if (!cause.Consequences.IsEmpty)
-            yield return $"what followed: {string.Join(", ", cause.Consequences)}";
+            yield return $"consequences: {string.Join(", ", cause.Consequences)}";
         if (!cause.NotAccepted.IsEmpty)
-            yield return $"not among the consequences of the known issue, so not accepted: {string.Join(", ", cause.NotAccepted)}";
+            yield return $"not accepted, because the known issue does not list these consequences: {string.Join(", ", cause.NotAccepted)}";
         if (cause.Signature is { } signature)
             yield return $"signature: {signature}";
     }

@@ -31,7 +31,7 @@ internal static class FaultSection
         .Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.FaultUnavailable or RunNote.FaultWithoutEffect })
         .Select(happened => happened.Data).OfType<FaultSkipped>()
         .GroupBy(skipped => $"{skipped.Fault}: {skipped.Reason}", StringComparer.Ordinal)
-        .Select(group => $"not done, {group.Count()} times: {group.Key}");
+        .Select(group => $"skipped {group.Count()}×: {group.Key}");
 
     private static IEnumerable<string> Lines(ImmutableArray<RunEvent> timeline, List<RunEvent> begins)
     {
@@ -43,7 +43,7 @@ internal static class FaultSection
     }
 
     private static string End(ImmutableArray<RunEvent> timeline, RunEvent begin) =>
-        EndOf(timeline, begin) is { } end ? EventText.Time(end) : "not ended";
+        EndOf(timeline, begin) is { } end ? EventText.Time(end) : "not healed";
 
     /// <summary>What its witnesses saw, and how healing went.</summary>
     private static string Outcome(ImmutableArray<RunEvent> timeline, RunEvent begin)
@@ -53,7 +53,7 @@ internal static class FaultSection
             .Select(happened => happened.Data).OfType<FaultWitnessed>().FirstOrDefault(result => result.Step == step);
         var evidence = witnessed is null or { Outcome: FaultOutcome.Witnessed }
             ? witnessed?.Evidence
-            : $"not witnessed: {witnessed.Evidence}";
+            : $"effect not observed: {witnessed.Evidence}";
         var note = (EndOf(timeline, begin)?.Data as FaultEnded)?.Note;
         return string.Join("; ", new[] { evidence, note }.OfType<string>());
     }

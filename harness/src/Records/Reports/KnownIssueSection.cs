@@ -12,5 +12,5 @@ internal static class KnownIssueSection
         from issue in KnownCauses.Expected(run.KnownIssues, run.Timeline)
         where issue.Scenario is { } scenario && scenario == run.Plan.Scenario?.Name && verdict.Verdict != Verdict.Unknown
         where !verdict.Causes.Any(cause => cause.Known == issue.ToString())
-        select PrintableText.Of($"{issue} did not show, though this is its scenario: is it fixed?");
+        select PrintableText.Of($"{issue} was not reproduced by its own scenario, so it may be fixed");
 }

@@ -12,8 +12,8 @@ internal static class ReplaySection
         var subject = RunSubject.In(run.Timeline);
         return
         [
-            $"the same plan:       {ReplayCommand.Rollout(run.Folder.Plan, subject)}",
-            $"judge what is there: {ReplayCommand.Judge(run.Folder.Root, subject)}",
+            $"run the plan again:   {ReplayCommand.Rollout(run.Folder.Plan, subject)}",
+            $"check this run again: {ReplayCommand.Judge(run.Folder.Root, subject)}",
         ];
     }
 }

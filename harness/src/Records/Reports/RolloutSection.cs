@@ -16,7 +16,7 @@ internal static class RolloutSection
             var until = end is null ? "      " : EventText.Time(end);
             yield return string.Create(
                 CultureInfo.InvariantCulture,
-                $"{EventText.Time(begin)} – {until}  {begin.Name,-24} attempts {attempts,-2} {end?.Detail ?? "cut off"}");
+                $"{EventText.Time(begin)} – {until}  {begin.Name,-24} attempts {attempts,-2} {end?.Detail ?? "interrupted"}");
         }
     }
 }

@@ -20,9 +20,9 @@ public static class RunSection
     {
         var settings = run.Plan.Settings;
         yield return $"seed {run.Plan.Seed}, {settings.Nodes} nodes, time limit {settings.TimeLimit.TotalSeconds:0.#} s";
-        yield return $"workload {settings.Workload}: {settings.Concurrency} workers, up to {settings.Rate} operations a second";
+        yield return $"workload {settings.Workload}: {settings.Concurrency} clients, up to {settings.Rate} operations a second";
         foreach (var skipped in run.Timeline.Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.WorkloadSkipped }))
-            yield return $"left out: {skipped.Detail}";
+            yield return $"skipped: {skipped.Detail}";
         if (Note(run, DriverNote) is { } driver)
             yield return driver;
         foreach (var line in Subject(RunSubject.In(run.Timeline)))
@@ -36,11 +36,11 @@ public static class RunSection
         if (settings.Defect is { } defect)
             yield return $"planted defect: {defect}";
         if (run.Timeline.FirstOrDefault(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.CutShort }) is { } stopped)
-            yield return $"stopped by a person after {EventText.Time(stopped).TrimStart()}, before its plan was done";
+            yield return $"interrupted after {EventText.Time(stopped).TrimStart()}, before the plan was finished";
         if (run.Timeline.FirstOrDefault(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.ClockSet }) is { } set)
-            yield return $"somebody set the clock of this machine {set.Detail} after {EventText.Time(set).TrimStart()}: from then on nothing that hangs on clocks is judged";
+            yield return $"the clock of this machine was set {set.Detail} after {EventText.Time(set).TrimStart()}, so time-dependent checks are skipped from then on";
         if (run.TornHistory)
-            yield return "the last line of the history broke off and was left out";
+            yield return "the last line of the history is incomplete and was ignored";
     }
 
     private static IEnumerable<string> Subject(RunSubject? subject)
@@ -63,6 +63,6 @@ public static class RunSection
     {
         var unconnected = run.History.Count(operation => operation.Error?.StartsWith($"{OwnWords.NotSent}connect", StringComparison.Ordinal) == true);
         var ended = run.Timeline.Where(happened => happened.Kind == RunEventKind.NodeExit && happened.Name != ExitReason.Host).SelectMany(happened => happened.Nodes).Distinct(StringComparer.Ordinal).ToList();
-        return string.Create(CultureInfo.InvariantCulture, $"{unconnected} operations found no connection, {(ended.Count == 0 ? "no node" : string.Join(" and ", ended))} ended by itself");
+        return string.Create(CultureInfo.InvariantCulture, $"{unconnected} operations could not connect, {(ended.Count == 0 ? "no node" : string.Join(" and ", ended))} exited unexpectedly");
     }
 }

@@ -10,7 +10,7 @@ public static class ScenarioSection
     {
         if (run.Plan.Scenario is not { } scenario)
             yield break;
-        yield return $"{scenario.Name} ({string.Join(", ", scenario.Ids)})";
+        yield return scenario.Ids.IsEmpty ? scenario.Name : $"{scenario.Name} ({string.Join(", ", scenario.Ids)})";
         foreach (var outcome in ExpectationOutcome.Of(scenario, verdict))
         {
             var reasons = outcome.Reasons.IsEmpty ? "" : $" ({string.Join(", ", outcome.Reasons)})";

@@ -23,7 +23,7 @@ public static class Summary
         Append(text, "Rollout", RolloutSection.Lines(run.Timeline));
         Append(text, "Faults", FaultSection.Lines(run.Timeline));
         Append(text, "Disks captured", CaptureSection.Lines(run.Timeline));
-        Append(text, "Nodes that stopped or refused", NodeSection.Lines(run.Timeline));
+        Append(text, "Node exits and refused starts", NodeSection.Lines(run.Timeline));
         Append(text, "Operations", OperationSection.Lines(run.History));
         Append(text, "Replay", ReplaySection.Lines(run));
         return text.ToString();
@@ -34,9 +34,9 @@ public static class Summary
         var count = verdict.Results.Sum(result => result.Findings.Length);
         return verdict.Verdict switch
         {
-            Verdict.Valid => "VALID: every checker looked at enough and found nothing wrong.",
+            Verdict.Valid => "VALID: every checker had enough evidence and found no violation.",
             Verdict.Invalid => string.Create(CultureInfo.InvariantCulture, $"INVALID: {count} finding{(count == 1 ? "" : "s")}, proven below."),
-            _ => "UNKNOWN: nothing wrong was proven, but not everything could be judged; the reasons stand below.",
+            _ => "UNKNOWN: no violation was found, but some checks were inconclusive; the reasons are below.",
         };
     }
 

@@ -12,9 +12,9 @@ internal static class TimeSection
     {
         var moments = new[]
         {
-            ("cluster made", At(run, happened => happened.Name == RunNote.ClusterMade)),
-            ("every node answers", LastAt(run, happened => happened is { Kind: RunEventKind.NodeStart, Name: StartReason.First })),
-            ("a leader", At(run, happened => happened is { Kind: RunEventKind.Phase })),
+            ("cluster created", At(run, happened => happened.Name == RunNote.ClusterMade)),
+            ("all nodes ready", LastAt(run, happened => happened is { Kind: RunEventKind.NodeStart, Name: StartReason.First })),
+            ("leader elected", At(run, happened => happened is { Kind: RunEventKind.Phase })),
             ("first acknowledged write", FirstWrite(run.History)),
         };
         if (moments.Where(moment => moment.Item2 is not null).Select(moment => $"{moment.Item1} {Seconds(moment.Item2!.Value)}").ToList() is { Count: > 0 } known)

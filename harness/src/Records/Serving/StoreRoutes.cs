@@ -43,7 +43,7 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
     /// <summary>What is wrong with an archive is told in the page: the runs can be looked at without it.</summary>
     private async Task<IResult> TrendsAsync(CancellationToken cancellationToken)
     {
-        var nothing = Results.Json(new { trouble = $"No run was archived yet. Each new one is; {OwnCommand.Name} archive takes those that are there." });
+        var nothing = Results.Json(new { trouble = $"The archive is empty. New runs are added automatically; add stored runs with: {OwnCommand.Name} archive" });
         if (archive is null && !File.Exists(_store.Archive))
             return nothing;
         try

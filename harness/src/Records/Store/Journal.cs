@@ -23,7 +23,7 @@ public sealed class Journal<T> : IDisposable
         }
         catch (IOException exception)
         {
-            throw new StoreException($"{path} cannot be opened: {exception.Message} If the same command is running already, wait for it.", exception);
+            throw new StoreException($"{path} cannot be opened: {exception.Message} If the same command is already running, wait for it to finish.", exception);
         }
 
         var text = new byte[_file.Length];

@@ -22,7 +22,8 @@ public sealed record RunFolder(string Root)
         : new DateTimeOffset(File.GetLastWriteTimeUtc(Plan));
 
     /// <summary>The folder itself, where <see cref="Root"/> is a link to it.</summary>
-    public string Target => Directory.ResolveLinkTarget(Root, returnFinalTarget: true)?.FullName ?? Root;
+    public string Target =>
+        Directory.Exists(Root) ? Directory.ResolveLinkTarget(Root, returnFinalTarget: true)?.FullName ?? Root : Root;
 
     public string Plan => Path.Combine(Root, "plan.json");
 

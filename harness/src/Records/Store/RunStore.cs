@@ -21,6 +21,10 @@ public sealed partial class RunStore(string root)
         where File.Exists(Path.Combine(run, "plan.json"))
         select new RunFolder(Path.GetFullPath(run));
 
+    /// <summary>The run that <c>latest</c> points to; null if there is no such link.</summary>
+    public RunFolder? Latest =>
+        new FileInfo(Path.Combine(root, LatestLink)) is { LinkTarget: not null } link ? new RunFolder(link.FullName) : null;
+
     /// <summary>The store that a run is in; null for a folder that was taken from elsewhere.</summary>
     public static RunStore? Of(RunFolder folder)
     {
@@ -37,7 +41,7 @@ public sealed partial class RunStore(string root)
     public RunFolder Create(string name, DateTimeOffset now)
     {
         if (!PlainName().IsMatch(name) || name == LatestLink)
-            throw new StoreException($"--name {name} cannot name a folder of runs: use letters, digits, '-', '_' and '.', at most 100.");
+            throw new StoreException($"--name {name} is not a valid folder name: use letters, digits, '-', '_' and '.', at most 100 characters.");
         try
         {
             Directory.CreateDirectory(root);
@@ -65,6 +69,18 @@ public sealed partial class RunStore(string root)
         var name = new DirectoryInfo(Path.GetDirectoryName(folder.Root)!);
         if (store is not null && name.Exists && !name.EnumerateFileSystemInfos().Any())
             name.Delete();
+    }
+
+    /// <summary>
+    /// Removes a finished run. Its plan and verdict go last, so that a removal that was cut off still leaves a run, which
+    /// the next one finishes. Links are removed, not followed.
+    /// </summary>
+    internal static void Remove(RunFolder folder)
+    {
+        DiskRemoval.Of(folder);
+        foreach (var entry in new DirectoryInfo(folder.Root).GetFiles().Where(file => file.Name is not ("plan.json" or "verdict.json")))
+            entry.Delete();
+        Discard(folder);
     }
 
     /// <summary>Without links: <c>latest</c> leads to a run that is there by its own name.</summary>

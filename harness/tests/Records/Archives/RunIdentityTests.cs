@@ -49,7 +49,7 @@ public sealed class RunIdentityTests : IDisposable
     {
         var run = Write("one", 12345, "{}");
         File.WriteAllText(run.Timeline, Note + "\n");
-        Assert.That(() => RunIdentity.Of(run), Throws.TypeOf<StoreException>().With.Message.Contains("never began"));
+        Assert.That(() => RunIdentity.Of(run), Throws.TypeOf<StoreException>().With.Message.Contains("never started"));
 
         File.Delete(run.Verdict);
         Assert.That(() => RunIdentity.Of(run), Throws.TypeOf<StoreException>().With.Message.Contains("judge it first"));

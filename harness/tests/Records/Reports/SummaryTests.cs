@@ -75,13 +75,13 @@ public class SummaryTests
         Assert.Multiple(() =>
         {
             Assert.That(text, Does.Match(@"1\.00 s – +4\.50 s  bootstrap +attempts 2  done: through n1"));
-            Assert.That(text, Does.Match(@"6\.00 s – +rotate-raft +attempts 0  cut off"));
+            Assert.That(text, Does.Match(@"6\.00 s – +rotate-raft +attempts 0  interrupted"));
         });
     }
 
     [Test]
     public void Faults_are_counted_by_kind_and_listed_with_their_nodes() =>
-        Assert.That(Of(Valid), Does.Contain("kill 2").And.Match(@"2\.00 s – +3\.00 s  kill +n2").And.Match(@"3\.50 s – not ended  kill +n1"));
+        Assert.That(Of(Valid), Does.Contain("kill 2").And.Match(@"2\.00 s – +3\.00 s  kill +n2").And.Match(@"3\.50 s – not healed  kill +n1"));
 
     [Test]
     public void A_refusal_is_shown_with_the_last_line_of_the_log() =>
@@ -92,12 +92,12 @@ public class SummaryTests
 
     [Test]
     public void It_says_what_clients_used_and_what_that_did_to_the_nodes() =>
-        Assert.That(Of(Valid), Does.Contain("clients: a library; 1 operations found no connection, n1 ended by itself"));
+        Assert.That(Of(Valid), Does.Contain("clients: a library; 1 operations could not connect, n1 exited unexpectedly"));
 
     [Test]
     public void It_says_how_long_the_start_and_the_capture_took() => Assert.That(
         Of(Valid),
-        Does.Contain("start: cluster made 0.50 s, every node answers 0.75 s, a leader 0.90 s, first acknowledged write 1.25 s").And.Contain("disks: captured in 2.00 s"));
+        Does.Contain("start: cluster created 0.50 s, all nodes ready 0.75 s, leader elected 0.90 s, first acknowledged write 1.25 s").And.Contain("disks: captured in 2.00 s"));
 
     private static string Of(params CheckResult[] results) => Summary.Of(Run(), new RunVerdict([.. results]));
 

@@ -83,7 +83,7 @@ public sealed class StorePageTests : IDisposable
         await _page.EvaluateAsync("document.getElementById('list').scrollTop = 1e9");
         await _page.Locator($"#list [aria-rowindex='{Runs}']").WaitForAsync();
 
-        Assert.That(await _page.InnerTextAsync($"#list [aria-rowindex='{Runs}']"), Does.Contain("Not judged"));
+        Assert.That(await _page.InnerTextAsync($"#list [aria-rowindex='{Runs}']"), Does.Contain("No verdict"));
         Assert.That(await _page.Locator("#list tbody tr").CountAsync(), Is.LessThan(200));
     }
 
@@ -164,7 +164,7 @@ public sealed class StorePageTests : IDisposable
         await _page.Keyboard.PressAsync("2");
         await _page.WaitForSelectorAsync("#campaigns .mark");
 
-        Assert.That(await _page.InnerTextAsync("#campaigns"), Does.Contain("gate, shard 2/4").And.Contain("6 runs").And.Contain("not over"));
+        Assert.That(await _page.InnerTextAsync("#campaigns"), Does.Contain("gate, shard 2/4").And.Contain("6 runs").And.Contain("unfinished"));
         Assert.That(await _page.Locator("#campaigns .mark").CountAsync(), Is.EqualTo(6));
         await _page.ClickAsync("#campaigns .mark");
 

@@ -6,41 +6,82 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
-/// <summary>A run as a report for the authors of the database, in Markdown: for each cause what was expected, what was seen, what proves it, and how to see it again.</summary>
+/// <summary>
+/// A run as a bug report in Markdown that can be filed as it stands: the build, then for each cause what was expected,
+/// what was observed and the proof, then the steps to reproduce it.
+/// </summary>
 public static class BugReport
 {
+    /// <summary>GitHub takes 65,536 characters in an issue.</summary>
+    internal const int MaxLength = 60_000;
+
+    private const int MaxTitle = 200;
+    private const int MaxListed = 20;
+
     /// <param name="run">The run.</param>
     /// <param name="verdict">Its judgement, with at least one cause.</param>
     public static string Of(StoredRun run, RunVerdict verdict)
     {
-        var settings = run.Plan.Settings;
+        var causes = verdict.Causes.OrderBy(CauseSection.IsCovered).ToList();
         var text = new StringBuilder();
-        text.AppendLine(CultureInfo.InvariantCulture, $"# {Sentence(verdict.Causes[0].What)}");
-        text.AppendLine();
-        var plan = run.Plan.Scenario is { } scenario ? $"scenario {Markdown.Text(scenario.Name)}, " : "";
-        text.AppendLine(
-            CultureInfo.InvariantCulture,
-            $"Found by a black-box run on {settings.Nodes} nodes ({plan}seed {run.Plan.Seed}, workload {Markdown.Text(settings.Workload)}, {settings.Concurrency} clients).");
-        if (RunSubject.In(run.Timeline) is { } subject)
-            text.AppendLine().AppendLine(Describe(subject));
-        foreach (var cause in verdict.Causes)
-            CauseChapter.Append(text, run, cause, isOnly: verdict.Causes.Length == 1);
-        ReproductionChapter.Append(text, run);
+        if (verdict.Verdict == Verdict.Invalid)
+        {
+            text.Paragraph($"# {Title(run, causes[0])}");
+        }
+        else
+        {
+            text.Paragraph("# Inconclusive run");
+            text.Paragraph("No violation was proven, so this is not a bug report. These checks could not be completed.");
+        }
+
+        text.Paragraph("## Build").Paragraph(string.Join('\n', DescribeBuild(run).Select(line => $"- {line}")));
+        var shown = 0;
+        for (; shown < causes.Count && text.Length < MaxLength / 2; shown++)
+        {
+            if (causes.Count > 1)
+                text.Paragraph($"## {shown + 1}. {Title(run, causes[shown])}");
+            new CauseChapter(text, run, causes[shown], heading: causes.Count > 1 ? "###" : "##").Append();
+        }
+
+        if (shown < causes.Count)
+        {
+            text.Paragraph($"## {TextLayout.Count(causes.Count - shown, "more cause")}");
+            text.Paragraph(string.Join('\n', causes.Skip(shown).Take(MaxListed).Select(cause => $"- {Title(run, cause)}")));
+        }
+
+        ReproductionChapter.Append(text, run, causes[0]);
         return text.ToString();
     }
 
-    internal static string Sentence(string clause) => Markdown.Text(char.ToUpperInvariant(clause[0]) + clause[1..]);
+    internal static StringBuilder Paragraph(this StringBuilder text, string paragraph) => text.Append(paragraph).Append("\n\n");
 
-    private static string Describe(RunSubject subject)
+    internal static string Capitalize(string clause) => clause.Length == 0 ? clause : char.ToUpperInvariant(clause[0]) + clause[1..];
+
+    private static string Title(StoredRun run, Cause cause) =>
+        Markdown.Text(Capitalize(TextLayout.Shorten(RunPaths.Strip(cause.What, run.Folder), MaxTitle)));
+
+    private static IEnumerable<string> DescribeBuild(StoredRun run)
     {
-        string?[] parts =
-        [
-            $"{(subject.Driver == RunSubject.DockerDriver ? "image" : "binary")} {Markdown.Code(subject.Node)}",
-            subject.Digest is null ? null : Markdown.Code(subject.Digest),
-            subject.Commit is null ? "commit not recorded" : $"commit {Markdown.Code(subject.Commit)}",
-            subject.Defect is null ? null : $"planted defect {Markdown.Code(subject.Defect)}",
-            subject.Arguments.IsDefaultOrEmpty ? null : $"extra arguments {Markdown.Code(string.Join(' ', subject.Arguments))}",
-        ];
-        return $"**Node:** {string.Join(", ", parts.OfType<string>())}.";
+        var (settings, subject) = (run.Plan.Settings, RunSubject.In(run.Timeline));
+        if (subject is not null)
+        {
+            var node = subject.Driver == RunSubject.DockerDriver
+                ? $"image {Markdown.Code(subject.Node)}"
+                : $"binary {Markdown.Code(Path.GetFileName(subject.Node))}";
+            yield return $"Node: {node}{(subject.Digest is null ? "" : $", {Markdown.Code(subject.Digest)}")}";
+        }
+
+        yield return $"Commit: {(subject?.Commit is { } commit ? Markdown.Code(commit) : "not recorded")}";
+        if (settings.Defect is { } defect)
+            yield return $"Planted defect: {Markdown.Code(defect)}";
+        if (subject is { Arguments.IsDefaultOrEmpty: false })
+            yield return $"Extra arguments: {Markdown.Code(string.Join(' ', subject.Arguments))}";
+        if (subject is { Variables.IsDefaultOrEmpty: false })
+            yield return $"Extra environment: {Markdown.Code(string.Join(' ', subject.Variables))}";
+        var version = subject?.Suite is { } suite ? $" {Markdown.Code(suite)}" : "";
+        var scenario = run.Plan.Scenario is { } card ? $"scenario {Markdown.Code(card.Name)}, " : "";
+        yield return string.Create(
+            CultureInfo.InvariantCulture,
+            $"Found by: elastickv-jepsen{version}, a black-box test; {scenario}seed {run.Plan.Seed}");
     }
 }

@@ -1,84 +1,83 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
-using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
-/// <summary>One cause: expected, seen, proof, what happened before, what the nodes said.</summary>
-internal static class CauseChapter
+/// <summary>One cause: what was expected, what was observed, and the proof.</summary>
+/// <param name="text">The report so far.</param>
+/// <param name="run">The run.</param>
+/// <param name="cause">The cause.</param>
+/// <param name="heading">The Markdown that begins its headings.</param>
+internal sealed class CauseChapter(StringBuilder text, StoredRun run, Cause cause, string heading)
 {
-    private const int EventsBefore = 10;
+    private const int MaxMessage = 2_000;
+    private const int MaxCalls = 12;
 
-    public static void Append(StringBuilder text, StoredRun run, Cause cause, bool isOnly)
+    public void Append()
     {
-        if (!isOnly)
-            text.AppendLine().AppendLine(CultureInfo.InvariantCulture, $"## {BugReport.Sentence(cause.What)}");
-        text.AppendLine();
-        if (cause.Expected is { } expected)
-            text.AppendLine(CultureInfo.InvariantCulture, $"**Expected:** {Markdown.Text(expected)}.").AppendLine();
-        text.AppendLine(CultureInfo.InvariantCulture, $"**Seen:** {Markdown.Text(cause.First.Message)}").AppendLine();
-        if (!cause.First.Frames.IsEmpty)
-            text.AppendLine(Markdown.Block(cause.First.Frames)).AppendLine();
-        AppendList(text, "Requests in flight", cause.InFlight);
-        AppendList(text, "What followed", cause.Consequences);
+        var expected = cause.Expected ?? (cause.First.IsDoubt ? "the check can be completed" : $"this never happens: {cause.What}");
+        text.Paragraph($"{heading} Expected").Paragraph(Sentence(expected));
+        AppendObserved();
+        AppendProof();
+    }
+
+    private string Escape(string message) => Markdown.Text(TextLayout.Shorten(RunPaths.Strip(message, run.Folder), MaxMessage));
+
+    private string Sentence(string clause) => $"{Escape(BugReport.Capitalize(clause.TrimEnd('.')))}.";
+
+    private void AppendObserved()
+    {
+        var time = cause.Time is { } nanoseconds ? string.Create(CultureInfo.InvariantCulture, $"{nanoseconds / 1e9:0.0} s into the run") : null;
+        (string Name, string? Value)[] facts =
+        [
+            ("Nodes", Join(cause.Nodes)),
+            ("Keys", Join(cause.Keys)),
+            ("First seen", time),
+            ("After", cause.After),
+            ("Requests in flight", Join(cause.InFlight)),
+            ("Consequences", Join(cause.Consequences)),
+            ("Findings", cause.Findings.ToString(CultureInfo.InvariantCulture)),
+            ("Known issue", cause.Known),
+        ];
+        var lines = facts.Where(fact => fact.Value is not null).Select(fact => $"- {fact.Name}: {Escape(fact.Value!)}").ToList();
         if (cause.Signature is { } signature)
-            text.AppendLine(CultureInfo.InvariantCulture, $"**Signature:** {Markdown.Code(signature)}").AppendLine();
-        if (cause.Findings > 1)
-            text.AppendLine(CultureInfo.InvariantCulture, $"{cause.Findings} findings have this cause{Among(cause)}.").AppendLine();
-        AppendProof(text, run, cause.First);
-        if (cause.Time is { } time)
-        {
-            AppendBefore(text, run, time);
-            NodeLogExcerpt.Append(text, run, cause, time);
-        }
+            lines.Add($"- Signature: {Markdown.Code(TextLayout.Shorten(signature, MaxMessage))}");
+        text.Paragraph($"{heading} Observed").Paragraph(Sentence(cause.What)).Paragraph(string.Join('\n', lines));
     }
 
-    private static void AppendList(StringBuilder text, string title, ImmutableArray<string> items)
+    private static string? Join(ImmutableArray<string> names) => names.Length switch
     {
-        if (!items.IsEmpty)
-            text.AppendLine(CultureInfo.InvariantCulture, $"**{title}:** {Markdown.Text(string.Join("; ", items))}.").AppendLine();
-    }
-
-    private static string Among(Cause cause) => (cause.Keys.Length, cause.Nodes.Length) switch
-    {
-        ( > 1, _) => string.Create(CultureInfo.InvariantCulture, $", on {cause.Keys.Length} keys"),
-        (_, > 1) => $", on {string.Join(", ", cause.Nodes)}",
-        _ => "",
+        0 => null,
+        <= 10 => string.Join(", ", names),
+        _ => $"{string.Join(", ", names.Take(8))} and {names.Length - 8} more",
     };
 
-    private static void AppendProof(StringBuilder text, StoredRun run, Finding finding)
+    private void AppendProof()
     {
+        var finding = cause.First;
+        text.Paragraph($"{heading} Proof").Paragraph(Escape(finding.Message));
+        if (!finding.Frames.IsEmpty)
+            text.Paragraph(Markdown.Block(finding.Frames));
         if (finding.File is { } file)
-            text.AppendLine(CultureInfo.InvariantCulture, $"Where: {Markdown.Code(file)} of {finding.Node}{(finding.Offset is { } offset ? $", offset {offset}" : "")} (capture {Markdown.Code(finding.Capture)}).").AppendLine();
-        var calls = finding.Operations.Select(index => ProvingCall.Of(run.History, index)).OfType<ProvingCall>().Distinct().OrderBy(call => call.Begin).ToList();
-        if (calls.Count == 0)
-            return;
-        text.AppendLine("| from | to | client | node | operation | outcome |").AppendLine("|---|---|---|---|---|---|");
-        foreach (var call in calls)
-            text.AppendLine(call.Row);
-        text.AppendLine();
-    }
+        {
+            var offset = finding.Offset is { } place ? $", offset {place}" : "";
+            var capture = finding.Capture is { } label ? $" (disk capture {Markdown.Code(label)})" : "";
+            text.Paragraph($"File {Markdown.Code(file)} of {Markdown.Text(finding.Node)}{offset}{capture}.");
+        }
 
-    private static bool IsAction(RunEvent happened) => happened.Kind
-        is RunEventKind.FaultBegin or RunEventKind.FaultEnd or RunEventKind.RolloutBegin or RunEventKind.RolloutEnd
-        or RunEventKind.NodeStart
-        or RunEventKind.NodeExit or RunEventKind.Tampered or RunEventKind.ForbiddenCall or RunEventKind.Healed or RunEventKind.FinalReads;
+        var calls = ProvingCall.All(run.History, finding);
+        if (calls.Count > 0)
+        {
+            text.Append("| history index | sent | completed | client | node | operation | result |\n|---|---|---|---|---|---|---|\n");
+            text.Paragraph(string.Join('\n', calls.Take(MaxCalls).Select(call => call.FormatRow(Escape))));
+        }
 
-    private static void AppendBefore(StringBuilder text, StoredRun run, long time)
-    {
-        var before = run.Timeline.Where(happened => happened.Time <= time && IsAction(happened)).TakeLast(EventsBefore).ToList();
-        if (before.Count == 0)
-            return;
-        text.AppendLine("What was done to the cluster before:").AppendLine();
-        foreach (var happened in before)
-            text.AppendLine(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"- {happened.Time / 1e9:0.00} s: {happened.Kind} {Markdown.Text(happened.Name)} {EventText.Nodes(happened)}")
-                    .TrimEnd());
-        text.AppendLine();
+        if (calls.Count > MaxCalls)
+            text.Paragraph($"The proof has {TextLayout.Count(calls.Count - MaxCalls, "more operation")}.");
+        if (cause.Time is { } time)
+            NodeLogExcerpt.Append(text, run, cause, time);
     }
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -24,8 +23,8 @@ internal static class NodeLogExcerpt
             var lines = Lines(run, node, time);
             if (lines.Count == 0)
                 continue;
-            text.AppendLine(CultureInfo.InvariantCulture, $"The log of {node} at that time:").AppendLine();
-            text.AppendLine(Markdown.Block(lines.Select(line => line.Length <= MaxWidth ? line : line[..MaxWidth] + "…"))).AppendLine();
+            text.Paragraph($"The log of {Markdown.Text(node)} at that time:");
+            text.Paragraph(Markdown.Block(lines.Select(line => TextLayout.Shorten(RunPaths.Strip(line, run.Folder), MaxWidth))));
         }
     }
 

@@ -1,17 +1,61 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
 /// <summary>An operation from its invocation to what its client learnt.</summary>
-/// <param name="Begin">Nanoseconds since the start of the run.</param>
-/// <param name="Row">It as a row of a table in Markdown.</param>
-internal sealed record ProvingCall(long Begin, string Row)
+/// <param name="Invocation">What the client sent.</param>
+/// <param name="Completion">What it got; null if the history ends before that.</param>
+internal sealed record ProvingCall(Operation Invocation, Operation? Completion)
 {
+    private const int MaxText = 300;
+
+    public string? Node => Invocation.Node;
+
+    /// <summary>The call on one line of a terminal.</summary>
+    public string Line => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{Indices} at {Invocation.Time / 1e9:0.000} s on {Node}: {Request} -> {Outcome}");
+
+    /// <summary>Findings name a call by either of its two lines in the history.</summary>
+    private string Indices => Completion is null ? $"#{Invocation.Index}" : $"#{Invocation.Index}/{Completion.Index}";
+
+    private string Request
+    {
+        get
+        {
+            var value = Completion?.Type == OperationType.Ok ? Completion.Value : Invocation.Value;
+            return TextLayout.Shorten($"{Invocation.Function} {Invocation.Key} {value}", MaxText);
+        }
+    }
+
+    private string Outcome => Completion is null
+        ? "no response"
+        : $"{Completion.Type}".ToLowerInvariant() + (Completion.Error is { } error ? $": {TextLayout.Shorten(error, MaxText)}" : "");
+
+    /// <summary>The calls that prove a finding, in the order of their invocations.</summary>
+    public static List<ProvingCall> All(History history, Finding finding) =>
+    [
+        .. finding.Operations.Select(index => Of(history, index)).OfType<ProvingCall>()
+            .DistinctBy(call => call.Invocation.Index)
+            .OrderBy(call => call.Invocation.Time),
+    ];
+
+    /// <summary>The call as a row of a Markdown table.</summary>
+    /// <param name="escape">Turns a node's text into that of a cell.</param>
+    public string FormatRow(Func<string, string> escape)
+    {
+        var end = Completion is null ? "" : string.Create(CultureInfo.InvariantCulture, $"{Completion.Time / 1e9:0.000} s");
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"| `{Indices}` | {Invocation.Time / 1e9:0.000} s | {end} | {Invocation.Process} | {Node} | {escape(Request)} | {escape(Outcome)} |");
+    }
+
     /// <param name="history">The history.</param>
     /// <param name="index">The index of its invocation or of its completion.</param>
     /// <returns>Null if there is no such operation.</returns>
-    public static ProvingCall? Of(History history, long index)
+    private static ProvingCall? Of(History history, long index)
     {
         if (index < 0 || index >= history.Count)
             return null;
@@ -23,18 +67,6 @@ internal sealed record ProvingCall(long Begin, string Row)
         var end = begin + 1;
         while (end < history.Count && history[end].Process != process)
             end++;
-        return New(history[begin], end < history.Count && history[end].Type != OperationType.Invoke ? history[end] : null);
-    }
-
-    private static ProvingCall New(Operation invocation, Operation? completion)
-    {
-        var value = completion?.Type == OperationType.Ok ? completion.Value : invocation.Value;
-        var outcome = completion is null
-            ? "no answer"
-            : $"{completion.Type}".ToLowerInvariant() + (completion.Error is { } error ? $": {error}" : "");
-        var operation = Markdown.Text($"{invocation.Function} {invocation.Key} {value}");
-        return new ProvingCall(invocation.Time, string.Create(
-            CultureInfo.InvariantCulture,
-            $"| {invocation.Time / 1e9:0.000} s | {(completion is null ? "" : $"{completion.Time / 1e9:0.000} s")} | {invocation.Process} | {invocation.Node} | {operation} | {Markdown.Text(outcome)} |"));
+        return new ProvingCall(history[begin], end < history.Count && history[end].Type != OperationType.Invoke ? history[end] : null);
     }
 }

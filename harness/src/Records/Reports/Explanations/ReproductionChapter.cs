@@ -1,24 +1,100 @@
 using System.Globalization;
 using System.Text;
+using System.Text.Json;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
-/// <summary>How the authors see it again.</summary>
+/// <summary>The steps that led to a cause, in words and as a plan that the suite replays.</summary>
 internal static class ReproductionChapter
 {
-    /// <summary>A longer plan is attached and not quoted.</summary>
-    private const int MaxLines = 80;
+    private const int MaxFaultSteps = 20;
 
-    public static void Append(StringBuilder text, StoredRun run)
+    public static void Append(StringBuilder text, StoredRun run, Cause cause)
     {
-        text.AppendLine().AppendLine("## Reproduce").AppendLine();
-        text.AppendLine("The plan holds everything that was done to the cluster. With [Elastickv.Jepsen](https://github.com/bootjp/elastickv) built (`make build`) and the plan saved as `plan.json`:").AppendLine();
-        text.AppendLine("    artifacts/bin/elastickv-jepsen rollout --plan plan.json --node-binary PATH/TO/elastickv").AppendLine();
-        var plan = File.ReadAllLines(run.Folder.Plan);
-        if (plan.Length <= MaxLines)
-            text.AppendLine(Markdown.Block(plan, "json"));
+        text.Paragraph("## Steps to reproduce");
+        text.Paragraph(string.Join('\n', ListSteps(run, cause).Select((step, place) => $"{place + 1}. {step}")));
+
+        var plan = ReadPlan(run);
+        var fits = text.Length + plan.Sum(line => line.Length + 1) < BugReport.MaxLength;
+        text.Paragraph(
+            $"To replay the run, save {(fits ? "the plan below" : "the attached plan")} as `plan.json` and run this command. "
+            + "Timing varies, so it may take several attempts.");
+        text.Paragraph(Markdown.Block([FormatCommand(RunSubject.In(run.Timeline))], "sh"));
+        if (fits)
+            text.Paragraph("<details><summary>plan.json</summary>").Paragraph(Markdown.Block(plan, "json")).Paragraph("</details>");
         else
-            text.AppendLine(CultureInfo.InvariantCulture, $"Attach the plan ({plan.Length} lines): `{Path.GetFileName(run.Folder.Plan)}` in the folder of the run.");
+            text.Paragraph("The plan is too long to quote. Attach `plan.json` from the run's folder.");
+    }
+
+    private static string FormatCommand(RunSubject? subject)
+    {
+        string[] node = subject switch
+        {
+            { IsNamed: false } => ["--driver", subject.Driver],
+            { Driver: RunSubject.DockerDriver } => ["--image", subject.Node],
+            _ => ["--node-binary", $"./{Path.GetFileName(subject?.Node ?? "elastickv")}"],
+        };
+        string[] client = subject?.Client is { } name ? ["--client", name] : [];
+        return ShellWords.Join(["elastickv-jepsen", "rollout", "--plan", "plan.json", .. node, .. client]);
+    }
+
+    /// <summary>The plan with one line for each step.</summary>
+    private static List<string> ReadPlan(StoredRun run)
+    {
+        var options = new JsonDocumentOptions { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
+        using var plan = JsonDocument.Parse(File.ReadAllText(run.Folder.Plan), options);
+        var members = plan.RootElement.EnumerateObject().Select(member => $"{JsonSerializer.Serialize(member.Name)}: {Format(member.Value)}");
+        return [.. $"{{\n{string.Join(",\n", members)}\n}}".Split('\n')];
+
+        static string Format(JsonElement value) => value.ValueKind == JsonValueKind.Array
+            ? $"[\n{string.Join(",\n", value.EnumerateArray().Select(item => $"  {JsonSerializer.Serialize(item)}"))}\n]"
+            : JsonSerializer.Serialize(value);
+    }
+
+    /// <summary>Every rollout step before the cause, and the last faults.</summary>
+    private static IEnumerable<string> ListSteps(StoredRun run, Cause cause)
+    {
+        var settings = run.Plan.Settings;
+        yield return $"Start {TextLayout.Count(settings.Nodes, "node")}{(settings.Unencrypted ? " without encryption" : "")}, and keep "
+            + $"{TextLayout.Count(settings.Concurrency, "client")} running the workload {Markdown.Code(settings.Workload)} "
+            + $"at up to {settings.Rate} operations a second.";
+
+        var actions = run.Timeline
+            .TakeWhile(happened => cause.Time is { } time
+                ? happened.Time <= time
+                : happened.Kind != RunEventKind.Capture || happened.Name != cause.First.Capture)
+            .Select(happened => (Event: happened, Text: Describe(happened)))
+            .Where(action => action.Text is not null)
+            .ToList();
+        var surplus = actions.Count(action => action.Event.Kind != RunEventKind.RolloutBegin) - MaxFaultSteps;
+        if (surplus > 0)
+            yield return $"(The first {TextLayout.Count(surplus, "fault event")} of the plan are left out of this list.)";
+        foreach (var (happened, description) in actions)
+        {
+            if (happened.Kind == RunEventKind.RolloutBegin || surplus-- <= 0)
+                yield return string.Create(CultureInfo.InvariantCulture, $"At {happened.Time / 1e9:0.0} s, {description}.");
+        }
+    }
+
+    private static string? Describe(RunEvent happened)
+    {
+        var (name, nodes) = (Markdown.Code(happened.Name), Markdown.Text(string.Join(", ", happened.Nodes)));
+        var target = nodes.Length == 0 ? "" : $" on {nodes}";
+        return happened.Kind switch
+        {
+            RunEventKind.RolloutBegin => $"run the rollout step {name}",
+            RunEventKind.FaultBegin => $"inject the fault {name}{target}",
+            RunEventKind.FaultEnd => $"heal the fault {name}{target}",
+            RunEventKind.NodeStart when happened.Name == StartReason.Restart => $"restart {nodes}",
+            RunEventKind.NodeStart when happened.Name != StartReason.First => $"start {nodes} ({name})",
+            RunEventKind.ForbiddenCall => $"send an admin call that must be refused ({name}){target}",
+            RunEventKind.FinalReads => "read every key through every node",
+            _ => null,
+        };
     }
 }

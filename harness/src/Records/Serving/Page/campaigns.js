@@ -7,7 +7,7 @@ import { moment, plural, verdictName } from "./text.js";
 export async function showCampaigns() {
   const campaigns = await ask("/api/campaigns");
   place("campaigns", campaigns.length === 0
-    ? element("p", { class: "empty" }, "No campaign is in this store yet: make nightly makes one.")
+    ? element("p", { class: "empty" }, "This store has no campaigns yet. Start one with: elastickv-jepsen campaign nightly")
     : element("div", { class: "columns" }, campaigns.map(chapter)));
 }
 
@@ -17,7 +17,7 @@ function chapter({ id, name, shard, started, isOver, runs }) {
   return element("section", null,
     element("h2", null, name, shard !== "1/1" && `, shard ${shard}`),
     element("p", { class: "soft" }, `${moment(started)} · ${plural(runs.length, "run")}${told.length ? `: ${told.join(", ")}` : ""} · `,
-      isOver ? element("a", { href: fileOf(id, "summary.txt"), target: "_blank" }, "Summary") : "not over: the same command goes on with it"),
+      isOver ? element("a", { href: fileOf(id, "summary.txt"), target: "_blank" }, "Summary") : "unfinished; repeat its command to resume it"),
     element("table", null, [...Map.groupBy(runs, subject)].map(([what, attempts]) => element("tr", null,
       element("th", { scope: "row" }, what),
       element("td", { class: "marks" }, attempts.map(mark))))));

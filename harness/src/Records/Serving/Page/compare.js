@@ -19,7 +19,7 @@ export async function comparison(one, other) {
     causes.length > 0 && [element("h3", null, "Causes"), table([], causes.map(([, a, b]) => row((a ?? b).what, ...[a, b].map(cause => cause ? plural(cause.findings, "finding") : "–"))))],
     element("h3", null, "Checkers"),
     table([], pairs(one.verdict?.results, other.verdict?.results, "checker").map(([name, a, b]) => row(name, ...[a, b].map(result => result ? result.verdict : "–")))),
-    element("h3", null, "Speed by phase: succeeded in a second, and the slowest of a hundred"),
+    element("h3", null, "Throughput and p99 latency by phase"),
     table([], pairs(speeds?.map(named), others?.map(named), "name").map(([name, a, b]) => speedRow(name, a, b))),
   ];
 }

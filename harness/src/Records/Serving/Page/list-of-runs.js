@@ -5,7 +5,7 @@ import { moment, verdictName } from "./text.js";
 
 const Columns = {
   verdict: { name: "Verdict", style: "narrow", text: verdictOf },
-  causes: { name: "What stands behind it", style: "first", text: run => run.causes.map(cause => cause.what).join("; ") },
+  causes: { name: "Causes", style: "first", text: run => run.causes.map(cause => cause.what).join("; ") },
   run: { name: "Run", style: "middle", text: run => run.scenario ?? run.id.split("/")[0] },
   workload: { name: "Workload", style: "narrow spare", text: run => run.workload ?? "" },
   nodes: { name: "Nodes", style: "narrow first", text: run => [...new Set(run.causes.flatMap(cause => cause.nodes))].toSorted().join(" ") },
@@ -62,7 +62,7 @@ function arrange(heads, empty) {
     head.dataset.column === column ? head.setAttribute("aria-sort", isDescending ? "descending" : "ascending") : head.removeAttribute("aria-sort");
   table.setAttribute("aria-rowcount", shown.length);
   empty.hidden = shown.length > 0;
-  empty.textContent = state.runs.length === 0 ? "No run is in this store yet: make rollout makes one." : "No run has all of that.";
+  empty.textContent = state.runs.length === 0 ? "This store has no runs yet. Start one with: elastickv-jepsen rollout" : "No run matches the filters.";
 }
 
 /** The rows that can be seen, or would be if there were so many. */

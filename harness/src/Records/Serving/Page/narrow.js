@@ -33,7 +33,7 @@ function find() {
 }
 
 export function buildFilters() {
-  const input = element("input", { type: "search", id: "text", placeholder: "Cause, node, seed, workload, name…", "aria-label": "Words that a run must have", oninput: event => show({ text: event.target.value }) });
+  const input = element("input", { type: "search", id: "text", placeholder: "Cause, node, seed, workload, name…", "aria-label": "Search runs", oninput: event => show({ text: event.target.value }) });
   const buttons = Verdicts.map(verdict => element("button", { type: "button", "data-verdict": verdict, onclick: () => toggle(verdict) }));
   const count = element("span", { class: "count" });
   const compare = element("button", { type: "button", class: "compare", onclick: compareMarked }, "Compare two");

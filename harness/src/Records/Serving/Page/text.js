@@ -23,7 +23,7 @@ export function day(text) {
   return `${time.getDate()} ${Months[time.getMonth()]} ${time.getFullYear()}`;
 }
 
-export const verdictName = verdict => ({ valid: "Valid", invalid: "Invalid", unknown: "Unknown" })[verdict] ?? "Not judged";
+export const verdictName = verdict => ({ valid: "Valid", invalid: "Invalid", unknown: "Unknown" })[verdict] ?? "No verdict";
 
 /** At most three digits that say something. */
 export const short = number => number === null || number === undefined ? "–" : number >= 100 ? grouped(Math.round(number)) : Number(number.toPrecision(3)).toString();

@@ -15,9 +15,9 @@ export async function showTrends() {
     return;
   }
   place("trends", element("div", { class: "columns" },
-    chapter("How runs end", `${plural(trends.runs.length, "run")} since ${day(trends.runs[0].started)}, the newest to the right. Flaky is what ends otherwise with nothing changed.`, kinds(trends)),
-    chapter("What stands behind it", "From the first run that showed it to the last.", causes(trends)),
-    chapter("How fast each phase is", "One point for each commit of the node, the newest to the right. Latencies are medians over its runs.", speeds(trends))));
+    chapter("Verdicts", `${plural(trends.runs.length, "run")} since ${day(trends.runs[0].started)}, newest on the right. A scenario is flaky if its verdict changes while the node does not.`, kinds(trends)),
+    chapter("Causes", "Each cause from its first occurrence to its last.", causes(trends)),
+    chapter("Performance by phase", "One point for each commit of the node, newest on the right. Latencies are medians over its runs.", speeds(trends))));
 }
 
 const chapter = (name, note, content) => element("section", null, element("h2", null, name), element("p", { class: "soft" }, note), content);
@@ -38,13 +38,13 @@ function mark(run) {
 
 function causes({ causes, runs }) {
   if (causes.length === 0)
-    return element("p", null, "No run showed anything.");
+    return element("p", null, "No run has a cause.");
   return element("table", null, causes.map(cause => {
     const shown = runs.map((run, at) => run.causes.includes(cause.mechanism) ? at : -1).filter(at => at >= 0);
     const [first, last] = [runs[shown[0]], runs[shown.at(-1)]];
     return element("tr", null,
       element("th", { scope: "row" }, element("button", { type: "button", class: "link", onclick: () => show({ view: "", text: cause.mechanism, run: "" }) }, cause.what), element("div", { class: "soft" }, plural(cause.runs, "run"))),
-      element("td", { class: "number" }, [...new Set([first, last].map(run => day(run.started)))].join(" – "), element("div", { class: "soft" }, cause.since ? `${plural(cause.since, "run")} since without it` : "in the last run of its kind")),
+      element("td", { class: "number" }, [...new Set([first, last].map(run => day(run.started)))].join(" – "), element("div", { class: "soft" }, cause.since ? `not seen in the last ${plural(cause.since, "run")}` : "seen in the latest run of its kind")),
       element("td", null, span(shown, runs.length)));
   }));
 }
@@ -59,9 +59,9 @@ function span(shown, count) {
 }
 
 const Measures = [
-  ["succeeded a second", speed => speed.perSecond],
+  ["ok per second", speed => speed.perSecond],
   ["median, ms", speed => speed.median],
-  ["slowest of 100, ms", speed => speed.percentile99],
+  ["p99, ms", speed => speed.percentile99],
 ];
 
 function speeds({ speeds }) {

@@ -21,9 +21,9 @@ export function buildCharts() {
       element("div", { class: "modes", role: "group", "aria-label": "How operations are arranged" },
         Object.entries(Modes).map(([mode, name]) => element("button", { type: "button", "data-mode": mode, onclick: () => look({ mode }) }, name))),
       element("span", { class: "window", id: "window" }),
-      step("Earlier", "←", () => pan(-0.5)), step("Later", "→", () => pan(0.5)), step("Closer", "+", () => zoom(0.5)), step("Farther", "−", () => zoom(2)),
+      step("Earlier", "←", () => pan(-0.5)), step("Later", "→", () => pan(0.5)), step("Zoom in", "+", () => zoom(0.5)), step("Zoom out", "−", () => zoom(2)),
       step("Whole run", "Whole run", () => ({ from: 0, to: app.end }))),
-    element("div", { class: "fill" }, operations.canvas, element("p", { id: "none", class: "soft", hidden: true }, "No operation of this window has all that was asked for.")),
+    element("div", { class: "fill" }, operations.canvas, element("p", { id: "none", class: "soft", hidden: true }, "No operation in this time range matches the filters.")),
     element("div", { id: "cursor", hidden: true }));
   Surfaces.forEach(followPointer);
   watch(draw);

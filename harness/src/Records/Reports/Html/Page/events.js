@@ -14,7 +14,7 @@ export function eventList() {
     element("td", null, event.nodes.join(", ")),
     element("td", null, `${event.kind.replaceAll("-", " ")} ${event.name === event.kind ? "" : event.name}`, event.detail ? element("div", { class: "soft" }, event.detail) : null));
   return [
-    element("table", null, element("thead", null, element("tr", null, element("th", { class: "number" }, "At"), element("th", null, "Nodes"), element("th", null, "What"))), element("tbody", null, events.slice(0, Most).map(row))),
-    events.length > Most && element("p", { class: "soft" }, "The others stand in timeline.jsonl."),
+    element("table", null, element("thead", null, element("tr", null, element("th", { class: "number" }, "Time"), element("th", null, "Nodes"), element("th", null, "Event"))), element("tbody", null, events.slice(0, Most).map(row))),
+    events.length > Most && element("p", { class: "soft" }, "The remaining events are in timeline.jsonl."),
   ];
 }

@@ -7,7 +7,7 @@ const MostSuggested = 2000;
 /** The filter: a key, a process, and switches for nodes, functions and outcomes. */
 export function buildFilters() {
   const { keyNames, nodeNames, functionNames } = app.content;
-  const field = (name, about, more) => element("input", { name, placeholder: about, "aria-label": `Only this ${name}`, autocomplete: "off", spellcheck: "false", ...more, oninput: event => choose({ [name]: event.target.value.trim() }) });
+  const field = (name, about, more) => element("input", { name, placeholder: about, "aria-label": `Filter by ${name}`, autocomplete: "off", spellcheck: "false", ...more, oninput: event => choose({ [name]: event.target.value.trim() }) });
   document.getElementById("filters").addEventListener("submit", event => event.preventDefault());
   place("filters",
     element("span", null, field("key", "key", { list: "keys", id: "key" }), " ", field("process", "process", { class: "narrow", inputmode: "numeric", pattern: "[0-9]*" })),

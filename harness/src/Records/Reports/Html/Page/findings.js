@@ -11,11 +11,11 @@ const ShownAtOnce = 12;
 export function findingList() {
   const { findings, checkers } = app.content;
   if (findings.length === 0)
-    return [element("section", { class: "group" }, element("h2", null, "Nothing was found")), ...coverageSections(), checkerTable()];
+    return [element("section", { class: "group" }, element("h2", null, "No findings")), ...coverageSections(), checkerTable()];
   const groups = Map.groupBy(findings.map((finding, number) => ({ finding, number })), ({ finding }) => `${finding.checker} ${finding.kind} ${finding.doubt}`);
   const inOrder = [...groups.values()].toSorted(([one], [other]) => isDoubt(one.finding) - isDoubt(other.finding));
   const cut = checkers.filter(checker => checker.found > findings.filter(finding => finding.checker === checker.name).length);
-  return [causeList(), ...inOrder.map(group), ...cut.map(checker => element("p", { class: "soft" }, `${checker.name}: all ${plural(checker.found, "finding")} stand in verdict.json`)), ...coverageSections()];
+  return [causeList(), ...inOrder.map(group), ...cut.map(checker => element("p", { class: "soft" }, `${checker.name}: all ${plural(checker.found, "finding")} are in verdict.json`)), ...coverageSections()];
 }
 
 /** What stands behind them all: that is what an engineer wants to know first. */
@@ -33,7 +33,7 @@ function group(members) {
   const more = members.slice(ShownAtOnce);
   const rest = more.length > 0 && element("button", { type: "button", class: "link", onclick: event => event.target.replaceWith(...more.map(entry)) }, `${plural(more.length, "more", "more")}`);
   return element("details", { class: "group", open: true },
-    element("summary", null, `${kind.replaceAll("-", " ")} `, element("span", { class: "soft" }, `${members.length}, ${checker}${doubt ? ", not judged" : ""}`)),
+    element("summary", null, `${kind.replaceAll("-", " ")} `, element("span", { class: "soft" }, `${members.length}, ${checker}${doubt ? ", inconclusive" : ""}`)),
     members.slice(0, ShownAtOnce).map(entry), rest || null);
 }
 

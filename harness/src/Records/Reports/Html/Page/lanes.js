@@ -10,7 +10,7 @@ const [AxisHeight, RowHeight, KeyHeight] = [20, 20, 17];
 
 /** What the cluster went through, row by row: phases, steps of the rollout, nodes, and data keys. */
 export const lanes = new Surface(
-  "Phases, rollout steps, nodes with their faults and leaders, and data keys over time. The list Events has the same in words.",
+  "Phases, rollout steps, nodes with their faults and leaders, and data keys over time. The Events tab lists the same as text.",
   () => AxisHeight + RowHeight * (2 + hasFindings() + app.content.nodes.length) + KeyHeight * purposes().length + 6,
   (context, area) => {
     drawAxis(context, area);
@@ -58,7 +58,7 @@ function rolloutSteps() {
   return events.filter(event => event.kind === "rollout-begin").map(begin => {
     const end = events.find(event => event.kind === "rollout-end" && event.name === begin.name);
     const attempts = events.filter(event => event.kind === "rollout-attempt" && event.name === begin.name);
-    return { from: begin.at, to: end?.at ?? app.end, text: begin.name, title: begin.name, detail: `${attempts.length} attempts, ${end?.detail ?? "cut off"}` };
+    return { from: begin.at, to: end?.at ?? app.end, text: begin.name, title: begin.name, detail: `${attempts.length} attempts, ${end?.detail ?? "interrupted"}` };
   });
 }
 
@@ -66,8 +66,8 @@ function rolloutSteps() {
 const keyLives = purpose => app.content.dataKeys.filter(key => key.purpose === purpose).flatMap(key => {
   const over = key.to ?? app.end, used = key.from ?? over, things = purpose === "raft" ? "log entries" : "rows";
   return [
-    { from: key.made, to: used, text: `DEK ${key.id}, not yet used`, title: `${purpose} key ${key.id} waits`, detail: "nothing is sealed with it yet", color: colors.faint },
-    { from: used, to: over, text: `DEK ${key.id}`, title: `${purpose} key ${key.id} seals`, detail: `the audit opened ${key.opened} ${things} with it` },
+    { from: key.made, to: used, text: `DEK ${key.id}, not yet used`, title: `${purpose} key ${key.id} is not active yet`, detail: "nothing is encrypted with it yet", color: colors.faint },
+    { from: used, to: over, text: `DEK ${key.id}`, title: `${purpose} key ${key.id} is active`, detail: `the audit decrypted ${key.opened} ${things} with it` },
   ].filter(({ from, to }) => from < to);
 });
 

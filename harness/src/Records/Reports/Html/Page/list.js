@@ -15,7 +15,7 @@ export function operationList() {
     call !== null && whole(call),
     element("section", { class: "group" }, element("h2", null, `${moment(from, to - from)} – ${moment(to, to - from)}`), outcomeTable(from, to)),
     callTable(shown),
-    last - first > Most && element("p", { class: "soft" }, `The first ${Most} of ${plural(last - first, "operation")}. Go closer to see the others.`),
+    last - first > Most && element("p", { class: "soft" }, `The first ${Most} of ${plural(last - first, "operation")}. Zoom in to see the rest.`),
   ];
 }
 

@@ -56,6 +56,6 @@ function say() {
 /** For the console: `report.calls`, `report.content`, `report.values`. */
 globalThis.report = app;
 start().catch(error => {
-  document.getElementById("verdict").textContent = `This page cannot be shown here (${error.message}). summary.txt beside it holds the same in words.`;
+  document.getElementById("verdict").textContent = `This page cannot be shown here (${error.message}). Read summary.txt in the same folder instead.`;
   throw error;
 });

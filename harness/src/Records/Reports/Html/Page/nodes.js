@@ -7,7 +7,7 @@ import { moment } from "./words.js";
 /** Stripes need so many pixels to be seen. */
 const Striped = 8;
 
-const Names = { down: "down", paused: "paused", hindered: "hindered", halted: "halted", leader: "leader" };
+const Names = { down: "down", paused: "paused", hindered: "degraded", halted: "halted", leader: "leader" };
 
 /** One node: a line while it leads, blocks while something is wrong, small squares where its disk was captured. */
 export function drawNode(context, area, node, y, height) {
@@ -40,7 +40,7 @@ function drawSpan(context, area, span, y, height, troubles) {
   else
     nameSpan(context, span, x, y, width, height);
   const title = isLeader ? `${span.node}: ${span.text}` : `${span.node} ${Names[span.state]}: ${span.text}`;
-  const about = isLeader ? ", by its own log, which tells whole seconds" : "";
+  const about = isLeader ? ", according to its log, which has a resolution of one second" : "";
   area.surface.spots.push({ x, y: isLeader ? y + height / 2 - 3 : y, width, height: isLeader ? 8 : height, title, text: `${moment(span.from)} – ${moment(to)}${about}`, go: { from: span.from, to } });
 }
 

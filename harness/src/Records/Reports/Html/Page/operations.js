@@ -10,7 +10,7 @@ const pixels = new Pixels();
 let drawn = null;
 
 /** Every chosen operation of the window, as dots by latency or as blocks in rows. */
-export const operations = new Surface("Operations over time. The list Operations has those of the window in words.", null, (context, area) => {
+export const operations = new Surface("Operations over time. The Operations tab lists those in this time range as text.", null, (context, area) => {
   drawn = area;
   const isLatency = app.view.mode === "latency", dim = app.view.finding !== null && (app.content.findings[app.view.finding]?.calls.length ?? 0) > 0;
   pixels.resize(Math.max(1, Math.round(area.width * area.ratio)), Math.max(1, Math.round(area.height * area.ratio)));

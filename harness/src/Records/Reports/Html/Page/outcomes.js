@@ -17,7 +17,7 @@ export function outcomeTable(from, to) {
   }
   const cell = text => element("td", { class: "number" }, text);
   return element("table", null,
-    element("thead", null, element("tr", null, ["", "Count", "Rate", "p50", "p99", "Most"].map((name, i) => element("th", { class: i && "number" }, name)))),
+    element("thead", null, element("tr", null, ["", "Count", "Rate", "p50", "p99", "Max"].map((name, i) => element("th", { class: i && "number" }, name)))),
     element("tbody", null, [...found].toSorted(([one], [other]) => one - other).map(([kind, { count, levels }]) => element("tr", null,
       element("td", null, element("span", { class: `outcome ${outcomeName(kind % 4)}` }, `${app.content.functionNames[kind >> 2]} ${outcomeName(kind % 4)}`)),
       cell(grouped(count)), cell(`${(count / (to - from)).toPrecision(3)}/s`),

@@ -6,8 +6,8 @@ import { duration, grouped, outcomeName } from "./words.js";
 
 const Height = 84;
 
-/** Operations a second by outcome; what did not succeed stands below the line, where it cannot hide. */
-export const rates = new Surface("Operations a second by outcome", () => Height, (context, area) => {
+/** Operations per second by outcome; what did not succeed stands below the line, where it cannot hide. */
+export const rates = new Surface("Operations per second by outcome", () => Height, (context, area) => {
   const parts = partsOf(area), { from, to } = app.view, found = survey(parts), { counts } = found;
   const seconds = (to - from) / parts, width = area.width / parts;
   let above = 1, below = 0;
@@ -50,5 +50,5 @@ function tell(found, part, seconds) {
     return null;
   const told = [1, 2, 3].filter(outcome => found.counts[outcome][part]).map(outcome => `${found.counts[outcome][part]} ${outcomeName(outcome)}`);
   const median = quantile(found, part, 0.5);
-  return { title: told.join(", ") || "nothing", text: `within ${duration(seconds)}${median === null ? "" : `; half took less than ${duration(median)}, 99 % less than ${duration(quantile(found, part, 0.99))}`}` };
+  return { title: told.join(", ") || "no operations", text: `within ${duration(seconds)}${median === null ? "" : `; p50 ${duration(median)}, p99 ${duration(quantile(found, part, 0.99))}`}` };
 }

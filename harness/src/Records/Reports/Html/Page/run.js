@@ -2,16 +2,16 @@ import { app } from "./app.js";
 import { element } from "./element.js";
 import { grouped, plural } from "./words.js";
 
-const Keys = { "← →": "earlier, later", "+ −": "closer, farther", 0: "the whole run", "n p": "next, previous finding", "1 2 3": "latency, calls, keys", "/": "filter by key", t: "light or dark", Esc: "back" };
+const Keys = { "← →": "earlier, later", "+ −": "zoom in, zoom out", 0: "the whole run", "n p": "next, previous finding", "1 2 3": "latency, calls, keys", "/": "filter by key", t: "light or dark", Esc: "back" };
 
 /** What kind of run it was, what was looked at, how to do it again, and the keys of this page. */
 export function runFacts() {
   const { about, replay, omitted } = app.content;
   return [
-    section("Run", about.map(line => element("p", null, line)), omitted > 0 && element("p", null, `${plural(omitted, "operation")} of the history are too many for this page and not shown.`)),
+    section("Run", about.map(line => element("p", null, line)), omitted > 0 && element("p", null, `${plural(omitted, "operation")} are left out to keep this page small; history.jsonl has them all.`)),
     section("Checkers", checkerTable()),
-    section("Again", replay.map(line => element("p", { class: "code" }, line))),
-    section("Keys of this page", element("dl", { class: "facts" }, Object.entries(Keys).flatMap(([key, what]) => [element("dt", null, element("kbd", null, key)), element("dd", null, what)]))),
+    section("Replay", replay.map(line => element("p", { class: "code" }, line))),
+    section("Keyboard shortcuts", element("dl", { class: "facts" }, Object.entries(Keys).flatMap(([key, what]) => [element("dt", null, element("kbd", null, key)), element("dd", null, what)]))),
   ];
 }
 

@@ -12,6 +12,6 @@ export function callTable(list, value = shortValue) {
     element("td", null, `${app.content.nodeNames[node[call]] ?? ""} p${process[call]}`),
     element("td", { class: "number" }, isFinite(end[call]) ? duration(end[call] - start[call]) : "–"));
   return element("table", null,
-    element("thead", null, element("tr", null, element("th", { class: "number" }, "Began"), element("th", null, "Operation"), element("th", null, "Client"), element("th", { class: "number" }, "Took"))),
+    element("thead", null, element("tr", null, element("th", { class: "number" }, "Start"), element("th", null, "Operation"), element("th", null, "Client"), element("th", { class: "number" }, "Latency"))),
     element("tbody", null, list.map(row)));
 }

@@ -8,7 +8,7 @@ export const plural = (count, one, many = one + "s") => `${grouped(count)} ${cou
 /** A duration in the unit that suits it. */
 export function duration(seconds) {
   if (!isFinite(seconds))
-    return "never ended";
+    return "never completed";
   if (seconds < 1e-3)
     return `${(seconds * 1e6).toFixed(0)} µs`;
   return seconds < 1 ? `${(seconds * 1e3).toPrecision(3)} ms` : `${seconds.toFixed(2)} s`;

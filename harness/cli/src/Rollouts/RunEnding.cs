@@ -1,0 +1,111 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Archives;
+using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Runs.Logs;
+using Elastickv.Jepsen.Workloads;
+
+namespace Elastickv.Jepsen.Cli.Rollouts;
+
+/// <summary>What follows a run: it is checked, archived and compacted, and its verdict is printed last.</summary>
+internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, KnownIssueChoice known, TextWriter output)
+{
+    private IReadOnlyList<string> _lastLines = [];
+
+    /// <summary>Where the run is kept besides its folder; null for the archive of the store.</summary>
+    public IArchive? Archive { get; init; }
+
+    /// <summary>Whether the whole summary is printed before the last lines.</summary>
+    public bool IsVerbose { get; init; }
+
+    /// <summary>The verdict of the checkers, whatever is known or accepted; null until the run is checked.</summary>
+    public Verdict? Verdict { get; private set; }
+
+    public static Option<bool> CreateVerboseOption() => new("--verbose")
+    {
+        Description = "Prints the whole of summary.txt before the verdict, and during a run a progress line every second.",
+    };
+
+    /// <summary>Checks and archives the run, and returns the exit code of its verdict.</summary>
+    public async Task<int> JudgeAsync(CancellationToken cancellationToken)
+    {
+        var clock = new RunClock(TimeProvider.System);
+        var stored = Load() with { KnownIssues = known.Issues };
+        if (stored.IsPruned)
+            return ReadKeptVerdict();
+        await output.WriteLineAsync("judging");
+        using var workload = WorkloadCatalogue.Create(stored.Plan, TimeProvider.System);
+        var verdict = await Task.Run(() => RunJudge.Judge(stored, workload, cancellationToken), CancellationToken.None);
+        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"judged in {clock.Elapsed.TotalSeconds:0.0} s"));
+        if (IsVerbose)
+            await output.WriteAsync($"\n{PrintableText.OfLines(await File.ReadAllTextAsync(folder.Summary, cancellationToken))}");
+
+        Verdict = verdict.Verdict;
+        _lastLines = ["", .. RunDigest.Format(stored, verdict, known.Of(verdict))];
+        await ArchiveUpload.SendAsync(Archive, stored, verdict, output, cancellationToken);
+        return ExitCode.Of(known.Of(verdict));
+    }
+
+    /// <summary>A failure here loses nothing and does not change the verdict.</summary>
+    public async Task CompactAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await Task.Run(() => RunCompaction.Compact(folder, cancellationToken), CancellationToken.None);
+            await output.WriteLineAsync($"stored {FolderSize.Format(FolderSize.Measure(folder.Root))}");
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or StoreException or OperationCanceledException)
+        {
+            await output.WriteLineAsync(TextLayout.Clip($"not compacted (the compact command does it later): {e.Message}"));
+        }
+    }
+
+    public async Task PrintAsync()
+    {
+        foreach (var line in _lastLines)
+            await output.WriteLineAsync(line);
+    }
+
+    /// <summary>Without its disks a run would be judged unknown, so its stored verdict stands.</summary>
+    private int ReadKeptVerdict()
+    {
+        using var stream = File.OpenRead(folder.Verdict);
+        var verdict = known.Of(VerdictFile.Read(stream, folder.Verdict));
+        _lastLines =
+        [
+            "The disks of this run were removed after it was checked, so it cannot be checked again.",
+            $"Replay: {ReplayCommand.Rollout(folder.Plan, folder.ReadSubject())}",
+            $"{VerdictName.Of(verdict).ToUpperInvariant()}: the run keeps its stored verdict",
+        ];
+        return ExitCode.Of(verdict);
+    }
+
+    private StoredRun Load()
+    {
+        try
+        {
+            var stored = StoredRun.Load(folder.Root, faults);
+            return stored.Kek.Length == KeyWrap.KeySize
+                ? stored
+                : throw new BadInputException(
+                    $"{folder.Kek} is not the KEK of {KeyWrap.KeySize} bytes that the run used, so encrypted data cannot be checked: "
+                    + "put it back, or name another run.");
+        }
+        catch (MalformedInputException e)
+        {
+            throw new BadInputException($"{e.Message}: restore the file as the run wrote it, or name another run.", e);
+        }
+    }
+}

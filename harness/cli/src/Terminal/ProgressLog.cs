@@ -1,0 +1,25 @@
+using Elastickv.Jepsen.Harness.Runs;
+
+namespace Elastickv.Jepsen.Cli.Terminal;
+
+/// <summary>Chooses the progress lines of a log: one for each new phase and kind of fault, and one now and then.</summary>
+/// <param name="first">How the run stood at first.</param>
+internal sealed class ProgressLog(RunSnapshot first)
+{
+    private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(15);
+
+    private readonly HashSet<string> _faultsSeen = new(StringComparer.Ordinal);
+    private RunSnapshot _printed = first;
+
+    /// <summary>The line to print, with the rates since the last one; null if there is nothing new.</summary>
+    public string? Next(RunSnapshot now)
+    {
+        var seen = _faultsSeen.Count;
+        _faultsSeen.UnionWith(now.Faults.Select(fault => fault.Split(' ')[0]));
+        if (_faultsSeen.Count == seen && now.Phase == _printed.Phase && now.Elapsed - _printed.Elapsed < LongestSilence)
+            return null;
+        var line = ProgressLine.Of(_printed, now);
+        _printed = now;
+        return line;
+    }
+}

@@ -1,0 +1,104 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Harness.Records.Reports;
+
+/// <summary>One cause in the last lines of a run, at three levels of detail.</summary>
+/// <param name="run">The run.</param>
+/// <param name="cause">The cause.</param>
+/// <param name="label">What its first line begins with.</param>
+internal sealed partial class CauseDigest(StoredRun run, Cause cause, string label)
+{
+    private const int MaxNames = 4;
+    private const int MaxCalls = 3;
+
+    private readonly List<ProvingCall> _calls = ProvingCall.All(run.History, cause.First);
+
+    public List<string> Headline() => Wrap(label, Title, 1);
+
+    /// <summary>What happened, where, after what, and the proof.</summary>
+    public List<string> Brief() => [.. Wrap(label, Title, 2), .. Circumstances(1), .. Proof(3)];
+
+    public List<string> Full() =>
+    [
+        .. Wrap(label, Title, 2),
+        .. Field("expected", cause.Expected, 2),
+        .. Circumstances(2),
+        .. Proof(4),
+        .. _calls.Take(MaxCalls).SelectMany((call, number) => Field(number == 0 ? "history" : "", call.Line, 1)),
+        .. Field("stack", string.Join(" < ", cause.First.Frames), 1),
+        .. Field("serving", string.Join("; ", cause.InFlight), 1),
+        .. Field("led to", string.Join(", ", cause.Consequences), 1),
+    ];
+
+    private string Title => cause.Known is { } issue ? $"[known issue {issue.Split(' ')[0]}] {cause.What}" : cause.What;
+
+    private static string? List(string noun, ImmutableArray<string> names) => names.Length switch
+    {
+        0 => null,
+        1 => $"{noun} {names[0]}",
+        <= MaxNames => $"{noun}s {string.Join(", ", names)}",
+        _ => $"{noun}s {string.Join(", ", names.Take(MaxNames - 1))} and {names.Length - MaxNames + 1} more",
+    };
+
+    private List<string> Circumstances(int maxLines)
+    {
+        var callers = _calls.Select(call => call.Node).OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
+        string?[] where =
+        [
+            List("node", cause.Nodes) ?? List("requests to node", [.. callers]),
+            List("key", cause.Keys),
+            TextLayout.Count(cause.Findings, "finding"),
+            cause.Time is { } time ? string.Create(CultureInfo.InvariantCulture, $"first at {time / 1e9:0.0} s") : null,
+        ];
+        return
+        [
+            .. Field("where", string.Join("; ", where.OfType<string>()), 1),
+            .. Field("after", cause.First.IsDoubt ? cause.After : cause.After ?? DescribeEarlierEvents(), maxLines),
+            .. Field("new", cause.NotAccepted.IsEmpty ? null : $"{string.Join(", ", cause.NotAccepted)}, which the known issue does not list", 1),
+        ];
+    }
+
+    /// <summary>A place on a disk does not tell when it was written, so everything before its capture is a candidate.</summary>
+    private string DescribeEarlierEvents()
+    {
+        if (cause.Time is not null)
+            return "no fault or rollout step had begun";
+        var earlier = run.Timeline
+            .TakeWhile(happened => happened.Kind != RunEventKind.Capture || happened.Name != cause.First.Capture)
+            .ToList();
+        var faults = earlier.Where(happened => happened.Kind == RunEventKind.FaultBegin)
+            .Reverse()
+            .Select(fault => $"{fault.Name} {EventText.Nodes(fault)}".TrimEnd())
+            .Distinct(StringComparer.Ordinal)
+            .ToImmutableArray();
+        var step = earlier.FindLast(happened => happened.Kind == RunEventKind.RolloutBegin);
+        return $"(time unknown) {List("fault", faults) ?? "no fault"}; {(step is null ? "no rollout step" : $"the rollout up to {step.Name}")}";
+    }
+
+    private List<string> Proof(int maxLines)
+    {
+        var finding = cause.First;
+        var place = finding.File is null ? null : $"{Folder(finding)}/{finding.File}{(finding.Offset is { } offset ? $", offset {offset}" : "")}";
+        return [.. Field(finding.IsDoubt ? "detail" : "proof", finding.Message, maxLines), .. Field("file", place, 1)];
+    }
+
+    /// <summary>Where a finding's disk is in the run's folder.</summary>
+    internal static string Folder(Finding finding) =>
+        finding.Capture is null or CaptureLabel.LeftBehind ? $"nodes/{finding.Node}" : $"captures/{finding.Capture}/{finding.Node}";
+
+    private List<string> Field(string name, string? text, int maxLines) =>
+        string.IsNullOrEmpty(text) ? [] : Wrap($"  {(name.Length == 0 ? "" : $"{name}:"),-10}", text, maxLines);
+
+    private List<string> Wrap(string prefix, string text, int maxLines) =>
+        TextLayout.Wrap(prefix, Canary().Replace(RunPaths.Strip(text, run.Folder), "${start}…"), maxLines);
+
+    /// <summary>The beginning of a value is enough to tell it from the others.</summary>
+    [GeneratedRegex("(?<start>CNRY[A-Za-z0-9_-]{6})[A-Za-z0-9_-]{20,}", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Canary();
+}

@@ -1,0 +1,56 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+
+namespace Elastickv.Jepsen.Harness.Records.Reports;
+
+/// <summary>Fits text of any length and content into a few lines of a terminal.</summary>
+public static class TextLayout
+{
+    public const int Width = 120;
+
+    private const string Gap = " … ";
+
+    /// <summary>One printable line.</summary>
+    public static string Clip(string text, int width = Width) => Shorten(Flatten(text), width);
+
+    /// <summary>The text after a label, on at most <paramref name="maxLines"/> lines that are indented alike.</summary>
+    internal static List<string> Wrap(string label, string text, int maxLines)
+    {
+        var (flat, width) = (Flatten(text), Width - label.Length);
+        for (var length = width * maxLines; ; length -= 4)
+        {
+            var lines = Break(Shorten(flat, length), width);
+            if (lines.Count <= maxLines)
+                return [.. lines.Select((line, number) => (number == 0 ? label : new string(' ', label.Length)) + line)];
+        }
+    }
+
+    /// <summary>Leaves out the middle, because a Go error ends with its root cause.</summary>
+    internal static string Shorten(string text, int length)
+    {
+        if (text.Length <= length)
+            return text;
+        var tail = (length - Gap.Length) * 2 / 5;
+        return string.Concat(Head(text, length - Gap.Length - tail), Gap, text.AsSpan(Head(text, text.Length - tail + 1).Length));
+    }
+
+    internal static string Count(int number, string noun) => $"{number} {noun}{(number == 1 ? "" : "s")}";
+
+    private static string Flatten(string text) => PrintableText.Of(text.ReplaceLineEndings(" ").Replace('\t', ' '));
+
+    /// <summary>Never ends between the halves of a surrogate pair.</summary>
+    private static string Head(string text, int length) => text[..(char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)];
+
+    private static List<string> Break(string text, int width)
+    {
+        var lines = new List<string>();
+        while (text.Length > width)
+        {
+            var space = text.LastIndexOf(' ', width);
+            var line = space > width / 2 ? text[..space] : Head(text, width);
+            lines.Add(line);
+            text = text[line.Length..].TrimStart();
+        }
+
+        return [.. lines, text];
+    }
+}

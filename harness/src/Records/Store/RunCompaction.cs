@@ -1,0 +1,88 @@
+using System.Runtime.ExceptionServices;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Images;
+
+namespace Elastickv.Jepsen.Harness.Records.Store;
+
+/// <summary>
+/// Makes the disks of a finished run smaller, and changes no more than its size demands: trailing zeros always go, then
+/// the nodes' own folders and the captures from during the run are compressed, then the largest files of the final
+/// captures, and the rest of those last.
+/// </summary>
+public static class RunCompaction
+{
+    /// <summary>A run that is no larger than this without trailing zeros keeps every file in its place.</summary>
+    public const long TargetBytes = 50_000_000;
+
+    /// <summary>The write-ahead log of the reference node's SQLite store is larger; a Raft log or a snapshot rarely is.</summary>
+    private const long LargeFile = 8_000_000;
+
+    /// <summary>Smaller files, such as sidecars, always stay in place.</summary>
+    private const long SmallFile = 64 << 10;
+
+    private const string DraftFolder = ".compacting";
+
+    /// <exception cref="StoreException">The run is in use.</exception>
+    /// <exception cref="IOException">A file cannot be read or written. Nothing is lost.</exception>
+    public static void Compact(RunFolder run, CancellationToken stop) => Compact(run, TargetBytes, stop);
+
+    /// <summary>Puts every file back as it was.</summary>
+    /// <exception cref="StoreException">The run is in use.</exception>
+    /// <exception cref="IOException">A file cannot be read or written. Nothing is lost.</exception>
+    public static void Restore(RunFolder run, CancellationToken stop) => Change(run, (disks, drafts) =>
+        ForEach(disks, disk => DiskCompactor.Restore(disk, drafts, stop)));
+
+    internal static void Compact(RunFolder run, long targetBytes, CancellationToken stop) => Change(run, (disks, drafts) =>
+    {
+        ForEach(disks, disk => DiskCompactor.Restore(disk, drafts, stop));
+        var final = disks.FindAll(disk => Path.GetDirectoryName(disk) == Path.Combine(run.Captures, CaptureLabel.Final));
+        CompactAll([.. disks.Except(final)], FitsTrimmed(disks) ? null : SmallFile);
+        CompactAll(final, FitsTrimmed(final) ? null : LargeFile);
+        if (FolderSize.Measure(run.Root) > targetBytes)
+            CompactAll(final, SmallFile);
+
+        bool FitsTrimmed(List<string> uncompacted) => targetBytes
+            >= FolderSize.Measure(run.Root) - uncompacted.Sum(disk => FolderSize.Measure(disk) - DiskCompactor.MeasureTrimmed(disk));
+
+        void CompactAll(List<string> group, long? compressFrom) =>
+            ForEach(group, disk => DiskCompactor.Compact(disk, compressFrom, drafts, stop));
+    });
+
+    private static void Change(RunFolder run, Action<List<string>, string> change)
+    {
+        using var held = RunLock.TryExclusive(run)
+            ?? throw new StoreException($"{run.Root} is in use by another process: try again when that has finished.");
+        if (RunActivity.Find(run, DateTimeOffset.UtcNow) is { } reason)
+            throw new StoreException($"{run.Root} is left as it is: {reason}.");
+
+        var drafts = new DirectoryInfo(Path.Combine(run.Root, DraftFolder));
+        if (drafts.Exists)
+            drafts.Delete(recursive: true);
+        drafts.Create();
+        try
+        {
+            change([.. Folders(run.Nodes), .. Folders(run.Captures).SelectMany(Folders)], drafts.FullName);
+        }
+        finally
+        {
+            drafts.Delete(recursive: true);
+        }
+    }
+
+    private static IEnumerable<string> Folders(string folder) =>
+        new DirectoryInfo(folder) is { Exists: true, LinkTarget: null }
+            ? Directory.GetDirectories(folder).Where(inner => new DirectoryInfo(inner).LinkTarget is null)
+            : [];
+
+    private static void ForEach(List<string> disks, Action<string> change)
+    {
+        try
+        {
+            Parallel.ForEach(disks, new ParallelOptions { MaxDegreeOfParallelism = Math.Min(4, Environment.ProcessorCount) }, change);
+        }
+        catch (AggregateException e)
+        {
+            ExceptionDispatchInfo.Throw(e.InnerExceptions[0]);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using static Elastickv.Jepsen.Harness.Tests.Records.Reports.FailedRunSample;
+
+namespace Elastickv.Jepsen.Harness.Tests.Records.Reports;
+
+public sealed class RunDigestTests
+{
+    [Test]
+    public void A_cause_shows_what_happened_where_after_what_and_its_proof() => Assert.That(
+        string.Join('\n', Format(StaleRead)),
+        Does.Contain("a stale read").And.Contain("node n2").And.Contain("kill n2").And.Contain("r7 went back").And.Contain("read r7 old")
+            .And.Contain("fault-0").And.Contain("/store/run/report.html").And.Contain("--plan /store/run/plan.json --node-binary"));
+
+    [Test]
+    public void Any_number_of_huge_causes_fits_and_the_first_keeps_the_end_of_its_proof([Values(1, 2, 5, 60)] int count)
+    {
+        var lines = Format(Flood()[..count]);
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(lines, Has.Count.LessThanOrEqualTo(RunDigest.MaxLines));
+            Assert.That(lines.Max(line => line.Length), Is.LessThanOrEqualTo(TextLayout.Width));
+            Assert.That(string.Concat(lines).Any(char.IsControl), Is.False);
+            Assert.That(string.Concat(lines.SkipWhile(line => !line.Contains("proof:", StringComparison.Ordinal)).Take(4)), Does.Contain("root cause"));
+            Assert.That(lines[^1], Does.StartWith("INVALID"));
+        });
+    }
+
+    [Test]
+    public void A_new_cause_comes_before_known_ones() => Assert.That(
+        Format([.. Enumerable.Repeat(StaleRead with { What = "old", Known = "U-01 link" }, 20), StaleRead])[0],
+        Does.EndWith("a stale read"));
+
+    [Test]
+    public void A_cause_on_a_disk_names_its_place_and_the_faults_before_its_capture()
+    {
+        var finding = new Finding("leak", "cleartext") { Node = "n2", Capture = "f1-kill", File = "wal/0.wal", Offset = 77 };
+
+        Assert.That(
+            string.Join('\n', Format(new Cause("cleartext", "a leak", finding, 1))),
+            Does.Contain("captures/f1-kill/n2/wal/0.wal, offset 77").And.Contain("kill n2").And.Contain("bootstrap").And.Not.Contain("pause"));
+    }
+
+    [Test]
+    public void The_last_line_has_the_verdict_of_the_exit_code() => Assert.That(
+        RunDigest.Format(Run(), Invalid(StaleRead with { Known = "U-07 link" }), Verdict.Valid)[^1],
+        Does.StartWith("VALID").And.Contain("--accept-known").And.Contain("seed 7"));
+
+    private static IReadOnlyList<string> Format(params Cause[] causes) => RunDigest.Format(Run(), Invalid(causes), Verdict.Invalid);
+}
