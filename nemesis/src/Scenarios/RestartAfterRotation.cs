@@ -25,6 +25,10 @@ internal sealed class RestartAfterRotation : Scenario
         new("A node that stops right after a rotation restarts and registers under the new key.", ["refusals", "writer-registry"]),
     ];
 
-    public override void Write(Script script) =>
+    public override void Write(Script script)
+    {
+        // Far enough from the bootstrap that a known issue about restarts after it does not delay the kill.
+        script.RollOut(RolloutAction.EnableStorageEnvelope).Grow(80).Pause(2);
         script.RollOut(RolloutAction.RotateStorage).Do(new Kill(), 0, script.Everyone).Grow(30).RollOut();
+    }
 }
