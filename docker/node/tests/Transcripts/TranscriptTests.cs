@@ -56,16 +56,20 @@ public sealed class TranscriptTests
         await _withoutMaps.DisposeAsync();
     }
 
+    /// <summary>The halves run in the recorded order, since they share the nodes' script caches.</summary>
     [Test]
-    public async Task Redis_replies_are_the_recorded_ones([Values(Leader, Follower)] string via)
+    public async Task Redis_replies_are_the_recorded_ones()
     {
         // Each half also uses the other node, to wake a client that waits.
         const int FollowerHalf = 1203;
-        List<TranscriptLine> lines = Read("redis")
-            .FindAll(line => (line.Number < FollowerHalf || line.Topic == "subscribe" ? Leader : Follower) == via);
-        using var replay = new RedisReplay(_cluster);
+        foreach (var via in new[] { Leader, Follower })
+        {
+            List<TranscriptLine> lines = Read("redis")
+                .FindAll(line => (line.Number < FollowerHalf || line.Topic == "subscribe" ? Leader : Follower) == via);
+            using var replay = new RedisReplay(_cluster);
 
-        AssertOnlyExcluded("redis", lines, await replay.RunAsync(lines));
+            AssertOnlyExcluded("redis", lines, await replay.RunAsync(lines));
+        }
     }
 
     /// <summary>The real node panics here (U-01), so this was recorded from a build with that bug fixed.</summary>

@@ -80,9 +80,9 @@ internal sealed class WorkflowsTests
         {
             return await Checkout.RunAsync("actionlint", ["-no-color", .. files]);
         }
-        catch (Win32Exception) when (Environment.GetEnvironmentVariable(NeededVariable) is null or "")
+        catch (Win32Exception missing) when (Environment.GetEnvironmentVariable(NeededVariable) is null or "")
         {
-            throw new IgnoreException("actionlint is not installed: get it from conda-forge or from its releases");
+            throw new IgnoreException("actionlint is not installed: get it from conda-forge or from its releases", missing);
         }
     }
 
