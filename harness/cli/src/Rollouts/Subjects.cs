@@ -45,14 +45,15 @@ internal static class Subjects
         };
     }
 
-    /// <summary>The SHA-256 of the binary or the id of the image; null if it is not there.</summary>
+    /// <summary>The SHA-256 of the binary, or null if it is not there; or the id of the image, which is pulled if missing.</summary>
     /// <param name="engine">The Engine that has the image; null for the one that the environment names.</param>
     public static async Task<string?> DigestAsync(RunSubject subject, EngineAddress? engine, CancellationToken stop)
     {
         if (subject.Driver == RunSubject.DockerDriver)
         {
             using var client = await EngineClient.ConnectAsync(engine ?? EngineAddress.FromEnvironment(), TimeProvider.System, stop);
-            return (await client.Things.FindImageAsync(subject.Node, stop))?.Id;
+            var supply = new ImageSupply(client, Console.Error.WriteLine, TimeProvider.System);
+            return (await supply.NodeAsync(subject.Node, stop)).Id;
         }
 
         // The reference node's executable is only a launcher, and is the same in every build.

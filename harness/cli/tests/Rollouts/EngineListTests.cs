@@ -13,7 +13,7 @@ public sealed class EngineListTests
     public void None_is_a_cluster_on_one_engine() => Assert.That(EngineList.Parse([]), Is.Empty);
 
     [TestCase("tcp://a:2375", "names no node")]
-    [TestCase("n1=a", "want unix:///path")]
+    [TestCase("n1=a", "use unix:///path")]
     [TestCase("n1=tcp://a:2375 n1=tcp://b:2375", "n1 twice")]
     [TestCase("n1=tcp://a:2375 n3=tcp://b:2375", "n1, n2")]
     public void Anything_else_is_bad_input(string values, string reason) =>
