@@ -76,7 +76,7 @@ public sealed class NewFaultTests : IDisposable
             }).RunAsync(Interruption.None);
         }
 
-        return await PrintAsync("judge", _run.Root);
+        return await PrintAsync("judge", _run.Root, "--verbose");
     }
 
     private static async Task<string> PrintAsync(params string[] args)
