@@ -104,10 +104,14 @@ public sealed class CanaryScanChecker : IChecker
         }
 
         foreach (var sighting in scan.Tally.Unclear.Take(ScanTally.NamedInAFile))
-            yield return Leak(sighting, scan, writers) with { Kind = "canary-visible", Message =
+            yield return Leak(sighting, scan, writers) with
+            {
+                Kind = "canary-visible",
+                Message =
                 $"a value of key {sighting.Marker.Canary!.Key} appears in {Places.Describe(sighting.Origin.Place)} of "
                     + $"{sighting.Origin.Image.Node}, but the same bytes occur in a key, a file format or an earlier "
-                    + "value, so this need not be a leak" };
+                    + "value, so this need not be a leak"
+            };
         if (scan.Markers.TooPlain > 0)
             yield return new Finding("canary-too-plain",
                 $"{scan.Markers.TooPlain} values, such as zeros or one repeated word, occur on any disk and were not "

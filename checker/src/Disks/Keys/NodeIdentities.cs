@@ -25,8 +25,11 @@ internal sealed class NodeIdentities
         {
             var names = string.Join(" and ", same.Select(entry => entry.Key.Node).Order(StringComparer.Ordinal));
             foreach (var (image, identity) in same)
-                _identities[image] = identity with { Doubt =
-                    $"the disks given as {names} all belong to {identity.RaftId}, so comparing them proves nothing" };
+                _identities[image] = identity with
+                {
+                    Doubt =
+                    $"the disks given as {names} all belong to {identity.RaftId}, so comparing them proves nothing"
+                };
         }
     }
 
