@@ -42,7 +42,7 @@ internal sealed class CompactedArchive(DiskFile? archive)
             tar.WriteEntry(new GnuTarEntry(TarEntryType.RegularFile, file.Path)
             {
                 Mode = file.Mode,
-                ModificationTime = File.GetLastWriteTimeUtc(path),
+                ModificationTime = new DateTimeOffset(File.GetLastWriteTimeUtc(path)),
                 DataStream = data,
             });
         }

@@ -12,7 +12,7 @@ internal static class RunActivity
     public static string? Find(RunFolder run, DateTimeOffset now)
     {
         var files = new DirectoryInfo(run.Root).GetFiles();
-        if (!File.Exists(run.Verdict) && files.Any(file => now - file.LastWriteTimeUtc < QuietTime))
+        if (!File.Exists(run.Verdict) && files.Any(file => now.UtcDateTime - file.LastWriteTimeUtc < QuietTime))
             return "it has no verdict and may still be running";
         if (files.Any(file => file.Extension == ".lock" && IsLocked(file)))
             return "it is being shrunk";
