@@ -51,7 +51,7 @@ public sealed class NewFaultTests : IDisposable
     {
         var summary = await RunAsync(MachineAbilities.OfProcesses);
 
-        Assert.That(summary, Does.Match(@"not done, \d+ times: hiccup: nothing to swallow; drink water").And.Match(@"coverage .*hiccup-unavailable \d+"));
+        Assert.That(summary, Does.Match(@"skipped \d+×: hiccup: nothing to swallow; drink water").And.Match(@"coverage .*hiccup-unavailable \d+"));
     }
 
     /// <summary>Makes a random plan, runs it on a cluster in memory, and judges what was stored. Returns what was printed.</summary>
