@@ -11,6 +11,7 @@ public static class ScenarioCatalogue
     [
         new RolloutQuiet(),
         new RestartAfterEntry(),
+        new RestartAfterBootstrap(),
         new RestartAfterRotation(),
         new RollingRestartEachPhase(),
         new PowerLossEachStep(),

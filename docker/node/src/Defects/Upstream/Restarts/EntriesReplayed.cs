@@ -19,7 +19,7 @@ internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", 
         "A node cannot restart if no client has written since the bootstrap, or since two registrations of the same "
         + "node.";
 
-    public override Detector FoundBy => new("restart-after-entry", "refusals");
+    public override Detector FoundBy => new("restart-after-bootstrap", "refusals");
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { Start = seams.Start with { CheckReplay = Check } };
 
