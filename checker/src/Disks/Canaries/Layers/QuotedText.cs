@@ -29,10 +29,12 @@ internal static class QuotedText
 
     public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)
     {
-        if (!run.ContainsAny("\"'&"u8))
-            return;
+        // A search for one byte is several times faster than one for a mark, and most logs have only double quotes.
+        var hasSingleQuote = run.Contains((byte)'\'');
         foreach (var quoting in Quotings)
         {
+            if (quoting.Mark[0] == '\'' && !hasSingleQuote)
+                continue;
             for (var next = Find(run, 0, quoting); next >= 0;)
             {
                 var (first, last) = (next, next);

@@ -138,9 +138,8 @@ internal static class Words
     private static void DecodeDigits(ReadOnlySpan<byte> digits, int offset, IViewSink sink)
     {
         var view = ArrayPool<byte>.Shared.Rent(digits.Length / 2);
-        for (var i = 0; i + 1 < digits.Length; i += 2)
-            view[i / 2] = (byte)((Alphabets.HexValue(digits[i]) << 4) | Alphabets.HexValue(digits[i + 1]));
-        sink.Take(view.AsSpan(0, digits.Length / 2), offset, "hexadecimal");
+        Convert.FromHexString(digits[..(digits.Length & ~1)], view, out _, out var written);
+        sink.Take(view.AsSpan(0, written), offset, "hexadecimal");
         ArrayPool<byte>.Shared.Return(view);
     }
 
