@@ -16,7 +16,8 @@ internal sealed class DockerNetwork : INetwork
 
     public MachineAbilities Abilities { get; }
 
-    public IReadOnlyList<LinkTraffic> Traffic => [.. _filters.Values.SelectMany(filter => filter.Traffic)];
+    public IReadOnlyList<LinkTraffic> Traffic =>
+        [.. _filters.Values.SelectMany(filter => filter.Traffic).Select(link => Find(link.From).WithSenderCounts(link))];
 
     /// <summary>Sets up the filters of all nodes, and finds out what the kernel can do.</summary>
     public static async Task<DockerNetwork> CreateAsync(IReadOnlyList<Toolbox> toolboxes, CancellationToken cancellationToken)
@@ -64,15 +65,9 @@ internal sealed class DockerNetwork : INetwork
     public Task SetIsolatedAsync(string node, bool isIsolated, CancellationToken cancellationToken) =>
         Find(node).SetIsolatedAsync(isIsolated, cancellationToken);
 
-    public async Task HealAsync(string from, string to, CancellationToken cancellationToken)
-    {
-        var leaving = Find(from).LeavingAsync(Find(to).Node, _ => LinkFaults.None, cancellationToken);
-        await Task.WhenAll(leaving, Find(to).ArrivingAsync(Find(from).Node, _ => LinkFaults.None, cancellationToken));
-
-        // Traffic is counted by the receiver, whose rules a fault at the sender does not touch.
-        if (await leaving)
-            await Find(to).CountAsync(cancellationToken);
-    }
+    public Task HealAsync(string from, string to, CancellationToken cancellationToken) => Task.WhenAll(
+        Find(from).LeavingAsync(Find(to).Node, _ => LinkFaults.None, cancellationToken),
+        Find(to).ArrivingAsync(Find(from).Node, _ => LinkFaults.None, cancellationToken));
 
     public Task HealAllAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(_filters.Values.Select(filter => filter.HealAsync(cancellationToken)));

@@ -11,6 +11,10 @@ internal readonly record struct FilterCounts(long Packets, long Bytes)
     /// <summary>What was dropped of it since the chain was last replaced.</summary>
     public static FilterCounts Dropped(string saved, string node) => Sum(saved, words => words is ["-A", var chain, .., "DROP"] && chain == FilterRules.From(node));
 
+    /// <summary>What was sent to a node twice since the chain was last replaced.</summary>
+    public static FilterCounts Duplicated(string saved, string node) =>
+        Sum(saved, words => words is ["-A", var chain, .., "TEE", "--gateway", _] && chain == FilterRules.To(node));
+
     public static FilterCounts operator +(FilterCounts a, FilterCounts b) => new(a.Packets + b.Packets, a.Bytes + b.Bytes);
 
     public static FilterCounts operator -(FilterCounts a, FilterCounts b) => new(a.Packets - b.Packets, a.Bytes - b.Bytes);

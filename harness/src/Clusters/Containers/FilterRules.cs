@@ -16,6 +16,9 @@ internal static class FilterRules
     /// <summary>The chain of packets from a node.</summary>
     public static string From(string node) => FromPrefix + node;
 
+    /// <summary>The chain of packets to a node.</summary>
+    public static string To(string node) => ToPrefix + node;
+
     /// <summary>Makes the chains, empty, with all others as peers.</summary>
     public static string Setup(IEnumerable<FilterPeer> peers)
     {

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>What a node's filter has counted of the packets from one other node.</summary>
+/// <summary>What a node's filter has counted of the packets from and to one other node.</summary>
 internal sealed class LinkCounts
 {
     private FilterCounts _arrivedBefore;
@@ -10,6 +10,12 @@ internal sealed class LinkCounts
 
     /// <summary>Connections that were ended by force.</summary>
     public long Reset { get; set; }
+
+    /// <summary>Bytes to the other node that passed a delay or a rate limit.</summary>
+    public long Delayed { get; set; }
+
+    /// <summary>Packets to the other node that were sent twice.</summary>
+    public long Duplicated { get; set; }
 
     /// <param name="arrived">Everything so far.</param>
     /// <param name="dropped">Since the chain was last replaced.</param>

@@ -23,6 +23,13 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
         }
     }
 
+    /// <summary>Adds to a link from this node what only the sender can count.</summary>
+    public LinkTraffic WithSenderCounts(LinkTraffic link)
+    {
+        lock (_countsLock)
+            return link with { Delayed = _counts[link.To].Delayed, Duplicated = _counts[link.To].Duplicated };
+    }
+
     public Task SetUpAsync(CancellationToken cancellationToken)
     {
         toolbox.Rules = Again;
@@ -41,25 +48,16 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     }
 
     /// <summary>Changes what happens to packets that leave for a node.</summary>
-    /// <returns>Whether that changed anything.</returns>
-    public async Task<bool> LeavingAsync(string to, Func<LinkFaults, LinkFaults> change, CancellationToken cancellationToken)
+    public async Task LeavingAsync(string to, Func<LinkFaults, LinkFaults> change, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
         var before = _leaving[to];
         var after = change(before);
         _leaving[to] = after;
         if (!before.Doubled.Equals(after.Doubled))
-            await RestoreAsync(FilterRules.Leaving(Peer(to), after), cancellationToken);
+            await DuplicateAsync([Peer(to)], cancellationToken);
         if ((before.Delay, before.BytesPerSecond) != (after.Delay, after.BytesPerSecond))
             await ShapeAsync(cancellationToken);
-        return before != after;
-    }
-
-    /// <summary>Brings <see cref="Traffic"/> up to date without changing a rule.</summary>
-    public async Task CountAsync(CancellationToken cancellationToken)
-    {
-        using var turn = await _turn.TakeAsync(cancellationToken);
-        Read(await toolbox.RunAsync(["sh", "-c", "iptables-save -c -t filter"], cancellationToken), replaced: []);
     }
 
     /// <summary>Ends every connection with a node; both sides are told (RST).</summary>
@@ -85,10 +83,13 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
         var shaped = _leaving.Values.Any(faults => faults.IsShaped);
+        var duplicated = peers.Where(peer => _leaving[peer.Node].Doubled > 0).ToList();
         foreach (var peer in peers)
             _arriving[peer.Node] = _leaving[peer.Node] = LinkFaults.None;
-        var rules = peers.SelectMany(peer => new[] { FilterRules.Arriving(peer, LinkFaults.None), FilterRules.Leaving(peer, LinkFaults.None) });
+        var rules = peers.Select(peer => FilterRules.Arriving(peer, LinkFaults.None));
         await ReplaceAsync(rules, [.. peers.Select(peer => peer.Node)], cancellationToken);
+        if (duplicated.Count > 0)
+            await DuplicateAsync(duplicated, cancellationToken);
         if (shaped)
             await ShapeAsync(cancellationToken);
     }
@@ -110,11 +111,6 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     private async Task ReplaceAsync(IEnumerable<string> rules, IReadOnlyList<string> replaced, CancellationToken cancellationToken)
     {
         var saved = await toolbox.RunAsync(["sh", "-c", $"iptables-save -c -t filter\n{Restore(string.Concat(rules))}"], cancellationToken);
-        Read(saved, replaced);
-    }
-
-    private void Read(string saved, IReadOnlyList<string> replaced)
-    {
         lock (_countsLock)
         {
             foreach (var (peer, counts) in _counts)
@@ -124,8 +120,29 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
 
     private Task<string> RestoreAsync(string rules, CancellationToken cancellationToken) => toolbox.RunAsync(["sh", "-c", Restore(rules)], cancellationToken);
 
-    private Task<string> ShapeAsync(CancellationToken cancellationToken) =>
-        toolbox.RunAsync(["sh", "-c", QueueRules.Script([.. peers.Select(peer => (peer, _leaving[peer.Node]))])], cancellationToken);
+    /// <summary>Replaces the duplication rules for some nodes, and keeps what the old ones had counted.</summary>
+    private async Task DuplicateAsync(List<FilterPeer> changed, CancellationToken cancellationToken)
+    {
+        var rules = Restore(string.Concat(changed.Select(peer => FilterRules.Leaving(peer, _leaving[peer.Node]))));
+        var saved = await toolbox.RunAsync(["sh", "-c", $"iptables-save -c -t mangle\n{rules}"], cancellationToken);
+        lock (_countsLock)
+        {
+            foreach (var peer in changed)
+                _counts[peer.Node].Duplicated += FilterCounts.Duplicated(saved, peer.Node).Packets;
+        }
+    }
+
+    /// <summary>Replaces the queue, and keeps what the old one had counted.</summary>
+    private async Task ShapeAsync(CancellationToken cancellationToken)
+    {
+        var queue = QueueRules.Script([.. peers.Select(peer => (peer, _leaving[peer.Node]))]);
+        var statistics = await toolbox.RunAsync(["sh", "-c", $"{QueueRules.Statistics}\n{queue}"], cancellationToken);
+        lock (_countsLock)
+        {
+            foreach (var (index, peer) in peers.Index())
+                _counts[peer.Node].Delayed += QueueRules.ShapedBytes(statistics, index);
+        }
+    }
 
     private static string Restore(string rules) => $"iptables-restore -w --noflush <<'END'\n{rules}END\n";
 

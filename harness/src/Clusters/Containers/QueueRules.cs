@@ -17,20 +17,35 @@ internal static class QueueRules
     /// <summary>Succeeds where the kernel can make packets late.</summary>
     public static string Probe { get; } = $"tc qdisc add dev lo root netem delay 1ms && tc qdisc del dev lo root";
 
+    /// <summary>Prints the counters of the classes, which start at zero whenever the queue is replaced.</summary>
+    public static string Statistics { get; } = $"tc -s class show dev {Device}";
+
     /// <summary>Replaces the whole queue.</summary>
     public static string Script(IReadOnlyList<(FilterPeer To, LinkFaults Faults)> links)
     {
         var script = new StringBuilder();
         script.Append(CultureInfo.InvariantCulture, $"tc qdisc del dev {Device} root 2>/dev/null || true\n");
-        var shaped = links.Where(link => link.Faults.IsShaped).ToList();
-        if (shaped.Count == 0)
+        if (!links.Any(link => link.Faults.IsShaped))
             return script.ToString();
         script.Append("set -e\n");
         script.Append(CultureInfo.InvariantCulture, $"tc qdisc add dev {Device} root handle 1: htb default 1\n");
         script.Append(CultureInfo.InvariantCulture, $"tc class add dev {Device} parent 1: classid 1:1 htb rate {Unlimited}\n");
-        foreach (var ((to, faults), number) in shaped.Select((link, index) => (link, FirstClass + index)))
-            Append(script, to, faults, number);
+        foreach (var (index, (to, faults)) in links.Index().Where(link => link.Item.Faults.IsShaped))
+            Append(script, to, faults, FirstClass + index);
         return script.ToString();
+    }
+
+    /// <summary>The bytes that have passed the class of a link; 0 if it has none.</summary>
+    /// <param name="statistics">The output of <see cref="Statistics"/>.</param>
+    /// <param name="link">The link's position in the list that <see cref="Script"/> was given.</param>
+    public static long ShapedBytes(string statistics, int link)
+    {
+        var name = string.Create(CultureInfo.InvariantCulture, $"1:{FirstClass + link}");
+        var words = statistics.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries).AsSpan();
+        var start = words.IndexOf(["class", "htb", name]);
+        return start >= 0 && words[start..].IndexOf("Sent") is >= 0 and var sent
+            ? long.Parse(words[start + sent + 1], CultureInfo.InvariantCulture)
+            : 0;
     }
 
     private static void Append(StringBuilder script, FilterPeer to, LinkFaults faults, int number)

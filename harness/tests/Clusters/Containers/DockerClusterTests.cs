@@ -142,6 +142,28 @@ public sealed class DockerClusterTests
     }
 
     [Test]
+    public async Task Shaped_bytes_and_duplicated_packets_are_counted_on_their_link_only()
+    {
+        var leader = (await new LeaderFinder(_cluster, TimeProvider.System).WaitAsync(Limit, default))!.Node.Id;
+        var follower = _cluster.Nodes.First(node => node.Id != leader).Id;
+        using var patience = new CancellationTokenSource(Limit);
+        var (before, backBefore) = (Counts(leader, follower), Counts(follower, leader));
+
+        while (Counts(leader, follower) is var now && (now.Delayed == before.Delayed || now.Duplicated == before.Duplicated))
+        {
+            await _cluster.Network.SlowAsync(leader, follower, TimeSpan.Zero, 100_000, patience.Token);
+            await _cluster.Network.DuplicateAsync(leader, follower, 0.9, patience.Token);
+            await Task.Delay(TimeSpan.FromSeconds(0.5), patience.Token);
+            await _cluster.Network.HealAsync(leader, follower, patience.Token);
+        }
+
+        Assert.That(Counts(follower, leader), Is.EqualTo(backBefore));
+
+        (long? Delayed, long? Duplicated) Counts(string from, string to) => _cluster.Network.Traffic
+            .Where(link => link.From == from && link.To == to).Select(link => (link.Delayed, link.Duplicated)).Single();
+    }
+
+    [Test]
     public async Task A_link_is_slowed_where_the_kernel_can_and_refused_where_it_cannot()
     {
         var slow = () => _cluster.Network.SlowAsync("n1", "n2", TimeSpan.FromMilliseconds(20), 0, default);

@@ -19,9 +19,9 @@ public sealed class QueueRulesTests
             set -e
             tc qdisc add dev eth0 root handle 1: htb default 1
             tc class add dev eth0 parent 1: classid 1:1 htb rate 10gbit
-            tc class add dev eth0 parent 1: classid 1:10 htb rate 10gbit
-            tc qdisc add dev eth0 parent 1:10 netem delay 50ms 10ms
-            tc filter add dev eth0 parent 1: protocol ip u32 match ip dst 10.192.0.13/32 flowid 1:10
+            tc class add dev eth0 parent 1: classid 1:11 htb rate 10gbit
+            tc qdisc add dev eth0 parent 1:11 netem delay 50ms 10ms
+            tc filter add dev eth0 parent 1: protocol ip u32 match ip dst 10.192.0.13/32 flowid 1:11
 
             """));
 
@@ -33,4 +33,16 @@ public sealed class QueueRulesTests
         Assert.That(script, Does.Contain("classid 1:10 htb rate 8000bit"));
         Assert.That(script, Does.Not.Contain("netem"));
     }
+
+    [TestCase(0, 0)]
+    [TestCase(1, 4321)]
+    public void Only_the_class_of_a_link_counts_its_shaped_bytes(int link, long bytes) =>
+        Assert.That(QueueRules.ShapedBytes("""
+            class htb 1:11 root prio 0 rate 16Kbit ceil 16Kbit burst 1600b cburst 1600b
+             Sent 4321 bytes 12 pkt (dropped 0, overlimits 7 requeues 0)
+             backlog 0b 0p requeues 0
+
+            class htb 1:1 root prio 0 rate 10Gbit ceil 10Gbit burst 0b cburst 0b
+             Sent 99999 bytes 300 pkt (dropped 0, overlimits 0 requeues 0)
+            """, link), Is.EqualTo(bytes));
 }
