@@ -79,8 +79,10 @@ internal sealed class CrashSuspects(TimeProvider time)
     }
 
     /// <summary>Takes note of a crash.</summary>
+    /// <param name="node">The node that is down.</param>
+    /// <param name="isHalt">Whether it stopped itself with an error, as all replicas do at an entry that they reject.</param>
     /// <returns>The kind that this crash convicts, if any.</returns>
-    public string? AddCrash(string node)
+    public string? AddCrash(string node, bool isHalt = false)
     {
         lock (_lock)
         {
@@ -88,8 +90,9 @@ internal sealed class CrashSuspects(TimeProvider time)
             _crashedAt[node] = ++_clock;
             var open = _unsuccessful.FindAll(request => request.End > Math.Max(alive, lastCrash));
 
-            // A node that crashes again before it has served anything may do so whatever it is sent.
-            if (FindCulprit(open, node) is { } culprit && (alive >= lastCrash || !_succeeded.Contains(culprit)))
+            // A node that halts, or crashes again before it has served anything, may do so whatever it is sent.
+            var mayBeUnrelated = isHalt || alive < lastCrash;
+            if (FindCulprit(open, node) is { } culprit && !(mayBeUnrelated && _succeeded.Contains(culprit)))
             {
                 _suspects.Remove(culprit);
                 _convicted.Add(culprit);

@@ -80,8 +80,10 @@ internal sealed class RequestPolicy
 
     private void NoteCrash(RunEvent happened)
     {
+        // A Go panic exits with 2, and log.Fatal with 1.
+        var isHalt = happened.Data is NodeExited { ExitCode: 1 or null };
         if (happened is { Kind: RunEventKind.NodeExit, Name: ExitReason.Itself, Nodes: [var node] }
-            && _suspects.AddCrash(node) is { } kind)
+            && _suspects.AddCrash(node, isHalt) is { } kind)
         {
             _unrecordedDrops.Enqueue((kind, node));
         }

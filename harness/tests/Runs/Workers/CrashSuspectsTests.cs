@@ -73,6 +73,17 @@ public sealed class CrashSuspectsTests
         Assert.That(Enumerable.Range(0, 5).Select(_ => Crash("n1", "GET")).ToList(), Is.All.Null);
     }
 
+    [TestCase(true, null)]
+    [TestCase(false, "GET")]
+    public void Replicas_that_halt_one_after_another_convict_only_a_kind_that_never_worked(bool hasWorked, string? convicted)
+    {
+        Send(hasWorked ? "GET" : "SET", "n2", Ok);
+        Crash("n1", "GET");
+        Send("GET", "n2", Cut);
+
+        Assert.That(_suspects.AddCrash("n2", isHalt: true), Is.EqualTo(convicted));
+    }
+
     private void Send(string kind, string node, Completion completion) => _suspects.End(_suspects.Begin(kind, node), completion);
 
     private string? Crash(string node, params string[] inFlight)
