@@ -35,13 +35,14 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     /// <summary>Explains the wrong results through damaged nodes that nothing else has explained.</summary>
     public void ApplyToClients() => FollowDamage(clue => clue.Mechanism.Scope == MechanismScope.Key);
 
+    /// <summary>Whether a node's error says that it lacks a key or its sidecar.</summary>
+    public static bool IsAboutMissingKeys(Clue clue) => MissingKeys().IsMatch(clue.Finding.Variant ?? "");
+
     private static bool IsStop(Clue clue) => clue.Mechanism.Scope == MechanismScope.Node;
 
     /// <summary>A halt while running, as opposed to a refusal to start or a panic.</summary>
     private static bool IsHalt(Clue clue) =>
         IsStop(clue) && clue.Mechanism.Name != MechanismCatalogue.NodeRefused && clue.Finding.Frames.IsEmpty;
-
-    private static bool IsAboutMissingKeys(Clue clue) => MissingKeys().IsMatch(clue.Finding.Variant ?? "");
 
     private static bool IsAboutEnvelopes(Clue clue) =>
         IsStop(clue) && clue.Finding.Variant?.Contains("envelope", StringComparison.Ordinal) == true;

@@ -71,8 +71,7 @@ internal static class ImplicationRules
 
     private static bool SameKey(Clue root, Clue other) => ClientKey(root) is { } key && key == ClientKey(other);
 
-    private static bool NamesAKey(Clue root, Clue other) =>
-        other.Finding.Variant?.Contains("unknown key", StringComparison.Ordinal) == true;
+    private static bool NamesAKey(Clue root, Clue other) => DamageRules.IsAboutMissingKeys(other);
 
     /// <summary>A row's key is the client's key after a prefix such as <c>!redis|str|</c>.</summary>
     private static string? ClientKey(Clue clue) => clue.Finding.Key is { } key ? key[(key.LastIndexOf('|') + 1)..] : null;
