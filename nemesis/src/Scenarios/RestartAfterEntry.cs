@@ -9,6 +9,9 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>An entry that changed the sidecar is the last of the log when the node starts: what compares the two must get along with that.</summary>
 public sealed class RestartAfterEntry : Scenario
 {
+    /// <summary>Enough that a known issue about restarts in quick succession does not delay the next kill.</summary>
+    private const int EntriesBetweenRestarts = 60;
+
     public override string Name => "restart-after-entry";
 
     public override string Summary =>
@@ -27,7 +30,7 @@ public sealed class RestartAfterEntry : Scenario
         foreach (var action in RolloutAction.InOrder[1..])
         {
             var idle = script.Begin(new Idle(), script.Everyone);
-            script.RollOut(action).Do(new Kill(), 0, script.Everyone).End(idle).Grow(10);
+            script.RollOut(action).Do(new Kill(), 0, script.Everyone).End(idle).Grow(EntriesBetweenRestarts);
         }
     }
 }
