@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Workloads;
 
@@ -14,11 +15,14 @@ internal static class CampaignCatalogue
     /// <summary>More rounds than any night has time for.</summary>
     private const int MaxRounds = 50;
 
-    /// <summary>Enough for random plans to have had every fault, whatever they draw.</summary>
-    private const int MaxGateSeeds = 20;
+    /// <summary>So many kinds of faults fit into a plan of the usual length, each at its full length.</summary>
+    private const int FaultsOfAPlan = 12;
 
-    /// <summary>In seconds: room for several kinds of faults besides what every plan has.</summary>
-    private const int GateTimeLimit = 120;
+    /// <summary>The faults under which the gate runs a workload that is not in the usual mix.</summary>
+    private const string WorkloadFaults = "kill,pause,partition-leader";
+
+    /// <summary>The seconds of such a run.</summary>
+    private const int WorkloadTimeLimit = 30;
 
     /// <summary>A run that is late may overrun a budget by a tenth, and must then be removed: 10 minutes in all.</summary>
     public static readonly TimeSpan PullRequestBudget = TimeSpan.FromSeconds(510);
@@ -56,25 +60,31 @@ internal static class CampaignCatalogue
         return new CampaignDefinition([.. Enumerable.Range(0, rounds).SelectMany(number => Round(unchecked(seed + (ulong)number)))]) { OffersChoice = true };
     }
 
-    /// <summary>The same every time, and complete: every scenario, every workload, and so many random plans that every fault is in one.</summary>
+    /// <summary>
+    /// The same every time, and complete: every scenario, the default rollout, random plans that share the remaining
+    /// faults among them, and a short plan for each remaining workload.
+    /// </summary>
     public static CampaignDefinition GateOf(CampaignPlanner planner)
     {
-        var random = new CampaignPart { Scenarios = [CampaignPart.Random], TimeLimit = GateTimeLimit };
-        var missing = planner.Faults.ToHashSet(StringComparer.Ordinal);
-        var workloads = WorkloadCatalogue.All.Select(workload => workload.Name).ToHashSet(StringComparer.Ordinal);
-        var parts = new List<CampaignPart> { new() };
-        for (ulong seed = 1; seed <= MaxGateSeeds && missing.Count > 0; seed++)
-        {
-            var part = random with { Seeds = [seed] };
-            var settings = planner.Plan(part).Single().Plan.Settings;
-            if (missing.Overlaps(settings.Faults))
-                parts.Add(part);
-            missing.ExceptWith(settings.Faults);
-            workloads.ExceptWith(settings.Workload.Split(','));
-        }
+        var random = new CampaignPart { Scenarios = [CampaignPart.Random] };
+        var usual = planner.Plan(random).Single().Plan;
+        var faults = planner.Faults.Except(
+            usual.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name), StringComparer.Ordinal).ToList();
+        var workloads = WorkloadCatalogue.All.Select(workload => workload.Name)
+            .Except(usual.Settings.Workload.Split(','), StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal);
 
-        // The usual mix has most workloads in every plan; the others get one of their own.
-        return new CampaignDefinition([.. parts, .. workloads.Order(StringComparer.Ordinal).Select(other => random with { Workloads = [other] })]) { Complete = true };
+        // Dealt in turn, because neighbours in the catalogue are alike and the slow ones stand together.
+        var plans = (faults.Count + FaultsOfAPlan - 1) / FaultsOfAPlan;
+        var shares = faults.Index().GroupBy(fault => fault.Index % plans, fault => fault.Item);
+        return new CampaignDefinition(
+        [
+            new(),
+            random,
+            .. shares.Select(share => random with { Seeds = [(ulong)share.Key + 2], Faults = string.Join(',', share) }),
+            .. workloads.Select(name => random with { Workloads = [name], Faults = WorkloadFaults, TimeLimit = WorkloadTimeLimit }),
+        ])
+        { Complete = true };
     }
 
     private static IEnumerable<CampaignPart> Round(ulong seed)

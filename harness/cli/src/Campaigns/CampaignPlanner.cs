@@ -20,7 +20,11 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     private static readonly ImmutableArray<string> Workloads = [.. WorkloadCatalogue.All.Select(workload => workload.Name)];
 
     /// <summary>Everything that can go wrong here, and does so unless it is left out.</summary>
-    public ImmutableArray<string> Faults => FaultNames.Parse(FaultNames.Everything, subject.Driver.Driver, faults);
+    public ImmutableArray<string> Faults =>
+    [
+        .. FaultNames.Parse(FaultNames.Everything, subject.Driver.Driver, faults)
+            .Where(name => !(subject.Setup.Unencrypted && faults.Named(name).NeedsEncryption))
+    ];
 
     /// <summary>The scenarios that make sense on this subject: without encryption, those that do not test it.</summary>
     public ImmutableArray<string> Scenarios =>
