@@ -28,7 +28,9 @@ public sealed class OlderSidecar : Scenario
         var nodes = script.Everyone.ToArray();
         script.Random.Shuffle(nodes);
         var last = nodes[^1];
-        script.RollOut(RolloutAction.Bootstrap);
+
+        // The suite must have read the bootstrap's sidecars before the next step replaces them.
+        script.RollOut(RolloutAction.Bootstrap).Pause(1);
         foreach (var action in RolloutAction.InOrder[2..^1])
             script.RollOut(action).Grow(10).Do(new RollbackSidecar(), 0, script.Random.Pick(nodes[..^1]));
         script.RollOut(RolloutAction.InOrder[^1]).Grow(10).Do(new RollbackSidecar(), 0, last);
