@@ -180,12 +180,12 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         clue.Mechanism.Scope == MechanismScope.Replicas || clue.Finding.Kind == "sidecar-differs" || clue.Signature == Signatures.ClearLog
         || IsAboutEnvelopes(clue) || (clue.Mechanism.Name == MechanismCatalogue.KeepsFailing && IsAboutMissingKeys(clue));
 
-    /// <summary>Snapshots copy a store's cleartext, and replicas halt at a clear entry in a sealed log.</summary>
+    /// <summary>Snapshots copy a store's cleartext, and replicas halt at a clear or corrupt entry in a sealed log.</summary>
     private void FollowClearData()
     {
         if (Open(clue => clue.Signature == Signatures.ClearStore) is [var store, ..])
             Follow(Open(clue => clue.Signature == Signatures.ClearSnapshots), store);
-        if (Open(clue => clue.Signature == Signatures.ClearLog) is [var entry, ..])
+        if (Open(clue => clue.Signature is Signatures.ClearLog or Signatures.CorruptEntry) is [var entry, ..])
             Follow(Open(IsAboutEnvelopes), entry);
     }
 

@@ -21,8 +21,10 @@ internal static class ImplicationRules
 
         // Nonces are attributed to their writers through the registry of their key.
         new("nonce-reused", Anywhere, "counter-fell"),
+        new("nonce-reused", SameNode, "registry-missing"),
         new("nonce-unregistered", Anywhere, "shared-ciphertext", "nonce-reused", "counter-fell"),
         new("key-purpose", Anywhere, "nonce-unregistered"),
+        new("epoch-behind", Anywhere, "nonce-unregistered", "registry-missing"),
 
         // A node encrypts as its sidecar says.
         new("sidecar-not-as-logged", Anywhere, "sidecar-differs"),

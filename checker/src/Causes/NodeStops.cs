@@ -36,7 +36,7 @@ internal static partial class NodeStops
             seen[(node, message)] = ordinal + 1;
             var error = FindCrash(output.IsDefaultOrEmpty ? [message] : output)
                 ?? (FatalReports.IsStackLine(message) ? logs.FindCrash(node, message, ordinal) : null)
-                ?? Describe(code, message);
+                ?? Describe(code, FindFatalLine(output) ?? message);
             stops.Add(new NodeStop(happened, code, error, Classify(run, happened, code, error)));
         }
 
@@ -55,6 +55,10 @@ internal static partial class NodeStops
             happened.Time > time && happened.Nodes.FirstOrDefault() == node && happened.Data is NodeStarted { Result: StartResult.Ready });
 
     private static NodeError? FindCrash(ImmutableArray<string> output) => FatalReports.Parse(output).LastOrDefault(error => error.IsCrash);
+
+    /// <summary>A node's background tasks may still log after it has said why it stops.</summary>
+    private static string? FindFatalLine(ImmutableArray<string> output) =>
+        output.IsDefault ? null : output.LastOrDefault(line => line.Contains(" failed to serve: ", StringComparison.Ordinal));
 
     /// <summary>The last line tells nothing if a signal ended the process, or if it is the end of a lost stack.</summary>
     private static NodeError Describe(int? code, string message)

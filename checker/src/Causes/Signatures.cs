@@ -9,6 +9,7 @@ internal static class Signatures
     public const string ClearLog = "cleartext: raft-log";
     public const string ClearStore = "cleartext: store";
     public const string ClearSnapshots = "cleartext: snapshots";
+    public const string CorruptEntry = "entry-corrupt";
 
     public static string Of(Mechanism mechanism, Finding finding)
     {

@@ -33,6 +33,10 @@ internal static class SingleKindMechanisms
             "epoch-behind",
             "a sidecar's epoch is below the registered one",
             "a node's epoch is never below its registered epoch"),
+        Create(
+            Signatures.CorruptEntry,
+            "the Raft log holds a corrupt entry that no node proposed",
+            "a torn or damaged record is discarded or refused, and never replicated as an entry"),
         Create("epoch-fell", "a writer's registered epoch decreased", "a writer's registered epoch never decreases"),
         Create(
             "foreign-value",

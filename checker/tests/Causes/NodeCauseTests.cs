@@ -35,6 +35,27 @@ public sealed class NodeCauseTests
     }
 
     [Test]
+    public void A_line_that_is_logged_during_the_shutdown_does_not_name_the_cause()
+    {
+        const string Late = "2026/12/01 16:25:55 writer registration: leader not found";
+        var exit = new NodeExited(1, Late) { Output = [$"2026/12/01 16:25:55 failed to serve: {Compacted}", Late] };
+
+        var run = new RunSketch().Event(4, RunEventKind.NodeExit, ExitReason.Itself, "n2", exit);
+
+        Assert.That(run.Signatures(), Is.EqualTo([CompactedSignature]));
+    }
+
+    [Test]
+    public void Replicas_that_halt_at_a_corrupt_entry_are_listed_under_it()
+    {
+        var run = new RunSketch()
+            .Exit(5, "n2", "raft envelope unwrap failed; halting apply: encryption: unknown envelope version: 0x3f")
+            .Found("envelopes", new Finding("entry-corrupt", "entry 891") { Node = "n1", Capture = CaptureLabel.Final });
+
+        Assert.That(run.Signatures(), Is.EqualTo(["entry-corrupt"]));
+    }
+
+    [Test]
     public void Crashes_of_old_runs_are_looked_up_in_the_log_in_their_order()
     {
         var run = new RunSketch()

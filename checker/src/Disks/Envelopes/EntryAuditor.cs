@@ -84,8 +84,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
 
         if (!Envelope.Fits(body) || envelope.Version != Envelope.KnownVersion || envelope.Flag != 0)
         {
-            Found(image, entry, "clear-above-cutover",
-                $"is in cleartext, although it is above the raft cutover ({keys.RaftCutover})");
+            JudgeUnsealed(image, entry, body.Span);
             return;
         }
 
@@ -117,6 +116,16 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             Found(image, entry, "key-too-early",
                 $"is encrypted with key {key.Id}, which was not introduced until index {rotation.Index}");
         JudgePlain(image, entry, envelope, key, plain);
+    }
+
+    /// <summary>Bytes that are no command and hold no value are damage, such as a torn record, and not a leak.</summary>
+    private void JudgeUnsealed(DiskImage image, WalEntry entry, ReadOnlySpan<byte> body)
+    {
+        if (body[0] > LastReserved && origins.In(body).Count == 0)
+            Found(image, entry, "entry-corrupt", $"is neither an envelope nor a command: it starts with {body[0]:x2}");
+        else
+            Found(image, entry, "clear-above-cutover",
+                $"is in cleartext, although it is above the raft cutover ({keys.RaftCutover})");
     }
 
     private void JudgePlain(DiskImage image, WalEntry entry, Envelope envelope, KnownKey key, ReadOnlySpan<byte> plain)

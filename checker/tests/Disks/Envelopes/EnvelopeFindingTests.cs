@@ -44,6 +44,8 @@ public sealed class EnvelopeFindingTests
     [
         ("clear-above-cutover", "is in cleartext, although it is above the raft cutover (200)", cluster => Entry(cluster).Data = Sealer.Proposal(1, [0, 1, 2, 3])),
         ("clear-above-cutover", "is in cleartext, although it is above the raft cutover (200)", cluster => Entry(cluster).Data[10] = 1),
+        ("entry-corrupt", "is neither an envelope nor a command: it starts with 3f",
+            cluster => Entry(cluster).Data = Sealer.Proposal(1, [.. Enumerable.Repeat((byte)0x3F, 64)])),
         ("framing-illegal", "has no valid framing header", cluster => Entry(cluster).Data[0] = 0),
         ("framing-illegal", "has framing 3, which is not valid for a log entry", cluster => Entry(cluster).Data[0] = 3),
         ("framing-sealed", "is encrypted together with its framing header", cluster => Entry(cluster).Data = Seal(cluster, 2, Sealer.Proposal(1, [0]))),

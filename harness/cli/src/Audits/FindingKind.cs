@@ -36,6 +36,7 @@ internal sealed record FindingKind(string Kind, string Meaning)
         new("tombstone-body", "Tombstones contain data."),
         new("sealed-too-early",
             "Data was encrypted before the cutover: nodes that are not ready for it would misread it."),
+        new("entry-corrupt", "Log entries above the raft cutover are neither envelopes nor commands: nodes halt at them."),
         new("framing-illegal", "Log entries have invalid framing: nodes cannot apply them."),
         new("framing-sealed", "Log entries are encrypted together with their framing: nodes cannot apply them."),
         new("opcode-reserved", "Log entries have reserved opcodes, on which nodes must halt."),
