@@ -1,7 +1,5 @@
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Encryption;
-using Elastickv.Node.Encryption.Envelopes;
-using Elastickv.Node.Raft;
 using Elastickv.Node.Seams;
 using Elastickv.Node.StateMachine.Entries;
 using Elastickv.Node.StateMachine.Writers;
@@ -51,29 +49,9 @@ internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", 
     }
 
     /// <summary>The committed entries after the last client write and the newest snapshot, newest first.</summary>
-    private static IEnumerable<(ulong Index, byte[] Payload)> AfterLastWrite(StartState start) => start.Log.Entries
-        .Reverse()
-        .Where(entry => entry.Index <= start.CommitIndex && entry.Type == EntryType.Normal && !entry.Data.IsEmpty)
-        .TakeWhile(entry => entry.Index > start.SnapshotIndex)
-        .Select(entry => (entry.Index, Payload: Open(start, entry)))
+    private static IEnumerable<(ulong Index, byte[] Payload)> AfterLastWrite(StartState start) => CommittedEntries
+        .After(start, start.SnapshotIndex)
         .TakeWhile(entry => entry.Payload is [not ((byte)Opcode.Single or (byte)Opcode.Batch), ..]);
-
-    /// <returns>Nothing if the entry does not open: that is for the other guards to judge.</returns>
-    private static byte[] Open(StartState start, Entry entry)
-    {
-        var payload = ProposalFraming.Decode(entry.Data).Payload;
-        var cutover = start.Sidecar.RaftEnvelopeCutoverIndex;
-        try
-        {
-            return cutover != 0 && entry.Index > cutover
-                ? RaftEnvelope.Open(start.Keys, payload.Span)
-                : payload.ToArray();
-        }
-        catch (EncryptionException)
-        {
-            return [];
-        }
-    }
 
     /// <summary>Upstream registers under a key only once the envelope of its purpose is on.</summary>
     private static bool IsSealing(StartState start, Registration writer, ulong index) =>

@@ -1,6 +1,8 @@
+using System.Collections.Immutable;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Encryption;
 using Elastickv.Node.Seams;
+using Elastickv.Node.StateMachine.Entries;
 using Elastickv.Node.StateMachine.Writers;
 
 namespace Elastickv.Node.Defects.Upstream.Restarts;
@@ -23,7 +25,7 @@ internal sealed class EpochRowRequired() : Defect("epoch-row-required", "U-06")
     {
         var key = start.Sidecar.ActiveStorage;
         var row = WriterRegistry.Find(start.Rows, key, start.Identity.Id16);
-        if (!start.Sidecar.StorageEnvelopeActive || row is not null)
+        if (!start.Sidecar.StorageEnvelopeActive || row is not null || IsRegisteredInLog(start, key))
             return;
         var error = new EncryptionException(EncryptionError.LocalEpochRollback)
         {
@@ -31,4 +33,18 @@ internal sealed class EpochRowRequired() : Defect("epoch-row-required", "U-06")
         };
         throw new RefusalException(UpstreamErrorText.Refusal(error, start.SidecarPath));
     }
+
+    /// <summary>Upstream syncs every registry row, but this node's store can lose its last rows with the power.</summary>
+    private static bool IsRegisteredInLog(StartState start, uint key) => CommittedEntries
+        .After(start, start.Rows.AppliedIndex)
+        .SelectMany(entry => Registrations(entry.Payload))
+        .Any(writer => writer.DekId == key && writer.FullNodeId == start.Identity.FullId);
+
+    private static ImmutableArray<Registration> Registrations(byte[] payload) => payload switch
+    {
+        [(byte)Opcode.Registration, ..] => [RegistrationEntry.Decode(payload)],
+        [(byte)Opcode.Bootstrap, ..] => BootstrapEntry.Decode(payload).Writers,
+        [(byte)Opcode.Rotation, ..] => [RotationEntry.Decode(payload).Proposer],
+        _ => [],
+    };
 }
