@@ -128,8 +128,11 @@ FORMAT := dotnet format $(SOLUTION) --no-restore --exclude-diagnostics CS8618
 format: ## Format the code
 	@dotnet restore $(SOLUTION) -v q && $(FORMAT)
 
+# The build runs the analyzers, so their slow pass is not repeated here.
 format-check: ## Fail if the code is not formatted
-	@dotnet restore $(SOLUTION) -v q && $(FORMAT) --verify-no-changes
+	@dotnet restore $(SOLUTION) -v q
+	@dotnet format whitespace $(SOLUTION) --no-restore --verify-no-changes
+	@dotnet format style $(SOLUTION) --no-restore --verify-no-changes --exclude-diagnostics CS8618
 
 lint: ## Lint the shell scripts and the JavaScript; make test lints C#
 	@.ci/lint
