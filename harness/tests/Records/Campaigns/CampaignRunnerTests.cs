@@ -140,6 +140,21 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
             Is.EquivalentTo([("good", false), ("bad", true)]));
     }
 
+    [Test]
+    public async Task Only_one_run_is_repeated_for_each_fault_that_no_run_reached()
+    {
+        foreach (var name in (string[])["a", "b", "c"])
+            Answer(name, () => Missing("reset"), () => Missing("reset"));
+        Answer("d", () => Missing("idle"), () => Missing("idle"));
+
+        await RunAsync(CampaignSample.Run("a", 40), CampaignSample.Run("b", 30), CampaignSample.Run("c", 20), CampaignSample.Run("d", 10));
+
+        Assert.That(_begun, Is.EqualTo(["a", "b", "c", "d", "a", "d"]));
+
+        static RunVerdict Missing(string fault) => new(
+            [CampaignSample.Judgement(Verdict.Valid).Results[0] with { NotTested = [new(UntestedReason.NotReached, fault, "why")] }]);
+    }
+
     public void Begins(CampaignRun run, int done, TimeSpan expected) => _begun.Add(run.Name);
 
     public void Ended(CampaignOutcome outcome)
