@@ -249,18 +249,6 @@ internal static class MechanismCatalogue
             MechanismScope.Itself,
             "redis-incompatible"),
         new(
-            "dynamodb-incompatible",
-            "a request does not behave as in DynamoDB",
-            "a supported request has the reply and the effect that it has in DynamoDB",
-            MechanismScope.Itself,
-            "dynamodb-incompatible"),
-        new(
-            "s3-incompatible",
-            "a request does not behave as in S3",
-            "a supported request has the reply and the effect that it has in S3",
-            MechanismScope.Itself,
-            "s3-incompatible"),
-        new(
             KeysMissed,
             "a new member never got the keys",
             "a member has the cluster's keys before it applies encrypted data",
