@@ -109,7 +109,9 @@ internal sealed class PartFinder
 
     private void SearchAcrossChunks(ReadOnlySpan<byte> plain, List<WrittenValue> found)
     {
-        found.AddRange(Search([.. _endOfChunk, .. plain[..Math.Min(Overlap, plain.Length)]]));
+        // A value that lies wholly in the row before belongs to that row, which may be of another state.
+        var joined = Search([.. _endOfChunk, .. plain[..Math.Min(Overlap, plain.Length)]]);
+        found.AddRange(joined.Except(Search(_endOfChunk)));
         _endOfChunk = plain[Math.Max(0, plain.Length - Overlap)..].ToArray();
     }
 

@@ -42,6 +42,15 @@ public sealed class PartLedgerTests
         Assert.That(Check(run).Findings, Is.Empty);
     }
 
+    [Test]
+    public void The_last_object_of_one_state_is_not_found_in_the_next_state()
+    {
+        ForgedRow[] rows = [.. Values.Select((value, i) => Row($"!s3|blob|{i}", i, value))];
+        var both = Sketch.Run(Sketch.Node("n1").WithSnapshot(150, rows), Sketch.Node("n2").WithSnapshot(110, rows[0]));
+
+        Assert.That(Check(both with { Canaries = Run(CanaryType.ObjectPart).Canaries }).Findings, Is.Empty);
+    }
+
     [TestCase("!stream|ent|", true)]
     [TestCase("!s3|blob|", false)]
     public void A_failed_write_may_leave_only_chunks_of_an_object(string prefix, bool isFound)
