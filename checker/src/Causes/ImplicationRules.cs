@@ -37,6 +37,15 @@ internal static class ImplicationRules
         new("key-unknown", NamesAKey, MechanismCatalogue.KeepsFailing, "node-died", MechanismCatalogue.NodeRefused),
     ];
 
+    private static readonly ImmutableArray<Implication> OnClients =
+    [
+        // A node that acknowledges writes which it can still lose also serves reads without them.
+        new(MechanismCatalogue.WriteLost, Anywhere, MechanismCatalogue.StaleRead),
+
+        // A transaction that loses one of its writes is seen in part.
+        new(MechanismCatalogue.WriteLost, SameKeyOrFamily, "not-atomic"),
+    ];
+
     /// <summary>Applies to what the disks prove, before the anomalies that clients saw are grouped.</summary>
     public static void ApplyToDisks(List<Clue> clues)
     {
@@ -44,11 +53,12 @@ internal static class ImplicationRules
             Apply(implication, clues, root => root.Finding.Capture is not null || root.Mechanism.Scope != MechanismScope.Key);
     }
 
-    /// <summary>A node that acknowledges writes which it can still lose also serves reads without them.</summary>
-    public static void ApplyToClients(List<Clue> clues) => Apply(
-        new Implication(MechanismCatalogue.WriteLost, Anywhere, MechanismCatalogue.StaleRead),
-        clues,
-        root => root.Signature == MechanismCatalogue.WriteLost);
+    /// <summary>Applies once the anomalies that clients saw are grouped.</summary>
+    public static void ApplyToClients(List<Clue> clues)
+    {
+        foreach (var implication in OnClients)
+            Apply(implication, clues, root => root.Signature == MechanismCatalogue.WriteLost);
+    }
 
     /// <summary>Checkers report only a sample of their findings, so one related pair decides for a whole signature.</summary>
     private static void Apply(Implication implication, List<Clue> clues, Predicate<Clue> isRoot)
@@ -72,6 +82,10 @@ internal static class ImplicationRules
     private static bool SameNode(Clue root, Clue other) => root.Node is not null && root.Node == other.Node;
 
     private static bool SameKey(Clue root, Clue other) => ClientKey(root) is { } key && key == ClientKey(other);
+
+    /// <summary>A finding about all accounts of a bank has their keys' common prefix, without a number.</summary>
+    private static bool SameKeyOrFamily(Clue root, Clue other) =>
+        SameKey(root, other) || (ClientKey(root) is { } key && key.TrimEnd("0123456789".ToCharArray()) == ClientKey(other));
 
     private static bool NamesAKey(Clue root, Clue other) => DamageRules.IsAboutMissingKeys(other);
 

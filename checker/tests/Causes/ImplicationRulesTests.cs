@@ -7,6 +7,7 @@ public sealed class ImplicationRulesTests
 {
     [TestCase("write-lost", "lost-version n1 r14", "replica-differs n2 !redis|str|r14", "replica-differs n1 !redis|str|r2")]
     [TestCase("write-lost", "lost-version n1 r22", "stale-read n3 r1")]
+    [TestCase("write-lost", "lost-version n1 b5", "wrong-balance n3 b")]
     [TestCase("double-envelope", "double-envelope n1 !redis|str|r13", "replica-differs n1 !redis|str|r13")]
     [TestCase("foreign-value", "foreign-value n1 !redis|str|r3", "garbage-read n2 r3", "log-not-applied n1 !redis|str|r3")]
     [TestCase("nonce-unregistered", "shared-ciphertext n1 -", "nonce-unregistered n1 r18")]
@@ -31,6 +32,7 @@ public sealed class ImplicationRulesTests
 
     [TestCase("lost-version n1 r14", "replica-differs n2 !redis|str|r1")]
     [TestCase("sidecar-not-as-logged n1 active", "rotated-key-used n2 r20")]
+    [TestCase("lost-version n1 r14", "wrong-balance n3 b")]
     [TestCase("sidecar-behind n1 active", "canary-leak n3 r2")]
     [TestCase("nonce-unregistered n1 r18", "canary-leak n1 r18")]
     public void Findings_about_other_data_stay_apart(params string[] findings) =>

@@ -54,8 +54,9 @@ public sealed class SidecarArchive(IClusterControl control, RunClock clock) : IS
 
     public SidecarCopy? Older(string node)
     {
+        // A rebuilt sidecar has a higher index than the one before it, which may lack no step all the same.
         var settled = CopiesOf(node).FindAll(IsSettled);
-        return settled.Count < 2 ? null : settled[^2];
+        return settled.FindLast(copy => !HaveSameSteps(copy, settled[^1]));
     }
 
     /// <summary>Keeps a sidecar that covers more than those before it; every other one is known, torn or planted.</summary>
@@ -94,6 +95,13 @@ public sealed class SidecarArchive(IClusterControl control, RunClock clock) : IS
             return CopiesOf(node.Id).Exists(copy => copy.AppliedIndex == index && IsSettled(copy));
         },
         PollInterval / 4, Patience, clock.Time, cancellationToken);
+
+    /// <summary>Whether two sidecars differ in nothing but their applied index and their epochs.</summary>
+    private static bool HaveSameSteps(SidecarCopy first, SidecarCopy second) =>
+        SidecarContent.Parse(first.Content) is { } one && SidecarContent.Parse(second.Content) is { } other
+        && (one.StorageEnvelopeActive, one.RaftCutover) == (other.StorageEnvelopeActive, other.RaftCutover)
+        && (one.ActiveStorage, one.ActiveRaft, one.Keys.Count) == (other.ActiveStorage, other.ActiveRaft, other.Keys.Count)
+        && one.Keys.All(key => other.Keys.TryGetValue(key.Key, out var same) && key.Value.Wrapped.Span.SequenceEqual(same.Wrapped.Span));
 
     private static ulong? AppliedIndex(byte[] content) => SidecarContent.Parse(content)?.RaftAppliedIndex;
 }

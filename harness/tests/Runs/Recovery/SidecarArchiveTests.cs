@@ -52,6 +52,17 @@ public class SidecarArchiveTests
     }
 
     [Test]
+    public void A_sidecar_that_lacks_no_step_of_the_rebuilt_one_is_not_older()
+    {
+        AddApplied(10, 20);
+        _archive.Add("n1", new MemoryCluster.MemorySidecar(30, 20, 2, false, 0).ToBytes(epoch: 2));
+        _archive.Confirm("n1", 30);
+        _time.Advance(TimeSpan.FromSeconds(2));
+
+        Assert.That(_archive.Older("n1")?.AppliedIndex, Is.EqualTo(10));
+    }
+
+    [Test]
     public void With_one_copy_there_is_no_older_one()
     {
         AddApplied(10, 10);
@@ -119,5 +130,6 @@ public class SidecarArchiveTests
         }
     }
 
-    private void Add(ulong index) => _archive.Add("n1", new MemoryCluster.MemorySidecar(index, 1, 2, false, 0).ToBytes());
+    /// <summary>Each index brings a new storage key.</summary>
+    private void Add(ulong index) => _archive.Add("n1", new MemoryCluster.MemorySidecar(index, (uint)index, 2, false, 0).ToBytes());
 }
