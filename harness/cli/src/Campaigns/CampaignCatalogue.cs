@@ -81,7 +81,8 @@ internal static class CampaignCatalogue
         [
             new(),
             random,
-            .. shares.Select(share => random with { Seeds = [(ulong)share.Key + 2], Faults = string.Join(',', share) }),
+            .. shares.Select(share =>
+                random with { Seeds = [(ulong)share.Key + 2], Faults = string.Join(',', share), SharesFaults = true }),
             .. workloads.Select(name => random with { Workloads = [name], Faults = WorkloadFaults, TimeLimit = WorkloadTimeLimit }),
         ])
         { Complete = true };

@@ -30,4 +30,7 @@ internal sealed record CampaignPart
     /// <summary>What goes wrong in a random plan, as <c>--faults</c> takes it or as a list; null for everything.</summary>
     [JsonConverter(typeof(FaultListConverter))]
     public string? Faults { get; init; }
+
+    /// <summary>Whether the suite chose its faults. Any run of the campaign may then witness them, not only its own.</summary>
+    internal bool SharesFaults { get; init; }
 }

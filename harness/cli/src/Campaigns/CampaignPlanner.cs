@@ -120,7 +120,8 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
             words.AddRange(["--workload", workload]);
         }
 
-        return New(name, RandomPlans.Generate(seed, settings, wanted, subject.Driver.Driver, faults), words);
+        var plan = RandomPlans.Generate(seed, settings, wanted, subject.Driver.Driver, faults);
+        return New(name, part.SharesFaults ? plan with { Settings = plan.Settings with { EveryPhase = true } } : plan, words);
     }
 
     private CampaignRun New(string name, Plan plan, IEnumerable<string> words) =>

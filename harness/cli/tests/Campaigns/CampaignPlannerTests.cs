@@ -42,6 +42,17 @@ internal sealed class CampaignPlannerTests
     }
 
     [Test]
+    public void A_fault_that_the_gate_deals_to_a_random_plan_need_not_be_witnessed_in_that_plan()
+    {
+        var definition = CampaignCatalogue.GateOf(new CampaignPlanner(Subject(Able), FaultCatalogue.All));
+
+        var settings = Plan(definition, out _).Where(run => run.Name == CampaignPart.Random).Select(run => run.Plan.Settings).ToList();
+
+        Assert.That(settings, Has.Count.GreaterThan(1));
+        Assert.That(settings.Select(each => each is { EveryPhase: true, NamedFaults: [] }), Is.All.True);
+    }
+
+    [Test]
     public void What_a_machine_cannot_do_is_left_out_and_told()
     {
         var definition = new CampaignDefinition([new CampaignPart { Scenarios = ["power-loss-each-step", "rollout-quiet"] }]);
