@@ -1,5 +1,3 @@
-using Elastickv.Node.Seams;
-
 namespace Elastickv.Node.Defects;
 
 /// <summary>
@@ -9,10 +7,8 @@ namespace Elastickv.Node.Defects;
 /// <param name="name">As the command line spells it.</param>
 /// <param name="id">The row of the specification's catalogue that it is an instance of (§14): D-nn or H-nn; U-nn for a
 /// bug of the real elastickv.</param>
-internal abstract class Defect(string name, string id)
+internal abstract class Defect(string name, string id) : Plantable(name)
 {
-    public string Name => name;
-
     public string Id => id;
 
     /// <summary>One sentence: what the node does wrong.</summary>
@@ -20,16 +16,4 @@ internal abstract class Defect(string name, string id)
 
     /// <summary>What must find it.</summary>
     public abstract Detector FoundBy { get; }
-
-    /// <summary>Defects that are part of this one. Each is planted once, however many include it.</summary>
-    public virtual IEnumerable<Defect> Includes => [];
-
-    /// <summary>
-    /// Properties of the seams whose earlier part this defect keeps working, so that it can share them with another
-    /// defect. Decorators of an interface are stacked without being named here.
-    /// </summary>
-    public virtual IEnumerable<string> Wraps => [];
-
-    /// <summary>A node that was sound at these seams, with the mistake in it.</summary>
-    public abstract NodeSeams Plant(NodeSeams seams);
 }

@@ -14,13 +14,15 @@ using Elastickv.Node.Defects.Replicas;
 using Elastickv.Node.Defects.Rotation;
 using Elastickv.Node.Defects.Snapshots;
 using Elastickv.Node.Defects.Start;
+using Elastickv.Node.Defects.Unscripted;
 using Elastickv.Node.Defects.Upstream;
 using Elastickv.Node.Defects.Upstream.Clients;
+using Elastickv.Node.Logging;
 using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects;
 
-/// <summary>Every defect that can be planted, the gravest first.</summary>
+/// <summary>Every defect that has a scenario, the gravest first. It also plants the unscripted ones.</summary>
 internal static class DefectCatalogue
 {
     private const string AllOfUpstream = "upstream";
@@ -134,9 +136,15 @@ internal static class DefectCatalogue
 
     /// <summary>The seams of a node with these defects; those of a sound node if there are none.</summary>
     /// <param name="names">Names, U-numbers, or <c>upstream</c> for every defect with a U-number.</param>
+    /// <param name="log">Where an unscripted defect reports that it has struck; null for nowhere.</param>
     /// <exception cref="UsageException">A name is unknown, or two defects would replace the same part.</exception>
-    public static NodeSeams Plant(ImmutableArray<string> names) =>
-        names.IsEmpty ? NodeSeams.Sound : SeamComposer.Compose(names.SelectMany(Find));
+    public static NodeSeams Plant(ImmutableArray<string> names, NodeLog? log = null)
+    {
+        if (names.IsEmpty)
+            return NodeSeams.Sound;
+        var unscripted = UnscriptedCatalogue.Create(log ?? new NodeLog(TextWriter.Null, TimeProvider.System));
+        return SeamComposer.Compose(names.SelectMany(name => Find(name, unscripted)));
+    }
 
     /// <summary>One line a defect, its fields parted by tabs: name, id, scenario, checker, summary.</summary>
     public static void Write(TextWriter writer)
@@ -145,9 +153,13 @@ internal static class DefectCatalogue
             writer.WriteLine(string.Join('\t', defect.Name, defect.Id, defect.FoundBy.Scenario, defect.FoundBy.Checker, defect.Summary));
     }
 
-    private static List<Defect> Find(string name)
+    private static List<Plantable> Find(string name, ImmutableArray<UnscriptedDefect> unscripted)
     {
-        var found = All.Where(defect => defect.Name == name || IsUpstreamBug(defect, name)).ToList();
+        List<Plantable> found =
+        [
+            .. All.Where(defect => defect.Name == name || IsUpstreamBug(defect, name)),
+            .. unscripted.Where(defect => defect.Name == name),
+        ];
         return found.Count > 0 ? found : throw new UsageException(
             $"unknown defect \"{name}\"; expected {AllOfUpstream}, a U-number, or one of "
             + string.Join(", ", All.Select(defect => defect.Name)))

@@ -9,10 +9,10 @@ namespace Elastickv.Node.Defects;
 internal static class SeamComposer
 {
     /// <exception cref="UsageException">Two defects replace the same part.</exception>
-    public static NodeSeams Compose(IEnumerable<Defect> defects)
+    public static NodeSeams Compose(IEnumerable<Plantable> defects)
     {
         var seams = NodeSeams.Sound;
-        var owners = new Dictionary<Seam, Defect>();
+        var owners = new Dictionary<Seam, Plantable>();
         var distinct = defects.SelectMany(WithIncluded).DistinctBy(defect => defect.Name, StringComparer.Ordinal);
 
         // A wrapper needs the part that it wraps to be there first.
@@ -37,15 +37,15 @@ internal static class SeamComposer
         return seams;
     }
 
-    private static IEnumerable<Defect> WithIncluded(Defect defect) =>
+    private static IEnumerable<Plantable> WithIncluded(Plantable defect) =>
         defect.Includes.SelectMany(WithIncluded).Append(defect);
 
     /// <summary>A correct node, except for the present parts at the seams that the defect wraps.</summary>
-    private static NodeSeams WrappedParts(Defect defect, NodeSeams present) => Seam.All
+    private static NodeSeams WrappedParts(Plantable defect, NodeSeams present) => Seam.All
         .Where(seam => defect.Wraps.Any(seam.IsNamed))
         .Aggregate(NodeSeams.Sound, (seams, seam) => seam.With(seams, seam.Get(present)));
 
-    private static UsageException Conflict(Defect first, Defect second, Seam seam) =>
+    private static UsageException Conflict(Plantable first, Plantable second, Seam seam) =>
         new($"defects {first.Name} and {second.Name} both replace {seam.Name}; plant one of them")
         {
             ShowsUsage = false,

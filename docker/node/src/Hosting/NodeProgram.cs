@@ -41,7 +41,7 @@ public static class NodeProgram
             if (options.KillAtStep is { } step)
                 DurableSteps.KillAt(step);
 
-            var seams = DefectCatalogue.Plant(options.Defects);
+            var seams = DefectCatalogue.Plant(options.Defects, log);
             if (!options.Defects.IsEmpty)
                 log.Write($"planted defects: {string.Join(',', options.Defects.Distinct(StringComparer.Ordinal))}");
 

@@ -35,6 +35,9 @@ internal sealed record NodeSeams
     /// <summary>Makes what sees each message of a peer after the core has taken it.</summary>
     public Func<RaftCore, LeaderLease, TimeProvider, Action<Message>> Messages { get; init; } = (_, _, _) => _ => { };
 
+    /// <summary>Makes what the loop's inputs and batches pass through.</summary>
+    public Func<LoopContext, LoopFilters> Loop { get; init; } = _ => new LoopFilters();
+
     /// <summary>Whether a node registers under a new key at once, and not at its next poll.</summary>
     public bool RegistersAtOnce { get; init; } = true;
 

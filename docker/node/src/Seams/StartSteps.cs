@@ -1,4 +1,6 @@
 using Elastickv.Node.Configuration;
+using Elastickv.Node.Snapshots;
+using Elastickv.Node.Storage.Rows;
 using Elastickv.Node.Wal;
 
 namespace Elastickv.Node.Seams;
@@ -8,6 +10,9 @@ internal sealed record StartSteps
 {
     /// <summary>What of the log the node goes on from.</summary>
     public Func<WalReplay, NodeOptions, WalReplay> Log { get; init; } = (replay, _) => replay;
+
+    /// <summary>Replaces rows that are behind the newest snapshot by those of its file.</summary>
+    public Action<FsmSnapshot, RowStore> RestoreRows { get; init; } = FsmSnapshotReader.Restore;
 
     /// <summary>A further guard on the writer registry.</summary>
     public Action<StartState> CheckRegistry { get; init; } = _ => { };

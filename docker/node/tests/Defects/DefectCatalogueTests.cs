@@ -2,6 +2,8 @@ using System.Reflection;
 using System.Text.RegularExpressions;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Defects;
+using Elastickv.Node.Defects.Unscripted;
+using Elastickv.Node.Logging;
 using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Tests.Defects;
@@ -20,7 +22,8 @@ public sealed partial class DefectCatalogueTests
     [Test]
     public void Every_defect_changes_a_seam_and_every_seam_serves_a_defect()
     {
-        var changed = DefectCatalogue.All.ToDictionary(
+        var unscripted = UnscriptedCatalogue.Create(new NodeLog(TextWriter.Null, TimeProvider.System));
+        var changed = DefectCatalogue.All.Concat<Plantable>(unscripted).ToDictionary(
             defect => defect.Name, defect => Changed(defect).ToList(), StringComparer.Ordinal);
 
         Assert.That(changed.Where(defect => defect.Value.Count == 0).Select(defect => defect.Key), Is.Empty, "these change nothing");
@@ -111,7 +114,7 @@ public sealed partial class DefectCatalogueTests
         Assert.That(lines.Select(line => line.Split('\t').Count(field => field.Trim().Length > 0)), Has.All.EqualTo(Fields));
     }
 
-    private static IEnumerable<string> Changed(Defect defect) =>
+    private static IEnumerable<string> Changed(Plantable defect) =>
         Seam.ChangedIn(SeamComposer.Compose([defect])).Select(seam => seam.Group).Distinct(StringComparer.Ordinal);
 
     [GeneratedRegex("^[a-z0-9]+(-[a-z0-9]+)*$", RegexOptions.ExplicitCapture)]

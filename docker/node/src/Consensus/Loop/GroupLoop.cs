@@ -35,7 +35,7 @@ internal sealed class GroupLoop(LoopParts parts, Inbox<LoopInput> inbox, Ticker 
                 for (var ticks = ticker.TakeDue(); ticks > 0; ticks--)
                     _core.Tick();
                 foreach (var input in inputs)
-                    Handle(input);
+                    Handle(parts.Filters.Input(input));
                 Settle();
             }
         }
@@ -55,7 +55,7 @@ internal sealed class GroupLoop(LoopParts parts, Inbox<LoopInput> inbox, Ticker 
             _proposer.Pump();
             if (!_core.TryTakeReady(out var ready))
                 break;
-            Process(ready);
+            Process(parts.Filters.Batch(ready));
             _core.Advance(ready);
             if (parts.Transport is not null)
                 parts.Snapshots.TakeIfDue(parts.Membership.Index);
@@ -67,7 +67,7 @@ internal sealed class GroupLoop(LoopParts parts, Inbox<LoopInput> inbox, Ticker 
         parts.Settled();
     }
 
-    private void Handle(LoopInput input)
+    private void Handle(LoopInput? input)
     {
         switch (input)
         {

@@ -46,6 +46,8 @@ internal sealed record LoopParts
     /// <summary>Called after the core has taken a message of a peer.</summary>
     public Action<Message> Stepped { get; init; } = _ => { };
 
+    public required LoopFilters Filters { get; init; }
+
     /// <summary>Set before the loop runs; while entries are replayed there is nobody to talk to.</summary>
     public IPeerTransport? Transport { get; set; }
 }

@@ -5,6 +5,7 @@ using Elastickv.Node.Consensus.Membership;
 using Elastickv.Node.Consensus.Proposals;
 using Elastickv.Node.Encryption.Envelopes;
 using Elastickv.Node.Raft;
+using Elastickv.Node.Seams;
 using Elastickv.Node.Snapshots;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Rollout;
@@ -68,7 +69,8 @@ internal sealed class GroupEngine : IAsyncDisposable
         {
             RowRecovery.RequireSource(Path.Combine(options.DataDirectory, "fsm.db"), files, LogRecovery.Newest(replay));
             rows = settings.Seams.OpenRows(Path.Combine(options.DataDirectory, "fsm.db"));
-            var ceiling = RowRecovery.Recover(rows, files, LogRecovery.Newest(replay), settings.Counters);
+            var ceiling = RowRecovery.Recover(
+                rows, files, LogRecovery.Newest(replay), settings.Counters, settings.Seams.Start.RestoreRows);
             var cipher = encryption.Open(rows, replay, settings.Time);
             var engine = Compose(settings, new EngineFiles(files, rows, wal, replay), cipher, ceiling);
             engine._loop.Settle();
@@ -148,6 +150,7 @@ internal sealed class GroupEngine : IAsyncDisposable
             Log = settings.Log,
             Settled = settings.Settled,
             Stepped = seams.Messages(core, lease, settings.Time),
+            Filters = seams.Loop(new LoopContext(core, files.Rows, cipher)),
         };
         var ticker = new Ticker(settings.Time, TimeSpan.FromMilliseconds(tuning.TickMs), mostAtOnce: Math.Max(1, tuning.HeartbeatTicks / 2));
         return new GroupEngine(

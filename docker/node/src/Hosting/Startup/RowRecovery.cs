@@ -19,7 +19,9 @@ internal static class RowRecovery
 
     /// <returns>The clock ceiling of the newest snapshot, 0 if there is none.</returns>
     /// <exception cref="RefusalException">The snapshot's file is missing though the log begins after it.</exception>
-    public static long Recover(RowStore rows, SnapshotDirectory directory, SnapshotMetadata newest, RaftCounters counters)
+    public static long Recover(
+        RowStore rows, SnapshotDirectory directory, SnapshotMetadata newest, RaftCounters counters,
+        Action<FsmSnapshot, RowStore> restore)
     {
         if (newest.Index == 0)
             return 0;
@@ -29,7 +31,7 @@ internal static class RowRecovery
         if (!File.Exists(path))
             throw new RefusalException($"snapshot {newest.Index} is missing, the store ends at {rows.AppliedIndex}");
         var file = FsmSnapshotReader.Open(path);
-        FsmSnapshotReader.Restore(file, rows);
+        restore(file, rows);
         counters.CountColdStartRestore();
         return (long)file.Header.HlcCeiling;
     }

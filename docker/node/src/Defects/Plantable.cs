@@ -1,0 +1,22 @@
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects;
+
+/// <summary>What <c>--defect</c> can plant: a named change of parts at the node's seams.</summary>
+/// <param name="name">As the command line spells it.</param>
+internal abstract class Plantable(string name)
+{
+    public string Name => name;
+
+    /// <summary>Defects that are part of this one. Each is planted once, however many include it.</summary>
+    public virtual IEnumerable<Defect> Includes => [];
+
+    /// <summary>
+    /// Properties of the seams whose earlier part this defect keeps working, so that it can share them with another
+    /// defect. Decorators of an interface are stacked without being named here.
+    /// </summary>
+    public virtual IEnumerable<string> Wraps => [];
+
+    /// <summary>A node that was correct at these seams, with the bug in it.</summary>
+    public abstract NodeSeams Plant(NodeSeams seams);
+}

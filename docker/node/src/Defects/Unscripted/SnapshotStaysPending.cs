@@ -1,0 +1,23 @@
+using Elastickv.Node.Consensus.Loop;
+using Elastickv.Node.Logging;
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Unscripted;
+
+/// <summary>
+/// A snapshot that could not be written still counts as in progress. The process takes no other, so its log is never
+/// compacted again.
+/// Modelled on https://github.com/goraft/raft/pull/242.
+/// </summary>
+internal sealed class SnapshotStaysPending(NodeLog log) : UnscriptedDefect("snapshot-stays-pending", log)
+{
+    public override NodeSeams Plant(NodeSeams seams) => AddFilters(seams, _ => new LoopFilters { Input = Filter });
+
+    private LoopInput? Filter(LoopInput input)
+    {
+        if (input is not LoopInput.SnapshotWritten { File: null })
+            return input;
+        Strike();
+        return null;
+    }
+}
