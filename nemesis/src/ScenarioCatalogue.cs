@@ -46,6 +46,7 @@ public static class ScenarioCatalogue
         new DynamoItems(),
         new S3Objects(),
         new SqsMessages(),
+        new RedisCommands(),
         new RewrapKek(),
         new RewriteAndRetire(),
         new DamagedDisk(),

@@ -11,6 +11,7 @@ using Elastickv.Jepsen.Workloads.Lists;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Queues;
 using Elastickv.Jepsen.Workloads.Redis;
+using Elastickv.Jepsen.Workloads.RedisModel;
 using Elastickv.Jepsen.Workloads.Registers;
 using Elastickv.Jepsen.Workloads.S3;
 using Elastickv.Jepsen.Workloads.Scans;
@@ -42,6 +43,7 @@ public static class WorkloadCatalogue
         DynamoWorkload.Kind,
         S3Workload.Kind,
         SqsWorkload.Kind,
+        RedisModelWorkload.Kind,
     ];
 
     /// <summary>The mix of a run for which none is asked, as plans spell it.</summary>

@@ -16,6 +16,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
 
     public void Apply()
     {
+        FollowForeignReplies();
         FindLostAppends();
         NameWorkloads();
         FollowStrongestOfKey(strongest => strongest.Mechanism.Name is MechanismCatalogue.WriteTwice or MechanismCatalogue.WriteLost);
@@ -46,6 +47,16 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     /// <summary>The fault that had just deposed the node through which an operation completed, if any.</summary>
     private Period? FindDeposition(Operation operation) =>
         _depositions.LastOrDefault(fault => fault.Nodes.Contains(operation.Node ?? "") && fault.Covers(operation.Time, StepDownTime));
+
+    /// <summary>Where replies reach the wrong clients, nothing that clients saw can be trusted.</summary>
+    private void FollowForeignReplies()
+    {
+        if (clues.Find(clue => clue.IsViolation && clue.Mechanism.Name == MechanismCatalogue.ForeignReply) is not { } root)
+            return;
+        var differences = clues.Where(clue => clue.Mechanism.Name.EndsWith("-incompatible", StringComparison.Ordinal));
+        foreach (var clue in Open().Concat(differences))
+            clue.Follow(root);
+    }
 
     /// <summary>An acknowledged append that no later read has is a lost write, whatever cycle proves it.</summary>
     private void FindLostAppends()

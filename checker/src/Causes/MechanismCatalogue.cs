@@ -13,6 +13,7 @@ internal static class MechanismCatalogue
     public const string NotLinearizable = "not-linearizable";
     public const string StartedInSpite = "started-in-spite";
     public const string ForbiddenCallAccepted = "forbidden-call-accepted";
+    public const string ForeignReply = "foreign-reply";
     public const string KeysMissed = "keys-missed";
     public const string KeepsFailing = "keeps-failing";
 
@@ -248,6 +249,12 @@ internal static class MechanismCatalogue
             "a supported command has the reply and the effect that it has in Redis",
             MechanismScope.Itself,
             "redis-incompatible"),
+        new(
+            ForeignReply,
+            "a client got the reply to another request",
+            "every reply answers the request that it is sent for",
+            MechanismScope.Itself,
+            ForeignReply),
         new(
             KeysMissed,
             "a new member never got the keys",

@@ -21,6 +21,13 @@ public static class CanaryType
     /// <summary>The body of an SQS message.</summary>
     public const string Message = "message";
 
+    /// <summary>
+    /// A value that an acknowledged request may have stored anywhere, or nowhere. Disks are searched for it in
+    /// cleartext, but its versions are not counted.
+    /// </summary>
+    public const string Conditional = "conditional";
+
     /// <summary>Whether the value is only a part of what its key holds. Types that are not known here are kinds of strings.</summary>
-    public static bool IsPart(string type) => type is ListItem or HashField or StreamEntry or ObjectPart or Message;
+    public static bool IsPart(string type) =>
+        type is ListItem or HashField or StreamEntry or ObjectPart or Message or Conditional;
 }

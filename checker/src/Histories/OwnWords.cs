@@ -8,4 +8,7 @@ public static class OwnWords
 
     /// <summary>Something was sent, and no complete answer came.</summary>
     public const string NoAnswer = "no answer: ";
+
+    /// <summary>A reply came, but of a kind that the command never has.</summary>
+    public const string ForeignReply = "foreign reply: ";
 }

@@ -28,7 +28,10 @@ public sealed class ErrorCodeChecker : IChecker
         return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
     }
 
-    private static bool IsOwn(string text) => text.StartsWith(OwnWords.NotSent, StringComparison.Ordinal) || text.StartsWith(OwnWords.NoAnswer, StringComparison.Ordinal);
+    private static bool IsOwn(string text) =>
+        text.StartsWith(OwnWords.NotSent, StringComparison.Ordinal)
+        || text.StartsWith(OwnWords.NoAnswer, StringComparison.Ordinal)
+        || text.StartsWith(OwnWords.ForeignReply, StringComparison.Ordinal);
 
     private static bool HasCode(string error)
     {

@@ -22,6 +22,8 @@ internal static partial class ImproperErrors
             return null;
         if (error.StartsWith(OwnWords.NotSent, StringComparison.Ordinal) || error.StartsWith(OwnWords.NoAnswer, StringComparison.Ordinal))
             return null;
+        if (error.StartsWith(OwnWords.ForeignReply, StringComparison.Ordinal))
+            return null;
         if (InTransaction().Match(error) is { Success: true } first)
             error = first.Groups["error"].Value;
         if (!ServerError().IsMatch(error) || Proper().IsMatch(ErrorSignature.Innermost(error)))

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Consistency.Replies;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
@@ -60,6 +61,7 @@ public sealed class Mix : IWorkload
     public ImmutableArray<IChecker> Checkers =>
     [
         .. _parts.SelectMany(part => part.Workload.Checkers.Select(checker => new PartChecker(part, checker, IsRequested))),
+        new ForeignReplyChecker(),
         new StatsChecker(),
     ];
 

@@ -12,6 +12,8 @@ public sealed class RedisSession(IRedisClient client, TimeSpan limit)
 {
     private static readonly TimeSpan FirstBusyPause = TimeSpan.FromMilliseconds(10);
 
+    internal static RespCommand Exec { get; } = RespCommand.Of("EXEC");
+
     /// <summary>Sends one command. A reply without an error is for <paramref name="result"/> to understand; one that it does not leaves open what happened.</summary>
     /// <param name="invocation">What the process is doing.</param>
     /// <param name="access">Whether the command can change anything.</param>
@@ -22,23 +24,30 @@ public sealed class RedisSession(IRedisClient client, TimeSpan limit)
         Complete(
             invocation,
             access,
-            await RetryWhileBusyAsync(timeout => client.ExchangeAsync(command, timeout, cancellationToken), cancellationToken),
-            command.Name,
+            await ExchangeAsync(command, cancellationToken),
+            command,
             result);
 
     /// <summary>The same for several commands between MULTI and EXEC, whose reply is an array.</summary>
     public async Task<Completion> TransactAsync(
         Invocation invocation, RedisAccess access, IReadOnlyList<RespCommand> commands, Func<RespReply, OperationValue?> result, CancellationToken cancellationToken)
     {
-        var exchange = await RetryWhileBusyAsync(timeout => client.TransactAsync(commands, timeout, cancellationToken), cancellationToken);
+        var exchange = await ExchangeAsync(commands, cancellationToken);
 
         // A follower reports a failed EXEC as an error for each command. Others of them may have been executed.
         if (exchange is RespExchange.Answered answered && answered.Reply.Items.FirstOrDefault(item => item.IsError) is { } error)
             return new Completion(access == RedisAccess.Read ? OperationType.Fail : OperationType.Info, invocation.Value, error.Text);
         return exchange is RespExchange.Answered { Reply: { Kind: RespKind.Array, IsNil: true } }
             ? new Completion(OperationType.Fail, invocation.Value, "EXEC was aborted (nil reply)")
-            : Complete(invocation, access, exchange, "EXEC", reply => reply.Kind == RespKind.Array && reply.Items.Length == commands.Count ? result(reply) : null);
+            : Complete(invocation, access, exchange, Exec, reply => reply.Kind == RespKind.Array && reply.Items.Length == commands.Count ? result(reply) : null);
     }
+
+    internal Task<RespExchange> ExchangeAsync(RespCommand command, CancellationToken cancellationToken) =>
+        RetryWhileBusyAsync(timeout => client.ExchangeAsync(command, timeout, cancellationToken), cancellationToken);
+
+    /// <summary>Sends the commands between MULTI and EXEC.</summary>
+    internal Task<RespExchange> ExchangeAsync(IReadOnlyList<RespCommand> commands, CancellationToken cancellationToken) =>
+        RetryWhileBusyAsync(timeout => client.TransactAsync(commands, timeout, cancellationToken), cancellationToken);
 
     /// <summary>A node that sheds load has not executed the command. The last attempt still has half the timeout.</summary>
     private async Task<RespExchange> RetryWhileBusyAsync(Func<TimeSpan, Task<RespExchange>> send, CancellationToken cancellationToken)
@@ -57,14 +66,17 @@ public sealed class RedisSession(IRedisClient client, TimeSpan limit)
         return exchange;
     }
 
-    private static Completion Complete(Invocation invocation, RedisAccess access, RespExchange exchange, string command, Func<RespReply, OperationValue?> result)
+    internal static Completion Complete(
+        Invocation invocation, RedisAccess access, RespExchange exchange, RespCommand command, Func<RespReply, OperationValue?> result)
     {
         var outcome = RedisOutcome.Of(exchange, access);
         if (outcome.Type != OperationType.Ok)
             return new Completion(outcome.Type, invocation.Value, outcome.Error) { FailsOnlyAtLeader = outcome.FailsOnlyAtLeader };
         var reply = ((RespExchange.Answered)exchange).Reply;
-        return result(reply) is { } value
-            ? new Completion(OperationType.Ok, value)
-            : new Completion(OperationType.Info, invocation.Value, $"{command} was answered with {reply}");
+        var canAnswer = ReplyKinds.CanAnswer(command, reply);
+        if (canAnswer && result(reply) is { } value)
+            return new Completion(OperationType.Ok, value);
+        var error = $"{command.Name} was answered with {reply}";
+        return new Completion(OperationType.Info, invocation.Value, canAnswer ? error : OwnWords.ForeignReply + error);
     }
 }

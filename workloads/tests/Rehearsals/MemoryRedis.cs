@@ -9,6 +9,7 @@ internal class MemoryRedis
     private readonly Dictionary<string, object> _values = new(StringComparer.Ordinal);
 
     private readonly Dictionary<string, long> _ends = new(StringComparer.Ordinal);
+    private readonly ModelRedis _model = new();
 
     /// <summary>Milliseconds; ends of values are judged by it.</summary>
     public long Now { get; set; }
@@ -22,6 +23,7 @@ internal class MemoryRedis
         Commands.Add(words[0]);
         return words switch
         {
+            _ when ModelRedis.Serves(words) => _model.Execute(words, Now),
             ["GET", var key] => Bulk(_ends.GetValueOrDefault(key, long.MaxValue) > Now ? _values.GetValueOrDefault(key) as string : null),
             ["SET", var key, var value] => Set(key, value),
             ["SET", var key, var value, "PX", var life] => Set(key, value, Now + Number(life)),

@@ -66,7 +66,8 @@ internal sealed class Rehearsal
             Nodes = Nodes,
             Disks = [],
         };
-        return new RehearsalResult(RunVerdict.Judge(run, mix.Checkers, CancellationToken.None), run.History, mix.Canaries(run.History));
+        run = run with { Canaries = mix.Canaries(run.History) };
+        return new RehearsalResult(RunVerdict.Judge(run, mix.Checkers, CancellationToken.None), run.History, run.Canaries);
     }
 
     /// <summary>A run of any length on a sound store, of which nothing is kept.</summary>

@@ -17,6 +17,7 @@ using Elastickv.Jepsen.Workloads.Lists;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Queues;
 using Elastickv.Jepsen.Workloads.Redis;
+using Elastickv.Jepsen.Workloads.RedisModel;
 using Elastickv.Jepsen.Workloads.Registers;
 using Elastickv.Jepsen.Workloads.S3;
 using Elastickv.Jepsen.Workloads.Scans;
@@ -83,6 +84,9 @@ public class WorkloadRehearsals
         new(ScansWorkload.Kind, "a key shows that nobody wrote", "SCAN", (command, right) => RespReply.Array([right(command).Items[0], RespReply.Array([RespReply.Bulk("k9999"u8)])])),
         new(ScansWorkload.Kind, "a key is lost", "SET", (_, _) => RespReply.SimpleString("OK"u8)),
         new(ScansWorkload.Kind, "a key at the border of a page is left out", () => new PageBorders()),
+        new(RedisModelWorkload.Kind, "a deletion is forgotten", "DEL", (_, _) => RespReply.Number(1)),
+        new(RedisModelWorkload.Kind, "a script runs twice", "EVAL", Twice),
+        new(RedisModelWorkload.Kind, "a TTL is not set", "EXPIRE", (_, _) => RespReply.Number(1)),
     ];
 
     [Test]
@@ -133,7 +137,7 @@ public class WorkloadRehearsals
     {
         var server = new WrongRedis("SADD", (_, _) => RespReply.Number(1));
 
-        var result = await Rehearsal.RunAsync(server, 7, [.. Kinds]);
+        var result = await Rehearsal.RunAsync(server, 7, [.. Kinds.Except([RedisModelWorkload.Kind])]);
 
         Assert.That(server.Mistakes, Is.Positive);
         Assert.That(result.Verdict.Results.Where(checker => checker.Verdict != Verdict.Valid).Select(checker => checker.Checker), Is.EqualTo(new[] { "sets" }), string.Join('\n', result.Findings));

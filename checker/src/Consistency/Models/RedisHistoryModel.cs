@@ -8,7 +8,7 @@ internal sealed class RedisHistoryModel : IHistoryModel
     public string Name => RedisHistory.ModelName;
 
     public string Summary =>
-        "read, command, multi and sequence of [[word … reply] …]: linearizable, with the replies of Redis";
+        "read, command, multi, script and sequence of [[word … reply] …]: linearizable, with the replies of Redis";
 
     public IReadOnlyList<string> Consistencies => [];
 

@@ -53,7 +53,7 @@ internal sealed class CompatibilityCheck(string group)
     }
 
     private bool IsRejectedTransaction(RedisCall call) =>
-        call is { IsTransaction: true, Steps.Length: > 1 }
+        call is { Call.Function: RedisHistory.Multi, Steps.Length: > 1 }
         && call.Steps.All(step => step.Reply == call.Steps[0].Reply && RedisReply.ErrorOf(step.Reply) is not null)
         && call.Commands.All(command => command.IsCovered && !command.Keys.Any(_unknown.Contains))
         && call.Commands.Any(command => !call.Run(command, _state.Candidates).Exists(outcome => outcome.Reply.IsError));

@@ -19,7 +19,7 @@ internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, Tim
 
     public bool IsMalformed => Steps.IsDefault;
 
-    public bool IsTransaction => Call.Function == RedisHistory.Multi;
+    public bool IsTransaction => Call.Function is RedisHistory.Multi or RedisHistory.Script;
 
     public IEnumerable<RedisCommand> Commands => IsMalformed ? [] : Steps.Select(step => step.Command);
 
@@ -30,7 +30,7 @@ internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, Tim
         Call.Outcome != OperationType.Fail && (IsMalformed || (!Steps.IsEmpty && (Call.IsOk || !IsReadOnly)));
 
     /// <summary>Whether Redis refuses the whole transaction while queueing it.</summary>
-    public bool IsAborted => IsTransaction && Commands.Any(command => command.HasWrongArity);
+    public bool IsAborted => Call.Function == RedisHistory.Multi && Commands.Any(command => command.HasWrongArity);
 
     /// <param name="call">The operation.</param>
     /// <param name="clocksUntil">See <see cref="TouchedClocks"/>; null if the clocks were never touched.</param>
@@ -53,7 +53,7 @@ internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, Tim
         var isExpected = call.Function switch
         {
             FunctionName.Read or RedisHistory.Command => call.Value.Count == 1,
-            RedisHistory.Multi or RedisHistory.Sequence => call.Value.Count >= 0,
+            RedisHistory.Multi or RedisHistory.Script or RedisHistory.Sequence => call.Value.Count >= 0,
             _ => false,
         };
         var steps = WithTexts(call.Value).Items ?? [];

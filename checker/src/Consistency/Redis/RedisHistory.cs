@@ -20,6 +20,9 @@ public static class RedisHistory
     /// <summary>The function of the commands between MULTI and EXEC.</summary>
     public const string Multi = "multi";
 
+    /// <summary>The function of the commands that one script calls with <c>redis.pcall</c>.</summary>
+    public const string Script = "script";
+
     /// <summary>The function of commands that are sent one by one, on keys that no other process uses.</summary>
     public const string Sequence = "sequence";
 
@@ -28,4 +31,7 @@ public static class RedisHistory
 
     /// <summary>An error reply: <c>[["error", text]]</c>.</summary>
     public static OperationValue Error(string text) => RedisReply.Error(text).Value;
+
+    /// <summary>The text of an error reply; null for any other reply.</summary>
+    public static string? ErrorOf(OperationValue reply) => RedisReply.ErrorOf(reply);
 }

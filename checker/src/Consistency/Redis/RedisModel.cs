@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 using Elastickv.Jepsen.Checker.Histories;
 
@@ -23,7 +24,7 @@ internal sealed class RedisModel : IModel<RedisState>
     /// </param>
     public Call Add(RedisCall call, bool isTimed)
     {
-        var function = call.IsTransaction ? "MULTI" : call.Steps[0].Command.Name;
+        var function = call.IsTransaction ? call.Call.Function.ToUpperInvariant() : call.Steps[0].Command.Name;
         var parts = call.IsTransaction
             ? call.Steps.Select(step => OperationValue.Of([.. Show(step, skip: 0)]))
             : Show(call.Steps[0], skip: 1);
@@ -47,7 +48,7 @@ internal sealed class RedisModel : IModel<RedisState>
         {
             next = new RedisState(parsed.Run(step.Command, next.Candidates)
                 .Where(outcome => !wasAnswered || outcome.Reply.Matches(step.Reply))
-                .Select(outcome => outcome.Keyspace));
+                .Select(KeepEmptied));
         }
 
         return next.Candidates.Count > 0;
@@ -60,6 +61,15 @@ internal sealed class RedisModel : IModel<RedisState>
     public bool Accepts(in Call call) => _calls.ContainsKey((call.Function, call.Value));
 
     public long BytesOf(RedisState state) => BytesPerCandidate * state.Candidates.Count;
+
+    /// <summary>
+    /// elastickv keeps an emptied list, hash or set as an empty key. The sequential check reports that. Here such a key
+    /// may or may not exist, so that the difference does not hide consistency bugs.
+    /// </summary>
+    private static Keyspace KeepEmptied(Outcome outcome) =>
+        outcome.Emptied is { Entry.Type: RedisEntry.List or RedisEntry.Hash or RedisEntry.Set } emptied
+            ? outcome.Keyspace.With(emptied.Key, emptied.Entry)
+            : outcome.Keyspace;
 
     private RedisCall Find(in Call call) => _calls[(call.Function, call.Value)];
 }

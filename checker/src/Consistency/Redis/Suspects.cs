@@ -23,6 +23,10 @@ internal sealed class Suspects
         if (RepeatsName(command))
             return ($"{command.Name} with a repeated name", null);
 
+        // A condition that fails decides the reply, whatever the TTL option and the type of the key.
+        if (command.Form.StartsWith("SET NX GET", StringComparison.Ordinal))
+            return ("SET NX GET returns the wrong reply", null);
+
         var kind = (expected.IsError, RedisReply.ErrorOf(seen) is not null) switch
         {
             (true, true) => "returns the wrong error",
@@ -71,7 +75,7 @@ internal sealed class Suspects
         if (outcome.Reply.IsError)
             return null;
         if (outcome.Emptied is { } emptied && emptied.Key == key)
-            return $"an emptied {emptied.Type} is not deleted";
+            return $"an emptied {emptied.Entry.Type} is not deleted";
         return command.Name == "RENAME" && command.Keys[0] == command.Keys[1] ? "RENAME of a key to itself" : null;
     }
 

@@ -31,7 +31,7 @@ internal sealed class WrittenValues
     {
         var calls = Calls(run.History);
         var writes = Writes(calls);
-        foreach (var canary in run.Canaries)
+        foreach (var canary in run.Canaries.Where(canary => canary.Type != CanaryType.Conditional))
             Add(canary, WriteOf(canary, writes[Encoding.Latin1.GetString(canary.Value.Span)]));
         foreach (var call in calls)
         {

@@ -130,6 +130,7 @@ internal static class DefectCatalogue
         new NonceFactoryShared(),
         new SnapshotCutoverZero(),
         new StorageKeyLingers(),
+        new RepliesCrossed(),
         .. UpstreamClientDefects.All.Concat(UpstreamNodeDefects.All)
             .OrderBy(defect => defect.Id, StringComparer.Ordinal),
     ];

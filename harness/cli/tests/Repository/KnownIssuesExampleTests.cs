@@ -21,12 +21,14 @@ internal sealed class KnownIssuesExampleTests
         Throws.Nothing);
 
     [Test]
-    public void Every_shipped_issue_has_a_scenario_and_signatures_of_its_own()
+    public void Every_shipped_bug_has_a_scenario_and_every_issue_signatures_of_its_own()
     {
         var issues = KnownIssueFile.ReadShipped();
+        var bugs = issues.RemoveAll(issue => issue.Id.StartsWith("C-", StringComparison.Ordinal));
 
-        Assert.That(issues.Select(issue => issue.Id), Is.EqualTo(Enumerable.Range(1, 19).Select(number => $"U-{number:00}")));
-        Assert.That(issues.Where(issue => issue.Scenario is null || issue.Signature.IsEmpty), Is.Empty);
+        Assert.That(bugs.Select(bug => bug.Id), Is.EqualTo(Enumerable.Range(1, 20).Select(number => $"U-{number:00}")));
+        Assert.That(bugs.Where(bug => bug.Scenario is null), Is.Empty);
+        Assert.That(issues.Where(issue => issue.Signature.IsEmpty), Is.Empty);
         Assert.That(issues.SelectMany(issue => issue.Signature), Is.Unique);
     }
 

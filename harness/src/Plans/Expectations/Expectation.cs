@@ -27,6 +27,7 @@ public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
     [
         new("No acknowledged write is lost, and no read is stale.", ["linearizable", "durable"]),
         new("A value with a TTL is served until it expires, and not afterwards.", ["expiry"]),
+        new("No client gets the reply to another request.", ["replies"]),
         new("Every node accepts writes again after all faults are healed.", ["live"]),
         new("No operation keeps failing on a healthy cluster.", ["persistent-errors"]),
         new("A node starts unless it must refuse, and never exits unexpectedly.", ["refusals"]),

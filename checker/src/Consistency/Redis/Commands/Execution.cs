@@ -19,7 +19,7 @@ internal sealed class Execution(ImmutableArray<string> words, Keyspace keyspace,
     public Keyspace Keyspace { get; set; } = keyspace;
 
     /// <summary>The key whose last element the command removed, if any.</summary>
-    public (string Key, string Type)? Emptied { get; private set; }
+    public (string Key, RedisEntry Entry)? Emptied { get; private set; }
 
     public string Option(int index) => words[index].ToUpperInvariant();
 
@@ -64,7 +64,7 @@ internal sealed class Execution(ImmutableArray<string> words, Keyspace keyspace,
     {
         var old = Keyspace[key];
         if (items.Count == 0 && old is not null)
-            Emptied = (key, type);
+            Emptied = (key, old with { Items = items });
         Put(key, items.Count == 0 ? null : new RedisEntry(type, items, old?.Expiry));
     }
 

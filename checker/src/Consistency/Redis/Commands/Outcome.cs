@@ -6,4 +6,4 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 /// <param name="Keyspace">The contents afterwards.</param>
 /// <param name="Reply">The reply.</param>
 /// <param name="Emptied">The key whose last element it removed, if any.</param>
-internal sealed record Outcome(Keyspace Keyspace, RedisReply Reply, (string Key, string Type)? Emptied = null);
+internal sealed record Outcome(Keyspace Keyspace, RedisReply Reply, (string Key, RedisEntry Entry)? Emptied = null);

@@ -47,7 +47,7 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
 
     /// <summary>
     /// Every way in which a covered command may end. There are several if it names a key that may or may not have
-    /// expired. The first is the one in which such keys are still there.
+    /// expired, or an emptied collection. The first is the one in which such keys are still there.
     /// </summary>
     public List<Outcome> Run(Keyspace before, TimeRange now)
     {
@@ -57,10 +57,10 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
         List<Keyspace> views = [before];
         foreach (var key in Keys.Distinct())
         {
-            if (before[key]?.Expiry is not { } expiry || now.Latest < expiry.Earliest)
+            if (before[key] is not { } entry || !(entry.Items.Count == 0 || now.Latest >= entry.Expiry?.Earliest))
                 continue;
             var without = views.ConvertAll(view => view.With(key, null));
-            views = now.Earliest > expiry.Latest ? without : [.. views, .. without];
+            views = now.Earliest > entry.Expiry?.Latest ? without : [.. views, .. without];
         }
 
         return views.ConvertAll(view => RestoreExpired(Execute(view, now), view, before));

@@ -20,6 +20,12 @@ internal static class StreamCommands
         CommandSpec.Read("XLEN", 2, call => Entries(call).Count),
         CommandSpec.Read("XRANGE", -4, call => ReadRange(call, isReversed: false)) with { Options = ["COUNT"] },
         CommandSpec.Read("XREVRANGE", -4, call => ReadRange(call, isReversed: true)) with { Options = ["COUNT"] },
+        CommandSpec.Read("XREAD", -4, ReadAfter) with
+        {
+            Keys = ^2..^1,
+            Covers = words => words[^3].Equals("STREAMS", StringComparison.OrdinalIgnoreCase)
+                && ParseId(words[^1], 0) is not null,
+        },
     ];
 
     private static bool HasMaxLength(ImmutableArray<string> words) =>
@@ -28,8 +34,8 @@ internal static class StreamCommands
     private static int IdIndex(ImmutableArray<string> words) =>
         HasMaxLength(words) && words[3] is not ("~" or "=") ? 4 : 2;
 
-    private static List<OperationValue> Entries(Execution call) =>
-        [.. call.Find(call.Key, RedisEntry.Stream)?.Items.Items!.Value.Skip(1) ?? []];
+    private static List<OperationValue> Entries(Execution call, string? key = null) =>
+        [.. call.Find(key ?? call.Key, RedisEntry.Stream)?.Items.Items!.Value.Skip(1) ?? []];
 
     private static void Store(Execution call, OperationValue lastId, IEnumerable<OperationValue> entries,
         long maxLength) =>
@@ -75,6 +81,30 @@ internal static class StreamCommands
         var found = Entries(call).Where(entry => ParseId(entry[0].Text!, 0) is var id && id >= first && id <= last);
         return new RedisReply(
             OperationValue.Of([.. (isReversed ? found.Reverse() : found).Where((_, at) => at < count)]));
+    }
+
+    /// <summary>XREAD of one stream. A call that timed out saw no entry at some moment.</summary>
+    private static RedisReply ReadAfter(Execution call)
+    {
+        var count = 0L;
+        for (var i = 1; i < call.Words.Length - 3; i += 2)
+        {
+            if (call.Option(i) == "COUNT")
+                count = call.Integer(i + 1);
+            else if (call.Option(i) != "BLOCK" || call.Integer(i + 1) < 0)
+                throw RedisErrorException.Syntax();
+        }
+
+        var (key, after) = (call.Words[^2], ParseId(call.Words[^1], 0));
+        OperationValue[] found =
+        [
+            .. Entries(call, key)
+                .Where(entry => ParseId(entry[0].Text!, 0) > after)
+                .Where((_, at) => count <= 0 || at < count),
+        ];
+        return found.Length == 0
+            ? RedisReply.Nil
+            : new RedisReply(OperationValue.Of([OperationValue.Of(OperationValue.Of(key), OperationValue.Of(found))]));
     }
 
     private static UInt128 Bound(string text, bool isStart)

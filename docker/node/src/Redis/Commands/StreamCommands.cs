@@ -129,7 +129,14 @@ internal static class StreamCommands
             return StreamId.Least;
         if (text.SequenceEqual("+"u8))
             return StreamId.Greatest;
-        return text.StartsWith("("u8) ? throw CommandException.Syntax() : ParseId(text, number);
+        if (!text.StartsWith("("u8))
+            return ParseId(text, number);
+
+        // The default number tells the start of a range from its end.
+        StreamId excluded = ParseId(text[1..], number);
+        if (excluded == (number == 0 ? StreamId.Greatest : StreamId.Least))
+            throw new CommandException("ERR invalid ID for the interval");
+        return number == 0 ? excluded.Next : excluded.Previous;
     }
 
     private static StreamId ParseId(ReadOnlySpan<byte> text, long number) =>

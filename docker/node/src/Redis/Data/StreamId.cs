@@ -17,6 +17,8 @@ public readonly record struct StreamId(long Ms, long Number) : IComparable<Strea
 
     public StreamId Next => Number == long.MaxValue ? new StreamId(Ms + 1, 0) : this with { Number = Number + 1 };
 
+    public StreamId Previous => Number == 0 ? new StreamId(Ms - 1, long.MaxValue) : this with { Number = Number - 1 };
+
     /// <param name="text">The id; its number may be left out.</param>
     /// <param name="number">What its number is then.</param>
     /// <param name="id">The id.</param>

@@ -13,5 +13,9 @@ internal static class UpstreamClientDefects
         new AppendLost(),
         new FollowerScanRefused(),
         new ErrorsWithoutCode(),
+        new RenameToItselfDeletes(),
+        NameCountedTwice.Keys(),
+        NameCountedTwice.Fields(),
+        NameCountedTwice.Members(),
     ];
 }

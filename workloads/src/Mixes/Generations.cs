@@ -1,0 +1,63 @@
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+
+namespace Elastickv.Jepsen.Workloads.Mixes;
+
+/// <summary>
+/// The groups of shared keys of a model-based workload. The search for a linearization is exponential in the writes of
+/// a group that are in flight or have an unknown outcome, so a group retires as soon as it has a few of them. The
+/// operations of a group have its name as their key; a name with a dot is that of private keys. Not thread-safe.
+/// </summary>
+/// <param name="keys">Names the groups.</param>
+/// <param name="random">A source of its own.</param>
+internal sealed class Generations(KeySpace keys, SeededRandom random)
+{
+    private const int Width = 4;
+    private const int MaxUses = 70;
+
+    /// <summary>One read in so many goes to any group that was ever in use.</summary>
+    private const int LookBack = 8;
+
+    private readonly Generation[] _hot = [.. Enumerable.Range(0, Width).Select(number => new Generation(keys.Name(number)))];
+    private int _count = Width;
+
+    /// <summary>How many writes of a group may be in flight or have an unknown outcome.</summary>
+    public int MaxUndecided { get; init; } = 4;
+
+    public static bool IsShared(Invocation invocation) => !invocation.Key!.Contains('.', StringComparison.Ordinal);
+
+    /// <summary>The name of the keys that only the operation in this slot uses.</summary>
+    public string Private(OperationSlot slot) => FormattableString.Invariant($"{keys.Letter}{slot.Index}.own");
+
+    public string Next() => random.Pick(_hot).Name;
+
+    public string NextToRead() => random.Next(LookBack) == 0 ? keys.Name(random.Next(_count)) : Next();
+
+    public void Invoked(Invocation invocation)
+    {
+        if (Array.FindIndex(_hot, hot => hot.Name == invocation.Key) is not (>= 0 and var place))
+            return;
+        var generation = _hot[place];
+        generation.Undecided += invocation.Function == FunctionName.Read ? 0 : 1;
+        if (++generation.Uses >= MaxUses || generation.Undecided >= MaxUndecided)
+            _hot[place] = new Generation(keys.Name(_count++));
+    }
+
+    public void Completed(Invocation invocation, Completion completion)
+    {
+        if (invocation.Function != FunctionName.Read
+            && completion.Type != OperationType.Info
+            && Array.Find(_hot, hot => hot.Name == invocation.Key) is { } generation)
+            generation.Undecided--;
+    }
+
+    private sealed class Generation(string name)
+    {
+        public string Name => name;
+
+        public int Uses { get; set; }
+
+        public int Undecided { get; set; }
+    }
+}

@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+
+namespace Elastickv.Jepsen.Workloads.RedisModel;
+
+/// <summary>
+/// Draws the arguments of one command. Keys and names come from small pools. On private keys they are drawn with
+/// replacement, so that any two arguments may be the same. Shared keys get no such edge cases: a store that differs
+/// from Redis there would look inconsistent.
+/// </summary>
+/// <param name="random">The source of chance.</param>
+/// <param name="keys">The keys; the first is the one that the command is mainly for.</param>
+/// <param name="canary">Makes a unique value.</param>
+internal sealed class ArgumentSource(SeededRandom random, ImmutableArray<string> keys, Func<string> canary)
+{
+    /// <summary>Far less than a client's timeout.</summary>
+    public const int BlockMilliseconds = 50;
+
+    private static readonly ImmutableArray<string> Names = ["f", "g", "h"];
+    private static readonly ImmutableArray<string> Values = ["a", "b", "", "1", "-7"];
+    private static readonly ImmutableArray<string> Scores = ["-1", "0", "1", "1.5", "2"];
+
+    private readonly List<string> _keys = [];
+    private readonly List<string> _names = [];
+
+    public bool IsPrivate { get; init; }
+
+    /// <summary>The scripts of elastickv have commands of their own, whose options are not known.</summary>
+    public bool AllowsOptions { get; init; } = true;
+
+    /// <summary>If positive, the number of elements of a command that takes several.</summary>
+    public int Size { get; init; }
+
+    /// <summary>A number that grows with time, for ids of stream entries.</summary>
+    public long Clock { get; init; }
+
+    /// <summary>The keys that were drawn.</summary>
+    public IEnumerable<string> UsedKeys => _keys.Distinct(StringComparer.Ordinal);
+
+    public string Key() => Draw(_keys, _keys.Count == 0 ? [keys[0]] : keys);
+
+    public string[] Keys() => random.NextBoolean() ? [Key()] : [Key(), Key()];
+
+    /// <summary>A field or member. It becomes part of a row's key, which is never encrypted, so it is no canary.</summary>
+    public string Name() => Size > 0 ? $"n{Integer(0, Size * 4)}" : Draw(_names, Names);
+
+    /// <summary>A value to store.</summary>
+    public string Value() => Size > 0 ? Integer(0, Size) : random.NextBoolean() ? canary() : CommonValue();
+
+    /// <summary>A value that is likely to be stored already.</summary>
+    public string CommonValue() =>
+        IsPrivate && random.Next(10) == 0 ? Format(long.MaxValue) : random.Pick(Values);
+
+    public string Integer(int least, int most) => Format(least + random.Next(most - least + 1));
+
+    public string Index() => Integer(-3, 3);
+
+    public string Score() => IsPrivate && random.Next(10) == 0 ? Pick("inf", "-inf") : random.Pick(Scores);
+
+    public string Bound(string infinite) => random.Next(3) == 0 ? infinite : Pick("", "(") + random.Pick(Scores);
+
+    /// <summary>Private keys are not read again later, so their TTLs are long.</summary>
+    public string Ttl(int unitMilliseconds) =>
+        Format((IsPrivate || random.NextBoolean() ? 1_000_000 : 1000 + random.Next(1000)) / unitMilliseconds);
+
+    public string NewId() => $"{Format(Clock)}-{Integer(1, 3)}";
+
+    public string IdBound(string infinite) => random.NextBoolean() ? infinite : Pick("", "(") + OldId();
+
+    public string OldId() => $"{Format(Math.Max(1, Clock - random.Next(IsPrivate ? 4 : 200)))}-{Integer(1, 3)}";
+
+    public string Pick(params string[] words) => random.Pick(words);
+
+    /// <summary>One to three groups of words.</summary>
+    public IEnumerable<string> Several(Func<string[]> group) =>
+        Enumerable.Range(0, Size > 0 ? Size : 1 + random.Next(Names.Length)).SelectMany(_ => group());
+
+    /// <summary>One of the options, or more often none. An option is one or more words with spaces between them.</summary>
+    public string[] Option(params string[] options) =>
+        AllowsOptions && Size == 0 && random.Next(3) == 0 ? random.Pick(options).Split(' ') : [];
+
+    private static string Format(long number) => number.ToString(CultureInfo.InvariantCulture);
+
+    private string Draw(List<string> drawn, ImmutableArray<string> pool)
+    {
+        drawn.Add(random.Pick(IsPrivate ? pool : pool.RemoveAll(drawn.Contains)));
+        return drawn[^1];
+    }
+}

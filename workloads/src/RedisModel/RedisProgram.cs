@@ -1,0 +1,67 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Mixes;
+
+namespace Elastickv.Jepsen.Workloads.RedisModel;
+
+/// <summary>Builds one operation of the workload, command by command.</summary>
+/// <param name="tools">Chance and canaries.</param>
+/// <param name="slot">Its place in the history.</param>
+/// <param name="function">One of the functions of <see cref="RedisHistory"/>.</param>
+/// <param name="group">The name of its keys.</param>
+internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, string function, string group)
+{
+    private readonly List<string[]> _commands = [];
+    private int _canaries;
+
+    public bool IsPrivate { get; init; }
+
+    /// <summary>The two keys of the group.</summary>
+    public ImmutableArray<string> Keys { get; } = [$"{group}.a", $"{group}.b"];
+
+    public static Invocation Of(string function, string group, params IEnumerable<string[]> commands) => new(
+        function,
+        group,
+        OperationValue.Of([.. commands.Select(words =>
+            OperationValue.Of([.. words.Select(word => OperationValue.Of(word)), OperationValue.Nil]))]));
+
+    /// <summary>Whether elastickv runs the command in such an operation, with the semantics of Redis.</summary>
+    public bool Allows(CommandRule rule) => function switch
+    {
+        RedisHistory.Multi => RedisGrammar.Transactional.Contains(rule.Name),
+        RedisHistory.Script => !RedisGrammar.Unscripted.Contains(rule.Name),
+        RedisHistory.Sequence => true,
+
+        // A follower answers EXISTS from its own store, which may be stale.
+        FunctionName.Read => rule.IsRead && rule.Name != "EXISTS",
+        _ => !rule.IsRead,
+    };
+
+    /// <summary>
+    /// Adds a command. On private keys a write is followed by reads of its effect, so that a difference is blamed on
+    /// the right command. A transaction cannot hold these reads.
+    /// </summary>
+    /// <param name="rule">The command.</param>
+    /// <param name="key">The key that it is mainly for.</param>
+    /// <param name="type">The type that the key probably has.</param>
+    /// <param name="size">If positive, the number of elements that it adds.</param>
+    public void Add(CommandRule rule, string key, string type, int size = 0)
+    {
+        var draw = new ArgumentSource(tools.Random, Keys.Remove(key).Insert(0, key), () => tools.Value(slot, _canaries++))
+        {
+            IsPrivate = IsPrivate,
+            AllowsOptions = function != RedisHistory.Script,
+            Size = size,
+            Clock = 1 + _commands.Count + (IsPrivate ? 0 : slot.Index),
+        };
+        _commands.Add([rule.Name, .. rule.Arguments(draw)]);
+        if (!IsPrivate || rule.IsRead || function == RedisHistory.Multi)
+            return;
+        foreach (var used in draw.UsedKeys)
+            _commands.AddRange([["TYPE", used], RedisGrammar.ReadAll(used, rule.Type ?? type)]);
+    }
+
+    public Invocation Build() => Of(function, group, _commands);
+}
