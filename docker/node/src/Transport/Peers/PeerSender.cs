@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Diagnostics;
 using System.Threading.Channels;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Raft;
@@ -19,7 +20,13 @@ internal sealed class PeerSender : IAsyncDisposable
     private static readonly TimeSpan ShortestBackoff = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan LongestBackoff = TimeSpan.FromSeconds(1);
 
-    private readonly Channel<Message> _queue = Channel.CreateBounded<Message>(new BoundedChannelOptions(QueueLimit) { SingleReader = true });
+    /// <summary>
+    /// A heartbeat that waited longer than this for a connection is dropped. It orders its receiver to commit, and the peer that answers now may have been
+    /// removed and wiped since, which would halt it.
+    /// </summary>
+    private static readonly TimeSpan HeartbeatWait = TimeSpan.FromMilliseconds(100);
+
+    private readonly Channel<(Message Message, long QueuedAt)> _queue = Channel.CreateBounded<(Message, long)>(new BoundedChannelOptions(QueueLimit) { SingleReader = true });
     private readonly CancellationTokenSource _stop = new();
     private readonly string _address;
     private readonly PeerHello _hello;
@@ -42,7 +49,7 @@ internal sealed class PeerSender : IAsyncDisposable
 
     public void Send(Message message)
     {
-        if (_queue.Writer.TryWrite(message))
+        if (_queue.Writer.TryWrite((message, Stopwatch.GetTimestamp())))
             return;
         _counters.CountDroppedMessages(1);
         _unreachable();
@@ -108,10 +115,21 @@ internal sealed class PeerSender : IAsyncDisposable
     private async Task SendAllAsync(PeerConnection connection, CancellationToken end)
     {
         var buffer = new ArrayBufferWriter<byte>(WriteSize);
+        var connectedAt = Stopwatch.GetTimestamp();
         while (await _queue.Reader.WaitToReadAsync(end))
         {
-            for (; buffer.WrittenCount < WriteSize && _queue.Reader.TryRead(out var message); _inWrite++)
-                MessageCodec.Write(message, buffer);
+            while (buffer.WrittenCount < WriteSize && _queue.Reader.TryRead(out var queued))
+            {
+                if (queued.Message.Type == MessageType.Heartbeat && Stopwatch.GetElapsedTime(queued.QueuedAt, connectedAt) > HeartbeatWait)
+                {
+                    _counters.CountDroppedMessages(1);
+                    continue;
+                }
+
+                MessageCodec.Write(queued.Message, buffer);
+                _inWrite++;
+            }
+
             await connection.WriteAsync(buffer.WrittenMemory, end);
             buffer.ResetWrittenCount();
             _inWrite = 0;

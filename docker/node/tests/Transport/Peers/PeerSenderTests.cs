@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Net;
 using System.Net.Sockets;
 using Elastickv.Node.Consensus;
@@ -63,6 +64,32 @@ public class PeerSenderTests
 
         await TestCluster.UntilAsync(() => counters.DroppedMessages == 3, "all dropped");
         Assert.That(counters.BrokenStreams, Is.GreaterThan(0));
+    }
+
+    [Test]
+    public async Task A_heartbeat_that_waited_for_the_connection_is_dropped()
+    {
+        var address = new IPEndPoint(IPAddress.Loopback, 0);
+        using (var free = new TcpListener(address))
+        {
+            free.Start();
+            address = (IPEndPoint)free.LocalEndpoint;
+        }
+
+        var counters = new RaftCounters();
+        await using var sender = new PeerSender($"{address}", Hello, () => { }, counters);
+        await TestCluster.UntilAsync(() => counters.BrokenStreams >= 5, "a long backoff");
+        sender.Send(new Message { Type = MessageType.Heartbeat, From = 1, To = 2, Term = 3, Commit = 90 });
+        await Task.Delay(200);
+        using var listener = new TcpListener(address);
+        listener.Start();
+        using var wipedPeer = await AcceptAsync(listener);
+        sender.Send(new Message { Type = MessageType.Vote, From = 1, To = 2, Term = 4 });
+
+        var received = new byte[256];
+        var input = new ReadOnlySequence<byte>(received, 0, await wipedPeer.ReceiveAsync(received));
+        Assert.That(MessageCodec.TryTakeFrame(ref input, out var body), Is.True);
+        Assert.That(MessageCodec.Read(body, 1, 2).Type, Is.EqualTo(MessageType.Vote));
     }
 
     /// <summary>Takes a stream and its head.</summary>
