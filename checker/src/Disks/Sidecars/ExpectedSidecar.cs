@@ -25,6 +25,7 @@ internal sealed class ExpectedSidecar
         // What cannot be read here is reported by the checkers that judge it.
         var ignored = new AuditNotes();
         var committed = CommittedLog.Of(run);
+        var lastCommitted = committed.Last;
         var entries = new SortedDictionary<ulong, EncryptionEntry>();
         var expected = new ExpectedSidecar();
         foreach (var image in run.Disks)
@@ -32,12 +33,13 @@ internal sealed class ExpectedSidecar
             expected._held.BeginLog();
             DiskWalk.Entries(image, ignored, (log, entry) =>
             {
-                // An entry of an unknown format may have changed the keys: the log is not known there.
-                if (OpenedEntries.IsOfUnknownFormat(entry, keys))
+                // The keys may have changed at an entry of an unknown format, and at one that may not be what was committed there.
+                var isCommitted = committed.IsCommitted(entry);
+                if (OpenedEntries.IsOfUnknownFormat(entry, keys) || (!isCommitted && entry.Index <= lastCommitted))
                     expected._held.BeginLog();
                 else
                     expected._held.Take(log, entry);
-                if (!entries.ContainsKey(entry.Index) && committed.IsCommitted(entry) && OpenedEntries.EncryptionOf(entry, keys) is { Kind: not EncryptionEntryKind.Registration } found)
+                if (!entries.ContainsKey(entry.Index) && isCommitted && OpenedEntries.EncryptionOf(entry, keys) is { Kind: not EncryptionEntryKind.Registration } found)
                     entries[entry.Index] = found;
             });
         }

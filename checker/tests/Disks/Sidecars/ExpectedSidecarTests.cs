@@ -58,6 +58,17 @@ public sealed class ExpectedSidecarTests
             ["has storage cutover 100, but the log puts it at 9", "has raft cutover 200, but the log puts it at 10"]));
     }
 
+    [Test]
+    public void A_rotation_that_only_an_uncommitted_tail_shows_makes_no_sidecar_wrong()
+    {
+        var behind = Sketch.Node("n1", Sketch.Rotate(5, 1), Sketch.Rotate(6, 3, term: 3));
+        behind.Commit = 5;
+        var run = Sketch.Run(behind, Sketch.Node("n2", Sketch.Entry(7, [], term: 4)));
+        using var keys = new DiskKeys(run);
+
+        Assert.That(ExpectedSidecar.Of(run, keys).Differences(keys.SidecarOf(run.Disks[0])! with { RaftAppliedIndex = 6 }), Is.Empty);
+    }
+
     private static string[] Differences(Func<Sidecar, Sidecar> change, params ForgedEntry[] log)
     {
         var run = Sketch.Run(Sketch.Node("n1", log));
