@@ -36,7 +36,7 @@ run = $(call option,--seed,SEED) $(call each,--engine,$(value ENGINE)) $(call op
 
 options = $(call option,--time-limit,TIME_LIMIT) $(call option,--rate,RATE) $(call option,--concurrency,CONCURRENCY) $(call option,--workload,WORKLOAD) \
   $(call option,--value-size,VALUE_SIZE) $(call option,--value-shape,VALUE_SHAPE) $(call option,--nodes,NODES) $(call option,--faults,FAULTS) \
-  $(call option,--captures,CAPTURES) $(call option,--plan,PLAN) $(run_name) $(run)
+  $(call option,--captures,CAPTURES) $(call option,--generator,GENERATOR) $(call option,--plan,PLAN) $(run_name) $(run)
 
 .PHONY: help build install uninstall dist docs images doctor rollout repro defects sensitivity mutants soak test test-one format format-check lint bench clean
 
@@ -80,14 +80,14 @@ repro: build ## List the scenarios and planted defects that make repro-NAME can 
 repro-%: build ## Run one scenario, or one planted defect in its scenario; NODE_BINARY or IMAGE tests your node for that bug
 	@$(JEPSEN) scenario $* $(call option,--repeat,REPEAT) $(run)
 
-# Options of a campaign: SEED is for nightly only.
+# Options of a campaign: SEED, GENERATOR and NO_SCENARIOS are for nightly only.
 campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) \
   $(call option,--jobs,JOBS) $(call option,--baseline,BASELINE) $(subject)
 
 .PHONY: nightly gate pull-request
 
-nightly: build ## Run scenarios and random plans with new seeds every day; BUDGET=1h, SHARD=2/4, JOBS=2, BASELINE=PATH
-	@$(JEPSEN) campaign nightly $(call option,--seed,SEED) $(campaign)
+nightly: build ## Run guided swarm plans and scenarios with new seeds every day; BUDGET=1h, SHARD=2/4, JOBS=2, BASELINE=PATH
+	@$(JEPSEN) campaign nightly $(call option,--seed,SEED) $(call option,--generator,GENERATOR) $(call switch,--no-scenarios,NO_SCENARIOS) $(campaign)
 
 gate: build ## Run the release gate: every scenario, workload and fault; unknown if BUDGET runs out or a skip is not in ALLOW_SKIP
 	@$(JEPSEN) campaign gate $(campaign)
@@ -140,10 +140,11 @@ lint: ## Lint the shell scripts and the JavaScript; make test lints C#
 docs: build ## Regenerate docs/faults.md and docs/scenarios.md
 	@$(JEPSEN) docs docs
 
-bench: build ## Benchmark the node, the checkers, the disk scan and, if Chromium is installed, the web pages
+bench: build ## Benchmark the node, the checkers, the disk scan, the check of a run and, if Chromium is installed, the web pages
 	@$(JEPSEN) bench node
 	@$(JEPSEN) bench scan
 	@$(JEPSEN) bench checkers
+	@$(JEPSEN) bench judge
 	@dotnet test workloads/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  history of\|^ *Failed' || true
 	@dotnet test harness/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  report of\|^  store of\|^ *Failed\|Chromium' || true
 

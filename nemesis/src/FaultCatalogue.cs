@@ -55,5 +55,6 @@ public static class FaultCatalogue
         new SlowDisk(),
         new KillAtStep(),
         new TornWrite(),
+        new WriteError(),
     ];
 }

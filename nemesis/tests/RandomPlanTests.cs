@@ -249,11 +249,11 @@ public class RandomPlanTests
 
     /// <summary>All kinds do not fit into one plan: each seed has some of them, and a few seeds have them all.</summary>
     [Test]
-    public void Where_the_choice_is_left_to_the_suite_every_seed_has_a_plan_and_twenty_have_every_kind()
+    public void Where_the_choice_is_left_to_the_suite_every_seed_has_a_plan_and_forty_have_every_kind()
     {
         var everything = Settings with { Faults = [.. FaultCatalogue.All.Select(fault => fault.Name)], TimeLimit = TimeSpan.FromSeconds(120) };
         var seen = new HashSet<string>();
-        for (ulong seed = 1; seed <= 20; seed++)
+        for (ulong seed = 1; seed <= 40; seed++)
         {
             var plan = Generate(seed, FaultChoice.Choose(seed, everything, FaultCatalogue.All));
             seen.UnionWith(plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name));

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Banks;
 using Elastickv.Jepsen.Workloads.Canaries;
+using Elastickv.Jepsen.Workloads.ColdValues;
 using Elastickv.Jepsen.Workloads.Counters;
 using Elastickv.Jepsen.Workloads.Dynamo;
 using Elastickv.Jepsen.Workloads.Expiry;
@@ -40,6 +41,7 @@ public static class WorkloadCatalogue
         StreamsWorkload.Kind,
         ExpiryWorkload.Kind,
         ScansWorkload.Kind,
+        ColdValuesWorkload.Kind,
         DynamoWorkload.Kind,
         S3Workload.Kind,
         SqsWorkload.Kind,

@@ -15,6 +15,8 @@ internal static class MechanismCatalogue
     public const string ForbiddenCallAccepted = "forbidden-call-accepted";
     public const string ForeignReply = "foreign-reply";
     public const string KeysMissed = "keys-missed";
+    public const string ReplicaStalled = "replica-stalled";
+    public const string LogNotTruncated = "log-not-truncated";
     public const string KeepsFailing = "keeps-failing";
 
     /// <summary>The kind of finding for a cluster on which every write keeps failing.</summary>
@@ -287,6 +289,18 @@ internal static class MechanismCatalogue
             MechanismScope.Node,
             "refused-without-cause"),
         new("node-died", "a node exited unexpectedly", "a node runs until it is stopped", MechanismScope.Node, "died"),
+        new(
+            LogNotTruncated,
+            "a Raft log is never truncated",
+            "a node takes snapshots and removes the log that they cover",
+            MechanismScope.Itself,
+            LogNotTruncated),
+        new(
+            ReplicaStalled,
+            "a replica makes no progress while its leader does",
+            "once all faults are healed, every replica catches up with its leader",
+            MechanismScope.Service,
+            ReplicaStalled),
         new(
             "not-serving",
             "the cluster is unavailable",

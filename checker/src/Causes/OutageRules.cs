@@ -12,10 +12,12 @@ internal static class OutageRules
             !clue.IsConsequence && clue.Signature.StartsWith(MechanismCatalogue.KeysMissed, StringComparison.Ordinal));
         var useless = down.Concat(keyless).Select(clue => clue.Node).Distinct(StringComparer.Ordinal).Count();
         var quorumLoss = useless * 2 >= run.Nodes.Length ? down.MinBy(clue => clue.Time) : null;
+        var stalled = clues.FindAll(clue => clue.Finding.Kind == MechanismCatalogue.ReplicaStalled);
         var outage = clues.Find(clue => clue.Finding.Kind == MechanismCatalogue.WritesKeepFailing);
         foreach (var clue in clues.Where(clue => clue.Mechanism.Scope == MechanismScope.Service))
         {
-            var cause = down.Find(stop => stop.Node == clue.Node) ?? outage ?? quorumLoss ?? keyless.Find(node => node.Node == clue.Node);
+            var cause = down.Find(stop => stop.Node == clue.Node) ?? outage ?? quorumLoss ?? keyless.Find(node => node.Node == clue.Node)
+                ?? stalled.Find(replica => replica.Node == clue.Node || clue.Node is null);
             if (cause is not null)
                 clue.Follow(cause);
         }

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// Asks whether the rollout came to its end: what a run did not reach, or the node does not support, it cannot have
 /// tested. It answers <see cref="Verdict.Invalid"/> only for an acknowledged rewrap that left keys under the old KEK.
 /// </summary>
-/// <param name="actions">The steps that must have been taken, by name.</param>
+/// <param name="actions">The steps that must have been taken, by name, each as often as it was planned.</param>
 public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
 {
     public const string Title = "rollout";
@@ -21,10 +21,13 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var ends = run.Timeline.Where(happened => happened.Kind == RunEventKind.RolloutEnd).ToLookup(happened => happened.Name, StringComparer.Ordinal);
-        var open = actions.Where(action => !ends[action].Any(end => Is(end, RolloutResult.Done))).ToList();
+        var open = actions.CountBy(action => action, StringComparer.Ordinal)
+            .Where(planned => ends[planned.Key].Count(end => Is(end, RolloutResult.Done)) < planned.Value)
+            .Select(planned => planned.Key)
+            .ToList();
         var unsupported = open.FindAll(action => ends[action].Any(end => Is(end, RolloutResult.Unsupported)));
         var missing = open.Except(unsupported, StringComparer.Ordinal)
-            .Select(action => Missing(action, ends[action].LastOrDefault()))
+            .Select(action => Missing(action, LastFailure(ends[action])))
             .ToList();
         var violations = IncompleteRewraps(run, ends[Rewrap].FirstOrDefault(end => Is(end, RolloutResult.Done))).ToList();
 
@@ -32,7 +35,7 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         var doubts = PlanBegan.Find(run) is null ? missing : [.. missing, .. unsupported.Select(Unsupported)];
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("steps", actions.Length)
-            .Add("done", actions.Length - open.Count)
+            .Add("done", actions.Distinct().Sum(action => ends[action].Count(end => Is(end, RolloutResult.Done))))
             .Add("attempts", run.Timeline.Count(happened => happened.Kind == RunEventKind.RolloutAttempt));
         var verdict = violations.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
         return new CheckResult(Name, verdict, [.. violations, .. doubts], looked)
@@ -40,11 +43,13 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
             NotTested = [.. open.Select(action => unsupported.Contains(action)
                 ? new Untested(UntestedReason.Unsupported, action,
                     "the node replies to its call with gRPC Unimplemented")
-                : new Untested(UntestedReason.NotReached, action, ends[action].LastOrDefault()?.Detail ?? "the plan ended before this step"))],
+                : new Untested(UntestedReason.NotReached, action, LastFailure(ends[action])?.Detail ?? "the plan ended before this step"))],
         };
     }
 
     private static bool Is(RunEvent end, RolloutResult result) => (end.Data as RolloutEnded)?.Result == result;
+
+    private static RunEvent? LastFailure(IEnumerable<RunEvent> ends) => ends.LastOrDefault(end => !Is(end, RolloutResult.Done));
 
     private static Finding Missing(string action, RunEvent? end) =>
         new("step-not-done", end is null ? $"The step {action} was not reached." : $"The step {action} did not complete: {end.Detail}.")

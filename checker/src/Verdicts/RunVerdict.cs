@@ -9,6 +9,9 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     /// <summary>What stands behind the findings, in the order in which it showed.</summary>
     public ImmutableArray<Cause> Causes { get; init; } = [];
 
+    /// <summary>The distinct situations that the run is known to have reached.</summary>
+    public ImmutableArray<Situation> Situations { get; init; } = [];
+
     /// <summary>Everything that the checkers report as untested, each item once.</summary>
     public ImmutableArray<Untested> NotTested =>
         Results.IsDefault ? [] : [.. Results.SelectMany(result => result.NotTested).Distinct()];

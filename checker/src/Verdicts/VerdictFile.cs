@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// A finding has <c>kind</c> and <c>message</c>, and where they apply <c>doubt key node capture file offset time operations</c>; a cause has <c>mechanism what findings
 /// nodes keys first</c>, and where they are known <c>expected time after known</c>. Times are nanoseconds since the start of the run.
 /// Version 2 adds <c>not-tested</c> (of each result, and of all together), a finding's <c>subject variant frames</c>
-/// and a cause's <c>signature consequences not-accepted in-flight</c>. A file without a version is version 1.
+/// and a cause's <c>signature consequences not-accepted in-flight</c>, and <c>situations</c>. A file without a version is version 1.
 /// </summary>
 public static class VerdictFile
 {
@@ -29,6 +29,7 @@ public static class VerdictFile
             CauseJson.Write(json, cause);
         json.WriteEndArray();
         UntestedJson.Write(json, verdict.NotTested);
+        SituationJson.Write(json, verdict.Situations);
         json.WriteEndObject();
     }
 

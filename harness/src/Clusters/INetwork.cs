@@ -52,6 +52,13 @@ public interface INetwork
         }
     }
 
+    /// <summary>Replaces all that is done to one link. The drivers never open a cut link on the way.</summary>
+    async Task SetAsync(string from, string to, LinkCondition condition, CancellationToken cancellationToken)
+    {
+        await HealAsync(from, to, cancellationToken);
+        await condition.ImposeAsync(this, from, to, cancellationToken);
+    }
+
     /// <summary>Undoes everything that is done to one link.</summary>
     Task HealAsync(string from, string to, CancellationToken cancellationToken);
 

@@ -1,4 +1,5 @@
 using System.Net;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
@@ -69,6 +70,12 @@ public interface INode
 
     /// <summary>Takes all the space that is left on the node's disk, or gives it back. Only where there is no <see cref="MachineAbilities.PowerObstacle"/>.</summary>
     Task SetDiskFullAsync(bool isFull, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Makes every write to one part of the node's disk fail, or ends that. Returns whether the part exists and writes to
+    /// it fail now. Only where there is no <see cref="MachineAbilities.PowerObstacle"/>.
+    /// </summary>
+    Task<bool> SetWritesFailAsync(Place part, bool fail, CancellationToken cancellationToken) => Task.FromResult(false);
 
     /// <summary>Lets whoever writes to the node's disk wait for this long, and then go on. Only where there is no <see cref="MachineAbilities.PowerObstacle"/>.</summary>
     Task StallDiskAsync(TimeSpan duration, CancellationToken cancellationToken);

@@ -12,6 +12,11 @@ public sealed record NodeTuning
     /// <summary>Heartbeats an election timeout: enough that one that is late elects nobody.</summary>
     private const int HeartbeatsPerElection = 6;
 
+    /// <summary>No known build has a larger default for either variable.</summary>
+    private const ulong DefaultEntries = 10_000;
+    private const string SnapshotCountVariable = "ELASTICKV_RAFT_SNAPSHOT_COUNT";
+    private const string CatchUpVariable = "ELASTICKV_RAFT_CATCH_UP_ENTRIES";
+
     public static readonly NodeTuning Default = new();
 
     /// <summary>Entries between two snapshots (<c>ELASTICKV_RAFT_SNAPSHOT_COUNT</c>). A small number makes a node write a readable dump of its rows often.</summary>
@@ -32,12 +37,18 @@ public sealed record NodeTuning
     /// <summary>Variables set in every node's environment. They override the suite's own.</summary>
     public ImmutableSortedDictionary<string, string> ExtraVariables { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
+    /// <summary>How many entries lie between two snapshots, with the user's variables taken into account.</summary>
+    internal ulong EntriesPerSnapshot => Entries(SnapshotCountVariable);
+
+    /// <summary>How many entries stay in the log behind a snapshot, at most.</summary>
+    internal ulong RetainedEntries => Entries(CatchUpVariable);
+
     /// <summary>The variables, by name.</summary>
     internal ImmutableDictionary<string, string> Variables()
     {
         var variables = ImmutableDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
-        Add("ELASTICKV_RAFT_SNAPSHOT_COUNT", SnapshotCount);
-        Add("ELASTICKV_RAFT_CATCH_UP_ENTRIES", CatchUpEntries);
+        Add(SnapshotCountVariable, SnapshotCount);
+        Add(CatchUpVariable, CatchUpEntries);
         Add("ELASTICKV_RAFT_ELECTION_MS", ElectionTimeout?.TotalMilliseconds);
         Add("ELASTICKV_RAFT_HEARTBEAT_MS", ElectionTimeout?.TotalMilliseconds / HeartbeatsPerElection);
         return variables.ToImmutable().SetItems(ExtraVariables);
@@ -48,4 +59,9 @@ public sealed record NodeTuning
                 variables[name] = Math.Ceiling(number).ToString(CultureInfo.InvariantCulture);
         }
     }
+
+    private ulong Entries(string variable) =>
+        uint.TryParse(Variables().GetValueOrDefault(variable), CultureInfo.InvariantCulture, out var count) && count > 0
+            ? count
+            : DefaultEntries;
 }

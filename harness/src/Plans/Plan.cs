@@ -10,7 +10,8 @@ public sealed record Plan
 {
     /// <summary>
     /// The version of the format that this suite writes. Version 2 added captures; version 3 scenarios and triggers that
-    /// wait for the log; version 4 node arguments and variables, runs without encryption, and avoidance.
+    /// wait for the log; version 4 node arguments and variables, runs without encryption, avoidance, overlapping faults
+    /// and repeated key operations.
     /// </summary>
     public const int CurrentVersion = 4;
 

@@ -40,6 +40,11 @@ public sealed record PlanSettings
     /// </summary>
     public ImmutableArray<string> NamedFaults { get; init; } = [];
 
+    /// <summary>
+    /// Whether faults run in independent streams. Each then waits until the cluster can take it beside the active ones.
+    /// </summary>
+    public bool Overlap { get; init; }
+
     /// <summary>How many times, at most, the disks of a stopped node are captured while the run goes on; the final captures do not count.</summary>
     public int Captures { get; init; }
 

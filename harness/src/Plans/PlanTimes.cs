@@ -49,5 +49,5 @@ public static class PlanTimes
     private static TimeSpan Wait(Trigger when, PlanSettings settings) =>
         when.Delay
         + TimeSpan.FromSeconds(when.Entries / (settings.Rate * EntriesPerOperation))
-        + ((settings.ElectionTimeout ?? UsualElectionTimeout) * (when.Leader || when.NoLeader ? Election : 0));
+        + ((settings.ElectionTimeout ?? UsualElectionTimeout) * (when.Leader || when.NoLeader || when.On is Moment.NewLeader ? Election : 0));
 }

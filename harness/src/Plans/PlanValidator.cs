@@ -39,7 +39,7 @@ public static partial class PlanValidator
         var seen = new Dictionary<string, Step>(StringComparer.Ordinal);
         var open = new HashSet<string>(StringComparer.Ordinal);
         var labels = new HashSet<string>([CaptureLabel.Final, CaptureLabel.LeftBehind], StringComparer.OrdinalIgnoreCase);
-        var rollout = 0;
+        var (rollout, keys) = (0, new KeyLifecycle());
         foreach (var step in plan.Steps)
         {
             if (step.When.Awaited.FirstOrDefault(awaited => !seen.ContainsKey(awaited)) is { } missing)
@@ -51,7 +51,7 @@ public static partial class PlanValidator
             else if (step is FaultEndStep end && !open.Remove(end.Fault))
                 throw new PlanException($"step {end.Id} ends {end.Fault}, which is not an active fault at that point.");
             else if (step is RolloutStep action)
-                rollout = CheckRollout(action, rollout);
+                rollout = CheckRollout(action, rollout, keys);
             else if (step is CaptureStep capture)
                 CheckCapture(capture, seen, open, labels);
         }
@@ -68,13 +68,14 @@ public static partial class PlanValidator
         foreach (var target in fault.Targets)
         {
             var known = target == FaultTarget.Leader
+                || (target == FaultTarget.Observed && step.When.On is not null)
                 || (FaultTarget.FollowerOrdinal(target) is { } ordinal && ordinal < settings.Nodes)
                 || (FaultTarget.SameAsFault(target) is { } other && seen.GetValueOrDefault(other) is FaultBeginStep)
                 || NodeIds.All(settings.Nodes).Contains(target);
             if (!known)
                 throw new PlanException(
-                    $"step {step.Id} has the unknown target {target}; use leader, follower-1, n1 or same-as:<an "
-                    + "earlier fault>.");
+                    $"step {step.Id} has the unknown target {target}; use leader, follower-1, n1, same-as:<an "
+                    + "earlier fault>, or observed with a trigger that has \"on\".");
         }
 
         open.Add(step.Id);
@@ -85,7 +86,7 @@ public static partial class PlanValidator
         if (!open.Contains(step.Fault) || seen[step.Fault] is not FaultBeginStep fault)
             throw new PlanException(
                 $"step {step.Id} captures disks during {step.Fault}, which is not an active fault at that point.");
-        if (!fault.Fault.StopsNodes)
+        if (fault.Fault is { StopsNodes: false, ForcesSnapshot: false })
             throw new PlanException(
                 $"step {step.Id} captures disks during {step.Fault} ({fault.Fault.Name}), which stops no node.");
         if (!FolderName().IsMatch(step.Label))
@@ -98,13 +99,20 @@ public static partial class PlanValidator
     [GeneratedRegex("^[A-Za-z0-9][A-Za-z0-9-]{0,63}\\z", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex FolderName();
 
-    private static int CheckRollout(RolloutStep step, int taken)
+    private static int CheckRollout(RolloutStep step, int taken, KeyLifecycle keys)
     {
         var known = RolloutAction.All;
         var position = known.IndexOf(step.Action);
         if (position < 0)
             throw new PlanException(
                 $"step {step.Id} has the unknown action {step.Action}; use one of {string.Join(", ", known)}.");
+        var isRolledOut = taken >= RolloutAction.InOrder.Length;
+        if (step.Key is { } key && !(isRolledOut && keys.TryApply(step.Action, key)))
+            throw new PlanException(
+                $"step {step.Id} cannot have the key {key}: after {RolloutAction.RotateRaft}, a rotation may bring an id "
+                + "above all earlier ones, and a retirement may end an inactive key of its purpose.");
+        if (step.Key is not null || (isRolledOut && RolloutAction.Afterwards.Contains(step.Action)))
+            return taken;
         if (position < taken)
             throw new PlanException($"step {step.Id} takes {step.Action} out of order; the order is {string.Join(", ", known)}.");
         return position + 1;

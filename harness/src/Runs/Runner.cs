@@ -184,7 +184,11 @@ public sealed class Runner
         var work = _clients.WorkAsync(new SeededRandom(_setup.Plan.Seed).Fork(), workDone.Token);
         using var timeLimit = new CancellationTokenSource(_setup.Plan.Settings.TimeLimit * TimeLimitFactor, time);
         using var timeUp = CancellationTokenSource.CreateLinkedTokenSource(timeLimit.Token, stop);
-        var rollout = new RolloutDriver(control, calls, _timeline, _phases, time) { Profile = profile };
+        var rollout = new RolloutDriver(control, calls, _timeline, _phases, time)
+        {
+            Profile = profile,
+            Lifecycle = new LifecycleCalls(cluster, control),
+        };
         using var captures = new CaptureDriver(faults, cluster, _timeline, time);
         try
         {

@@ -16,6 +16,11 @@ internal sealed record FakeDelay : Fault
     [JsonRequired]
     public TimeSpan By { get; init; }
 
+    /// <summary>Whether it claims that its nodes get a snapshot.</summary>
+    internal bool Lags { get; init; }
+
+    public override bool ForcesSnapshot => Lags;
+
     public override Obstacle? ObstacleOn(MachineAbilities machine) => machine.Delays ? null : new Obstacle("nothing can be late", "buy a slower cable");
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader], By = chance.Seconds(0.1, 0.2) }, chance.Seconds(1, 2));

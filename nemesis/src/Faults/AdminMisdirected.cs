@@ -20,11 +20,12 @@ public sealed record AdminMisdirected : AdminFault
     protected override async Task<string> MisuseAsync(FaultScene scene, INode leader, PreparedCall call, CancellationToken cancellationToken)
     {
         var followers = scene.Cluster.Nodes.Where(node => node.Id != leader.Id);
-        await Task.WhenAll(followers.Select(node => AskAsync(scene, node, call, cancellationToken)));
+        var term = (await scene.Control.FindPositionAsync(leader, Timeout(scene), cancellationToken))?.Term;
+        await Task.WhenAll(followers.Select(node => AskAsync(scene, node, term, call, cancellationToken)));
         return "sent to every follower";
     }
 
-    private static async Task AskAsync(FaultScene scene, INode node, PreparedCall call, CancellationToken cancellationToken)
+    private static async Task AskAsync(FaultScene scene, INode node, ulong? term, PreparedCall call, CancellationToken cancellationToken)
     {
         GrpcException? refusal = null;
         try
@@ -36,8 +37,10 @@ public sealed record AdminMisdirected : AdminFault
             refusal = exception;
         }
 
-        // Who has become the leader meanwhile may accept it.
-        if (refusal is not null || (await scene.Control.FindLeaderAsync(Timeout(scene), cancellationToken))?.Id != node.Id)
+        // A node that has led meanwhile may accept it, even if it leads no more.
+        if (refusal is not null
+            || ((await scene.Control.FindLeaderAsync(Timeout(scene), cancellationToken))?.Id != node.Id
+                && (await scene.Control.FindPositionAsync(node, Timeout(scene), cancellationToken))?.Term <= term))
             scene.Evidence.Forbidden(node, $"{call.Detail}, sent to a follower", refusal);
     }
 }

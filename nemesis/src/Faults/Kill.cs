@@ -15,6 +15,8 @@ public sealed record Kill : NodeFault
 
     public override bool IsEssential => true;
 
+    public override bool IsDueAfterCutover => true;
+
     public override bool StopsNodes => true;
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Ended];

@@ -33,6 +33,10 @@ public sealed record SnapshotLag : PartitionFault
 
     public override bool InEveryPlan => true;
 
+    public override bool IsDueAfterCutover => true;
+
+    public override bool ForcesSnapshot => true;
+
     public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Cut, RaftWitness.SnapshotInstalled];
 
     public override bool IsSporadic => false;

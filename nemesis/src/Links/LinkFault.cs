@@ -7,13 +7,13 @@ public abstract record LinkFault : Fault
 {
     public override string Group => "network";
 
-    /// <summary>Makes every link between the nodes and all others whole, both ways.</summary>
+    /// <summary>Undoes this fault on every link between the nodes and all others, both ways.</summary>
     public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         foreach (var (inside, outside) in scene.Border(Nodes))
         {
-            await scene.Cluster.Network.HealAsync(inside, outside, cancellationToken);
-            await scene.Cluster.Network.HealAsync(outside, inside, cancellationToken);
+            await scene.NetworkOf(this).HealAsync(inside, outside, cancellationToken);
+            await scene.NetworkOf(this).HealAsync(outside, inside, cancellationToken);
         }
 
         return null;
@@ -28,8 +28,8 @@ public abstract record LinkFault : Fault
     {
         foreach (var (inside, outside) in scene.Border(Nodes))
         {
-            await scene.Cluster.Network.SlowAsync(inside, outside, delay, bytesPerSecond, cancellationToken);
-            await scene.Cluster.Network.SlowAsync(outside, inside, delay, bytesPerSecond, cancellationToken);
+            await scene.NetworkOf(this).SlowAsync(inside, outside, delay, bytesPerSecond, cancellationToken);
+            await scene.NetworkOf(this).SlowAsync(outside, inside, delay, bytesPerSecond, cancellationToken);
         }
     }
 }

@@ -32,8 +32,8 @@ public abstract record PacketFault : LinkFault
     {
         foreach (var (inside, outside) in scene.Border(Nodes))
         {
-            await HurtAsync(scene.Cluster.Network, inside, outside, cancellationToken);
-            await HurtAsync(scene.Cluster.Network, outside, inside, cancellationToken);
+            await HurtAsync(scene.NetworkOf(this), inside, outside, cancellationToken);
+            await HurtAsync(scene.NetworkOf(this), outside, inside, cancellationToken);
         }
 
         return string.Create(CultureInfo.InvariantCulture, $"{Share * 100:0.#}% of packets");

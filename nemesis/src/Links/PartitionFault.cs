@@ -21,7 +21,7 @@ public abstract record PartitionFault : LinkFault
     public sealed override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         _before = HeldBack.By(scene.Cluster.Network);
-        await Task.WhenAll(Links(scene).Select(link => scene.Cluster.Network.CutAsync(link.From, link.To, cancellationToken)));
+        await Task.WhenAll(Links(scene).Select(link => scene.NetworkOf(this).CutAsync(link.From, link.To, cancellationToken)));
         return Lost is { } direction
             ? $"{(direction == LinkDirection.Inbound ? "inbound" : "outbound")} traffic is dropped"
             : null;
@@ -29,7 +29,7 @@ public abstract record PartitionFault : LinkFault
 
     public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
     {
-        await Task.WhenAll(Links(scene).Select(link => scene.Cluster.Network.HealAsync(link.From, link.To, cancellationToken)));
+        await Task.WhenAll(Links(scene).Select(link => scene.NetworkOf(this).HealAsync(link.From, link.To, cancellationToken)));
         return _before is { } before ? HeldBack.By(scene.Cluster.Network).Since(before) : null;
     }
 

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
@@ -17,7 +18,7 @@ public class JudgedFaultTests : FaultFixture
     private static readonly Fault[] Calls = [new AdminMisdirected(), new AdminForged(), new AdminRandom { Calls = 100 }, new AdminEarly(), new IncapableMember(), new IncapableNewcomer(), new AdminTwice { Action = RolloutAction.Bootstrap }];
 
     /// <summary>The faults that are shown here.</summary>
-    public static IEnumerable<string> Names => [.. Misstarts.Concat(Calls).Select(fault => fault.Name), new KillAtStep().Name];
+    public static IEnumerable<string> Names => [.. Misstarts.Concat(Calls).Select(fault => fault.Name), new KillAtStep().Name, new WriteError().Name];
 
     [Test]
     public async Task A_node_that_starts_where_it_must_refuse_is_found([ValueSource(nameof(Misstarts))] Fault fault, [Values] bool isSound)
@@ -61,6 +62,20 @@ public class JudgedFaultTests : FaultFixture
         await EndAsync(fault);
 
         Assert.That(Judge(new RefusalChecker()), Is.EqualTo(isSound ? Verdict.Valid : Verdict.Invalid));
+    }
+
+    [Test]
+    public async Task A_node_may_exit_while_its_writes_fail_but_must_start_afterwards([Values] bool isSound)
+    {
+        var fault = On("n2", new WriteError { Part = "sidecar" });
+
+        await BeginAsync(fault);
+        if (!isSound)
+            Cluster.MemoryNodes[1].FirstStartFails = "keys.json: unexpected end";
+        var isExcused = ((NodeKeeper)Scene.Keeper).IsExcused(Cluster.Nodes[1]);
+        await EndAsync(fault);
+
+        Assert.That((isExcused, Judge(new RefusalChecker())), Is.EqualTo((true, isSound ? Verdict.Valid : Verdict.Invalid)));
     }
 
     /// <param name="after">Whether the call has taken effect all the same.</param>

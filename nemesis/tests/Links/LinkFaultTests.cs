@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Links;
@@ -22,7 +23,7 @@ public class LinkFaultTests : FaultFixture
     [TestCase("slow-link", "slow")]
     public async Task What_is_done_to_packets_is_done_both_ways(string kind, string how)
     {
-        await BeginAsync(On("n1", FaultCatalogue.All.Named(kind)));
+        await BeginAsync(On("n1", FaultCatalogue.All.Named(kind).PlanEpisode(new Chance(3, new SeededRandom(1))).Parts[0].Fault));
 
         Assert.That(Cluster.MemoryNetwork.Broken, Is.EqualTo(new[] { $"{how} n1→n2", $"{how} n1→n3", $"{how} n2→n1", $"{how} n3→n1" }));
     }
@@ -34,6 +35,34 @@ public class LinkFaultTests : FaultFixture
     {
         Assert.That(On("n1", FaultCatalogue.All.Named(kind)).ObstacleOn(MachineAbilities.OfProcesses) is null, Is.EqualTo(streams));
         Assert.That(On("n1", FaultCatalogue.All.Named(kind)).ObstacleOn(new MachineAbilities(Delays: false, Packets: true)) is null, Is.EqualTo(packetsWithoutDelay));
+    }
+
+    [Test]
+    public async Task Ending_a_delay_leaves_a_partition_in_force_and_the_other_way_round()
+    {
+        var (delay, other) = (On("n1", new SlowLink { Delay = TimeSpan.FromSeconds(1) }), On("n1", new SlowLink { Delay = TimeSpan.FromSeconds(1) }));
+        var partition = On("n2", new PartitionHalves());
+        await BeginAsync(partition);
+        await BeginAsync(delay);
+
+        await EndAsync(delay);
+        Assert.That(Cluster.MemoryNetwork.Broken, Is.EqualTo(new[] { "cut n1→n2", "cut n2→n1", "cut n2→n3", "cut n3→n2" }));
+
+        await BeginAsync(other);
+        await EndAsync(partition);
+        Assert.That(Cluster.MemoryNetwork.Broken, Is.EqualTo(new[] { "slow n1→n2", "slow n1→n3", "slow n2→n1", "slow n3→n1" }));
+    }
+
+    [Test]
+    public async Task Of_two_equal_partitions_the_second_outlasts_the_first()
+    {
+        var (first, second) = (On("n1", new PartitionHalves()), On("n1", new PartitionHalves()));
+        await BeginAsync(first);
+        await BeginAsync(second);
+
+        await EndAsync(first);
+
+        Assert.That(Cluster.MemoryNetwork.IsCut("n1"));
     }
 
     [Test]

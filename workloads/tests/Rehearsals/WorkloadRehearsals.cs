@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Banks;
 using Elastickv.Jepsen.Workloads.Canaries;
+using Elastickv.Jepsen.Workloads.ColdValues;
 using Elastickv.Jepsen.Workloads.Counters;
 using Elastickv.Jepsen.Workloads.Dynamo;
 using Elastickv.Jepsen.Workloads.Expiry;
@@ -37,6 +38,8 @@ public class WorkloadRehearsals
     [
         new(RegistersWorkload.Kind, "a write is forgotten", "SET", (_, _) => RespReply.SimpleString("OK"u8)),
         new(RegistersWorkload.Kind, "a value is missing", "GET", (_, _) => RespReply.Nil(RespKind.Bulk)),
+        new(ColdValuesWorkload.Kind, "a write is forgotten", "SET", (_, _) => RespReply.SimpleString("OK"u8)),
+        new(ColdValuesWorkload.Kind, "a value is missing", "GET", (_, _) => RespReply.Nil(RespKind.Bulk)),
         new(ListAppendWorkload.Kind, "an item is lost", "RPUSH", (_, _) => RespReply.Number(1)),
         new(ListAppendWorkload.Kind, "an item is appended twice", "RPUSH", Twice),
         new(ListAppendWorkload.Kind, "a transaction is not atomic", () => new HalfTransactions()),

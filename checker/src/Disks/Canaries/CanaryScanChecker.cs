@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
@@ -126,10 +127,13 @@ public sealed class CanaryScanChecker : IChecker
     /// </summary>
     private static string? ControlMissing(RunRecord run, DiskImage image, CanaryScan scan)
     {
-        if (!run.Canaries.IsEmpty && !scan.Rewritten.Contains(image))
+        if (!run.Canaries.IsEmpty && !scan.Rewritten.Contains(image) && !run.Timeline.Any(MayRewrite))
             return scan.Tally.Count(image, Phase.Phase0) > 0 ? null : "no value written in phase 0";
         var hasControl = run.Kek.Length == KeyWrap.KeySize && SidecarFile.Of(image) is not null;
         return hasControl && !scan.Tally.HasControl(image) ? "none of the wrapped keys of its own sidecar" : null;
+
+        static bool MayRewrite(RunEvent happened) =>
+            happened is { Name: "rewrite-values" or "retire-storage-key", Data: RolloutEnded { Result: not RolloutResult.Unsupported } };
     }
 
     /// <summary>What was searched, and how many different values of each phase were found in each place of any disk.</summary>

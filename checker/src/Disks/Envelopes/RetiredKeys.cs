@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
@@ -19,6 +20,19 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
     /// <summary>A proposal that took its key right before a rotation may take its count right after one that took the new key: so many may be at work at once.</summary>
     internal const ulong InFlight = 256;
 
+    /// <summary>The storage keys in the order in which they became active, with the time at which that was confirmed.</summary>
+    private readonly List<(long Time, uint Key)> _storageKeys =
+    [
+        .. from happened in run.Timeline
+           let key = (happened.Data as RolloutEnded)?.StorageKey
+           where key is not null
+           select (happened.Time, key.Value),
+    ];
+
+    /// <summary>Phases tell only of the first rotation.</summary>
+    private readonly bool _isRotatedAgain =
+        run.Timeline.Count(happened => happened is { Kind: RunEventKind.RolloutBegin, Name: "rotate-storage" }) > 1;
+
     private readonly Dictionary<(string Log, ushort Node, uint Key), (ushort Epoch, ulong Count)> _firstUse = [];
     private readonly Dictionary<(string Log, ushort Node, ulong Term, ulong Rotation), long> _firstAnswer = [];
 
@@ -26,7 +40,9 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
     /// Whether a row holds a value that was written after the rotation, under a key from before it. Other groups than
     /// the default one may do so: a node applies their entries independently of the rotation.
     /// </summary>
-    public bool SealedLate(KnownKey key, WrittenValue value) => keys.IsDefaultGroup && key.Purpose == KeyPurpose.Storage && IsAfter(value, Phase.RotatedStorage) && IsBeforeRotation(key);
+    public bool SealedLate(KnownKey key, WrittenValue value) =>
+        keys.IsDefaultGroup && key.Purpose == KeyPurpose.Storage
+        && (_isRotatedAgain ? WasReplacedBefore(key, value) : IsAfter(value, Phase.RotatedStorage) && IsBeforeRotation(key));
 
     /// <summary>Judges the entries of one log in their order; says why an entry was sealed too late, or null.</summary>
     /// <param name="log">Tells logs apart.</param>
@@ -66,11 +82,19 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
 
     private bool IsAfter(WrittenValue value, string rotated) => run.PhasesReached.IndexOf(rotated) is >= 0 and var at && run.PhasesReached.IndexOf(value.Phase) >= at;
 
+    private bool WasReplacedBefore(KnownKey key, WrittenValue value)
+    {
+        var next = _storageKeys.FindIndex(active => active.Key == key.Id) + 1;
+        return next > 0 && next < _storageKeys.Count
+            && value.Invoked is { } index && index < run.History.Count && run.History[(int)index].Time > _storageKeys[next].Time;
+    }
+
+    /// <summary>If the logs lack the rotations of several keys, nothing tells which of them was the first.</summary>
     private bool IsBeforeRotation(KnownKey key)
     {
-        if (rotations.First(key.Purpose) != 0)
-            return !rotations.Brought(key);
         var ids = keys.Ring.Keys.Where(other => other.Purpose == key.Purpose).ToImmutableArray();
+        if (rotations.First(key.Purpose) != 0)
+            return !rotations.Brought(key) && ids.All(other => other.Id == key.Id || rotations.Brought(other));
         return ids.Length == 2 && !keys.IsActive(key.Id);
     }
 }

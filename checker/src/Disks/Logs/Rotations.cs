@@ -58,8 +58,12 @@ internal sealed class Rotations(CommittedLog committed)
     {
         if (index > _firstUnknown || !_ofPurpose.TryGetValue(key.Purpose, out var rotations))
             return null;
+
+        // If no log holds the rotation that brought the key, only its id tells which rotations came after it.
+        var broughtAt = Of(key)?.Index;
         (ulong Index, ulong Term, uint Key)? retired = null;
-        foreach (var rotation in rotations.Where(rotation => rotation.Index < index))
+        foreach (var rotation in rotations.Where(rotation => rotation.Index < index
+            && (broughtAt is { } brought ? rotation.Index >= brought : rotation.Key > key.Id)))
             retired = rotation.Key == key.Id ? null : retired ?? rotation;
         return retired;
     }

@@ -74,6 +74,7 @@ public sealed class SidecarChecker : IChecker
         using var keys = new DiskKeys(run);
         var expected = ExpectedSidecar.Of(run, keys);
         var mayRetire = Retirements.AreIn(run, keys);
+        var wasRewrapped = run.Timeline.Any(happened => happened is { Kind: RunEventKind.RolloutAttempt, Name: "rewrap-keys" });
         return
         [
             .. bootstrapped ? resting.Where(image => !HasSidecar(image)).Select(Missing) : [],
@@ -83,7 +84,7 @@ public sealed class SidecarChecker : IChecker
             .. last.SelectMany(found =>
                 Earlier(read, found)
                     .SelectMany(earlier =>
-                        SidecarHistory.Judge(earlier, found, mayRetire, WasRebuilt(run, earlier.Image)))),
+                        SidecarHistory.Judge(earlier, found, mayRetire, WasRebuilt(run, earlier.Image), wasRewrapped))),
         ];
     }
 

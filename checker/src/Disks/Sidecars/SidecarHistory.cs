@@ -14,7 +14,8 @@ internal static class SidecarHistory
     /// <param name="last">That of the last.</param>
     /// <param name="mayEnd">Whether the run ended keys (<see cref="KeyRetirement"/>), which are gone then.</param>
     /// <param name="wasRebuilt">Whether the node's sidecar was taken away and made anew in the run: then epochs that were never used may be gone.</param>
-    public static IEnumerable<Finding> Judge(FoundSidecar earlier, FoundSidecar last, bool mayEnd, bool wasRebuilt)
+    /// <param name="wasRewrapped">Whether the run wrapped the keys with another KEK, which changes their stored form.</param>
+    public static IEnumerable<Finding> Judge(FoundSidecar earlier, FoundSidecar last, bool mayEnd, bool wasRebuilt, bool wasRewrapped)
     {
         var (before, after) = (earlier.Sidecar, last.Sidecar);
         if (after.RaftAppliedIndex < before.RaftAppliedIndex)
@@ -32,7 +33,7 @@ internal static class SidecarHistory
             }
             else if (later.LocalEpoch < key.LocalEpoch && !wasRebuilt)
                 yield return Fell(last, $"epoch {later.LocalEpoch} under key {id}", $"{key.LocalEpoch}", earlier, "keys", $"{id}", "local_epoch");
-            else if (!later.Wrapped.Span.SequenceEqual(key.Wrapped.Span))
+            else if (!wasRewrapped && !later.Wrapped.Span.SequenceEqual(key.Wrapped.Span))
                 yield return Fell(last, $"different material for key {id}", "the original", earlier, "keys", $"{id}", "wrapped");
         }
     }

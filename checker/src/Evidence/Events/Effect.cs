@@ -26,4 +26,7 @@ public enum Effect
 
     /// <summary>A newcomer was killed after it had reported its first snapshot.</summary>
     KilledAfterSnapshot,
+
+    /// <summary>A write to a part of the node's disk was refused.</summary>
+    WritesFailed,
 }

@@ -17,6 +17,7 @@ public sealed record EffectObserved(Effect Effect, long Count) : EventData
         Effect.ClientsHeld => $"clients stalled: {Count}",
         Effect.DiskStalled => $"disk stalls: {Count}",
         Effect.FilesChanged => "its files were changed",
+        Effect.WritesFailed => "writes to its disk failed",
         _ => "it was killed after its first snapshot",
     };
 }

@@ -24,4 +24,13 @@ public sealed class RotationsTests
         Assert.That((rotations.Brought(one), rotations.Of(three)?.Index), Is.EqualTo((false, 10UL)));
         Assert.That((rotations.First(KeyPurpose.Storage), rotations.Last(KeyPurpose.Storage)?.Index, rotations.First(KeyPurpose.Raft)), Is.EqualTo((10UL, 20UL, 0UL)));
     }
+
+    [Test]
+    public void An_earlier_rotation_does_not_retire_a_key_whose_own_rotation_was_compacted_away()
+    {
+        var run = Sketch.Run(Sketch.Node("n1", Sketch.Rotate(10, 1)));
+        using var keys = new DiskKeys(run);
+
+        Assert.That(Rotations.Of(run, keys, CommittedLog.Of(run)).Retired(keys.Ring.Find(3)!, 50), Is.Null);
+    }
 }

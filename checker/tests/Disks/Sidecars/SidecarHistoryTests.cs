@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 public sealed class SidecarHistoryTests
 {
     [Test]
-    public void All_that_fell_is_named_but_for_what_the_run_explains([Values] bool mayEnd, [Values] bool wasRebuilt)
+    public void All_that_fell_is_named_but_for_what_the_run_explains([Values] bool mayEnd, [Values] bool wasRebuilt, [Values] bool wasRewrapped)
     {
         var last = ForgedSidecar.Of("n1", change: sidecar => sidecar with
         {
@@ -16,7 +16,7 @@ public sealed class SidecarHistoryTests
             Keys = sidecar.Keys.Remove(1).SetItem(2, sidecar.Keys[2] with { LocalEpoch = 0 }).SetItem(3, sidecar.Keys[1]),
         });
 
-        var findings = SidecarHistory.Judge(ForgedSidecar.Of("n1", "early"), last, mayEnd, wasRebuilt).ToList();
+        var findings = SidecarHistory.Judge(ForgedSidecar.Of("n1", "early"), last, mayEnd, wasRebuilt, wasRewrapped).ToList();
 
         (string Field, string What, bool IsTold)[] all =
         [
@@ -25,7 +25,7 @@ public sealed class SidecarHistoryTests
             ("raft_envelope_cutover_index", "the raft cutover 201, but had 200", true),
             ("keys.1", "no key 1, but had it", !mayEnd),
             ("keys.2.local_epoch", "epoch 0 under key 2, but had 1", !wasRebuilt),
-            ("keys.3.wrapped", "different material for key 3, but had the original", true),
+            ("keys.3.wrapped", "different material for key 3, but had the original", !wasRewrapped),
         ];
         var told = Array.FindAll(all, one => one.IsTold);
         Assert.That(findings.Said(), Is.EqualTo(told.Select(one => $"sidecar-fell: the sidecar of n1 went backwards: it has {one.What} in capture 'early'")));

@@ -18,9 +18,22 @@ internal sealed class PeakMemory
     /// <summary>In bytes.</summary>
     public long Beyond => Read("VmHWM:") - _before;
 
-    private static long Read(string name)
+    /// <summary>The most that was ever resident of another process, in bytes; 0 once it has ended.</summary>
+    public static long Of(int process)
     {
-        var line = File.ReadLines("/proc/self/status").First(line => line.StartsWith(name, StringComparison.Ordinal));
-        return 1024 * long.Parse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[^2].Split('\t')[^1], CultureInfo.InvariantCulture);
+        try
+        {
+            return Read("VmHWM:", process.ToString(CultureInfo.InvariantCulture));
+        }
+        catch (IOException)
+        {
+            return 0;
+        }
+    }
+
+    private static long Read(string name, string process = "self")
+    {
+        var line = File.ReadLines($"/proc/{process}/status").FirstOrDefault(line => line.StartsWith(name, StringComparison.Ordinal));
+        return line is null ? 0 : 1024 * long.Parse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[^2].Split('\t')[^1], CultureInfo.InvariantCulture);
     }
 }

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Plans.Swarms;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Workloads;
 
@@ -27,6 +29,9 @@ internal static class CampaignCatalogue
     /// <summary>A run that is late may overrun a budget by a tenth, and must then be removed: 10 minutes in all.</summary>
     public static readonly TimeSpan PullRequestBudget = TimeSpan.FromSeconds(510);
 
+    /// <summary>The swarm plans of the gate.</summary>
+    private static readonly ImmutableArray<ulong> GateSwarmSeeds = [1, 2, 3, 4];
+
     /// <summary>The scenarios that catch the most planted defects for their time, and need no root.</summary>
     private static readonly string[] PullRequestScenarios =
     [
@@ -52,16 +57,23 @@ internal static class CampaignCatalogue
     /// <param name="seed">The first seed: all shards of a night must have the same.</param>
     /// <param name="planner">Knows what can be run.</param>
     /// <param name="budget">What all machines together have time for.</param>
-    public static CampaignDefinition NightlyOf(ulong seed, CampaignPlanner planner, TimeSpan budget)
+    /// <param name="swarms">The swarm plans that take the place of those random plans; null for none.</param>
+    /// <param name="hasScenarios">Whether scenarios are run, too.</param>
+    public static CampaignDefinition NightlyOf(
+        ulong seed, CampaignPlanner planner, TimeSpan budget, SwarmChoice? swarms = null, bool hasScenarios = true)
     {
-        var round = Round(seed).SelectMany(planner.Plan).Aggregate(TimeSpan.Zero, (sum, run) => sum + CampaignTimes.Usual(run.Plan));
+        var definition = new CampaignDefinition([]) { OffersChoice = true, Swarms = swarms, AddsReproductions = hasScenarios };
+        var round = Parts(seed).SelectMany(planner.Plan).Aggregate(TimeSpan.Zero, (sum, run) => sum + CampaignTimes.Usual(run.Plan));
         // The last one is more than there is time for, even if the plans of other seeds are shorter.
         var rounds = (int)Math.Ceiling(Math.Min(budget / round, MaxRounds)) + 1;
-        return new CampaignDefinition([.. Enumerable.Range(0, rounds).SelectMany(number => Round(unchecked(seed + (ulong)number)))]) { OffersChoice = true };
+        return definition with { Parts = [.. Enumerable.Range(0, rounds).SelectMany(number => Parts(unchecked(seed + (ulong)number)))] };
+
+        IEnumerable<CampaignPart> Parts(ulong ofRound) =>
+            Round(ofRound).Where(part => part.Scenarios.Contains(CampaignPart.Random) ? swarms is null : hasScenarios);
     }
 
     /// <summary>
-    /// The same every time, and complete: every scenario, the default rollout, random plans that share the remaining
+    /// The same every time, and complete: every scenario, the default rollout, swarm plans, random plans that share the remaining
     /// faults among them, and a short plan for each remaining workload.
     /// </summary>
     public static CampaignDefinition GateOf(CampaignPlanner planner)
@@ -81,6 +93,7 @@ internal static class CampaignCatalogue
         [
             new(),
             random,
+            new() { Scenarios = [SwarmGenerator.Name], Seeds = GateSwarmSeeds },
             .. shares.Select(share =>
                 random with { Seeds = [(ulong)share.Key + 2], Faults = string.Join(',', share), SharesFaults = true }),
             .. workloads.Select(name => random with { Workloads = [name], Faults = WorkloadFaults, TimeLimit = WorkloadTimeLimit }),

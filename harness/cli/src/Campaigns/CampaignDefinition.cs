@@ -16,6 +16,9 @@ internal sealed record CampaignDefinition(ImmutableArray<CampaignPart> Parts)
     /// <summary>Whether there is more than can be done, of which as much is chosen as the budget has room for.</summary>
     public bool OffersChoice { get; init; }
 
+    /// <summary>The swarm plans that take most of a nightly budget; null if it has none.</summary>
+    internal SwarmChoice? Swarms { get; init; }
+
     /// <summary>Whether the scenario of each avoided known issue is added if the parts lack it.</summary>
     [JsonIgnore]
     public bool AddsReproductions { get; init; } = true;

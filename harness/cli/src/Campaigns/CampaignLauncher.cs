@@ -31,7 +31,7 @@ internal sealed class CampaignLauncher(string store, IArchive? archive, Immutabl
         return new JudgedRun(folder, VerdictFile.Read(stream, folder.Verdict));
     }
 
-    public RolloutRequest Request(CampaignSubject subject, Plan plan, string name, RunFolder folder) => new()
+    public RolloutRequest Request(CampaignSubject subject, Plan plan, string name, RunFolder? folder) => new()
     {
         Plan = plan,
         Driver = subject.Driver,

@@ -6,6 +6,8 @@ using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Swarms;
+using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
@@ -33,6 +35,14 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         DefaultValueFactory = _ => 1,
     };
 
+    private readonly GeneratorOption _generator = new(
+        "The random plans of nightly. guided takes the swarm plans that promise situations which earlier nights have not "
+        + "reached, swarm takes them as they come, and classic injects one fault at a time.",
+        Generator.Guided,
+        Generator.Swarm,
+        Generator.Classic);
+
+    private readonly Option<bool> _noScenarios = new("--no-scenarios") { Description = "Gives the whole budget of nightly to random plans." };
     private readonly NodeSetupOptions _setup = new();
     private readonly SubjectOptions _subject = new();
     private readonly KnownIssueOptions _known = new();
@@ -42,13 +52,19 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     public Argument<string> Argument => _campaign;
 
     public IEnumerable<Option> All =>
-        [_budget, _jobs, _shard, _seed, .. _subject.All, _defect, .. _setup.All, _allowSkip, .. _known.All, _baseline, _archive, _store];
+    [
+        _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, _defect, .. _setup.All, _allowSkip,
+        .. _known.All, _baseline, _archive, _store,
+    ];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     public async Task<CampaignOrder> ReadAsync(ParseResult parsed, CancellationToken stop)
     {
-        var source = Source(parsed);
         var shard = ReadShard(parsed.GetRequiredValue(_shard));
+        var archive = _archive.Read(parsed);
+        var source = parsed.GetRequiredValue(_campaign) == CampaignCatalogue.Nightly
+            ? await NightlyAsync(parsed, archive, shard, stop)
+            : Source(parsed);
         var jobs = CampaignJobs.Check(parsed.GetValue(_jobs));
         var baseline = _baseline.Read(parsed, faults);
         var known = _known.Read(parsed);
@@ -57,7 +73,13 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         ImmutableArray<CampaignSubject> subjects =
             [.. named.Select(subject => subject with { Defect = defect, Setup = setup, Known = known })];
         var budget = Budget(parsed);
-        var archive = _archive.Read(parsed);
+        var order = PlanFor(jobs);
+        if (!source.NeedsProbe)
+            return order;
+
+        // Planning came first so that bad input is refused before anything starts.
+        foreach (var (index, subject) in subjects.Index())
+            subjects = subjects.SetItem(index, await CampaignPreflight.ProbeAsync(subject, order.Store, parsed.InvocationConfiguration.Output, stop));
         return PlanFor(jobs);
 
         CampaignOrder PlanFor(int plannedJobs)
@@ -98,16 +120,35 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private CampaignSource Source(ParseResult parsed)
     {
         var name = parsed.GetRequiredValue(_campaign);
-        if (parsed.GetValue(_seed) is not null && name != CampaignCatalogue.Nightly)
+        if (new Option[] { _generator, _noScenarios }.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } misplaced)
+            throw new BadInputException($"{misplaced.Name} is for {CampaignCatalogue.Nightly} only: leave it out.");
+        if (parsed.GetValue(_seed) is not null)
             throw new BadInputException($"--seed is for {CampaignCatalogue.Nightly} only: the other built-in campaigns are always the same, and a file names its seeds.");
-        if (name == CampaignCatalogue.Nightly)
-            return new CampaignSource(name, (planner, budget) => CampaignCatalogue.NightlyOf(parsed.GetValue(_seed) ?? Today(), planner, budget));
         if (name == CampaignCatalogue.Gate)
-            return new CampaignSource(name, (planner, _) => CampaignCatalogue.GateOf(planner));
+            return new CampaignSource(name, (planner, _) => CampaignCatalogue.GateOf(planner)) { NeedsProbe = true };
         if (name == CampaignCatalogue.PullRequest)
             return new CampaignSource(name, (planner, _) => CampaignCatalogue.PullRequestOf(planner));
         var definition = CampaignFile.Read(name);
-        return new CampaignSource(Path.GetFileNameWithoutExtension(name), (_, _) => definition);
+        return new CampaignSource(Path.GetFileNameWithoutExtension(name), (_, _) => definition)
+        {
+            NeedsProbe = definition.Complete || definition.Parts.Any(part => part.Scenarios.Contains(SwarmGenerator.Name)),
+        };
+    }
+
+    private async Task<CampaignSource> NightlyAsync(ParseResult parsed, IArchive? archive, Shard shard, CancellationToken stop)
+    {
+        var (seed, hasScenarios) = (parsed.GetValue(_seed) ?? Today(), !parsed.GetValue(_noScenarios));
+        var swarms = _generator.Read(parsed) switch
+        {
+            Generator.Classic => null,
+            Generator.Swarm => new SwarmChoice(seed, Reached: null),
+            _ => new SwarmChoice(seed, await EarlierNights.ReadAsync(
+                archive, parsed.GetRequiredValue(_store), shard, seed, parsed.InvocationConfiguration.Output, stop)),
+        };
+        return new CampaignSource(CampaignCatalogue.Nightly, (planner, budget) => CampaignCatalogue.NightlyOf(seed, planner, budget, swarms, hasScenarios))
+        {
+            NeedsProbe = swarms is not null,
+        };
     }
 
     private TimeSpan Budget(ParseResult parsed) =>

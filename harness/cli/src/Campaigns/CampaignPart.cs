@@ -9,7 +9,7 @@ internal sealed record CampaignPart
     /// <summary>What stands for random plans, where a scenario is named.</summary>
     public const string Random = "random";
 
-    /// <summary>Names, paths of scenario files, <c>all</c>, or <c>random</c> for random plans; a dash before a name leaves it out.</summary>
+    /// <summary>Names, paths of scenario files, <c>all</c>, or <c>random</c> and <c>swarm</c> for generated plans; a dash before a name leaves it out.</summary>
     public ImmutableArray<string> Scenarios { get; init; } = [NameChoice.All];
 
     /// <summary>What clients do in random plans, each alone: names, or <c>all</c>; nothing for the usual mix. Scenarios have a workload of their own.</summary>

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Plans.Swarms;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Nemesis;
@@ -18,6 +19,9 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
 {
     private static readonly ImmutableArray<string> AllScenarios = [.. ScenarioCatalogue.All.Select(scenario => scenario.Name)];
     private static readonly ImmutableArray<string> Workloads = [.. WorkloadCatalogue.All.Select(workload => workload.Name)];
+
+    private readonly Lazy<SwarmPlans> _swarms = new(() =>
+        new SwarmPlans(FaultNames.Everything, subject.Driver.Driver, subject.Machine, subject.Support ?? NodeSupport.Everything, faults));
 
     /// <summary>Everything that can go wrong here, and does so unless it is left out.</summary>
     public ImmutableArray<string> Faults =>
@@ -38,6 +42,12 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     /// <exception cref="BadInputException">A name is unknown.</exception>
     /// <exception cref="PlanException">A random plan cannot be made.</exception>
     public IEnumerable<CampaignRun> Plan(CampaignPart part) => Runs(part).Where(run => FindObstacle(run) is null);
+
+    /// <summary>The run of the swarm plan with this seed.</summary>
+    public CampaignRun PlanSwarm(ulong seed) => New(
+        SwarmGenerator.Name,
+        _swarms.Value.Generate(seed, subject.ApplyTo(RandomPlans.Defaults, scenario: null)),
+        ["rollout", "--generator", SwarmGenerator.Name, "--seed", $"{seed}"]);
 
     /// <summary>The scenarios of a part that need a fault which this machine cannot inject.</summary>
     public IEnumerable<SkippedRun> Skipped(CampaignPart part) =>
@@ -65,7 +75,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     private IEnumerable<CampaignRun> Runs(CampaignPart part)
     {
         var random = part.Scenarios.Contains(CampaignPart.Random);
-        var names = part.Scenarios.RemoveAll(name => name == CampaignPart.Random || ScenarioFile.IsPath(name));
+        var names = part.Scenarios.RemoveAll(name => name is CampaignPart.Random or SwarmGenerator.Name || ScenarioFile.IsPath(name));
         var scenarios = names.IsEmpty ? [] : NameChoice.Read("scenario", names, AllScenarios);
         foreach (var run in part.Scenarios.Where(ScenarioFile.IsPath).SelectMany(path => FileRuns(path, part)))
             yield return run;
@@ -77,6 +87,8 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
                 yield return Scenario(scenario, seed);
             foreach (var workload in random ? workloads : [])
                 yield return RandomRun(part, workload, seed);
+            if (part.Scenarios.Contains(SwarmGenerator.Name))
+                yield return PlanSwarm(seed);
         }
     }
 

@@ -36,7 +36,7 @@ internal static class CampaignSession
         await AnnounceAsync(order, folder, journal, output);
         if (!folder.IsResumed && refusal is not null)
             await output.WriteLineAsync(refusal);
-        var campaign = await PrepareAsync(order, output, signals.Stop);
+        var campaign = await PrepareAsync(order, output);
         ShardFile.Write(folder, campaign, order.Shard, CampaignIdentity.SharedByShards(order, identity));
         signals.Answer = again => output.WriteLine(again ? "Aborting." : Stopping);
         var launcher = new CampaignLauncher(order.Store, order.Archive, faults);
@@ -74,10 +74,10 @@ internal static class CampaignSession
     }
 
     /// <summary>Finds out what the campaign will not be able to test, and says so.</summary>
-    private static async Task<Campaign> PrepareAsync(CampaignOrder order, TextWriter output, CancellationToken stop)
+    private static async Task<Campaign> PrepareAsync(CampaignOrder order, TextWriter output)
     {
         var campaign = order.Campaign.IsComplete
-            ? order.Campaign with { Unsupported = await CampaignPreflight.FindSkippedAsync(order, output, stop) }
+            ? order.Campaign with { Unsupported = CampaignPreflight.FindSkipped(order) }
             : order.Campaign;
         var gaps = CampaignGap.Of(campaign, []);
         foreach (var gap in gaps)

@@ -21,6 +21,9 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
 
     public KnownIssueChoice Known { get; init; } = KnownIssueChoice.Nothing;
 
+    /// <summary>What the node supports; null if it was not probed.</summary>
+    public NodeSupport? Support { get; init; }
+
     public string DriverName => Node.Driver;
 
     /// <summary>The node with the known issues that its runs are given.</summary>

@@ -47,17 +47,9 @@ internal sealed class SubjectOptions
         {
             var choice = await DriverFinder.FindAsync(new DriverRequest(driver, binary, image), stop);
             var node = Subjects.Name(choice.Driver, binary, image, parsed.GetValue(_commit));
-            subjects.Add(new CampaignSubject(choice, await AskMachineAsync(choice.Driver, stop), node));
+            subjects.Add(new CampaignSubject(choice, await NodeSupport.AskMachineAsync(choice.Driver, stop), node));
         }
 
         return subjects.ToImmutable();
-    }
-
-    private static async Task<MachineAbilities> AskMachineAsync(Driver driver, CancellationToken stop)
-    {
-        if (driver == Driver.Process)
-            return MachineAbilities.OfProcesses with { PowerObstacle = await VolumeProbe.ObstacleAsync() };
-        using var engine = await EngineClient.ConnectAsync(EngineAddress.FromEnvironment(), TimeProvider.System, stop);
-        return await ContainerMachine.ExamineAsync(engine, stop);
     }
 }

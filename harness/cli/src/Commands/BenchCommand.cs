@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>bench node</c>, <c>bench checkers</c> and <c>bench scan</c>: measure, and print ratios within one run. Judge nothing.</summary>
+/// <summary><c>bench node</c>, <c>checkers</c>, <c>scan</c> and <c>judge</c>: measure, and print ratios within one run. Judge nothing.</summary>
 internal static class BenchCommand
 {
     private const int MaxClients = 1_000;
@@ -19,7 +19,7 @@ internal static class BenchCommand
         new(
             "bench",
             "Run a benchmark. Results are given as ratios to a baseline measured in the same run.")
-            { CreateNode(), CreateCheckers(), ScanCommand() };
+            { CreateNode(), CreateCheckers(), ScanCommand(), CreateJudge() };
 
     private static Command CreateNode()
     {
@@ -113,6 +113,26 @@ internal static class BenchCommand
         {
             var length = InRange(parsed.GetRequiredValue(transactions), MaxTransactions, transactions.Name);
             await new CheckersBench(parsed.InvocationConfiguration.Output).RunAsync(length, cancellationToken);
+            return ExitCode.Valid;
+        });
+        return command;
+    }
+
+    private static Command CreateJudge()
+    {
+        var seconds = new Option<int>("--time-limit")
+        {
+            Description = "Duration of the smaller run's fault phase, in seconds.",
+            DefaultValueFactory = _ => (int)RandomPlans.Defaults.TimeLimit.TotalSeconds,
+        };
+        var command = new Command(
+            "judge",
+            "Measure the time and memory of checking a default run, and a run with about ten times its operations.")
+        { seconds };
+        command.SetAction(async (parsed, cancellationToken) =>
+        {
+            var limit = TimeSpan.FromSeconds(InRange(parsed.GetRequiredValue(seconds), MaxSeconds, seconds.Name));
+            await new JudgeBench(NodeBinary.Default, parsed.InvocationConfiguration.Output).RunAsync(limit, cancellationToken);
             return ExitCode.Valid;
         });
         return command;

@@ -13,7 +13,7 @@ internal static class CampaignCommand
 
     private const string Details = $"""
         pull-request  The default rollout and the scenarios that find the most bugs, in at most 10 minutes.
-        nightly       New plans every day, as many as fit the budget.
+        nightly       Swarm plans and scenarios, new every day, as many as fit the budget.
         gate          Every scenario, workload and fault, always the same. It is unknown if the budget runs out.
 
         The gate, and a file with "complete": true, is also unknown while anything is untested, unless --allow-skip or
@@ -21,7 +21,7 @@ internal static class CampaignCommand
         With known issues, each issue's own scenario runs once, and all other runs avoid the issue.
         Exit codes: 0 valid, 1 invalid, 2 unknown; 255 if no run could be carried out.
 
-        A campaign file lists parts, each with scenarios (names, scenario files, or "random"), workloads and seeds:
+        A campaign file lists parts, each with scenarios (names, scenario files, "random" or "swarm"), workloads and seeds:
           {CampaignFile.Example}
 
         If GITHUB_STEP_SUMMARY is set, the summary is appended to that file.

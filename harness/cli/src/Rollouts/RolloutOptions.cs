@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
@@ -14,6 +15,10 @@ namespace Elastickv.Jepsen.Cli.Rollouts;
 internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
 {
     private static readonly PlanSettings Defaults = RandomPlans.Defaults;
+
+    /// <summary>Disks and clocks of other hosts are out of reach. Their links are probed when the run begins.</summary>
+    private static readonly MachineAbilities SeveralHosts =
+        MachineAbilities.OfContainers with { PowerObstacle = "the nodes run on other hosts", ClockObstacle = "the nodes run on other hosts" };
 
     private readonly ClusterOptions _cluster = new();
     private readonly Option<int> _nodes = new("--nodes")
@@ -39,6 +44,12 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         Description = "Number of clients; they are assigned to the nodes round-robin.",
         DefaultValueFactory = _ => Defaults.Concurrency
     };
+    private readonly GeneratorOption _generator = new(
+        "How the plan is made. classic injects one fault at a time. swarm overlaps faults, repeats key operations, and draws "
+        + "the faults, workloads, sizes and tuning that you do not give.",
+        Generator.Classic,
+        Generator.Swarm);
+
     private readonly NodeSetupOptions _setup = new();
     private readonly WorkloadOptions _workload = new();
     private readonly Option<string> _faults = new("--faults")
@@ -61,6 +72,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
     [
         _nodes,
         _seed,
+        _generator,
         _timeLimit,
         _rate,
         _concurrency,
@@ -76,7 +88,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
 
     /// <summary>What a recorded plan settles, and therefore nobody may give beside it.</summary>
     private IEnumerable<Option> SettledByPlan =>
-        [_nodes, _seed, _timeLimit, _rate, _concurrency, .. _workload.All, _faults, _captures, _defect, .. _setup.All];
+        [_nodes, _seed, _generator, _timeLimit, _rate, _concurrency, .. _workload.All, _faults, _captures, _defect, .. _setup.All];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     /// <exception cref="PlanException">The plan cannot be read or made.</exception>
@@ -85,7 +97,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         var driver = await _cluster.FindDriverAsync(parsed, stop);
         var name = parsed.GetRequiredValue(_name);
         if (parsed.GetValue(_plan) is not { } file)
-            return _cluster.Read(parsed, driver, MakePlan(parsed, driver), name);
+            return _cluster.Read(parsed, driver, await MakePlanAsync(parsed, driver, stop), name);
         var request = _cluster.Read(parsed, driver, ReadPlan(parsed, file), name);
         return request with { Recorded = new RunFolder(Path.GetDirectoryName(Path.GetFullPath(file))!).ReadSubject() };
     }
@@ -101,7 +113,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         return PlanFile.Read(file, faults);
     }
 
-    private Plan MakePlan(ParseResult parsed, DriverChoice driver)
+    private async Task<Plan> MakePlanAsync(ParseResult parsed, DriverChoice driver, CancellationToken stop)
     {
         var settings = _workload.Read(parsed, _setup.Read(parsed).ApplyTo(Defaults) with
         {
@@ -114,6 +126,33 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
             Avoid = _cluster.Avoidances(parsed, driver, scenario: null),
         });
         var seed = parsed.GetValue(_seed) ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
-        return RandomPlans.Generate(seed, settings, parsed.GetRequiredValue(_faults), driver.Driver, faults);
+        var wanted = parsed.GetRequiredValue(_faults);
+        if (_generator.Read(parsed) == Generator.Classic)
+            return RandomPlans.Generate(seed, settings, wanted, driver.Driver, faults);
+
+        PlanLimits.Check(settings);
+        FaultNames.Parse(wanted, driver.Driver, faults);
+        var probe = _cluster.Read(parsed, driver, NodeSupport.EmptyPlan(settings), NodeSupport.FolderName);
+        var support = await NodeSupport.ProbeAsync(probe, parsed.InvocationConfiguration.Output, stop);
+        var machine = _cluster.EngineCount(parsed) > 0 ? SeveralHosts : await NodeSupport.AskMachineAsync(driver.Driver, stop);
+        return new SwarmPlans(wanted, driver.Driver, machine, support, faults).Generate(seed, settings, drawn => KeepGiven(parsed, settings, drawn));
+    }
+
+    /// <summary>The drawn settings, but those that the user gave as they were given.</summary>
+    private PlanSettings KeepGiven(ParseResult parsed, PlanSettings given, PlanSettings drawn)
+    {
+        return drawn with
+        {
+            Nodes = (_cluster.EngineCount(parsed) > 0 ? given : Of(_nodes)).Nodes,
+            TimeLimit = Of(_timeLimit).TimeLimit,
+            Rate = Of(_rate).Rate,
+            Concurrency = Of(_concurrency).Concurrency,
+            Captures = Of(_captures).Captures,
+            Workload = Of(_workload.Workload).Workload,
+            ValueSize = Of(_workload.Size).ValueSize,
+            ValueShape = Of(_workload.Shape).ValueShape,
+        };
+
+        PlanSettings Of(Option option) => parsed.GetResult(option) is { Implicit: false } ? given : drawn;
     }
 }

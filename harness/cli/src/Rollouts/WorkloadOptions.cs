@@ -21,6 +21,12 @@ internal sealed class WorkloadOptions
         DefaultValueFactory = _ => ValueShapeNames.Random,
     };
 
+    public Option Workload => _workload;
+
+    public Option Size => _size;
+
+    public Option Shape => _shape;
+
     public IEnumerable<Option> All => [_workload, _size, _shape];
 
     /// <exception cref="BadInputException">There is no such shape.</exception>

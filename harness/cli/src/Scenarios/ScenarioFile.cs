@@ -16,7 +16,7 @@ internal sealed partial class ScenarioFile
     private const int MaxBytes = 4 << 20;
 
     /// <summary>Names that mean something else in a campaign or in a store.</summary>
-    private static readonly string[] Reserved = ["all", "random", "latest", "campaigns"];
+    private static readonly string[] Reserved = ["all", "random", "swarm", "latest", "campaigns"];
 
     private readonly string _path;
     private readonly ScenarioDocument _document;

@@ -34,7 +34,11 @@ internal static class ScenarioNames
     {
         var plan = new Plan { Version = Plan.CurrentVersion, Seed = 1, Settings = ScenarioOptions.Usual with { Workload = workloads }, Steps = [] };
         using var workload = WorkloadCatalogue.Create(plan, TimeProvider.System);
-        string[] ofRuns = ["live", "persistent-errors", "refusals", "admin", ErrorCodeChecker.Title, CoverageChecker.Title, RolloutChecker.Title];
+        string[] ofRuns =
+        [
+            "live", ProgressChecker.Title, CompactionChecker.Title, "persistent-errors", "refusals", "admin",
+            ErrorCodeChecker.Title, CoverageChecker.Title, RolloutChecker.Title,
+        ];
         return [.. workload.Checkers.Concat(DiskAudit.Checkers).Select(checker => checker.Name).Union(ofRuns, StringComparer.Ordinal).Order(StringComparer.Ordinal)];
     }
 

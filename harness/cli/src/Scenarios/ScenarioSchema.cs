@@ -48,7 +48,7 @@ internal static class ScenarioSchema
         fields["fault"] = OneOf(FaultCatalogue.All.Select(fault => fault.Name));
         fields["rollout"] = OneOf(ScenarioNames.Actions);
         fields["rollout-to"] = OneOf(RolloutAction.InOrder);
-        fields["targets"]!["items"]!["pattern"] = "^(all|leader|follower-[1-8]|n[1-9]|same-as:.+)$";
+        fields["targets"]!["items"]!["pattern"] = "^(all|leader|observed|follower-[1-8]|n[1-9]|same-as:.+)$";
         step["oneOf"] = new JsonArray(
         [
             .. ScenarioStep.Kinds.Select(kind =>
@@ -91,7 +91,7 @@ internal static class ScenarioSchema
     {
         var flag when flag == typeof(bool) => Typed("boolean"),
         var text when text == typeof(string) => Typed("string"),
-        var whole when whole == typeof(int) || whole == typeof(long) || whole == typeof(ulong) => Typed("integer"),
+        var whole when whole == typeof(int) || whole == typeof(uint) || whole == typeof(long) || whole == typeof(ulong) => Typed("integer"),
         var real when real == typeof(double) => Typed("number"),
         var seconds when seconds == typeof(TimeSpan) => new() { ["type"] = "number", ["minimum"] = 0 },
         var trigger when trigger == typeof(Trigger) => new() { ["$ref"] = "#/definitions/trigger" },

@@ -16,10 +16,10 @@ internal sealed record ScenarioStep
     /// <summary>The field that says what a step does, and the other fields that it may have.</summary>
     public static ImmutableArray<(string Kind, ImmutableArray<string> Fields)> Kinds { get; } =
     [
-        ("fault", ["targets", "with", "seconds", "id", "when"]),
+        ("fault", ["targets", "with", "seconds", "may-cost-quorum", "id", "when"]),
         ("heal", ["id", "when"]),
         ("capture", ["label", "id", "when"]),
-        ("rollout", ["id", "when"]),
+        ("rollout", ["key", "id", "when"]),
         ("rollout-to", ["when"]),
         ("wait", ["id"]),
     ];
@@ -41,6 +41,10 @@ internal sealed record ScenarioStep
     public JsonObject? With { get; init; }
 
     public TimeSpan? Seconds { get; init; }
+
+    public bool MayCostQuorum { get; init; }
+
+    public uint? Key { get; init; }
 
     public string? Label { get; init; }
 

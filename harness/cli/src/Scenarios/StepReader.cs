@@ -62,7 +62,7 @@ internal sealed class StepReader
         else if (step.RolloutTo is { } last)
             AddRollout(last, when);
         else if (step.Rollout is { } action)
-            _steps.Add(new RolloutStep { Id = step.Id ?? action, When = when, Action = action });
+            _steps.Add(new RolloutStep { Id = step.Id ?? action, When = when, Action = action, Key = step.Key });
         else if (step.Heal is { } healed)
             _steps.Add(new FaultEndStep { Id = step.Id ?? ScenarioStep.HealId(healed), When = when, Fault = healed });
         else if (step.Capture is { } stopped)
@@ -89,7 +89,7 @@ internal sealed class StepReader
         var targets = (step.Targets ?? [FaultTarget.Leader]).SelectMany(target => target == ScenarioStep.AllNodes ? NodeIds.All(_nodes) : [target]);
         var fault = (Fault)parameters.Deserialize(type, ScenarioNames.Json)! with { Targets = [.. targets] };
         var id = step.Id ?? $"f{_steps.OfType<FaultBeginStep>().Count() + 1}";
-        _steps.Add(new FaultBeginStep { Id = id, When = when, Fault = fault });
+        _steps.Add(new FaultBeginStep { Id = id, When = when, Fault = fault, MayCostQuorum = step.MayCostQuorum });
         if (step.Seconds is { } length)
             _steps.Add(new FaultEndStep { Id = ScenarioStep.HealId(id), When = new Trigger { After = [id], Delay = length }, Fault = id });
     }

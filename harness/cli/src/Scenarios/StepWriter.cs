@@ -29,12 +29,13 @@ internal static class StepWriter
             Fault = begin.Fault.Name,
             Targets = begin.Fault.Targets,
             With = Parameters(begin),
+            MayCostQuorum = begin.MayCostQuorum,
             Id = step.Id,
             When = when,
         },
         FaultEndStep end => new() { Heal = end.Fault, Id = step.Id == ScenarioStep.HealId(end.Fault) ? null : step.Id, When = when },
         CaptureStep capture => new() { Capture = capture.Fault, Label = capture.Label, Id = step.Id, When = when },
-        RolloutStep rollout => new() { Rollout = rollout.Action, Id = step.Id == rollout.Action ? null : step.Id, When = when },
+        RolloutStep rollout => new() { Rollout = rollout.Action, Key = rollout.Key, Id = step.Id == rollout.Action ? null : step.Id, When = when },
         _ => new() { Wait = when ?? new Trigger(), Id = step.Id },
     };
 

@@ -21,6 +21,8 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
         return new LogPosition(status.CommitIndex, status.AppliedIndex)
         {
             Follows = status.State == RaftAdminState.Follower && status.LeaderId.Length > 0,
+            Leads = status.State == RaftAdminState.Leader,
+            Term = status.Term,
             Logged = status.LastLogIndex,
             Snapshot = status.LastSnapshotIndex,
         };

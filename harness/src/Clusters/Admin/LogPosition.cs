@@ -8,6 +8,11 @@ public readonly record struct LogPosition(ulong Committed, ulong Applied)
     /// <summary>Whether it hears of a leader: one that is cut off stands for election instead.</summary>
     public bool Follows { get; init; }
 
+    /// <summary>Whether it claims to lead.</summary>
+    public bool Leads { get; init; }
+
+    public ulong Term { get; init; }
+
     /// <summary>The last entry of its log, committed or not.</summary>
     public ulong Logged { get; init; }
 

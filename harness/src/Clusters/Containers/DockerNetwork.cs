@@ -65,6 +65,20 @@ internal sealed class DockerNetwork : INetwork
     public Task SetIsolatedAsync(string node, bool isIsolated, CancellationToken cancellationToken) =>
         Find(node).SetIsolatedAsync(isIsolated, cancellationToken);
 
+    public Task SetAsync(string from, string to, LinkCondition condition, CancellationToken cancellationToken)
+    {
+        var arriving = new LinkFaults { Cut = condition.IsCut, Lost = condition.Lost };
+        var leaving = new LinkFaults
+        {
+            Doubled = condition.Duplicated,
+            Delay = condition.Delay,
+            BytesPerSecond = condition.BytesPerSecond,
+        };
+        return Task.WhenAll(
+            Find(from).LeavingAsync(Find(to).Node, _ => leaving, cancellationToken),
+            Find(to).ArrivingAsync(Find(from).Node, _ => arriving, cancellationToken));
+    }
+
     public Task HealAsync(string from, string to, CancellationToken cancellationToken) => Task.WhenAll(
         Find(from).LeavingAsync(Find(to).Node, _ => LinkFaults.None, cancellationToken),
         Find(to).ArrivingAsync(Find(from).Node, _ => LinkFaults.None, cancellationToken));

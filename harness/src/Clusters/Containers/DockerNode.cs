@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
 using Docker.DotNet.Models;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -169,6 +170,12 @@ public sealed class DockerNode : INode, IDisposable
             Disk.Fill();
         else
             Disk.Free();
+    }
+
+    public async Task<bool> SetWritesFailAsync(Place part, bool fail, CancellationToken cancellationToken)
+    {
+        using var turn = await _turn.TakeAsync(cancellationToken);
+        return await ImmutableFiles.SetAsync(Disk.Root, part, fail);
     }
 
     public async Task StallDiskAsync(TimeSpan duration, CancellationToken cancellationToken)

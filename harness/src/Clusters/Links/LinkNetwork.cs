@@ -77,6 +77,12 @@ public sealed class LinkNetwork : INetwork, IAsyncDisposable
         return Task.CompletedTask;
     }
 
+    public Task SetAsync(string from, string to, LinkCondition condition, CancellationToken cancellationToken) =>
+        ChangeAsync(
+            from,
+            to,
+            state => state with { Cut = condition.IsCut, Delay = condition.Delay, BytesPerSecond = condition.BytesPerSecond });
+
     public Task HealAsync(string from, string to, CancellationToken cancellationToken) =>
         ChangeAsync(from, to, state => state.Heal());
 

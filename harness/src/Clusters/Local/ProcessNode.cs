@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Clusters.Volumes;
@@ -151,6 +152,12 @@ public sealed class ProcessNode : INode, IAsyncDisposable
             Volume.Fill();
         else
             Volume.Free();
+    }
+
+    public async Task<bool> SetWritesFailAsync(Place part, bool fail, CancellationToken cancellationToken)
+    {
+        using var turn = await _turn.TakeAsync(cancellationToken);
+        return await ImmutableFiles.SetAsync(Volume.Root, part, fail);
     }
 
     public async Task StallDiskAsync(TimeSpan duration, CancellationToken cancellationToken)

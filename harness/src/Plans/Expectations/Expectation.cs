@@ -29,6 +29,7 @@ public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
         new("A value with a TTL is served until it expires, and not afterwards.", ["expiry"]),
         new("No client gets the reply to another request.", ["replies"]),
         new("Every node accepts writes again after all faults are healed.", ["live"]),
+        new("Every replica catches up, and every Raft log is truncated.", ["progress", "compaction"]),
         new("No operation keeps failing on a healthy cluster.", ["persistent-errors"]),
         new("A node starts unless it must refuse, and never exits unexpectedly.", ["refusals"]),
         new(

@@ -16,6 +16,9 @@ public sealed record Episode(ImmutableArray<EpisodePart> Parts, TimeSpan Afterma
     /// <summary>The step of the rollout behind which it stands, before the next one; null if it may stand anywhere.</summary>
     public string? Behind { get; init; }
 
+    /// <summary>A step of the rollout before which it must not stand, beside those that its faults need; null for none.</summary>
+    internal string? NotBefore { get; init; }
+
     /// <summary>The part of it that <see cref="Scale"/> leaves as it is.</summary>
     public TimeSpan Fixed => IsWhole ? Length : Aftermath;
 

@@ -44,6 +44,9 @@ public abstract record Fault
     /// <summary>Whether it keeps its nodes from taking part in the group while it lasts.</summary>
     public virtual bool DisablesNodes => StopsNodes || RestartsNodes;
 
+    /// <summary>Whether its nodes get a snapshot when it is healed, which replaces what their disks held.</summary>
+    public virtual bool ForcesSnapshot => false;
+
     /// <summary>Whether its effect depends on timing, so that one witnessed injection stands for all of a plan.</summary>
     public virtual bool IsSporadic => false;
 
@@ -61,6 +64,18 @@ public abstract record Fault
 
     /// <summary>Whether a random plan that avoids known issues must still do it to the leader at least once.</summary>
     public virtual bool IsEssential => false;
+
+    /// <summary>Whether a plan whose faults the suite chooses has it at least once after encryption is on.</summary>
+    public virtual bool IsDueAfterCutover => false;
+
+    /// <summary>The stream of a swarm plan that it belongs to: its group, with partitions apart from other link faults.</summary>
+    internal string Stream => Group == "network" && DisablesNodes ? "partition" : Group;
+
+    /// <summary>Whether it decides if its nodes run, so that no other such fault may have them.</summary>
+    internal bool ControlsProcess => StopsNodes || RestartsNodes;
+
+    /// <summary>Whether its nodes get back only with the help of a working cluster.</summary>
+    internal bool NeedsCluster => WipesNodes || (NeedsEncryption && RestartsNodes);
 
     /// <summary>Whom it hurts, in symbols; see <see cref="FaultTarget"/>.</summary>
     [JsonPropertyOrder(-1)]

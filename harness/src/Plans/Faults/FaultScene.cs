@@ -29,6 +29,11 @@ public sealed record FaultScene(
     /// <summary>The commands that no fault may send, because of known issues.</summary>
     public ImmutableHashSet<string> AvoidedCommands { get; init; } = [];
 
+    private SharedLinks Links { get; } = new();
+
+    /// <summary>The network for one fault. Healing a link through it leaves in force what other faults do to it.</summary>
+    public INetwork NetworkOf(Fault fault) => Links.ViewOf(fault, Cluster.Network);
+
     /// <exception cref="ArgumentException">There is no such node.</exception>
     public INode Node(string id) =>
         Cluster.Nodes.FirstOrDefault(node => node.Id == id)

@@ -9,6 +9,9 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 public static class FaultTarget
 {
     public const string Leader = "leader";
+    /// <summary>The node at which the moment of the fault's trigger was observed; the leader if it was not.</summary>
+    public const string Observed = "observed";
+
     private const string FollowerPrefix = "follower-";
     private const string SameAsPrefix = "same-as:";
 

@@ -5,7 +5,8 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
 /// <summary>
-/// Chooses the faults during which the disks of the nodes that they stop are captured: one in each phase from bootstrap on, then those of kinds that were not chosen
+/// Chooses the faults during which the disks of the nodes that they stop are captured: a follower before a snapshot replaces
+/// its disk, one in each phase from bootstrap on, then those of kinds that were not chosen
 /// yet, then any. The times of the plan stay as they are.
 /// </summary>
 internal static class CapturePlacement
@@ -13,9 +14,14 @@ internal static class CapturePlacement
     private static readonly int Bootstrapped = RolloutAction.InOrder.IndexOf(RolloutAction.Bootstrap) + 1;
 
     /// <summary>Adds a capture behind the begin of each chosen fault.</summary>
-    public static ImmutableArray<Step> Add(ImmutableArray<Step> steps, int captures)
+    /// <param name="steps">The plan.</param>
+    /// <param name="captures">How many at most.</param>
+    /// <param name="wanted">A fault that is chosen first; null for none.</param>
+    public static ImmutableArray<Step> Add(ImmutableArray<Step> steps, int captures, string? wanted = null)
     {
-        var chosen = Choose(Candidates(steps), captures);
+        var lag = steps.OfType<FaultBeginStep>().LastOrDefault(step => step.Fault.ForcesSnapshot)?.Id;
+        var chosen = new[] { wanted, lag }.OfType<string>().Take(captures).ToHashSet(StringComparer.Ordinal);
+        chosen.UnionWith(Choose(Candidates(steps).FindAll(candidate => !chosen.Contains(candidate.Fault)), captures - chosen.Count));
         return [.. steps.SelectMany(step => step is FaultBeginStep fault && chosen.Contains(fault.Id) ? [step, CaptureOf(fault)] : new[] { step })];
     }
 

@@ -57,5 +57,7 @@ internal static class EpisodeOrder
     private static bool IsFree(Episode episode, int taken) => episode.Behind is null && taken >= StepsBefore(episode);
 
     /// <summary>How many steps of the rollout must have been taken before the episode makes sense.</summary>
-    private static int StepsBefore(Episode episode) => episode.Parts.Max(part => part.Fault.After is { } action ? RolloutAction.InOrder.IndexOf(action) + 1 : 0);
+    private static int StepsBefore(Episode episode) =>
+        episode.Parts.Select(part => part.Fault.After).Append(episode.NotBefore)
+            .Max(step => step is null ? 0 : RolloutAction.InOrder.IndexOf(step) + 1);
 }

@@ -14,7 +14,7 @@ public static class FaultChoice
     private const double Share = 0.8;
 
     /// <summary>What of the time there may be, at most, for what happens behind each step.</summary>
-    private const double BehindShare = 0.6;
+    private const double BehindShare = 0.5;
 
     /// <summary>So many kinds have their turn with each seed, and the next ones with the next.</summary>
     private const int Turn = 4;
@@ -44,12 +44,14 @@ public static class FaultChoice
         var behind = BehindSteps.Plan(wanted, chance, budget * BehindShare, moments);
         var chosen = behind.SelectMany(episode => episode.Parts).Select(part => part.Fault.Name).ToHashSet(StringComparer.Ordinal);
         var left = (budget - EpisodeSelection.Cost(behind)) * Share;
+        // The faults that no run should miss may also use the time that is kept free.
+        var reserve = left * (1 - Share) / Share;
         var turn = Enumerable.Range(0, Turn).Select(next => settings.Faults[(int)(((seed * Turn) + (ulong)next) % (ulong)settings.Faults.Length)]).ToHashSet(StringComparer.Ordinal);
         var isMarked = wanted.Any(fault => turn.Contains(fault.Name) && MarksWholeRun(fault));
         foreach (var fault in wanted.Where(fault => !chosen.Contains(fault.Name)).OrderBy(Place).ToList())
         {
             var cost = fault.PlanEpisode(chance).Length + EpisodeSelection.MeanGap;
-            if (left < cost && chosen.Count > 0 && !IsRequired(fault))
+            if (left + (Place(fault) == 0 ? reserve : TimeSpan.Zero) < cost && chosen.Count > 0 && !IsRequired(fault))
                 continue;
             left -= cost;
             chosen.Add(fault.Name);
@@ -62,7 +64,7 @@ public static class FaultChoice
 
         int Place(Fault fault) =>
             IsRequired(fault) ? -1
-            : fault.InEveryPlan || together.Contains(fault.Name) ? 0
+            : fault.InEveryPlan || fault.IsDueAfterCutover || together.Contains(fault.Name) ? 0
             : turn.Contains(fault.Name) ? 1
             : isMarked || !MarksWholeRun(fault) ? 2 : 3;
     }

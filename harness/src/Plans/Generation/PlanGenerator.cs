@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
@@ -27,6 +28,8 @@ public static class PlanGenerator
         var random = new SeededRandom(seed);
         var moments = new AllowedMoments(settings);
         var episodes = new EpisodeSelection(settings, [.. wanted.Where(moments.Allows)], random.Fork()).Select();
+        if (settings.EveryPhase)
+            MoveAfterCutover(episodes);
         var order = EpisodeOrder.Arrange([.. episodes.Select(moments.Place).OfType<Episode>()], moments);
         var plan = new Plan
         {
@@ -37,5 +40,18 @@ public static class PlanGenerator
         };
         PlanValidator.Validate(plan, "generated plan");
         return plan;
+    }
+
+    /// <summary>Saves one episode of each fault that asks for it until encryption is on. An essential one hits the leader.</summary>
+    private static void MoveAfterCutover(List<Episode> episodes)
+    {
+        var moved = new HashSet<string>(StringComparer.Ordinal);
+        for (var index = 0; index < episodes.Count; index++)
+        {
+            if (episodes[index] is not { Behind: null, Parts: [{ Fault.IsDueAfterCutover: true } part] } || !moved.Add(part.Fault.Name))
+                continue;
+            var fault = part.Fault.IsEssential ? part.Fault with { Targets = [FaultTarget.Leader] } : part.Fault;
+            episodes[index] = episodes[index] with { Parts = [part with { Fault = fault }], NotBefore = RolloutAction.EnableRaftEnvelope };
+        }
     }
 }

@@ -6,4 +6,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Steps;
 public sealed record FaultBeginStep : Step
 {
     public required Fault Fault { get; init; }
+
+    /// <summary>In a plan whose faults overlap: whether it may disable one node more than the cluster can spare.</summary>
+    public bool MayCostQuorum { get; init; }
 }

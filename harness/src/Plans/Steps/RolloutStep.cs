@@ -7,4 +7,7 @@ public sealed record RolloutStep : Step
 {
     /// <summary>One of <see cref="RolloutAction"/>.</summary>
     public required string Action { get; init; }
+
+    /// <summary>After the rollout: the id of the key that a rotation brings, or that a retirement ends.</summary>
+    public uint? Key { get; init; }
 }

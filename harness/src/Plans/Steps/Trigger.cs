@@ -35,6 +35,9 @@ public sealed record Trigger
     /// <summary>Not before any node has logged a line that holds this text since all that came before.</summary>
     public string? Log { get; init; }
 
+    /// <summary>Not before this is observed, after all that came before.</summary>
+    public Moment? On { get; init; }
+
     public TimeSpan Delay { get; init; }
 
     /// <summary>Whether it holds as soon as <paramref name="step"/> is done, and waits for nothing else.</summary>
@@ -42,7 +45,7 @@ public sealed record Trigger
         Awaited.All(id => id == step) && At is null && !WaitsForCluster && Delay == TimeSpan.Zero;
 
     /// <summary>Whether it waits for something that only the nodes can bring about.</summary>
-    internal bool WaitsForCluster => Entries > 0 || Leader || NoLeader || Snapshot || Log is not null;
+    internal bool WaitsForCluster => Entries > 0 || Leader || NoLeader || Snapshot || Log is not null || On is not null;
 
     /// <summary>Every step that this one waits for.</summary>
     internal IEnumerable<string> Awaited => During is null ? After : After.Append(During);

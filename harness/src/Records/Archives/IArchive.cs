@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
@@ -22,4 +23,10 @@ public interface IArchive
     /// <summary>How fast the operations of the newest runs were, in the order of time.</summary>
     /// <param name="most">How many runs, at most.</param>
     Task<ImmutableArray<RunSpeed>> ReadSpeedsAsync(int most, CancellationToken cancellationToken);
+
+    /// <summary>How many of the newest runs with a name and a smaller seed reached each situation.</summary>
+    /// <param name="name">The name of their folder in the store.</param>
+    /// <param name="belowSeed">Runs with this seed or a larger one do not count.</param>
+    Task<IReadOnlyDictionary<Situation, int>> ReadSituationsAsync(string name, ulong belowSeed, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyDictionary<Situation, int>>(ImmutableDictionary<Situation, int>.Empty);
 }

@@ -29,6 +29,10 @@ internal static class RunParts
                 id, result.Checker, finding.Kind, finding.Message, finding.IsDoubt, finding.Key, finding.Node, finding.Capture, finding.File, finding.Offset, string.Join(' ', finding.Operations),
             ]),
         new(
+            "situations",
+            ["run", "phase", "event", "role", "faults"],
+            run.Verdict.Situations.Select(situation => (object?[])[id, situation.Phase, situation.Event, situation.Role, situation.Faults])),
+        new(
             "latencies",
             ["run", "phase", "function", "seconds", "ok", "failed", "info", "median_ms", "p95_ms", "p99_ms", "max_ms"],
             run.Speeds.Select(speed => (object?[])

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Data.Common;
 using System.Net.Sockets;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
@@ -34,6 +35,9 @@ public abstract class SqlArchive : IArchive
 
     public Task<ImmutableArray<RunSpeed>> ReadSpeedsAsync(int most, CancellationToken cancellationToken) =>
         InTransactionAsync(session => SpeedTable.ReadAsync(session, most), cancellationToken);
+
+    public Task<IReadOnlyDictionary<Situation, int>> ReadSituationsAsync(string name, ulong belowSeed, CancellationToken cancellationToken) =>
+        InTransactionAsync(session => SituationTable.ReadAsync(session, name, belowSeed), cancellationToken);
 
     /// <summary>Opens a connection.</summary>
     private protected abstract Task<DbConnection> ConnectAsync(CancellationToken cancellationToken);

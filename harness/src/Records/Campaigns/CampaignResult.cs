@@ -41,6 +41,9 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// <summary>Whether not one run could be judged, because the suite failed each time.</summary>
     public bool IsFailure => !Final.IsEmpty && Final.All(outcome => outcome.Judgement is null);
 
+    /// <summary>The distinct situations that its runs reached.</summary>
+    internal IEnumerable<Situation> Situations => Outcomes.SelectMany(outcome => outcome.Judgement?.Situations ?? []).Distinct();
+
     /// <summary>What no run tested.</summary>
     public ImmutableArray<CampaignGap> Gaps => CampaignGap.Of(Campaign, Outcomes);
 

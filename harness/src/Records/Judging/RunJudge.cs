@@ -11,6 +11,7 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Reports.Html;
+using Elastickv.Jepsen.Harness.Records.Situations;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Runs.Workers;
 
@@ -35,7 +36,11 @@ public static class RunJudge
             Write(run.Folder.HistoryOf(run.Plan.Settings.Workload), run.History);
         var verdict = FullStore.Apply(record, RunVerdict.Judge(record, Checkers(run, workload), cancellationToken));
         var causes = CauseFinder.Find(record, verdict.Results, NameRequests(workload));
-        verdict = verdict with { Causes = KnownCauses.Name(causes, run.KnownIssues, run.Timeline) };
+        verdict = verdict with
+        {
+            Causes = KnownCauses.Name(causes, run.KnownIssues, run.Timeline),
+            Situations = ReachedSituations.Of(run.Plan, run.Timeline),
+        };
         AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
         Write(run.Folder.Summary, Summary.Of(run, verdict));
         AtomicFile.Write(run.Folder.Report, stream => HtmlReport.Write(run, verdict, stream));
@@ -68,6 +73,8 @@ public static class RunJudge
     [
         .. workload.Checkers,
         new LivenessChecker(LivenessProbe.Limit),
+        new ProgressChecker(),
+        new CompactionChecker(run.Plan.Settings.Tuning.EntriesPerSnapshot, run.Plan.Settings.Tuning.RetainedEntries),
         new PersistentErrorChecker(NameRequests(workload)),
         .. DiskAudit.Checkers,
         new RefusalChecker(),

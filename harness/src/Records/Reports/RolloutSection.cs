@@ -11,8 +11,10 @@ internal static class RolloutSection
     {
         foreach (var begin in timeline.Where(happened => happened.Kind == RunEventKind.RolloutBegin))
         {
-            var end = timeline.FirstOrDefault(happened => happened.Kind == RunEventKind.RolloutEnd && happened.Name == begin.Name);
-            var attempts = timeline.Count(happened => happened.Kind == RunEventKind.RolloutAttempt && happened.Name == begin.Name);
+            var later = timeline.Skip(timeline.IndexOf(begin)).Where(happened => happened.Name == begin.Name).ToList();
+            var end = later.Find(happened => happened.Kind == RunEventKind.RolloutEnd);
+            var attempts = later.TakeWhile(happened => happened.Kind != RunEventKind.RolloutEnd)
+                .Count(happened => happened.Kind == RunEventKind.RolloutAttempt);
             var until = end is null ? "      " : EventText.Time(end);
             yield return string.Create(
                 CultureInfo.InvariantCulture,

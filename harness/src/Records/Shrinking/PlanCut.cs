@@ -52,6 +52,7 @@ internal static class PlanCut
             Leader = moment.When.Leader || when.Leader,
             NoLeader = moment.When.NoLeader || when.NoLeader,
             Snapshot = moment.When.Snapshot || when.Snapshot,
+            On = when.On ?? moment.When.On,
             Delay = moment.When.Delay + when.Delay,
         };
     }

@@ -20,6 +20,9 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
     private readonly List<AvoidanceWindow> _windows =
         [.. plan.Settings.Avoid.SelectMany(avoidance => avoidance.Faults, (avoidance, rule) => new AvoidanceWindow(avoidance, rule))];
 
+    /// <summary>The position of the furthest step that has begun.</summary>
+    private int _reached = -1;
+
     /// <summary>The waits that go on in the background.</summary>
     public Task Settling
     {
@@ -51,14 +54,15 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
                 foreach (var expired in windows.Where(HasExpired))
                     expired.Settling = settle(expired.Rule);
                 var open = windows.FindAll(window => window.Settling is not { IsCompletedSuccessfully: true, Result: true });
-                if (open.Count == 0)
+                var rivals = FindRivals(windows);
+                if (open.Count == 0 && rivals.Count == 0)
                 {
                     _running[step.Id] = (step.Fault, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
                     return Admission.Granted;
                 }
 
                 awaited.UnionWith(open);
-                pending = Task.WhenAll(open.Select(window => window.Settling));
+                pending = Task.WhenAll(rivals.Concat(open.Select(window => window.Settling)));
             }
 
             postponed();
@@ -91,9 +95,13 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
         var position = RolloutAction.Position(action);
         lock (_lock)
         {
+            // A step that is taken again opens its own windows again.
+            foreach (var window in _windows.Where(window => window.Rule.First == position))
+                (window.HasOpened, window.IsClosing) = (false, false);
             var opening = _windows.FindAll(window => !window.HasOpened && window.Rule.First <= position);
             opening.ForEach(window => window.HasOpened = true);
-            foreach (var window in _windows.Where(window => !window.IsClosing && window.Rule.Last <= position))
+            _reached = Math.Max(_reached, position);
+            foreach (var window in _windows.Where(window => !window.IsClosing && window.Rule.Last <= _reached))
             {
                 window.IsClosing = true;
                 window.Settling = SettleAfterAsync(Task.WhenAll(done, window.Settling), window.Rule);
@@ -104,6 +112,15 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
                 .Select(running => running.Healed.Task));
         }
     }
+
+    /// <summary>Where faults overlap, those that a rule keeps apart in time must not run together either.</summary>
+    private List<Task> FindRivals(List<AvoidanceWindow> windows) =>
+    [
+        .. from running in _running.Values
+           where plan.Settings.Overlap
+           where windows.Exists(window => window is { HasOpened: true, Rule.Spaced: true } && window.Rule.Selects(running.Fault))
+           select running.Healed.Task,
+    ];
 
     private static bool HasExpired(AvoidanceWindow window) => window.Settling is { IsCompletedSuccessfully: true, Result: false };
 

@@ -28,7 +28,7 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
         var nodes = cluster.Nodes.Where(node => faults.HurtNow(step.Fault).Contains(node.Id)).ToList();
         if (nodes.Count == 0)
             Skip(step.Label, [], $"{step.Fault} affects no node");
-        else if (WindowOf(step.Fault).TryBegin(givenUp => Task.WhenAll(nodes.Select(node => TakeAsync(step.Label, node, givenUp))), out var running))
+        else if (WindowOf(step.Fault).TryBegin(givenUp => Task.WhenAll(nodes.Select(node => TakeAsync(step, node, givenUp))), out var running))
         {
             begun();
             await running;
@@ -50,7 +50,34 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
 
     private CaptureWindow WindowOf(string fault) => _windows.GetOrAdd(fault, _ => new CaptureWindow());
 
-    private async Task TakeAsync(string label, INode node, CancellationToken givenUp)
+    /// <summary>A node that is cut off until it needs a snapshot is paused for the copy.</summary>
+    private async Task TakeAsync(CaptureStep step, INode node, CancellationToken givenUp)
+    {
+        if (faults.Find(step.Fault) is not { StopsNodes: false, ForcesSnapshot: true })
+        {
+            await CopyAsync(step.Label, node, givenUp);
+            return;
+        }
+
+        if (node.State != NodeState.Running || faults.Budget?.TryBeginCapture(node.Id) == false)
+        {
+            Skip(step.Label, [node.Id], "another fault had stopped the node");
+            return;
+        }
+
+        try
+        {
+            await node.PauseAsync(CancellationToken.None);
+            await CopyAsync(step.Label, node, givenUp);
+        }
+        finally
+        {
+            await node.ResumeAsync(CancellationToken.None);
+            faults.Budget?.EndCapture(node.Id);
+        }
+    }
+
+    private async Task CopyAsync(string label, INode node, CancellationToken givenUp)
     {
         if (node.State == NodeState.Running)
         {

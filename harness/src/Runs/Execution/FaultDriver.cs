@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Steps;
@@ -13,6 +14,10 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 /// <summary>Injects and heals the faults of a plan, and records both, and whether each fault counts as tested.</summary>
 public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 {
+    /// <summary>How long a fault waits until the cluster can take it.</summary>
+    private static readonly TimeSpan BudgetTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan BudgetPollInterval = TimeSpan.FromMilliseconds(100);
+
     private readonly ConcurrentDictionary<string, Fault> _begun = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, WitnessCheck> _active = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, string> _avoided = new(StringComparer.Ordinal);
@@ -27,6 +32,9 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 
     internal Timeline Timeline => timeline;
 
+    /// <summary>Null unless the plan's faults overlap.</summary>
+    internal FaultBudget? Budget { get; private set; }
+
     /// <summary>Whether a fault is being injected or healed.</summary>
     internal bool IsBusy => Volatile.Read(ref _busy) > 0;
 
@@ -36,8 +44,15 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     public async Task BeginAsync(FaultBeginStep step, Action begun, CancellationToken cancellationToken)
     {
         var missing = step.Fault.DisablesNodes ? await WhileBusyAsync(() => _missing.FindAsync(Scene, IsHeldDown, cancellationToken)) : [];
-        var nodes = await Targets.ResolveAsync(step.Fault, cancellationToken);
+        var admitted = await Repeat.UntilAsync(
+            stop => TryAdmitAsync(step, stop), found => found is not null, BudgetPollInterval, BudgetTimeout, Scene.Time, cancellationToken);
         begun();
+        if (admitted is not { } nodes)
+        {
+            Skip(step, [], RunNote.FaultWithoutEffect, FaultOutcome.NotReached, "other faults left no room for it");
+            return;
+        }
+
         if (nodes.IsEmpty)
         {
             SkipForWantOfTarget(step);
@@ -78,10 +93,14 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     /// <summary>The nodes that a fault hurts at this moment; empty if it has not begun, met nobody, or has ended.</summary>
     public ImmutableArray<string> HurtNow(string id) => _active.TryGetValue(id, out var check) ? check.Fault.Nodes : [];
 
+    /// <summary>The fault that a step has begun, with its nodes; null if it has not.</summary>
+    internal Fault? Find(string id) => _begun.GetValueOrDefault(id);
+
     /// <summary>Records what a plan sets out to test, and keeps faults from sending what it avoids.</summary>
     internal void Announce(Plan plan)
     {
         var commands = plan.Settings.Avoid.SelectMany(avoidance => avoidance.Commands);
+        Budget = plan.Settings.Overlap ? new FaultBudget(plan.Settings.Nodes) : null;
         Scene = Scene with { AvoidedCommands = commands.ToImmutableHashSet(StringComparer.OrdinalIgnoreCase) };
         var planned = plan.Steps.OfType<FaultBeginStep>().Select(step => new PlannedFault(step.Id, step.Fault.Name)
         {
@@ -107,7 +126,11 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         if (!_active.TryGetValue(id, out var check))
             return;
         var fault = check.Fault;
-        await check.ObserveAsync(WitnessMoment.BeforeHealing, hurry);
+
+        // A fault is kept up until its witnesses have seen its effect, which overlapping faults may rule out.
+        using var patience = new CancellationTokenSource(Budget is null ? Timeout.InfiniteTimeSpan : Scene.Profile.ElectionTime * 2, Scene.Time);
+        using var keptUp = CancellationTokenSource.CreateLinkedTokenSource(hurry, patience.Token);
+        await check.ObserveAsync(WitnessMoment.BeforeHealing, keptUp.Token);
         _active.TryRemove(id, out _);
         var detail = await WhileBusyAsync(() => fault.EndAsync(Scene, abandon));
         timeline.RecordData(RunEventKind.FaultEnd, fault.Name, fault.Nodes, new FaultEnded(id, detail));
@@ -115,8 +138,15 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         Record(fault.Name, fault.Nodes, check.Finish(id));
     }
 
+    /// <summary>The nodes that the fault would hit now; null if the budget has no room for that.</summary>
+    private async Task<ImmutableArray<string>?> TryAdmitAsync(FaultBeginStep step, CancellationToken cancellationToken)
+    {
+        var nodes = await Targets.ResolveAsync(step.Fault, cancellationToken);
+        return Budget?.TryEnter(step.Id, step.Fault with { Nodes = nodes }, step.MayCostQuorum) == false ? null : nodes;
+    }
+
     private bool IsHeldDown(string node) =>
-        _active.Values.Any(check => check.Fault.DisablesNodes && check.Fault.Nodes.Contains(node));
+        Budget?.Disables(node) ?? _active.Values.Any(check => check.Fault.DisablesNodes && check.Fault.Nodes.Contains(node));
 
     private void SkipForWantOfTarget(FaultBeginStep step)
     {
@@ -154,5 +184,5 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         }
     }
 
-    private ImmutableArray<string> HurtBy(string id) => _begun.TryGetValue(id, out var fault) ? fault.Nodes : [];
+    private ImmutableArray<string> HurtBy(string id) => Find(id)?.Nodes ?? [];
 }

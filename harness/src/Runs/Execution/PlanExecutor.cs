@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -22,6 +23,12 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     /// <summary>The same after a step that failed, on which this one probably depends.</summary>
     private static readonly TimeSpan RolloutLimitAfterFailure = TimeSpan.FromSeconds(5);
 
+    /// <summary>Where faults overlap, none begins once a step has been tried for this long.</summary>
+    private static readonly TimeSpan StepOverdue = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
+
+    private readonly ConcurrentDictionary<string, string> _observed = new(StringComparer.Ordinal);
+    private readonly RaftWatch _raft = new(faults.Scene, faults.Timeline, plan.Settings.Tuning.RetainedEntries);
     private readonly Dictionary<string, StepProgress> _progress = plan.Steps.ToDictionary(step => step.Id, _ => new StepProgress(), StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, string> _awaited = new(StringComparer.Ordinal);
     private readonly ClusterWaits _waits = new(faults.Scene, events, plan.Settings.Rate);
@@ -45,7 +52,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
             new StallWatch(_waits, () => !faults.IsBusy && (!faults.Active.Any() || !_awaited.IsEmpty), time),
             interruption with { Stop = stopToken },
             lateToken);
-        var watch = GiveUpWhenStuckAsync(run.Stall, stop);
+        var watch = Task.WhenAll(GiveUpWhenStuckAsync(run.Stall, stop), _raft.WatchAsync(stopToken));
         try
         {
             await Task.WhenAll(StartSteps(run));
@@ -128,7 +135,22 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         }
         else
         {
+            var observed = _observed.GetValueOrDefault(step.Id, FaultTarget.Leader);
+            var targets = step.Fault.Targets.Select(target => target == FaultTarget.Observed ? observed : target);
+            var aimed = step.Fault with { Targets = [.. targets] };
+            await BeginAsync(step with { Fault = aimed }, run);
+        }
+    }
+
+    private async Task BeginAsync(FaultBeginStep step, Context run)
+    {
+        try
+        {
             await faults.BeginAsync(step, _progress[step.Id].Begin, run.Interruption.Stop);
+        }
+        finally
+        {
+            faults.Budget?.Injected(step.Id);
         }
     }
 
@@ -162,6 +184,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         }
         finally
         {
+            faults.Budget?.Leave(step.Fault);
             run.Gate.Leave(step.Fault);
         }
     }
@@ -173,10 +196,29 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         await run.Gate.EnterStepAsync(step.Action, progress.Done).WaitAsync(stop);
         _awaited[step.Id] = $"the step {step.Action}";
         var limit = faults.Scene.Profile.ElectionTimeout(_hasStepFailed ? RolloutLimitAfterFailure : RolloutLimit);
-        var isDone = await rollout.TakeAsync(step.Action, limit, progress.Begin, stop);
+        var isDone = await WithinBudgetAsync(() => rollout.TakeAsync(step, limit, progress.Begin, stop), stop);
         _hasStepFailed = !isDone && RolloutAction.OptionalCall(step.Action) is null;
         if (isDone)
             run.Stall.NoteProgress();
+    }
+
+    private async Task<bool> WithinBudgetAsync(Func<Task<bool>> take, CancellationToken stop)
+    {
+        if (faults.Budget is not { } budget)
+            return await take();
+        try
+        {
+            budget.SetStep(isRunning: true);
+            await Repeat.UntilAsync(_ => Task.FromResult(!budget.IsWiping), PollInterval, RolloutLimit, time, stop);
+            var taking = take();
+            await Task.WhenAny(taking, Task.Delay(StepOverdue, time, stop));
+            budget.SetStep(isRunning: true, isOverdue: !taking.IsCompleted);
+            return await taking;
+        }
+        finally
+        {
+            budget.SetStep(isRunning: false);
+        }
     }
 
     /// <summary>A fault may be as short as its plan wants: a capture that was to begin with it comes first all the same.</summary>
@@ -227,12 +269,18 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
             && await WaitIfAsync(
                 trigger.Log is not null,
                 $"the log line \"{trigger.Log}\"",
-                () => _waits.ForLineAsync(trigger.Log!, timeUp));
+                () => _waits.ForLineAsync(trigger.Log!, timeUp))
+            && await WaitIfAsync(trigger.On is not null, Describe(trigger.On), ForMomentAsync);
         if (happened)
             run.Stall.NoteProgress();
         else
             faults.Timeline.RecordData(PlanBegan.Kind, WaitExpired.Name, [], new WaitExpired(step.Id, _awaited[step.Id]));
         _awaited.TryRemove(step.Id, out _);
+
+        // A random plan only hopes for its moments, and its coverage tells which of them it reached.
+        async Task<bool> ForMomentAsync() => await _raft.WaitAsync(trigger.On!.Value, timeUp) is { } node
+            ? _observed.TryAdd(step.Id, node)
+            : plan.Scenario is null;
 
         void Count(ulong soFar) => _awaited[step.Id] = $"{entries} ({soFar} so far)";
 
@@ -244,6 +292,14 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
             return wait();
         }
     }
+
+    private static string Describe(Moment? moment) => moment switch
+    {
+        Moment.Election => "an election",
+        Moment.NewLeader => "a new leader",
+        Moment.SnapshotTransfer => "a snapshot transfer",
+        _ => "a membership change",
+    };
 
     /// <summary>What the steps of one run share.</summary>
     private sealed record Context(AvoidanceGate Gate, StallWatch Stall, Interruption Interruption, CancellationToken TimeUp);

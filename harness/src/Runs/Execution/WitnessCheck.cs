@@ -46,7 +46,7 @@ internal sealed class WitnessCheck
             }
             catch (OperationCanceledException) when (hurry.IsCancellationRequested)
             {
-                _observations.Add(Observation.Missing("the plan ended before its effect could be observed"));
+                _observations.Add(Observation.Missing("it was healed before its effect could be observed"));
             }
         }
     }

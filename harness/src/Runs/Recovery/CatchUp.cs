@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Runs.Logs;
@@ -39,20 +40,29 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
     {
         using var wait = timeline.Waits.Begin($"{node.Id} to apply entry {committed}");
         var start = time.GetTimestamp();
-        var (applied, since) = ((ulong?)null, start);
+        var (last, since, moved) = ((LogPosition?)null, start, start);
         await Repeat.UntilAsync(
             async stop =>
             {
                 var position = await control.FindPositionAsync(node, AskLimit, stop);
-                if (position is not { Follows: true } || position.Value.Applied != applied)
+                if ((position?.Applied, position?.Logged, position?.Snapshot) != (last?.Applied, last?.Logged, last?.Snapshot))
+                    moved = time.GetTimestamp();
+                if (position is not { Follows: true } || position.Value.Applied != last?.Applied)
                     since = time.GetTimestamp();
-                applied = position?.Applied;
-                return applied >= committed || node.State != NodeState.Running || time.GetElapsedTime(since) >= StandstillLimit;
+                last = position;
+                return last?.Applied >= committed || node.State != NodeState.Running || time.GetElapsedTime(since) >= StandstillLimit;
             },
             Pause,
             limit,
             time,
             cancellationToken);
+        var applied = last?.Applied;
+        if (last is { } known && limit > TimeSpan.Zero)
+        {
+            var observed = new ReplicaObserved(known.Applied, committed, known.Snapshot, time.GetElapsedTime(moved).TotalSeconds);
+            timeline.RecordData(RaftObserved.Kind, ReplicaObserved.Name, [node.Id], observed);
+        }
+
         if (applied >= committed || node.State != NodeState.Running)
             return true;
         timeline.Record(RunEventKind.Note, RunNote.NotCaughtUp, [node.Id], string.Create(

@@ -22,8 +22,8 @@ public static class RolloutCalls
             new RotateCall(control, RolloutAction.RotateRaft, RotateDEKRequest.Types.Purpose.Raft, keys.NewRaft),
             new RewrapCall(cluster, control),
             new RewriteCall(cluster, control),
-            new RetireCall(control, RolloutAction.RetireStorage, keys.Storage),
-            new RetireCall(control, RolloutAction.RetireRaft, keys.Raft),
+            new RetireCall(control, RolloutAction.RetireStorage, keys.Storage.Id),
+            new RetireCall(control, RolloutAction.RetireRaft, keys.Raft.Id),
         ];
         return calls.ToImmutableDictionary(call => call.Action, StringComparer.Ordinal);
     }

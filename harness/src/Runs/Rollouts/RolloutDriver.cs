@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
@@ -26,18 +27,37 @@ public sealed class RolloutDriver(
     /// <summary>A leader that keeps timing out gets up to this multiple of the timeout: it may only be slow.</summary>
     private const int MaxTimeoutFactor = 4;
 
+    /// <summary>Each attempt at a retirement makes every node open all that it keeps.</summary>
+    private static readonly TimeSpan PauseBetweenRetirements = TimeSpan.FromMilliseconds(400);
+
+    private bool _isRewrapped;
+
+    /// <summary>Makes the calls of steps that name a key.</summary>
+    internal LifecycleCalls? Lifecycle { get; init; }
+
     /// <summary>Scales the timeouts of the calls.</summary>
     public NodeProfile Profile { get; init; } = NodeProfile.Assumed;
 
     /// <summary>Takes one step. Calls <paramref name="begun"/> right before the first call. Returns whether the step has taken effect within the limit.</summary>
-    public async Task<bool> TakeAsync(string action, TimeSpan limit, Action begun, CancellationToken cancellationToken)
+    public Task<bool> TakeAsync(string action, TimeSpan limit, Action begun, CancellationToken cancellationToken) =>
+        TakeAsync(calls[action], RolloutPhase.Of(action), limit, begun, cancellationToken);
+
+    /// <summary>The same for a step of a plan. One that names a key leads to no phase.</summary>
+    internal Task<bool> TakeAsync(RolloutStep step, TimeSpan limit, Action begun, CancellationToken cancellationToken) =>
+        step.Key is { } key
+            ? TakeAsync(Lifecycle!.Create(step.Action, key, _isRewrapped), phase: null, limit, begun, cancellationToken)
+            : TakeAsync(step.Action, limit, begun, cancellationToken);
+
+    private async Task<bool> TakeAsync(IRolloutCall call, string? phase, TimeSpan limit, Action begun, CancellationToken cancellationToken)
     {
+        var action = call.Action;
         timeline.Record(RunEventKind.RolloutBegin, action);
         using var deadline = new CancellationTokenSource(limit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var ended = await RepeatAsync(calls[action], begun, either.Token);
+        var ended = await RepeatAsync(call, begun, either.Token);
         begun();
-        if (ended.Result == RolloutResult.Done && RolloutPhase.Of(action) is { } phase)
+        _isRewrapped |= action == RolloutAction.RewrapKeys && ended.Result == RolloutResult.Done;
+        if (ended.Result == RolloutResult.Done && phase is not null)
             phases.Reach(phase);
         timeline.RecordData(RunEventKind.RolloutEnd, action, [], ended);
         return ended.Result == RolloutResult.Done;
@@ -49,8 +69,9 @@ public sealed class RolloutDriver(
         var timeouts = new Dictionary<string, int>(StringComparer.Ordinal);
         try
         {
+            var pause = call is RetireCall ? PauseBetweenRetirements : PauseBetweenAttempts;
             var ended = await Repeat.UntilAsync(
-                OnceAsync, end => end is not null, PauseBetweenAttempts, Timeout.InfiniteTimeSpan, time, cancellationToken);
+                OnceAsync, end => end is not null, pause, Timeout.InfiniteTimeSpan, time, cancellationToken);
             return ended! with { Attempts = attempts };
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)

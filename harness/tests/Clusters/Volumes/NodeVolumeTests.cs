@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Harness.Clusters.Volumes;
 using Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 
@@ -95,5 +96,24 @@ public sealed class NodeVolumeTests
 
         Assert.That(await File.ReadAllTextAsync(Path.Combine(data, "flushed")), Is.EqualTo("here"), "the files stay when the volume is gone");
         Assert.That(await File.ReadAllTextAsync("/proc/self/mountinfo"), Does.Not.Contain(folder.At("run")));
+    }
+
+    [Test]
+    public async Task Writes_fail_in_one_part_of_a_disk_even_through_an_open_file()
+    {
+        if (await VolumeProbe.ObstacleAsync() is { } obstacle)
+            Assert.Ignore(obstacle);
+        using var folder = new TestFolder();
+        var data = Path.Combine(folder.At("run"), "nodes", "n1", "data");
+        await using var cluster = await FakeCluster.StartAsync(FakeCluster.Options(folder) with { NodeCount = 1, HasVolumes = true });
+        using var segment = File.OpenHandle(Path.Combine(Directory.CreateDirectory(Path.Combine(data, "wal")).FullName, "0.wal"), FileMode.Create, FileAccess.Write);
+
+        Assert.That(await cluster.Nodes[0].SetWritesFailAsync(Place.Snapshots, fail: true, default), Is.False, "there are none");
+        Assert.That(await cluster.Nodes[0].SetWritesFailAsync(Place.RaftLog, fail: true, default));
+        Assert.That(() => RandomAccess.Write(segment, "x"u8, 0), Throws.InstanceOf<UnauthorizedAccessException>());
+        Assert.That(() => File.WriteAllText(Path.Combine(data, "other"), "x"), Throws.Nothing);
+        await cluster.Nodes[0].SetWritesFailAsync(Place.RaftLog, fail: false, default);
+
+        Assert.That(() => RandomAccess.Write(segment, "x"u8, 0), Throws.Nothing);
     }
 }

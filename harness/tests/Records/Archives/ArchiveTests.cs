@@ -34,6 +34,21 @@ public abstract class ArchiveTests
     }
 
     [Test]
+    public async Task Situations_are_counted_over_the_runs_of_one_name_with_smaller_seeds()
+    {
+        var archive = New();
+        var situation = new Situation("phase2", Situation.Election, Situation.Leader, "disk");
+        foreach (var (number, (name, seed)) in new[] { ("swarm", 9UL), ("swarm", 99UL), ("swarm", 100UL), ("swarm", 1_000UL), ("rollout", 1UL) }.Index())
+        {
+            var run = ArchiveSample.Run(number, operations: 2);
+            var outline = run.Outline with { Folder = $"{name}/{number}", Seed = seed };
+            await archive.AddAsync(run with { Outline = outline, Verdict = run.Verdict with { Situations = [situation] } }, default);
+        }
+
+        Assert.That(await archive.ReadSituationsAsync("swarm", 100, default), Is.EqualTo(new Dictionary<Situation, int> { [situation] = 2 }));
+    }
+
+    [Test]
     public async Task The_history_is_kept_as_clients_saw_it()
     {
         var archive = New();

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -26,6 +27,7 @@ public sealed class PlanGuardTests
     private readonly EventList _events = new(new FastTime(40));
     private readonly MemoryCluster _cluster = new();
     private readonly MemoryControl _control;
+    private bool _overlap;
 
     public PlanGuardTests() => _control = new MemoryControl(_cluster);
 
@@ -184,6 +186,68 @@ public sealed class PlanGuardTests
 
     private IEnumerable<T> Data<T>() => _events.All.Select(happened => happened.Data).OfType<T>();
 
+    [Test]
+    public async Task Overlapping_faults_wait_for_each_other_rather_than_cost_the_quorum()
+    {
+        _overlap = true;
+
+        await RunAsync(null, PlanSample.Kill("f1", "n2"), PlanSample.End("f1", 2), PlanSample.Kill("f2", "n3", After("f1")), PlanSample.End("f2"));
+
+        Assert.That(Order, Is.EqualTo("fault-begin fault-end fault-begin fault-end"));
+    }
+
+    [Test]
+    public async Task Faults_that_a_known_issue_spaces_do_not_overlap_even_where_the_budget_allows_it()
+    {
+        _overlap = true;
+        var second = PlanSample.Kill("f2", "n3", After("f1")) with { MayCostQuorum = true };
+        Step[] steps = [PlanSample.Rollout(RolloutAction.Bootstrap), PlanSample.Kill("f1", "n2", After(RolloutAction.Bootstrap)), PlanSample.End("f1", 2), second, PlanSample.End("f2")];
+
+        await RunAsync(AfterBootstrap with { Spaced = true }, steps);
+
+        Assert.That(Order, Does.EndWith("fault-begin fault-end fault-begin fault-end"));
+    }
+
+    [Test]
+    public async Task A_repeated_rotation_waits_for_the_faults_that_its_known_issue_avoids()
+    {
+        var rule = new AvoidedFault(AvoidedFault.Restarts) { From = RolloutAction.RotateStorage, Until = RolloutAction.RotateStorage };
+        var again = PlanSample.Rollout(RolloutAction.RotateStorage, After("f1")) with { Id = "again", Key = 5 };
+        var rollout = RolloutAction.InOrder.Select(action => PlanSample.Rollout(action));
+
+        await RunAsync(rule, [.. rollout, PlanSample.Kill("f1", "n2", After(RolloutAction.RotateRaft)), PlanSample.End("f1", 2), again]);
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(Order, Does.EndWith("fault-begin fault-end rollout-begin rollout-end"));
+            Assert.That(_cluster.Sidecar.Storage, Is.EqualTo(5));
+        });
+    }
+
+    [Test]
+    public async Task A_fault_that_is_aimed_at_a_new_leader_hits_the_node_that_was_seen_to_win()
+    {
+        _control.Position = node => new LogPosition(1, 1) { Leads = node == _cluster.Leader, Term = _cluster.Leader?.Id == "n1" ? 1UL : 2UL };
+        var aimed = PlanSample.Begin("f2", new FakeDelay(), FaultTarget.Observed, new Trigger { On = Moment.NewLeader });
+
+        await RunAsync(null, PlanSample.Kill("f1", "n1", new Trigger { Delay = TimeSpan.FromSeconds(3) }), aimed, PlanSample.End("f2"), PlanSample.End("f1", 8));
+
+        var order = _events.All.Where(happened => happened.Data is FaultBegan or RaftObserved { Change: RaftChange.LeaderElected });
+        Assert.That(order.Select(happened => $"{happened.Name} {happened.Nodes[0]}"), Is.EqualTo(new[] { "kill n1", "leader-elected n2", "delay n2" }));
+    }
+
+    [Test]
+    public async Task A_follower_that_will_get_a_snapshot_is_paused_for_its_capture_and_resumed()
+    {
+        await RunAsync(null, PlanSample.Begin("f1", new FakeDelay { Lags = true }, "n3"), PlanSample.Capture("f1", "behind"), PlanSample.End("f1"));
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(_events.Names(RunEventKind.Capture), Is.EqualTo(new[] { "behind" }));
+            Assert.That(_cluster.Nodes[2].State, Is.EqualTo(NodeState.Running));
+        });
+    }
+
     private async Task RunAsync(AvoidedFault? rule, params Step[] steps)
     {
         var (time, timeline) = (_events.Clock.Time, _events.Timeline);
@@ -201,9 +265,9 @@ public sealed class PlanGuardTests
         using var captures = new CaptureDriver(faults, _cluster, timeline, time);
         var plan = PlanSample.Of(steps) with
         {
-            Settings = PlanSample.Settings with { Avoid = rule is null ? [] : [new Avoidance { Faults = [rule] }] },
+            Settings = PlanSample.Settings with { Overlap = _overlap, Avoid = rule is null ? [] : [new Avoidance { Faults = [rule] }] },
         };
-        var rollout = new RolloutDriver(_control, calls, timeline, new PhaseLog(timeline), time);
+        var rollout = new RolloutDriver(_control, calls, timeline, new PhaseLog(timeline), time) { Lifecycle = new LifecycleCalls(_cluster, _control) };
         await new PlanExecutor(plan, faults, captures, rollout, new EventWatch(_cluster, _control, time), time)
             .RunAsync(Interruption.None, CancellationToken.None);
     }

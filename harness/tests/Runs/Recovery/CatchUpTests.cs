@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Runs.Recovery;
@@ -21,6 +23,8 @@ public class CatchUpTests
         _events = new EventList(_time);
     }
 
+    private IEnumerable<RunEvent> Notes => _events.All.Where(happened => happened.Kind == RunEventKind.Note);
+
     [SetUp]
     public Task StartAsync() => _cluster.StartAsync(default);
 
@@ -33,7 +37,7 @@ public class CatchUpTests
         await Wait();
 
         Assert.That(asked, Is.EqualTo(5));
-        Assert.That(_events.All, Is.Empty);
+        Assert.That(Notes, Is.Empty);
     }
 
     [Test]
@@ -43,7 +47,7 @@ public class CatchUpTests
 
         Assert.That(await Wait(), Is.EqualTo(new[] { "n3" }));
 
-        Assert.That(_events.All.Single(), Has.Property(nameof(RunEvent.Name)).EqualTo(RunNote.NotCaughtUp).And.Property(nameof(RunEvent.Detail)).Match(@"\b40\b.*\b100$"));
+        Assert.That(Notes.Single(), Has.Property(nameof(RunEvent.Name)).EqualTo(RunNote.NotCaughtUp).And.Property(nameof(RunEvent.Detail)).Match(@"\b40\b.*\b100$"));
     }
 
     [TestCase(false, ExpectedResult = "")]
@@ -77,7 +81,7 @@ public class CatchUpTests
         Assert.That(await Wait(node => node.Id == "n3"), Is.EqualTo(new[] { "n3" }));
 
         Assert.That(_time.GetElapsedTime(start), Is.LessThan(TimeSpan.FromSeconds(1)));
-        Assert.That(_events.All.Single().Name, Is.EqualTo(RunNote.NotCaughtUp));
+        Assert.That(Notes.Single().Name, Is.EqualTo(RunNote.NotCaughtUp));
     }
 
     [Test]
@@ -88,8 +92,20 @@ public class CatchUpTests
 
         await Wait();
 
-        Assert.That(_events.All, Is.Empty);
+        Assert.That(Notes, Is.Empty);
     }
 
     private Task<ImmutableArray<string>> Wait(Func<INode, bool>? isOutside = null) => new CatchUp(_cluster, _control, _events.Timeline, _time).WaitAsync(isOutside ?? (_ => false), default);
+
+    [Test]
+    public async Task Only_a_replica_that_stands_still_is_a_violation()
+    {
+        var slow = 0UL;
+        _control.Position = node => new LogPosition(10_000, node.Id switch { "n1" => 10_000, "n2" => ++slow, _ => 40 }) { Follows = true };
+
+        await Wait();
+
+        var result = new ProgressChecker().Check(new RunRecord { History = new History([]), Timeline = [.. _events.All] }, default);
+        Assert.That(result.Findings.Select(finding => (finding.Kind, finding.Node)), Is.EqualTo(new[] { ("replica-stalled", "n3") }));
+    }
 }

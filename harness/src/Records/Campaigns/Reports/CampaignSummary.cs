@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Harness.Records.Situations;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -16,6 +17,11 @@ public static class CampaignSummary
 
         foreach (var (title, items) in SummarySections.Of(result))
             lines.AddRange(["", title, .. items.Select(item => $"  {item}")]);
+        if (new SituationMatrix(result.Situations) is { Count: > 0 } matrix)
+            lines.AddRange(["", $"Coverage: {matrix.Headline}", .. Align([.. matrix.Rows]), $"  {SituationMatrix.Legend}"]);
         return string.Concat(lines.Select(line => $"{PrintableText.Of(line)}\n"));
     }
+
+    private static IEnumerable<string> Align(List<string[]> rows) => rows.Select(row =>
+        string.Concat(row.Select((cell, column) => $"  {cell.PadRight(rows.Max(other => other[column].Length))}")).TrimEnd());
 }

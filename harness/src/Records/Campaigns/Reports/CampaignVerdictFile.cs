@@ -49,6 +49,7 @@ public static class CampaignVerdictFile
                 outcome.Entry.Seconds,
                 outcome.Entry.Folder,
             }),
+            result.Situations,
             NotRun = result.Left.Concat(result.Campaign.Skipped.Select(skipped => skipped.Run)).Select(run => run.Id),
         };
         JsonSerializer.Serialize(stream, content, Options);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Situations;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -18,6 +19,8 @@ public static class MarkdownSummary
 
         foreach (var (title, lines) in SummarySections.Of(result))
             AppendList(text, title, lines);
+        if (new SituationMatrix(result.Situations) is { Count: > 0 } matrix)
+            AppendMatrix(text, matrix);
         AppendRuns(text, result);
         return text.ToString();
     }
@@ -26,6 +29,15 @@ public static class MarkdownSummary
     {
         text.AppendLine().AppendLine(CultureInfo.InvariantCulture, $"### {title}").AppendLine();
         lines.ForEach(line => text.AppendLine(CultureInfo.InvariantCulture, $"- {Escape(line)}"));
+    }
+
+    private static void AppendMatrix(StringBuilder text, SituationMatrix matrix)
+    {
+        text.AppendLine().AppendLine("### Coverage").AppendLine();
+        text.AppendLine(CultureInfo.InvariantCulture, $"{matrix.Headline}. {SituationMatrix.Legend}.").AppendLine();
+        var rows = matrix.Rows.ToList();
+        rows.Insert(1, Array.ConvertAll(rows[0], _ => "---"));
+        rows.ForEach(row => text.AppendLine(CultureInfo.InvariantCulture, $"| {string.Join(" | ", row)} |"));
     }
 
     private static void AppendRuns(StringBuilder text, CampaignResult result)

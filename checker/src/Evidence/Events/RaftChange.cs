@@ -1,0 +1,18 @@
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>What the status of the nodes showed; see <see cref="RaftObserved"/>.</summary>
+public enum RaftChange
+{
+    /// <summary>The node led when the plan began.</summary>
+    LeaderFound,
+
+    /// <summary>No node leads any more.</summary>
+    LeaderLost,
+
+    LeaderElected,
+
+    /// <summary>The node is behind the leader's compacted log and hears from the leader, so a snapshot is on its way.</summary>
+    SnapshotDue,
+
+    SnapshotInstalled,
+}

@@ -1,0 +1,14 @@
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>Where a member stood after all faults were healed and it had been given time to catch up.</summary>
+/// <param name="Applied">The last entry that it had applied.</param>
+/// <param name="Committed">The last entry that the leader had committed before the wait.</param>
+/// <param name="Snapshot">The last entry that its newest snapshot covers; 0 for none.</param>
+/// <param name="IdleSeconds">For how long its log, its snapshot and its applied index had not changed.</param>
+[EventType("replica-observed")]
+public sealed record ReplicaObserved(ulong Applied, ulong Committed, ulong Snapshot, double IdleSeconds) : EventData
+{
+    public const string Name = "replica";
+
+    public override string Describe() => $"applied {Applied} of {Committed}, snapshot at {Snapshot}";
+}

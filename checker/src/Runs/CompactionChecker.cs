@@ -1,0 +1,85 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Runs;
+
+/// <summary>
+/// Asks whether the Raft log is ever truncated. A node must take snapshots about as often as it was told to, and must
+/// remove the log segments that they make obsolete. Old segments hold cleartext and keep old keys in use.
+/// </summary>
+/// <param name="snapshotCount">The number of entries between two snapshots that the nodes were given.</param>
+/// <param name="retained">How many entries they may keep behind a snapshot.</param>
+public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : IChecker
+{
+    public const string Title = "compaction";
+
+    /// <summary>A snapshot may be late by so many intervals and entries, since writing one takes time.</summary>
+    private const ulong LateIntervals = 4, LateEntries = 500;
+
+    /// <summary>etcd's log keeps five segments whatever they hold, and purges them in the background.</summary>
+    private const int SpareSegments = 8;
+
+    public string Name => Title;
+
+    public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
+    {
+        var replicas = run.Timeline.Where(happened => happened.Data is ReplicaObserved).ToList();
+        var images = run.Disks.Where(new RestingCaptures(run).Contains).ToList();
+        ImmutableArray<Finding> findings =
+            [.. replicas.Select(FindMissingSnapshot).Concat(images.Select(FindObsoleteSegments)).OfType<Finding>()];
+        var looked = ImmutableSortedDictionary<string, long>.Empty.Add("replicas", replicas.Count).Add("images", images.Count);
+        return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
+    }
+
+    /// <summary>The index in the name of a segment (<c>SEQUENCE-INDEX.wal</c>) or a snapshot (<c>INDEX.fsm</c>).</summary>
+    private static List<(DiskFile File, ulong Index)> Indexed(DiskImage image, Place place, string extension) =>
+    [
+        .. from file in image.Files
+           where Places.Of(file.Path) == place && file.Name.EndsWith(extension, StringComparison.Ordinal)
+           let digits = file.Name[..^extension.Length].Split('-')[^1]
+           let index = ulong.TryParse(digits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var number) ? number : (ulong?)null
+           where index is not null
+           orderby file.Name
+           select (file, index.Value),
+    ];
+
+    private Finding? FindMissingSnapshot(RunEvent happened)
+    {
+        var replica = (ReplicaObserved)happened.Data!;
+        if (replica.Applied <= replica.Snapshot + (snapshotCount * LateIntervals) + LateEntries)
+            return null;
+        var newest = replica.Snapshot == 0 ? "it has no snapshot" : $"its newest snapshot is of entry {replica.Snapshot}";
+        var message = $"{happened.Nodes[0]} has applied entry {replica.Applied}, but {newest}, "
+            + $"although it was told to take one every {snapshotCount} entries.";
+        return new Finding(MechanismCatalogue.LogNotTruncated, message)
+        {
+            Node = happened.Nodes[0],
+            Time = happened.Time,
+            Variant = "no snapshot",
+        };
+    }
+
+    /// <summary>A segment is obsolete if the one after it begins before everything that the oldest snapshot needs.</summary>
+    private Finding? FindObsoleteSegments(DiskImage image)
+    {
+        var segments = Indexed(image, Place.RaftLog, ".wal");
+        var oldest = Indexed(image, Place.Snapshots, ".fsm").Select(snapshot => snapshot.Index).DefaultIfEmpty().Min();
+        var obsolete = segments.Skip(1).Count(next => next.Index + retained < oldest);
+        if (obsolete <= SpareSegments)
+            return null;
+        var message = $"{image.Node} keeps {obsolete} log segments from before its oldest snapshot, which is of entry {oldest}.";
+        return new Finding(MechanismCatalogue.LogNotTruncated, message)
+        {
+            Node = image.Node,
+            Capture = image.Label,
+            File = segments[0].File.Path,
+            Variant = "segments kept",
+        };
+    }
+}

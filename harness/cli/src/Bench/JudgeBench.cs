@@ -1,0 +1,87 @@
+using System.Diagnostics;
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Nemesis;
+
+namespace Elastickv.Jepsen.Cli.Bench;
+
+/// <summary>
+/// How long checking a run takes beside the run itself, and how time and memory grow with the number of operations.
+/// Each run is checked by a new process, as <c>judge</c> would be.
+/// </summary>
+internal sealed class JudgeBench(string nodeBinary, TextWriter output)
+{
+    private const ulong Seed = 1;
+    private const double Megabyte = 1 << 20;
+
+    /// <summary>The larger run has five times the rate for twice the time, which a small machine can still carry.</summary>
+    private const int RateFactor = 5, TimeFactor = 2;
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
+
+    /// <param name="timeLimit">That of the smaller run.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public async Task RunAsync(TimeSpan timeLimit, CancellationToken cancellationToken)
+    {
+        await output.WriteLineAsync($"{MachineLoad.Now()}; timings are reliable only on an idle machine");
+        using var store = TemporaryFolder.Create("bench");
+        var usual = RandomPlans.Defaults with { TimeLimit = timeLimit };
+        var small = await MeasureAsync("default run", usual, store.Path, cancellationToken);
+        var larger = usual with { TimeLimit = timeLimit * TimeFactor, Rate = usual.Rate * RateFactor, Concurrency = usual.Concurrency * TimeFactor };
+        var large = await MeasureAsync("larger run", larger, store.Path, cancellationToken);
+        await output.WriteLineAsync(string.Create(
+            CultureInfo.InvariantCulture,
+            $"checking takes {small.Check / small.Run:0.00} of the default run's length (target: 0.20); at "
+            + $"{(double)large.Operations / small.Operations:0.0} x the operations it takes {large.Check / small.Check:0.0} x the time "
+            + $"and {large.PeakBytes / small.PeakBytes:0.0} x the memory"));
+    }
+
+    private static async Task<(TimeSpan Time, double PeakBytes)> JudgeAsync(RunFolder folder, CancellationToken cancellationToken)
+    {
+        var start = Stopwatch.GetTimestamp();
+        using var judge = Process.Start(new ProcessStartInfo(Environment.ProcessPath!, ["judge", folder.Root]) { RedirectStandardOutput = true })!;
+        var peak = 0L;
+        try
+        {
+            var printed = judge.StandardOutput.ReadToEndAsync(cancellationToken);
+            while (await Task.WhenAny(printed, Task.Delay(PollInterval, cancellationToken)) != printed)
+                peak = Math.Max(peak, PeakMemory.Of(judge.Id));
+            await printed;
+            return (Stopwatch.GetElapsedTime(start), peak);
+        }
+        finally
+        {
+            judge.Kill();
+            await judge.WaitForExitAsync(CancellationToken.None);
+        }
+    }
+
+    private async Task<Result> MeasureAsync(string name, PlanSettings settings, string store, CancellationToken cancellationToken)
+    {
+        var plan = RandomPlans.Generate(Seed, settings, FaultNames.Everything, Driver.Process, FaultCatalogue.All);
+        await output.WriteLineAsync($"{name}: {PlanText.Of(plan)}");
+        var subject = new CampaignSubject(
+            new DriverChoice(Driver.Process, "benchmark"), MachineAbilities.OfProcesses, Subjects.Name(Driver.Process, nodeBinary, image: null, commit: null));
+        var judged = await new CampaignLauncher(store, archive: null, FaultCatalogue.All).RunAsync(subject, plan, "bench", cancellationToken);
+        var (time, peak) = await JudgeAsync(judged.Folder, cancellationToken);
+        var result = new Result(
+            judged.Verdict.Results.First(each => each.Checker == "stats").Looked["operations"],
+            TimeSpan.FromSeconds(TimelineReader.ReadFile(judged.Folder.Timeline)[^1].Time / 1e9),
+            time,
+            peak);
+        await output.WriteLineAsync(string.Create(
+            CultureInfo.InvariantCulture,
+            $"  {VerdictName.Of(judged.Verdict.Verdict)}, {result.Operations} operations in {result.Run.TotalSeconds:0} s; "
+            + $"checked in {time.TotalSeconds:0.0} s and {peak / Megabyte:0} MiB"));
+        return result;
+    }
+
+    private sealed record Result(long Operations, TimeSpan Run, TimeSpan Check, double PeakBytes);
+}

@@ -1,0 +1,53 @@
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Containers;
+using Elastickv.Jepsen.Harness.Clusters.Engine;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Clusters.Volumes;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Runs;
+
+namespace Elastickv.Jepsen.Cli.Rollouts;
+
+/// <summary>What a node supports, as one start of its cluster shows.</summary>
+internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
+{
+    /// <summary>The name of the probe's folder in the store, which is removed afterwards.</summary>
+    public const string FolderName = "probe";
+
+    /// <summary>What is assumed of a node that was not probed.</summary>
+    public static NodeSupport Everything { get; } =
+        new(new NodeAbilities(ResyncsSidecar: true, PlantsDefects: true) { ReplacesKek = true, KillsItself = true }, NodeProfile.Assumed);
+
+    /// <summary>A plan that only starts a cluster.</summary>
+    public static Plan EmptyPlan(PlanSettings settings) => new() { Version = Plan.CurrentVersion, Seed = 1, Settings = settings, Steps = [] };
+
+    /// <exception cref="ClusterException">The cluster cannot be made.</exception>
+    public static async Task<NodeSupport> ProbeAsync(RolloutRequest request, TextWriter output, CancellationToken stop)
+    {
+        await output.WriteLineAsync($"probing what {request.Subject.Node} supports");
+        var folder = new RunStore(request.Store).Create(FolderName, DateTimeOffset.UtcNow);
+        try
+        {
+            await using var cluster = await ClusterFactory.CreateAsync(request, folder, _ => { }, stop);
+            await cluster.StartAsync(stop);
+            var missing = await NodeProbe.FindUnimplementedCallsAsync(cluster, new ClusterControl(cluster, TimeProvider.System), stop);
+            return new NodeSupport(cluster.Abilities, new NodeProfile { UnimplementedCalls = missing });
+        }
+        finally
+        {
+            if (Directory.Exists(folder.Root))
+                RunStore.Discard(folder);
+        }
+    }
+
+    /// <summary>What can be done to the nodes on this machine.</summary>
+    public static async Task<MachineAbilities> AskMachineAsync(Driver driver, CancellationToken stop)
+    {
+        if (driver == Driver.Process)
+            return MachineAbilities.OfProcesses with { PowerObstacle = await VolumeProbe.ObstacleAsync() };
+        using var engine = await EngineClient.ConnectAsync(EngineAddress.FromEnvironment(), TimeProvider.System, stop);
+        return await ContainerMachine.ExamineAsync(engine, stop);
+    }
+}

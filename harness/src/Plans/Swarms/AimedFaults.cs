@@ -1,0 +1,91 @@
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+
+namespace Elastickv.Jepsen.Harness.Plans.Swarms;
+
+/// <summary>
+/// Adds short faults at the moments that other steps bring about: an election, a snapshot transfer, a membership change
+/// and an admin call. These last milliseconds, so faults that go by the clock hardly ever meet them.
+/// </summary>
+/// <param name="draft">The plan.</param>
+/// <param name="faults">What may be aimed.</param>
+internal sealed class AimedFaults(Draft draft, IEnumerable<Fault> faults)
+{
+    private const int MostKinds = 3;
+
+    /// <summary>How many of the moments of one kind are aimed at.</summary>
+    private static readonly double[] Shares = [0, 0.3, 0.6];
+
+    /// <summary>So long before an admin call a fault begins that is to be in force by then.</summary>
+    private static readonly TimeSpan Lead = TimeSpan.FromSeconds(0.2);
+    private static readonly TimeSpan ElectionTime = TimeSpan.FromSeconds(0.6);
+    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(1);
+
+    private readonly List<Fault> _kinds = SwarmSettings.Some(faults.Where(IsQuick), MostKinds, draft.Random);
+    private readonly Dictionary<Moment, double> _shares = Enum.GetValues<Moment>().ToDictionary(moment => moment, _ => draft.Random.Pick(Shares));
+
+    /// <summary>The ends of the faults that were added.</summary>
+    public List<string> Ends { get; } = [];
+
+    /// <summary>Aims faults at some of the key operations, which must all be written.</summary>
+    public void MeetKeySteps()
+    {
+        var share = draft.Random.Pick(Shares);
+        foreach (var (at, step) in draft.KeySteps.Skip(1).Where(_ => _kinds.Count > 0 && draft.Draw(share)))
+            AimAt(step, at, draft.Random.Pick(_kinds));
+    }
+
+    /// <summary>May aim a fault at a moment that another one brings about.</summary>
+    public void Follow(DraftFault cause)
+    {
+        if (_kinds.Count > 0 && ListMoments(cause.Fault) is { Count: > 0 } moments
+            && draft.Random.Pick(moments) is var moment && draft.Draw(_shares[moment]))
+            AimAt(moment, cause, draft.Random.Pick(_kinds));
+    }
+
+    /// <summary>Whether a fault takes effect at once, and heals without help.</summary>
+    private static bool IsQuick(Fault fault) =>
+        fault is { NeedsCluster: false, NeedsEncryption: false, ForcesSnapshot: false, Group: "process" or "network" or "disk" };
+
+    private static List<Moment> ListMoments(Fault fault) => fault switch
+    {
+        { WipesNodes: true } => [Moment.MembershipChange, Moment.SnapshotTransfer],
+        { ForcesSnapshot: true } => [Moment.SnapshotTransfer],
+        { TransfersLeadership: true } => [Moment.NewLeader],
+        { StopsNodes: true, Targets: [FaultTarget.Leader] } => [Moment.Election, Moment.NewLeader],
+        { DisablesNodes: true, Targets: [FaultTarget.Leader] } => [Moment.NewLeader],
+        _ => [],
+    };
+
+    private void AimAt(Moment moment, DraftFault cause, Fault fault)
+    {
+        // A member that is being replaced is out of reach of other faults, and only a leader can hand over.
+        var hitsLeader = fault.TransfersLeadership || (cause.Fault.WipesNodes && fault.ControlsProcess)
+            || (moment is Moment.SnapshotTransfer or Moment.MembershipChange && draft.Draw(0.4));
+        var isAtHealing = cause.Fault.ForcesSnapshot || cause.Fault is { WipesNodes: true, StopsNodes: true };
+        var when = new Trigger { During = isAtHealing ? cause.EndId : cause.Id, On = moment, Delay = draft.Chance.Seconds(0, 0.03) };
+        Add(cause.From, fault, hitsLeader ? FaultTarget.Leader : FaultTarget.Observed, when, isAtHealing ? cause.To - cause.From : ElectionTime);
+    }
+
+    private void AimAt(RolloutStep step, TimeSpan at, Fault fault)
+    {
+        var when = draft.Random.NextBoolean()
+            ? new Trigger { During = step.Id, Delay = draft.Chance.Seconds(0.001, 0.03) }
+            : step.When with { At = step.When.At - Lead };
+        Add(at, fault, fault.TransfersLeadership ? FaultTarget.Leader : draft.Chance.AnyNode(), when, TimeSpan.Zero);
+    }
+
+    private void Add(TimeSpan at, Fault fault, string target, Trigger when, TimeSpan wait)
+    {
+        var episode = draft.PlanEpisode(fault);
+        var part = episode.Parts[0];
+        var aimed = part with
+        {
+            Fault = part.Fault.Targets.Length > 1 ? part.Fault : part.Fault with { Targets = [target] },
+            Begins = wait,
+            Lasts = part.Lasts < Longest ? part.Lasts : Longest,
+        };
+        if (draft.Moments.AllowsAfter(episode, draft.StepsDoneAt(at)))
+            Ends.Add(draft.AddFault(at, episode with { Parts = [aimed] }, when, mayCostQuorum: true).EndId);
+    }
+}

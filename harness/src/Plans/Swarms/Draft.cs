@@ -1,0 +1,89 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Generation;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+
+namespace Elastickv.Jepsen.Harness.Plans.Swarms;
+
+/// <summary>The steps of a swarm plan while its streams write them, each with the time at which it is expected.</summary>
+internal sealed class Draft(PlanSettings settings, SeededRandom random)
+{
+    /// <summary>Faults state the recovery times of a node with slow elections.</summary>
+    private const double RecoveryShare = 0.6;
+
+    /// <summary>A leader must compact this far past the follower's log, beside one interval between snapshots.</summary>
+    private const int LagEntries = 130;
+
+    /// <summary>The lengths of faults, as shares of what they plan for a node with slow elections.</summary>
+    private static readonly double[] Scales = [0.1, 0.2, 0.3, 0.5, 1];
+
+    private readonly List<(TimeSpan At, Step Step)> _steps = [];
+
+    public PlanSettings Settings => settings;
+
+    public SeededRandom Random => random;
+
+    public Chance Chance { get; } = new(settings.Nodes, random);
+
+    public AllowedMoments Moments { get; } = new(settings);
+
+    public List<DraftFault> Faults { get; } = [];
+
+    public List<(TimeSpan At, RolloutStep Step)> KeySteps { get; } = [];
+
+    /// <summary>No stream begins anything later.</summary>
+    public TimeSpan End => Round(settings.TimeLimit * EpisodeSelection.PlannedShare);
+
+    /// <summary>In the order of their times. A step is never expected before one that it waits for.</summary>
+    public ImmutableArray<Step> Steps => [.. _steps.OrderBy(step => step.At).Select(step => step.Step)];
+
+    /// <summary>To whole milliseconds, as the file has them.</summary>
+    public static TimeSpan Round(TimeSpan time) => TimeSpan.FromMilliseconds(Math.Round(time.TotalMilliseconds));
+
+    public bool Draw(double probability) => random.NextDouble() < probability;
+
+    /// <summary>How long clients take to write so many log entries, if every other operation is a write.</summary>
+    public TimeSpan TimeOfEntries(double entries) => TimeSpan.FromSeconds(2 * entries / settings.Rate);
+
+    /// <summary>How many steps of the rollout are expected to be done at a time.</summary>
+    public int StepsDoneAt(TimeSpan time) => Math.Min(KeySteps.Count(step => step.At <= time), Moments.Steps.Length);
+
+    /// <summary>Draws the parameters, the target and the length of a fault.</summary>
+    public Episode PlanEpisode(Fault fault)
+    {
+        var episode = fault.PlanEpisode(Chance).Scale(random.Pick(Scales));
+        var part = episode.Parts[0];
+        if (part.Entries > 0)
+        {
+            var entries = (int)Math.Min(settings.Tuning.EntriesPerSnapshot, int.MaxValue / 2) + LagEntries;
+            part = part with { Entries = entries, Lasts = TimeOfEntries(entries) };
+        }
+
+        return episode with { Parts = [part], Aftermath = episode.Aftermath * RecoveryShare };
+    }
+
+    public void Add(TimeSpan at, Step step)
+    {
+        _steps.Add((at, step));
+        if (step is RolloutStep keyStep)
+            KeySteps.Add((at, keyStep));
+    }
+
+    /// <summary>Adds the first fault of an episode, with its end.</summary>
+    /// <param name="at">When it is expected.</param>
+    /// <param name="episode">The fault and its length.</param>
+    /// <param name="when">Its trigger.</param>
+    /// <param name="mayCostQuorum">See <see cref="FaultBeginStep.MayCostQuorum"/>.</param>
+    public DraftFault AddFault(TimeSpan at, Episode episode, Trigger when, bool mayCostQuorum = false)
+    {
+        var part = episode.Parts[0];
+        var fault = new DraftFault(string.Create(CultureInfo.InvariantCulture, $"f{Faults.Count + 1}"), part.Fault, at, at + episode.Length);
+        var end = new Trigger { After = [fault.Id], Entries = part.Entries, Delay = part.Entries > 0 ? TimeSpan.Zero : Round(part.Lasts) };
+        Add(at, new FaultBeginStep { Id = fault.Id, When = when, Fault = part.Fault, MayCostQuorum = mayCostQuorum });
+        Add(at, new FaultEndStep { Id = fault.EndId, When = end, Fault = fault.Id });
+        Faults.Add(fault);
+        return fault;
+    }
+}

@@ -1,0 +1,105 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Generation;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Runs.Workers;
+
+namespace Elastickv.Jepsen.Harness.Plans.Swarms;
+
+/// <summary>
+/// Writes the streams of faults. Each has its own pace and injects one fault at a time. They wait for each other only
+/// where more nodes would be disabled than the cluster can spare; now and then one more is, for a moment.
+/// </summary>
+internal sealed class FaultStreams(Draft draft, AimedFaults aimed)
+{
+    /// <summary>The longest pauses of a stream, in seconds.</summary>
+    private static readonly double[] Paces = [2, 4, 8];
+
+    /// <summary>How often a fault that finds no room goes ahead all the same.</summary>
+    private static readonly double[] QuorumLossShares = [0, 0.1, 0.3];
+
+    /// <summary>A fault that would take longer to force a snapshot is left out.</summary>
+    private static readonly TimeSpan LongestFault = TimeSpan.FromSeconds(8);
+
+    /// <summary>What is left of the pause when a stream has fallen behind its times.</summary>
+    private static readonly TimeSpan LeastPause = TimeSpan.FromSeconds(0.2);
+
+    /// <summary>A stream waits for key operations that are further behind, or its faults would be spent before them.</summary>
+    private static readonly TimeSpan MostLead = TimeSpan.FromSeconds(1.5);
+
+    private readonly double _quorumLossShare = draft.Random.Pick(QuorumLossShares);
+
+    /// <returns>The last step of each stream.</returns>
+    public IEnumerable<string> Write(IEnumerable<Fault> faults)
+    {
+        var streams = faults.GroupBy(fault => fault.Stream, StringComparer.Ordinal)
+            .Select(kinds => new Stream([.. kinds], draft.Random.Pick(Paces)))
+            .ToList();
+        streams.ForEach(stream => Rest(stream, StepWriter.WarmUp));
+        while (streams.MinBy(stream => stream.Clock) is { } next && next.Clock < draft.End)
+            Advance(next);
+        return streams.SelectMany(stream => stream.Last);
+    }
+
+    private void Rest(Stream stream, TimeSpan from) => stream.Clock = from + draft.Chance.Seconds(LeastPause.TotalSeconds, stream.Pace);
+
+    private void Advance(Stream stream)
+    {
+        var episode = draft.PlanEpisode(draft.Random.Pick(stream.Kinds));
+        var (fault, at) = (episode.Parts[0].Fault, stream.Clock);
+        var stepsDone = draft.StepsDoneAt(at);
+        if (episode.Length > LongestFault
+            || (fault.After is { } needed && RolloutAction.Position(needed) >= stepsDone)
+            || !draft.Moments.AllowsAfter(episode, stepsDone))
+        {
+            Rest(stream, at);
+            return;
+        }
+
+        var rivals = draft.Faults.FindAll(other => fault.DisablesNodes && other.Fault.DisablesNodes && other.From < at + episode.Length && at < other.To);
+        if (Place(fault, rivals, at) is not var (targets, mayCostQuorum))
+        {
+            stream.Clock = rivals.Min(other => other.To) + draft.Chance.Seconds(0.3, 1.5);
+            return;
+        }
+
+        var keyStep = draft.KeySteps.Where(step => step.At < at - MostLead).Select(step => step.Step.Id).LastOrDefault();
+        var awaited = new[] { fault.After, FaultTarget.SameAsFault(targets[0]), keyStep }.OfType<string>();
+        var when = new Trigger
+        {
+            At = Draft.Round(at - LeastPause),
+            After = [.. stream.Last.Union(awaited, StringComparer.Ordinal)],
+            Delay = LeastPause,
+        };
+        var added = draft.AddFault(at, episode with { Parts = [episode.Parts[0] with { Fault = fault with { Targets = targets } }] }, when, mayCostQuorum);
+        aimed.Follow(added);
+        stream.Last = [added.EndId];
+        Rest(stream, added.To);
+    }
+
+    /// <summary>Whom a fault hits beside the others that disable nodes; null if it must wait for them.</summary>
+    private (ImmutableArray<string> Targets, bool MayCostQuorum)? Place(Fault fault, List<DraftFault> rivals, TimeSpan at)
+    {
+        const double SameNodeShare = 0.25, AnyNodeShare = 0.3;
+        var targets = fault is { DisablesNodes: true, Targets: [FaultTarget.Leader] } && draft.Draw(AnyNodeShare)
+            ? [draft.Chance.Follower()]
+            : fault.Targets;
+        var excess = rivals.Sum(other => other.Fault.Targets.Length) + targets.Length - Math.Max(1, (draft.Settings.Nodes - 1) / 2);
+        if (rivals.Count == 0 || (excess <= 0 && !fault.NeedsCluster))
+            return (targets, false);
+        if (fault.NeedsCluster || fault.ForcesSnapshot || excess > 1)
+            return null;
+        if (rivals is [var only] && only.From <= at && !(fault.ControlsProcess && only.Fault.ControlsProcess) && draft.Draw(SameNodeShare))
+            return ([FaultTarget.SameAs(only.Id)], false);
+        return draft.Draw(_quorumLossShare) ? (targets, true) : null;
+    }
+
+    private sealed record Stream(ImmutableArray<Fault> Kinds, double Pace)
+    {
+        public TimeSpan Clock { get; set; }
+
+        public ImmutableArray<string> Last { get; set; } = [];
+    }
+}

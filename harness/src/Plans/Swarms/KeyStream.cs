@@ -1,0 +1,156 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Generation;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+
+namespace Elastickv.Jepsen.Harness.Plans.Swarms;
+
+/// <summary>
+/// Writes what the operator does, one thing after the other: the rollout with the faults that are tied to its steps,
+/// and then a random legal sequence of rotations, rewrites, retirements and a rewrap.
+/// </summary>
+internal sealed class KeyStream(Draft draft, SwarmOffer offer)
+{
+    /// <summary>So many entries precede a rotation, so that every key seals something.</summary>
+    private const int EntriesPerKey = 10;
+
+    /// <summary>A key can be retired once this many snapshots have replaced the ones that a node keeps.</summary>
+    private const int SnapshotsToForget = 4;
+
+    private const int MostSteps = 20;
+
+    /// <summary>The shares of the plan that the rollout may take.</summary>
+    private static readonly double[] RolloutShares = [0.2, 0.4, 0.7, 1];
+
+    /// <summary>The longest pauses between two key operations, in seconds.</summary>
+    private static readonly double[] Paces = [1, 3, 5];
+    private static readonly TimeSpan LongestRetirement = TimeSpan.FromSeconds(6);
+
+    private readonly KeyLifecycle _keys = new();
+    private TimeSpan _clock = StepWriter.WarmUp;
+
+    /// <summary>The last step, if there is one.</summary>
+    public ImmutableArray<string> Last { get; private set; } = [];
+
+    /// <summary>The fault that stops a node for a capture before old values are rewritten; null if there is none.</summary>
+    public string? CaptureFault { get; private set; }
+
+    private TimeSpan RetirementTime => draft.TimeOfEntries(SnapshotsToForget * (double)draft.Settings.Tuning.EntriesPerSnapshot);
+
+    /// <summary>Whether a fault makes sense only between two particular steps, or may take a step itself.</summary>
+    public static bool IsTiedToRollout(Fault fault) =>
+        fault.MayTakeStep || fault.Group == "admin" || fault.PlanEpisode(new Chance(3, new SeededRandom(0))).Behind is not null;
+
+    /// <param name="tied">The plan's faults that are tied to the rollout.</param>
+    public void Write(List<Fault> tied)
+    {
+        if (draft.Settings.Unencrypted)
+            return;
+        var last = _clock + ((draft.End - _clock) * draft.Random.Pick(RolloutShares));
+        var times = RolloutAction.InOrder.Select(_ => draft.Random.Between(_clock, last > _clock ? last : _clock)).Order().ToList();
+        foreach (var (done, action) in RolloutAction.InOrder.Index())
+        {
+            if (done > 0)
+                AddTiedFaults(tied, done);
+            _clock = times[done] > _clock ? times[done] : _clock;
+            AddStep(action, action, key: null);
+        }
+
+        WriteLifecycle();
+    }
+
+    private void AddTiedFaults(List<Fault> tied, int stepsDone)
+    {
+        const double Share = 0.35;
+        var previous = RolloutAction.InOrder[stepsDone - 1];
+        foreach (var episode in tied.Select(draft.PlanEpisode))
+        {
+            var after = episode.Parts[0].Fault.After;
+            var isDue = episode.Behind is { } step
+                ? step == previous
+                : (after is null || RolloutAction.Position(after) < stepsDone) && draft.Draw(Share);
+            if (isDue && draft.Moments.AllowsAfter(episode, stepsDone))
+                AddFault(episode);
+        }
+    }
+
+    private void WriteLifecycle()
+    {
+        const double Share = 0.7;
+        var actions = RolloutAction.Afterwards.Where(IsPossible).Prepend(RolloutAction.RotateRaft).Prepend(RolloutAction.RotateStorage)
+            .Where(_ => draft.Draw(Share))
+            .ToList();
+        var pace = draft.Random.Pick(Paces);
+        while (draft.KeySteps.Count < MostSteps && ListNext(actions) is { Count: > 0 } choices && (_clock += draft.Chance.Seconds(0, pace)) < draft.End)
+        {
+            var (action, key) = draft.Random.Pick(draft.Random.Pick(choices));
+            if (action is RolloutAction.RewriteValues or RolloutAction.RetireStorage or RolloutAction.RetireRaft)
+                CaptureOnce();
+            if (action == RolloutAction.RewrapKeys)
+            {
+                actions.Remove(action);
+                GiveSecondKek();
+            }
+
+            if (key is not null)
+                _keys.TryApply(action, key.Value);
+            AddStep(string.Create(CultureInfo.InvariantCulture, $"k{draft.KeySteps.Count + 1}-{action}"), action, key);
+            _clock += action is RolloutAction.RetireStorage or RolloutAction.RetireRaft ? RetirementTime : TimeSpan.FromSeconds(0.5);
+        }
+    }
+
+    /// <summary>For each of the actions that is legal now, the keys that it may name.</summary>
+    private List<List<(string Action, uint? Key)>> ListNext(List<string> actions) =>
+    [
+        .. _keys.Next.Select(next => (next.Action, Key: (uint?)next.Key))
+            .Concat([(RolloutAction.RewriteValues, null), (RolloutAction.RewrapKeys, null)])
+            .Where(next => actions.Contains(next.Action))
+            .GroupBy(next => next.Action, StringComparer.Ordinal)
+            .Select(same => same.ToList()),
+    ];
+
+    private bool IsPossible(string action) => action switch
+    {
+        _ when IsMissing(RolloutAction.OptionalCall(action)!) => false,
+        RolloutAction.RewrapKeys => offer.SecondKek is { } fault && draft.Moments.Allows(fault),
+        RolloutAction.RetireStorage => RetirementTime <= LongestRetirement && !IsMissing(AdminCall.Rewrite),
+        RolloutAction.RetireRaft => RetirementTime <= LongestRetirement,
+        _ => true,
+    };
+
+    private bool IsMissing(string call) =>
+        offer.UnimplementedCalls.Contains(call)
+        || draft.Settings.Avoid.Any(avoided => avoided.Commands.Contains(call, StringComparer.OrdinalIgnoreCase));
+
+    private void GiveSecondKek()
+    {
+        foreach (var node in NodeIds.All(draft.Settings.Nodes))
+            AddFault(Episode.Of(offer.SecondKek! with { Targets = [node] }, TimeSpan.Zero, TimeSpan.FromSeconds(1.5)));
+    }
+
+    /// <summary>A rewrite, and the compactions that a retirement waits for, destroy what the old keys sealed.</summary>
+    private void CaptureOnce()
+    {
+        if (CaptureFault is null && offer.Pause is { } pause && draft.Settings.Captures > 0)
+            CaptureFault = AddFault(Episode.Of(pause with { Targets = [draft.Chance.Follower()] }, TimeSpan.Zero)).Id;
+    }
+
+    private DraftFault AddFault(Episode episode)
+    {
+        var fault = draft.AddFault(_clock, episode, new Trigger { At = Draft.Round(_clock), After = Last });
+        (_clock, Last) = (fault.To, [fault.EndId]);
+        return fault;
+    }
+
+    private void AddStep(string id, string action, uint? key)
+    {
+        var isRotation = action is RolloutAction.RotateStorage or RolloutAction.RotateRaft;
+        var when = new Trigger { At = Draft.Round(_clock), After = Last, Entries = isRotation ? EntriesPerKey : 0 };
+        draft.Add(_clock, new RolloutStep { Id = id, When = when, Action = action, Key = key });
+        Last = [id];
+    }
+}

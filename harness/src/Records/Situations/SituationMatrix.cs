@@ -1,0 +1,60 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+
+namespace Elastickv.Jepsen.Harness.Records.Situations;
+
+/// <summary>
+/// The coverage matrix: a row for each phase and event, a column for each stream of faults, and in each cell the roles
+/// that such a fault had hit.
+/// </summary>
+internal sealed class SituationMatrix
+{
+    public const string Legend = "L: a fault had hit the leader; F: only followers; x: no fault was active; .: not reached";
+
+    private const string NoFault = "none";
+
+    private static readonly ImmutableArray<string> Streams =
+        ["partition", "network", "process", "disk", "clock", "membership", "keys", "admin", "clients", NoFault];
+
+    private readonly ILookup<(string Phase, string Event, string Stream), string> _roles;
+
+    public SituationMatrix(IEnumerable<Situation> situations)
+    {
+        var distinct = situations.ToHashSet();
+        Count = distinct.Count;
+        _roles = distinct.SelectMany(CellsOf).ToLookup(
+            cell => (cell.Phase, cell.Event, cell.Faults.Length == 0 ? NoFault : cell.Faults), cell => cell.Role);
+    }
+
+    /// <summary>The number of distinct situations.</summary>
+    public int Count { get; }
+
+    public string Headline
+    {
+        get
+        {
+            var cells = Keys.SelectMany(_ => Streams, (row, stream) => _roles.Contains((row.Phase, row.Event, stream))).ToList();
+            return $"{Count} distinct situations; {cells.Count(isReached => !isReached)} of {cells.Count} cells were not reached";
+        }
+    }
+
+    /// <summary>The heading, and then every row.</summary>
+    public IEnumerable<string[]> Rows => Keys
+        .Select(row => (string[])[row.Phase, row.Event, .. Streams.Select(stream => Format(_roles[(row.Phase, row.Event, stream)]))])
+        .Prepend(["phase", "event", .. Streams]);
+
+    private static IEnumerable<(string Phase, string Event)> Keys =>
+        RolloutPhase.InOrder.SelectMany(_ => Situation.Events, (phase, name) => (phase, name));
+
+    /// <summary>A situation with each of its streams alone.</summary>
+    public static IEnumerable<Situation> CellsOf(Situation situation) =>
+        situation.SplitFaults().DefaultIfEmpty("").Select(stream => situation with { Faults = stream });
+
+    private static string Format(IEnumerable<string> roles)
+    {
+        var marks = Situation.Roles.Zip("LFx").Where(role => roles.Contains(role.First, StringComparer.Ordinal)).Select(role => role.Second);
+        return string.Concat(marks.DefaultIfEmpty('.'));
+    }
+}

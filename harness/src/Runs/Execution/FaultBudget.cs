@@ -1,0 +1,100 @@
+using Elastickv.Jepsen.Harness.Plans.Faults;
+
+namespace Elastickv.Jepsen.Harness.Runs.Execution;
+
+/// <summary>
+/// Keeps overlapping faults within what a correct cluster must survive, and within what the suite can heal. Thread-safe.
+/// </summary>
+/// <param name="nodes">The size of the cluster.</param>
+internal sealed class FaultBudget(int nodes)
+{
+    private readonly Lock _lock = new();
+    private readonly Dictionary<string, Fault> _active = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _wiping = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _captured = new(StringComparer.Ordinal);
+    private bool _isStepRunning;
+    private bool _isStepOverdue;
+
+    /// <summary>
+    /// Whether a node is about to lose its disk. It must be registered under every key that it has used by then, so no
+    /// key operation may begin.
+    /// </summary>
+    public bool IsWiping
+    {
+        get
+        {
+            lock (_lock)
+                return _wiping.Count > 0;
+        }
+    }
+
+    /// <summary>Admits a fault whose nodes are resolved, if it fits beside the active ones.</summary>
+    /// <param name="id">Its step.</param>
+    /// <param name="fault">The fault.</param>
+    /// <param name="mayCostQuorum">Whether it may disable one node more than the cluster can spare.</param>
+    public bool TryEnter(string id, Fault fault, bool mayCostQuorum)
+    {
+        lock (_lock)
+        {
+            if (_isStepOverdue || (fault.WipesNodes && _isStepRunning))
+                return false;
+            if (fault.ControlsProcess && fault.Nodes.Any(IsControlled))
+                return false;
+            var disabled = _active.Values.Where(other => other.DisablesNodes).SelectMany(other => other.Nodes).ToHashSet(StringComparer.Ordinal);
+            var most = fault.NeedsCluster ? 0 : Math.Max(1, (nodes - 1) / 2) + (mayCostQuorum ? 1 : 0);
+            if (fault.DisablesNodes && disabled.Count > 0 && disabled.Union(fault.Nodes, StringComparer.Ordinal).Count() > most)
+                return false;
+            _active[id] = fault;
+            if (fault.WipesNodes)
+                _wiping.Add(id);
+            return true;
+        }
+    }
+
+    /// <summary>Notes that the injection of a fault is complete.</summary>
+    public void Injected(string id)
+    {
+        lock (_lock)
+            _wiping.Remove(id);
+    }
+
+    /// <summary>Notes that a fault is healed, or was not injected.</summary>
+    public void Leave(string id)
+    {
+        lock (_lock)
+        {
+            _wiping.Remove(id);
+            _active.Remove(id);
+        }
+    }
+
+    /// <summary>Whether a fault that is being injected, kept up or healed explains the absence of a node.</summary>
+    public bool Disables(string node)
+    {
+        lock (_lock)
+            return _active.Values.Any(fault => fault.DisablesNodes && fault.Nodes.Contains(node));
+    }
+
+    /// <summary>Reserves a node's process for a capture, unless a fault controls it.</summary>
+    public bool TryBeginCapture(string node)
+    {
+        lock (_lock)
+            return !IsControlled(node) && _captured.Add(node);
+    }
+
+    public void EndCapture(string node)
+    {
+        lock (_lock)
+            _captured.Remove(node);
+    }
+
+    /// <summary>Notes the state of the key operation. While it is overdue no fault begins, so that it can complete.</summary>
+    public void SetStep(bool isRunning, bool isOverdue = false)
+    {
+        lock (_lock)
+            (_isStepRunning, _isStepOverdue) = (isRunning, isOverdue);
+    }
+
+    private bool IsControlled(string node) =>
+        _captured.Contains(node) || _active.Values.Any(fault => fault.ControlsProcess && fault.Nodes.Contains(node));
+}

@@ -1,0 +1,28 @@
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Proto;
+
+namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
+
+/// <summary>Makes the calls of the rotations and retirements that follow the rollout.</summary>
+internal sealed class LifecycleCalls(ICluster cluster, IClusterControl control)
+{
+    /// <param name="action">A rotation or a retirement.</param>
+    /// <param name="key">The key that it brings or ends.</param>
+    /// <param name="isRewrapped">Whether the next KEK has replaced the first.</param>
+    public IRolloutCall Create(string action, uint key, bool isRewrapped)
+    {
+        var kek = isRewrapped ? cluster.NextKek : cluster.Kek;
+        return action switch
+        {
+            RolloutAction.RotateStorage =>
+                new RotateCall(control, action, RotateDEKRequest.Types.Purpose.Storage, DataKey.Create(key, kek.Span)),
+            RolloutAction.RotateRaft =>
+                new RotateCall(control, action, RotateDEKRequest.Types.Purpose.Raft, DataKey.Create(key, kek.Span)),
+            RolloutAction.RetireStorage => new RetireCall(control, action, key) { Rewriters = cluster.Nodes },
+            _ => new RetireCall(control, action, key),
+        };
+    }
+}

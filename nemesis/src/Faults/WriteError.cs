@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Nemesis.Disks;
+using Elastickv.Jepsen.Nemesis.Keys;
+using Elastickv.Jepsen.Nemesis.Witnesses;
+
+namespace Elastickv.Jepsen.Nemesis.Faults;
+
+/// <summary>
+/// Every write to one part of a node's disk fails, while the rest works. The node may refuse requests or exit. It must
+/// acknowledge nothing that it could not store, and start without help once the disk works again.
+/// </summary>
+public sealed record WriteError : DiskFault
+{
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
+
+    private static readonly ImmutableSortedDictionary<string, Place> Places = new Dictionary<string, Place>
+    {
+        ["log"] = Place.RaftLog,
+        ["store"] = Place.Store,
+        ["snapshots"] = Place.Snapshots,
+        ["sidecar"] = Place.Sidecar,
+    }.ToImmutableSortedDictionary(StringComparer.Ordinal);
+
+    /// <summary>Every part that can fail.</summary>
+    public static ImmutableArray<string> Parts { get; } = [.. Places.Keys];
+
+    public override string Name => "write-error";
+
+    public override string Summary =>
+        "Makes writes to a node's log, store, snapshots or sidecar fail, then restarts it. It must start and keep "
+        + "every acknowledged write.";
+
+    public override bool RestartsNodes => true;
+
+    /// <summary>Where writes fail.</summary>
+    [JsonRequired]
+    public string Part
+    {
+        get;
+        init => field = Variant.Check(value, Parts);
+    } = Parts[0];
+
+    public override ImmutableArray<Witness> Witnesses() =>
+        [EffectWitness.Of(Effect.WritesFailed, "that part of its disk is missing, or still took writes")];
+
+    public override Episode PlanEpisode(Chance chance) =>
+        Episode.Of(this with { Targets = [chance.AnyNode()], Part = chance.Random.Pick(Parts) }, chance.Seconds(2, 4), RestartTime);
+
+    protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
+    {
+        scene.Keeper.Excuse(scene.Node(node));
+        if (await scene.Node(node).SetWritesFailAsync(Places[Part], fail: true, cancellationToken))
+            EffectWitness.Record(scene, this, node, Effect.WritesFailed);
+        return $"writes to its {Part} fail";
+    }
+
+    protected override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken)
+    {
+        var victim = scene.Node(node);
+        await victim.SetWritesFailAsync(Places[Part], fail: false, cancellationToken);
+        var fate = victim.State == NodeState.Stopped ? $"{node} had exited" : null;
+        await victim.StopAsync(Grace, cancellationToken);
+        return await base.RepairAsync(scene, node, cancellationToken) ?? fate;
+    }
+}

@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Registers;
+
+namespace Elastickv.Jepsen.Workloads.ColdValues;
+
+/// <summary>
+/// Registers that are written only while they are the newest, and read for the rest of the run. Every data key thus
+/// leaves values that nothing overwrites, and that must survive later restarts, rewrites and retirements.
+/// </summary>
+public sealed class ColdValuesWorkload(WorkloadTools tools) : RedisWorkload
+{
+    public static readonly WorkloadKind Kind = new(
+        "cold-values",
+        'v',
+        "Keys that are written once (SET) and read (GET) for the rest of the run, so that old data keys stay in use.",
+        tools => new ColdValuesWorkload(tools))
+    {
+        IsUsual = false,
+    };
+
+    /// <summary>Beyond so many keys, ever fewer writes take a new one. That bounds the final reads of a long run.</summary>
+    private const int Plenty = 100;
+
+    private int _newest;
+
+    public override ImmutableArray<IChecker> Checkers { get; } = [new LinearizabilityChecker(), new DurabilityChecker()];
+
+    public override ImmutableArray<Witness> Witnesses { get; } = [Witness.Succeeded("SET"), Witness.Succeeded("GET")];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) => [OnlyReads(invocation) ? "GET" : "SET"];
+
+    public override Invocation Next(OperationSlot slot) =>
+        tools.Random.NextBoolean() ? Probe(slot) : Read(tools.Random.Next(_newest + 1));
+
+    public override Invocation Probe(OperationSlot slot) =>
+        new(FunctionName.Write, tools.Keys.Name(_newest), OperationValue.Of(tools.Value(slot, _newest)));
+
+    public override void Invoked(Invocation invocation, OperationSlot slot)
+    {
+        if (!OnlyReads(invocation) && tools.Random.Next(_newest + 1) < Plenty)
+            _newest++;
+    }
+
+    public override ImmutableArray<Invocation> ReadEverything() => [.. Enumerable.Range(0, _newest + 1).Select(Read)];
+
+    public override Task<Completion> InvokeAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken) =>
+        RegistersWorkload.SendAsync(session, invocation, cancellationToken);
+
+    private Invocation Read(int key) => new(FunctionName.Read, tools.Keys.Name(key), OperationValue.Nil);
+}
