@@ -47,6 +47,8 @@ public static class ScenarioCatalogue
         new S3Objects(),
         new SqsMessages(),
         new RedisCommands(),
+        new DynamoRequests(),
+        new S3Requests(),
         new RewrapKek(),
         new RewriteAndRetire(),
         new DamagedDisk(),

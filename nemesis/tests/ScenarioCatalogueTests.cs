@@ -10,7 +10,8 @@ namespace Elastickv.Jepsen.Nemesis.Tests;
 public sealed class ScenarioCatalogueTests : IDisposable
 {
     /// <summary>Checkers that some scenarios alone have: of their workloads, and where they ask for one.</summary>
-    private static readonly string[] Own = ["list-append", "bank", "expiry", "hashes", "queues", "counters", "sets", "sorted-sets", "streams", "scans", "dynamodb", "s3", "sqs",
+    private static readonly string[] Own = ["list-append", "bank", "expiry", "hashes", "queues", "counters", "sets",
+        "sorted-sets", "streams", "scans", "dynamodb", "s3", "sqs",
         "redis-model", "dynamodb-model", "s3-model", "sqs-model", ErrorCodeChecker.Title];
 
     private readonly string _file = Path.GetTempFileName();

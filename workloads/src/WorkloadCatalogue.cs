@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Workloads.Canaries;
 using Elastickv.Jepsen.Workloads.ColdValues;
 using Elastickv.Jepsen.Workloads.Counters;
 using Elastickv.Jepsen.Workloads.Dynamo;
+using Elastickv.Jepsen.Workloads.DynamoModel;
 using Elastickv.Jepsen.Workloads.Expiry;
 using Elastickv.Jepsen.Workloads.Hashes;
 using Elastickv.Jepsen.Workloads.Lists;
@@ -15,10 +16,12 @@ using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.RedisModel;
 using Elastickv.Jepsen.Workloads.Registers;
 using Elastickv.Jepsen.Workloads.S3;
+using Elastickv.Jepsen.Workloads.S3Model;
 using Elastickv.Jepsen.Workloads.Scans;
 using Elastickv.Jepsen.Workloads.Sets;
 using Elastickv.Jepsen.Workloads.SortedSets;
 using Elastickv.Jepsen.Workloads.Sqs;
+using Elastickv.Jepsen.Workloads.SqsModel;
 using Elastickv.Jepsen.Workloads.Streams;
 
 namespace Elastickv.Jepsen.Workloads;
@@ -46,6 +49,9 @@ public static class WorkloadCatalogue
         S3Workload.Kind,
         SqsWorkload.Kind,
         RedisModelWorkload.Kind,
+        DynamoModelWorkload.Kind,
+        S3ModelWorkload.Kind,
+        SqsModelWorkload.Kind,
     ];
 
     /// <summary>The mix of a run for which none is asked, as plans spell it.</summary>

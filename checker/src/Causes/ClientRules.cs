@@ -51,7 +51,8 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     /// <summary>Where replies reach the wrong clients, nothing that clients saw can be trusted.</summary>
     private void FollowForeignReplies()
     {
-        if (clues.Find(clue => clue.IsViolation && clue.Mechanism.Name == MechanismCatalogue.ForeignReply) is not { } root)
+        if (clues.Find(clue => clue.IsViolation && clue.Mechanism.Name == MechanismCatalogue.ForeignReply)
+            is not { } root)
             return;
         var differences = clues.Where(clue => clue.Mechanism.Name.EndsWith("-incompatible", StringComparison.Ordinal));
         foreach (var clue in Open().Concat(differences))

@@ -252,6 +252,24 @@ internal static class MechanismCatalogue
             MechanismScope.Itself,
             "redis-incompatible"),
         new(
+            "dynamodb-incompatible",
+            "a request does not behave as in DynamoDB",
+            "a supported request has the reply and the effect that it has in DynamoDB",
+            MechanismScope.Itself,
+            "dynamodb-incompatible"),
+        new(
+            "s3-incompatible",
+            "a request does not behave as in S3",
+            "a supported request has the reply and the effect that it has in S3",
+            MechanismScope.Itself,
+            "s3-incompatible"),
+        new(
+            "sqs-incompatible",
+            "a request does not behave as in SQS",
+            "a supported request has the reply and the effect that it has in SQS",
+            MechanismScope.Itself,
+            "sqs-incompatible"),
+        new(
             ForeignReply,
             "a client got the reply to another request",
             "every reply answers the request that it is sent for",

@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The other workloads use a few commands of one type on each key. This one uses them all on any key.</summary>
+/// <summary>
+/// The other workloads use a few commands of one type on each key. This one uses them all on any key.
+/// </summary>
 public sealed class RedisCommands : Scenario
 {
     public override string Name => "redis-commands";

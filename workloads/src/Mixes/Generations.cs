@@ -19,7 +19,8 @@ internal sealed class Generations(KeySpace keys, SeededRandom random)
     /// <summary>One read in so many goes to any group that was ever in use.</summary>
     private const int LookBack = 8;
 
-    private readonly Generation[] _hot = [.. Enumerable.Range(0, Width).Select(number => new Generation(keys.Name(number)))];
+    private readonly Generation[] _hot =
+        [.. Enumerable.Range(0, Width).Select(number => new Generation(keys.Name(number)))];
     private int _count = Width;
 
     /// <summary>How many writes of a group may be in flight or have an unknown outcome.</summary>

@@ -39,14 +39,16 @@ public sealed class RedisSession(IRedisClient client, TimeSpan limit)
             return new Completion(access == RedisAccess.Read ? OperationType.Fail : OperationType.Info, invocation.Value, error.Text);
         return exchange is RespExchange.Answered { Reply: { Kind: RespKind.Array, IsNil: true } }
             ? new Completion(OperationType.Fail, invocation.Value, "EXEC was aborted (nil reply)")
-            : Complete(invocation, access, exchange, Exec, reply => reply.Kind == RespKind.Array && reply.Items.Length == commands.Count ? result(reply) : null);
+            : Complete(invocation, access, exchange, Exec, reply =>
+                reply.Kind == RespKind.Array && reply.Items.Length == commands.Count ? result(reply) : null);
     }
 
     internal Task<RespExchange> ExchangeAsync(RespCommand command, CancellationToken cancellationToken) =>
         RetryWhileBusyAsync(timeout => client.ExchangeAsync(command, timeout, cancellationToken), cancellationToken);
 
     /// <summary>Sends the commands between MULTI and EXEC.</summary>
-    internal Task<RespExchange> ExchangeAsync(IReadOnlyList<RespCommand> commands, CancellationToken cancellationToken) =>
+    internal Task<RespExchange> ExchangeAsync(
+        IReadOnlyList<RespCommand> commands, CancellationToken cancellationToken) =>
         RetryWhileBusyAsync(timeout => client.TransactAsync(commands, timeout, cancellationToken), cancellationToken);
 
     /// <summary>A node that sheds load has not executed the command. The last attempt still has half the timeout.</summary>
@@ -67,7 +69,8 @@ public sealed class RedisSession(IRedisClient client, TimeSpan limit)
     }
 
     internal static Completion Complete(
-        Invocation invocation, RedisAccess access, RespExchange exchange, RespCommand command, Func<RespReply, OperationValue?> result)
+        Invocation invocation, RedisAccess access, RespExchange exchange, RespCommand command, Func<RespReply,
+            OperationValue?> result)
     {
         var outcome = RedisOutcome.Of(exchange, access);
         if (outcome.Type != OperationType.Ok)

@@ -11,6 +11,9 @@ public abstract class SeparateWorkload : MixedWorkload
     private static readonly TimeSpan PreparePause = TimeSpan.FromMilliseconds(100);
     private const int Attempts = 10;
 
+    /// <summary>The name of its protocol; null if that is the name of the workload.</summary>
+    internal virtual string? Protocol => null;
+
     /// <summary>Makes what the workload needs on a node that serves. The mix calls it again until its setup times out.</summary>
     /// <returns>The error, which does not show that the node lacks the protocol; null on success.</returns>
     public abstract Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken);

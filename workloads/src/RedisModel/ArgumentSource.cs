@@ -42,7 +42,9 @@ internal sealed class ArgumentSource(SeededRandom random, ImmutableArray<string>
 
     public string[] Keys() => random.NextBoolean() ? [Key()] : [Key(), Key()];
 
-    /// <summary>A field or member. It becomes part of a row's key, which is never encrypted, so it is no canary.</summary>
+    /// <summary>
+    /// A field or member. It becomes part of a row's key, which is never encrypted, so it is no canary.
+    /// </summary>
     public string Name() => Size > 0 ? $"n{Integer(0, Size * 4)}" : Draw(_names, Names);
 
     /// <summary>A value to store.</summary>
@@ -76,7 +78,9 @@ internal sealed class ArgumentSource(SeededRandom random, ImmutableArray<string>
     public IEnumerable<string> Several(Func<string[]> group) =>
         Enumerable.Range(0, Size > 0 ? Size : 1 + random.Next(Names.Length)).SelectMany(_ => group());
 
-    /// <summary>One of the options, or more often none. An option is one or more words with spaces between them.</summary>
+    /// <summary>
+    /// One of the options, or more often none. An option is one or more words with spaces between them.
+    /// </summary>
     public string[] Option(params string[] options) =>
         AllowsOptions && Size == 0 && random.Next(3) == 0 ? random.Pick(options).Split(' ') : [];
 

@@ -4,7 +4,9 @@ using static Elastickv.Jepsen.Workloads.RedisModel.CommandEffect;
 
 namespace Elastickv.Jepsen.Workloads.RedisModel;
 
-/// <summary>The data commands and options that elastickv implements. Flushes would delete other workloads' keys.</summary>
+/// <summary>
+/// The data commands and options that elastickv implements. Flushes would delete other workloads' keys.
+/// </summary>
 internal static class RedisGrammar
 {
     public const string Text = "string", List = "list", Hash = "hash", Set = "set", Sorted = "zset", Stream = "stream";
@@ -134,12 +136,16 @@ internal static class RedisGrammar
     private static string[] Paging(ArgumentSource draw) =>
         [.. draw.Option("WITHSCORES"), .. draw.Option("LIMIT 0 1", "LIMIT 1 2")];
 
-    /// <summary>NX with GET is an edge case: Redis before 7.0 refuses it, and elastickv answers it differently.</summary>
+    /// <summary>
+    /// NX with GET is an edge case: Redis before 7.0 refuses it, and elastickv answers it differently.
+    /// </summary>
     private static string[] SetArguments(ArgumentSource draw) =>
     [
         draw.Key(),
         draw.Value(),
-        .. draw.IsPrivate ? draw.Option("NX", "XX", "GET", "XX GET", "NX GET") : draw.Option("NX", "XX", "GET", "XX GET"),
+        .. draw.IsPrivate
+            ? draw.Option("NX", "XX", "GET", "XX GET", "NX GET")
+            : draw.Option("NX", "XX", "GET", "XX GET"),
         .. draw.Option($"EX {draw.Ttl(Second)}", $"PX {draw.Ttl(1)}"),
     ];
 }

@@ -18,7 +18,7 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
     public static readonly WorkloadKind Kind = new(
         "redis-model",
         'y',
-        "Generated Redis commands, transactions and scripts on keys of changing type, checked against a model of Redis.",
+        "Generated Redis commands, transactions and scripts on keys of changing type, checked against a model.",
         tools => new RedisModelWorkload(tools))
     {
         Stores = CanaryType.Conditional,
@@ -59,7 +59,8 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
             IsOptional = !RedisGrammar.Types.Any(type => RedisGrammar.ReadAll("", type)[0] == rule.Name),
             Generate = slot => OnPrivateKeys(slot, RedisHistory.Sequence, rule),
         }),
-        .. RedisGrammar.Transactional.Select(name => RedisGrammar.ByName[name]).Where(rule => !rule.IsRead).Select(rule =>
+        .. RedisGrammar.Transactional.Select(name => RedisGrammar.ByName[name]).Where(rule => !rule.IsRead)
+            .Select(rule =>
             Witness.Optional(RedisGrammar.InMulti(rule.Name), rule.Name, "EXEC", "MULTI") with
             {
                 Generate = slot => OnPrivateKeys(slot, RedisHistory.Multi, rule),
@@ -80,11 +81,13 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<string> CommandsOf(Invocation invocation)
     {
-        var names = invocation.Value.Items!.Value.Select(step => step[0].Text!).Distinct(StringComparer.Ordinal).ToList();
+        var names =
+            invocation.Value.Items!.Value.Select(step => step[0].Text!).Distinct(StringComparer.Ordinal).ToList();
         return invocation.Function switch
         {
             RedisHistory.Multi =>
-                ["EXEC", "MULTI", .. names, .. names.Where(name => !RedisGrammar.ByName[name].IsRead).Select(RedisGrammar.InMulti)],
+                ["EXEC", "MULTI", .. names,
+                    .. names.Where(name => !RedisGrammar.ByName[name].IsRead).Select(RedisGrammar.InMulti)],
             RedisHistory.Script => ["EVAL", .. names],
             _ => [.. names],
         };
@@ -119,17 +122,20 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
             return;
         foreach (var step in completion.Value.Items!.Value)
         {
-            if (RedisGrammar.ByName[step[0].Text!] is { IsRead: false } rule && RedisHistory.ErrorOf(step[step.Count - 1]) is null)
+            if (RedisGrammar.ByName[step[0].Text!] is { IsRead: false } rule
+                && RedisHistory.ErrorOf(step[step.Count - 1]) is null)
                 TrackType(rule, step);
         }
     }
 
     public override ImmutableArray<Invocation> ReadEverything() => [.. _types.Select(key => Read(key.Key, key.Value))];
 
-    public override IEnumerable<(string? Key, OperationValue Value)> Written(string? key, string function, OperationValue value) =>
+    public override IEnumerable<(string? Key, OperationValue Value)> Written(
+        string? key, string function, OperationValue value) =>
         value.Items!.Value.SelectMany(step => step.Items!.Value).Select(word => (key, word));
 
-    public override Task<Completion> InvokeAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken) =>
+    public override Task<Completion> InvokeAsync(
+        RedisSession session, Invocation invocation, CancellationToken cancellationToken) =>
         new RedisProgramSender(session, invocation).SendAsync(cancellationToken);
 
     private static Invocation Read(string key, string? type) =>
@@ -147,7 +153,9 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
         var type = _types.GetValueOrDefault(key);
         if (rule.Name is "RENAME" or "RPOPLPUSH")
             _types[step[2].Text!] = type;
-        _types[key] = rule.Name is "DEL" or "GETDEL" or "RENAME" ? null : rule.Effect == CommandEffect.Creates ? rule.Type : type;
+        _types[key] = rule.Name is "DEL" or "GETDEL" or "RENAME" ? null : rule.Effect == CommandEffect.Creates
+            ? rule.Type
+            : type;
     }
 
     private Invocation OnSharedKeys(OperationSlot slot, string function, int commands)
@@ -159,7 +167,8 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
             var key = tools.Random.Pick(program.Keys);
             var type = Vary(_types.GetValueOrDefault(key));
             var rule = Draw(program, function, type);
-            var isLarge = function == RedisHistory.Command && Fillers.Contains(rule.Name) && tools.Random.Next(100) == 0;
+            var isLarge =
+                function == RedisHistory.Command && Fillers.Contains(rule.Name) && tools.Random.Next(100) == 0;
             program.Add(rule, key, type, isLarge ? Large : 0);
         }
 
@@ -181,7 +190,8 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
         var type = first.Type ?? wantedType;
         program.Add(first, program.Keys[0], type, size);
         for (var i = 0; i < (wanted is null ? PrivateCommands : 1); i++)
-            program.Add(wanted ?? Draw(program, function, Vary(type)), program.Keys[tools.Random.Next(5) == 0 ? 1 : 0], type);
+            program.Add(
+                wanted ?? Draw(program, function, Vary(type)), program.Keys[tools.Random.Next(5) == 0 ? 1 : 0], type);
         return program.Build();
     }
 
@@ -198,6 +208,8 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
             .SelectMany(rule => Enumerable.Repeat(rule, rule.Weight * (rule.Type is null ? 1 : 2)))
             .ToList();
         var preferred = prefers is null ? rules : rules.FindAll(prefers);
-        return rules.Count == 0 ? RedisGrammar.ByName["GET"] : tools.Random.Pick(preferred.Count > 0 ? preferred : rules);
+        return rules.Count == 0
+            ? RedisGrammar.ByName["GET"]
+            : tools.Random.Pick(preferred.Count > 0 ? preferred : rules);
     }
 }

@@ -49,7 +49,8 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
     /// <param name="size">If positive, the number of elements that it adds.</param>
     public void Add(CommandRule rule, string key, string type, int size = 0)
     {
-        var draw = new ArgumentSource(tools.Random, Keys.Remove(key).Insert(0, key), () => tools.Value(slot, _canaries++))
+        var draw =
+            new ArgumentSource(tools.Random, Keys.Remove(key).Insert(0, key), () => tools.Value(slot, _canaries++))
         {
             IsPrivate = IsPrivate,
             AllowsOptions = function != RedisHistory.Script,

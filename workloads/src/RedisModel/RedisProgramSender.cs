@@ -78,7 +78,8 @@ internal sealed class RedisProgramSender(RedisSession session, Invocation invoca
         foreach (var command in _commands.Select(words => RespCommand.Of(words)))
         {
             var exchange = await session.ExchangeAsync(command, cancellationToken);
-            var step = exchange is RespExchange.Answered { Reply: { IsError: true } error } && IsCommandError(error.Text!)
+            var step =
+                exchange is RespExchange.Answered { Reply: { IsError: true } error } && IsCommandError(error.Text!)
                 ? new Completion(OperationType.Ok, Convert(error))
                 : RedisSession.Complete(invocation, Access, exchange, command, reply => Convert(reply));
             if (step.Type != OperationType.Ok)
@@ -93,11 +94,13 @@ internal sealed class RedisProgramSender(RedisSession session, Invocation invoca
     private Completion CompleteAll(RespExchange exchange, RespCommand command)
     {
         var whole = RedisSession.Complete(
-            invocation, Access, exchange, command, reply => reply.Items.Length == _commands.Length ? Convert(reply) : null);
+            invocation, Access, exchange, command, reply =>
+                reply.Items.Length == _commands.Length ? Convert(reply) : null);
         if (whole.Type != OperationType.Ok)
             return whole;
         var replies = whole.Value.Items!.Value;
-        return replies.Select(RedisHistory.ErrorOf).FirstOrDefault(text => text is not null && !IsCommandError(text)) is { } error
+        return replies.Select(RedisHistory.ErrorOf)
+            .FirstOrDefault(text => text is not null && !IsCommandError(text)) is { } error
             ? new Completion(OperationType.Info, invocation.Value, error)
             : Succeed(replies);
     }
@@ -111,7 +114,8 @@ internal sealed class RedisProgramSender(RedisSession session, Invocation invoca
                 .Distinct(StringComparer.Ordinal),
         ];
         return RespCommand.Of(
-            ["EVAL", Script, Format(keys.Length), .. keys, .. _commands.SelectMany(words => words.Prepend(Format(words.Length)))]);
+            ["EVAL", Script, Format(keys.Length), .. keys,
+                .. _commands.SelectMany(words => words.Prepend(Format(words.Length)))]);
     }
 
     private Completion Succeed(IEnumerable<OperationValue> replies) => new(

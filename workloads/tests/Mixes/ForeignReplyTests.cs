@@ -12,7 +12,8 @@ public sealed class ForeignReplyTests
 {
     [Test]
     public async Task A_read_that_gets_the_value_of_a_concurrent_read_has_one_cause() => Assert.That(
-        await FindCausesAsync(new Crossing("GET", "GET"), RegistersWorkload.Kind), Is.EqualTo(new[] { "foreign-reply" }));
+        await FindCausesAsync(new Crossing("GET", "GET"), RegistersWorkload.Kind),
+            Is.EqualTo(new[] { "foreign-reply" }));
 
     [Test]
     public async Task A_write_that_gets_the_reply_to_another_command_has_one_cause() => Assert.That(

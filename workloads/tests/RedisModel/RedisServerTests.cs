@@ -63,7 +63,8 @@ public sealed class RedisServerTests
     {
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         await using var client = new RespClient(address, TimeProvider.System);
-        while (await client.ExchangeAsync(RespCommand.Of("PING"), TimeSpan.FromSeconds(30), timeout.Token) is RespExchange.NotSent)
+        while (await client.ExchangeAsync(RespCommand.Of("PING"), TimeSpan.FromSeconds(30), timeout.Token)
+            is RespExchange.NotSent)
             await Task.Delay(20, timeout.Token);
     }
 
@@ -71,7 +72,8 @@ public sealed class RedisServerTests
     private static async Task<CheckResult> RunAsync(IRedisClient connection, ulong seed)
     {
         using var codec = new CanaryCodec(seed);
-        var workload = new RedisModelWorkload(new WorkloadTools(RedisModelWorkload.Kind, new SeededRandom(seed), codec));
+        var workload =
+            new RedisModelWorkload(new WorkloadTools(RedisModelWorkload.Kind, new SeededRandom(seed), codec));
         var session = new RedisSession(connection, TimeSpan.FromSeconds(30));
         var (history, start) = (new List<Operation>(), Stopwatch.GetTimestamp());
         await using (connection)

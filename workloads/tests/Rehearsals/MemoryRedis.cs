@@ -10,6 +10,7 @@ internal class MemoryRedis
 
     private readonly Dictionary<string, long> _ends = new(StringComparer.Ordinal);
     private readonly ModelRedis _model = new();
+    private readonly ModelServices _services = new();
 
     /// <summary>Milliseconds; ends of values are judged by it.</summary>
     public long Now { get; set; }
@@ -23,6 +24,7 @@ internal class MemoryRedis
         Commands.Add(words[0]);
         return words switch
         {
+            [_, ModelServices.Mark, var protocol, var call, var json] => _services.Execute(protocol, call, json, Now),
             _ when ModelRedis.Serves(words) => _model.Execute(words, Now),
             ["GET", var key] => Bulk(_ends.GetValueOrDefault(key, long.MaxValue) > Now ? _values.GetValueOrDefault(key) as string : null),
             ["SET", var key, var value] => Set(key, value),

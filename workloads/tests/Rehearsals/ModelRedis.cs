@@ -18,7 +18,8 @@ internal sealed class ModelRedis
     private Keyspace _keys = Keyspace.Empty;
 
     public static bool Serves(string[] words) =>
-        words.Take(7).Any(word => word.Length < 30 && word.StartsWith(RedisModelWorkload.Kind.Letter) && word.Contains('.'));
+        words.Take(7)
+            .Any(word => word.Length < 30 && word.StartsWith(RedisModelWorkload.Kind.Letter) && word.Contains('.'));
 
     public RespReply Execute(string[] words, long now)
     {
@@ -34,7 +35,8 @@ internal sealed class ModelRedis
 
     private static RespReply Convert(OperationValue value, bool isNested) => value switch
     {
-        _ when !isNested && RedisHistory.ErrorOf(value) is { } error => RespReply.Error(Encoding.Latin1.GetBytes(error)),
+        _ when !isNested && RedisHistory.ErrorOf(value) is { } error =>
+            RespReply.Error(Encoding.Latin1.GetBytes(error)),
         { Integer: { } number } => RespReply.Number(number),
         { Text: { } text } => RespReply.Bulk(Encoding.Latin1.GetBytes(text)),
         { Items: { } items } => RespReply.Array([.. items.Select(item => Convert(item, isNested: true))]),

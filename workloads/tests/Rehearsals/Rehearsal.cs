@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Workloads.Dynamo;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.S3;
+using Elastickv.Jepsen.Workloads.Services;
 using Elastickv.Jepsen.Workloads.Sqs;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
@@ -67,7 +68,8 @@ internal sealed class Rehearsal
             Disks = [],
         };
         run = run with { Canaries = mix.Canaries(run.History) };
-        return new RehearsalResult(RunVerdict.Judge(run, mix.Checkers, CancellationToken.None), run.History, run.Canaries);
+        return new RehearsalResult(
+            RunVerdict.Judge(run, mix.Checkers, CancellationToken.None), run.History, run.Canaries);
     }
 
     /// <summary>A run of any length on a sound store, of which nothing is kept.</summary>
@@ -84,6 +86,7 @@ internal sealed class Rehearsal
     /// <summary>The client of a workload that does not go over Redis, on a store in memory.</summary>
     public static IClient Open(SeparateWorkload workload, Func<IRedisClient> connect) => workload switch
     {
+        ServiceWorkload service => new ServiceClient(new MemoryServiceApi(service.Protocol, connect())),
         S3Workload objects => objects.Over(new MemoryBucket(connect())),
         SqsWorkload messages => messages.Over(new MemoryQueues(connect())),
         _ => new ItemClient(new MemoryTable(connect())),

@@ -12,6 +12,7 @@ using Elastickv.Jepsen.Workloads.Canaries;
 using Elastickv.Jepsen.Workloads.ColdValues;
 using Elastickv.Jepsen.Workloads.Counters;
 using Elastickv.Jepsen.Workloads.Dynamo;
+using Elastickv.Jepsen.Workloads.DynamoModel;
 using Elastickv.Jepsen.Workloads.Expiry;
 using Elastickv.Jepsen.Workloads.Hashes;
 using Elastickv.Jepsen.Workloads.Lists;
@@ -21,10 +22,12 @@ using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.RedisModel;
 using Elastickv.Jepsen.Workloads.Registers;
 using Elastickv.Jepsen.Workloads.S3;
+using Elastickv.Jepsen.Workloads.S3Model;
 using Elastickv.Jepsen.Workloads.Scans;
 using Elastickv.Jepsen.Workloads.Sets;
 using Elastickv.Jepsen.Workloads.SortedSets;
 using Elastickv.Jepsen.Workloads.Sqs;
+using Elastickv.Jepsen.Workloads.SqsModel;
 using Elastickv.Jepsen.Workloads.Streams;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
@@ -90,6 +93,12 @@ public class WorkloadRehearsals
         new(RedisModelWorkload.Kind, "a deletion is forgotten", "DEL", (_, _) => RespReply.Number(1)),
         new(RedisModelWorkload.Kind, "a script runs twice", "EVAL", Twice),
         new(RedisModelWorkload.Kind, "a TTL is not set", "EXPIRE", (_, _) => RespReply.Number(1)),
+        new(DynamoModelWorkload.Kind, "an update is done twice", "UPDATEITEM", Twice),
+        new(DynamoModelWorkload.Kind, "a transaction is forgotten", "TRANSACTWRITEITEMS", Acknowledge),
+        new(S3ModelWorkload.Kind, "a deletion is forgotten", "DELETEOBJECT", Acknowledge),
+        new(S3ModelWorkload.Kind, "a copy is forgotten", "COPYOBJECT", Acknowledge),
+        new(SqsModelWorkload.Kind, "a batch is lost", "SENDMESSAGEBATCH", Acknowledge),
+        new(SqsModelWorkload.Kind, "a deletion is forgotten", "DELETEMESSAGE", Acknowledge),
     ];
 
     [Test]
@@ -192,6 +201,9 @@ public class WorkloadRehearsals
     /// <summary>Answers an increment as if it had been done.</summary>
     private static RespReply Forget(RespCommand command, Func<RespCommand, RespReply> right) =>
         RespReply.Number(long.Parse(right(new RespCommand(["GET"u8.ToArray(), command.Arguments[1]])).Text ?? "0", CultureInfo.InvariantCulture) + 1);
+
+    private static RespReply Acknowledge(RespCommand command, Func<RespCommand, RespReply> right) =>
+        ModelServices.Reply([]);
 
     private static RespReply Twice(RespCommand command, Func<RespCommand, RespReply> right)
     {

@@ -24,6 +24,8 @@ public sealed class TranscriptTests
     ];
 
     [TestCase("redis", "U-20")]
+    [TestCase("dynamodb", "U-21")]
+    [TestCase("s3", "U-22")]
     public void Every_difference_that_a_workload_can_meet_is_a_shipped_known_issue(string model, string bug)
     {
         var result = Check(model, $"{model}-elastickv");
@@ -34,10 +36,12 @@ public sealed class TranscriptTests
         Assert.That(
             causes.Where(cause => !issues.Any(issue => issue.Explains(cause))).Select(cause => cause.First), Is.Empty);
         Assert.That(
-            issues.Single(issue => issue.Id == bug).Signature.Except(causes.Select(cause => cause.Signature)), Is.Empty);
+            issues.Single(issue => issue.Id == bug).Signature.Except(causes.Select(cause => cause.Signature)),
+                Is.Empty);
     }
 
     [TestCase("redis", "redis-8.8")]
+    [TestCase("sqs", "sqs-elastickv")]
     public void Correct_replies_are_valid(string model, string transcript)
     {
         var result = Check(model, transcript);

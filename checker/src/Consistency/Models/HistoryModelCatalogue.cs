@@ -2,6 +2,10 @@ using Elastickv.Jepsen.Checker.Consistency.Invariants;
 using Elastickv.Jepsen.Checker.Consistency.Invariants.Kafka;
 using Elastickv.Jepsen.Checker.Consistency.Invariants.Lifetimes;
 using Elastickv.Jepsen.Checker.Consistency.Linearizability;
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
+using Elastickv.Jepsen.Checker.Consistency.Services.S3;
+using Elastickv.Jepsen.Checker.Consistency.Services.Sqs;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Histories;
 
@@ -37,6 +41,9 @@ public static class HistoryModelCatalogue
         new SortedSetModel(),
         new MessageQueueModel(),
         new RedisHistoryModel(),
+        new ServiceHistoryModel(ServiceHistory.DynamoModel, "DynamoDB", _ => new DynamoSpecification()),
+        new ServiceHistoryModel(ServiceHistory.S3Model, "S3", _ => new S3Specification()),
+        new ServiceHistoryModel(ServiceHistory.SqsModel, "SQS", exchanges => new SqsSpecification(exchanges)),
         new LinearizableHistoryModel("mutex", "acquire and release of a lock", _ => LinearizableModel.Mutex()),
         new TransactionHistoryModel(TransactionModel.ListAppend,
             "txn [[append k v] [r k [v …]]]; each v is unique within its key"),

@@ -12,11 +12,6 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 /// <param name="Time">What the server's clock may have shown while it ran.</param>
 internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, TimeRange Time)
 {
-    private const long Millisecond = 1_000_000;
-
-    /// <summary>Applies to the call that sets a TTL and to the one that sees it, so each gets half.</summary>
-    private const long Tolerance = TouchedClocks.Tolerance / Millisecond / 2;
-
     public bool IsMalformed => Steps.IsDefault;
 
     public bool IsTransaction => Call.Function is RedisHistory.Multi or RedisHistory.Script;
@@ -34,14 +29,8 @@ internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, Tim
 
     /// <param name="call">The operation.</param>
     /// <param name="clocksUntil">See <see cref="TouchedClocks"/>; null if the clocks were never touched.</param>
-    public static RedisCall Parse(Call call, long? clocksUntil)
-    {
-        var time = new TimeRange(
-            (call.InvokeTime / Millisecond) - Tolerance,
-            call.IsOk ? (call.CompleteTime / Millisecond) + Tolerance : TimeRange.Far);
-        var trustsClocks = (call.IsOk ? call.CompleteTime : long.MaxValue) <= (clocksUntil ?? long.MaxValue);
-        return new RedisCall(call, ParseSteps(call), trustsClocks ? time : TimeRange.Any);
-    }
+    public static RedisCall Parse(Call call, long? clocksUntil) =>
+        new(call, ParseSteps(call), TimeRange.During(call, clocksUntil));
 
     /// <summary>Every way in which one of its commands may end.</summary>
     public List<Outcome> Run(RedisCommand command, IEnumerable<Keyspace> candidates) => IsAborted

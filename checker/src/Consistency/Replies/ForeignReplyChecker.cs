@@ -90,8 +90,9 @@ public sealed class ForeignReplyChecker : IChecker
             Operations = operations,
         };
 
+    /// <summary>The texts in a value, including the strings of JSON texts.</summary>
     private static IEnumerable<string> Texts(OperationValue value) =>
-        value.Text is { } text ? [text] : (value.Items ?? []).SelectMany(Texts);
+        value.Text is { } text ? text.Split('"') : (value.Items ?? []).SelectMany(Texts);
 
     /// <summary>What follows a dot names a part of a key, such as a field.</summary>
     private static string RootOf(string key) => key.Split('.')[0];

@@ -54,6 +54,9 @@ internal sealed class ValidHistories(Random random)
                 : isVariant && held.Count > 0 ? Take($"remove m{first}") : Add($"add [m{fresh} {fresh}]"),
             "redis" => reads ? $"read [[LLEN {KeyOf(held)} nil]] -> [[LLEN {KeyOf(held)} {held.Count}]]"
                 : Add($"command [[RPUSH {KeyOf(held)} a nil]] -> [[RPUSH {KeyOf(held)} a {held.Count + 1}]]"),
+            "dynamodb" or "s3" or "sqs" => reads
+                ? ServiceCalls.Read(model, KeyOf(held), held)
+                : Add(ServiceCalls.Write(model, KeyOf(held), fresh)),
             "mutex" => held.Count == 0 ? Add("acquire") : Take("release"),
             "bank" or "bank-balances" =>
                 reads ? $"read [[a {500 - held.Sum()}] [b {held.Sum()}]]" : Add($"transfer [a b {fresh}]"),

@@ -21,7 +21,8 @@ public sealed class RedisCheckTests
     [TestCase("command [[SET a v OK]] @0-1; command [[RENAME a b OK]] @2-9; read [[GET b v]] @3-4; read [[GET a v]] @5-6", Verdict.Invalid)]
     [TestCase("multi [[SET a v OK] [SET b v OK]] @0-9; multi [[GET a v] [GET b nil]] @1-2", Verdict.Invalid)]
     [TestCase("script [[SET a v OK] [SET b v OK]] @0-9; script [[GET a v] [GET b nil]] @1-2", Verdict.Invalid)]
-    [TestCase("command [[SADD k a 1]]; command [[SREM k a 1]]; read [[TYPE k set]]; read [[TYPE k none]]", Verdict.Valid)]
+    [TestCase(
+        "command [[SADD k a 1]]; command [[SREM k a 1]]; read [[TYPE k set]]; read [[TYPE k none]]", Verdict.Valid)]
     [TestCase("command [[SADD k a 1]]; command [[SREM k a 1]]; read [[SCARD k 1]]", Verdict.Invalid)]
     [TestCase("command [[SET k a OK]]; command [[FLUSHALL OK]]; read [[GET k nil]]", Verdict.Valid)]
     [TestCase("command [[SET k a PX 2000 OK]] @0-1; read [[GET k nil]] @100-101", Verdict.Invalid)]

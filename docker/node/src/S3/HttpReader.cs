@@ -10,6 +10,7 @@ namespace Elastickv.Node.S3;
 internal static class HttpReader
 {
     private const string Digest = "x-amz-content-sha256", Checksums = "x-amz-checksum-";
+    private const string CopySource = "x-amz-copy-source", IfNoneMatch = "if-none-match";
     private const int DigestLength = 2 * SHA256.HashSizeInBytes;
 
     /// <summary>Headers that change nothing of what is done. Signatures are not looked at.</summary>
@@ -26,10 +27,6 @@ internal static class HttpReader
         HttpRequest request = context.Request;
         if (request.Headers.ContentEncoding.ToString().Contains("aws-chunked", StringComparison.OrdinalIgnoreCase))
             throw S3Exception.NotImplemented("bodies in signed chunks (aws-chunked)");
-        string? unknown = request.Headers.Keys.FirstOrDefault(header =>
-            StartsWithAny(header, Telling) && !Harmless.Contains(header, StringComparer.OrdinalIgnoreCase) && !StartsWithAny(header, Checksums));
-        if (unknown is not null)
-            throw S3Exception.NotImplemented($"the header {unknown}");
 
         string[] names = ReadPath(context);
         bool isObject = names is [_, var key] && (key.Length > 0 || dialect.AllowsEmptyKey);
@@ -41,12 +38,17 @@ internal static class HttpReader
             : request.Query;
         string operation = Route.Find(request.Method, level, query)
             ?? throw S3Exception.NotImplemented($"{request.Method} with the query \"{request.QueryString}\"");
+        RequireKnownHeaders(request, operation == "PutObject" ? [CopySource, IfNoneMatch] : []);
+        if (request.Headers.ContainsKey(CopySource))
+            operation = "CopyObject";
         return (operation, S3Request.Encode(
         [
             .. query,
             .. names.Where(name => name.Length > 0).Zip(["bucket", "key"], (value, name) => KeyValuePair.Create(name, new StringValues(value))),
             new("range", request.Headers.Range),
             new("content-type", request.ContentType),
+            new("copy-source", request.Headers[CopySource]),
+            new(IfNoneMatch, request.Headers.IfNoneMatch),
             new(S3Dialect.Parameter, dialect.Name),
         ]));
     }
@@ -65,6 +67,15 @@ internal static class HttpReader
         string digest = request.Headers[Digest].ToString();
         if (digest.Length == DigestLength && !digest.Equals(Convert.ToHexString(SHA256.HashData(body)), StringComparison.OrdinalIgnoreCase))
             throw S3Exception.BadDigest();
+    }
+
+    private static void RequireKnownHeaders(HttpRequest request, string[] understood)
+    {
+        string? unknown = request.Headers.Keys
+            .Except([.. Harmless, .. understood], StringComparer.OrdinalIgnoreCase)
+            .FirstOrDefault(header => StartsWithAny(header, Telling) && !StartsWithAny(header, Checksums));
+        if (unknown is not null)
+            throw S3Exception.NotImplemented($"the header {unknown}");
     }
 
     private static bool StartsWithAny(string header, params ReadOnlySpan<string> beginnings)

@@ -37,7 +37,8 @@ internal static class S3Commands
     /// <summary>The object that a request replaces or deletes, if any.</summary>
     private static IEnumerable<string> WrittenObject(Arguments arguments)
     {
-        if (Encoding.ASCII.GetString(arguments[1]) is not ("PutObject" or "DeleteObject" or "CompleteMultipartUpload"))
+        if (Encoding.ASCII.GetString(arguments[1])
+            is not ("PutObject" or "CopyObject" or "DeleteObject" or "CompleteMultipartUpload"))
             return [];
 
         Dictionary<string, StringValues> parameters = QueryHelpers.ParseQuery(Encoding.ASCII.GetString(arguments[2]));

@@ -26,9 +26,12 @@ internal static class MessageOperations
         {
             QueueOperations.Attributes(view.Read, queue);
             byte[] sent = QueueRows.Sent(queue, id);
-            ulong number = view.Read.Get(sent) is { } before ? ulong.Parse(before, NumberStyles.HexNumber, CultureInfo.InvariantCulture) : view.Store.CommitTimestamp;
-            if (number == view.Store.CommitTimestamp)
+            if (ReadNumber(view.Read, sent) is not { } number)
             {
+                // The entries of a batch have one commit timestamp.
+                number = Math.Max(
+                    view.Store.CommitTimestamp, (ReadNumber(view.Read, QueueRows.LastNumber(queue)) ?? 0) + 1);
+                view.Put(QueueRows.LastNumber(queue), Encoding.ASCII.GetBytes(Hex(number)));
                 view.Put(QueueRows.Message(queue, number), Json.Bytes(new JsonObject { [Group] = group, [Body] = text }).Span);
                 view.Store.Put(sent, Encoding.ASCII.GetBytes(Hex(number)), view.Now + Remembered);
             }
@@ -135,6 +138,9 @@ internal static class MessageOperations
         RequireTimeout(seconds);
         return seconds;
     }
+
+    public static ulong? ReadNumber(ReadView view, byte[] key) =>
+        view.Get(key) is { } row ? ulong.Parse(row, NumberStyles.HexNumber, CultureInfo.InvariantCulture) : null;
 
     public static string Hex(ulong number) => number.ToString("x16", CultureInfo.InvariantCulture);
 

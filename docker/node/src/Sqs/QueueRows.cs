@@ -21,7 +21,7 @@ internal static class QueueRows
 
     public static byte[] Flight(string queue, ulong number) => [.. Flights(queue), .. Number(number)];
 
-    /// <summary>The number of the last message, where messages are numbered from 1.</summary>
+    /// <summary>The number of the last message that was sent.</summary>
     public static byte[] LastNumber(string queue) => [.. "!sqs|last|"u8, .. Encoding.UTF8.GetBytes(queue)];
 
     public static byte[] Sent(string queue, string id) => [.. "!sqs|sent|"u8, .. Sized(queue), .. Encoding.UTF8.GetBytes(id)];

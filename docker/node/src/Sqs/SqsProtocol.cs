@@ -48,5 +48,17 @@ internal static class SqsProtocol
         JsonDialect dialect,
         Dictionary<string, Func<RequestMembers, Func<ReadView, JsonObject>>> reads,
         Dictionary<string, Func<RequestMembers, Func<WriteView, JsonObject>>> writes) =>
-        new(name, members => new RequestMembers(members), reads, writes) { Target = "AmazonSQS.", Dialect = dialect };
+        new(name, members => new RequestMembers(members), reads, WithBatches(writes))
+        {
+            Target = "AmazonSQS.",
+            Dialect = dialect,
+        };
+
+    private static Dictionary<string, Func<RequestMembers, Func<WriteView, JsonObject>>> WithBatches(
+        Dictionary<string, Func<RequestMembers, Func<WriteView, JsonObject>>> writes) => new(writes)
+    {
+        ["SendMessageBatch"] = BatchOperations.Of(writes["SendMessage"]),
+        ["DeleteMessageBatch"] = BatchOperations.Of(writes["DeleteMessage"]),
+        ["ChangeMessageVisibilityBatch"] = BatchOperations.Of(writes["ChangeMessageVisibility"]),
+    };
 }

@@ -29,9 +29,9 @@ internal static class UpstreamOperations
         return view =>
         {
             QueueOperations.Attributes(view.Read, queue);
-            if (ReadNumber(view.Read, QueueRows.Sent(queue, id)) is not { } number)
+            if (MessageOperations.ReadNumber(view.Read, QueueRows.Sent(queue, id)) is not { } number)
             {
-                number = (ReadNumber(view.Read, QueueRows.LastNumber(queue)) ?? 0) + 1;
+                number = (MessageOperations.ReadNumber(view.Read, QueueRows.LastNumber(queue)) ?? 0) + 1;
                 var attributes = new JsonObject { [DeduplicationId] = id, ["SentTimestamp"] = Text(view.NowMs) };
                 var message = new JsonObject { [Group] = group, [Body] = text, [Attributes] = attributes };
                 byte[] stored = Encoding.ASCII.GetBytes(MessageOperations.Hex(number));
@@ -165,9 +165,6 @@ internal static class UpstreamOperations
         QueueOperations.Attributes(view, queue);
         return view.Get(QueueRows.Flight(queue, receipt.Message)) is { } row ? Flight.Decode(row) : null;
     }
-
-    private static ulong? ReadNumber(ReadView view, byte[] key) =>
-        view.Get(key) is { } row ? ulong.Parse(row, NumberStyles.HexNumber, CultureInfo.InvariantCulture) : null;
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -17,6 +17,33 @@ public sealed class DynamoServerTests
     public async Task Stop() => await _node.DisposeAsync();
 
     [Test]
+    public async Task Add_and_delete_change_numbers_and_sets()
+    {
+        var two = (":n", new AttributeValue { N = "2" });
+        var both = (":s", new AttributeValue { SS = ["b", "a"] });
+        await _node.UpdateAsync("x", "ADD c :n, t :s", two, both);
+
+        var one = await _node.UpdateAsync("x", "ADD c :n DELETE t :s", two, (":s", new AttributeValue { SS = ["a"] }));
+        var none = await _node.UpdateAsync("x", "DELETE t :s", both);
+
+        Assert.That((one.Attributes["c"].N, one.Attributes["t"].SS.Single()), Is.EqualTo(("4", "b")));
+        Assert.That(none.Attributes.Keys, Does.Not.Contain("t"));
+        await Assert.ThatAsync(() =>
+            _node.UpdateAsync("x", "ADD c :s", both), Throws.Exception.Message.Contains("type"));
+    }
+
+    [Test]
+    public async Task A_transaction_cannot_read_an_item_twice()
+    {
+        var item =
+            new TransactGetItem { Get = new Get { TableName = DynamoFixture.Table, Key = DynamoFixture.Key("x") } };
+
+        await Assert.ThatAsync(
+            () => _node.Client.TransactGetItemsAsync(new TransactGetItemsRequest { TransactItems = [item, item] }),
+            Throws.Exception.Message.Contains("multiple operations on one item"));
+    }
+
+    [Test]
     public async Task An_item_comes_back_with_attributes_of_all_ten_types()
     {
         var item = new Dictionary<string, AttributeValue>(DynamoFixture.Key("all"))
@@ -240,7 +267,8 @@ public sealed class DynamoServerTests
         await Assert.ThatAsync(
             () => _node.Client.ScanAsync(new ScanRequest(DynamoFixture.Table) { IndexName = "other" }),
             Throws.InstanceOf<AmazonDynamoDBException>().With.Property("ErrorCode").EqualTo("ValidationException").And.Message.Contains("IndexName"));
-        await Assert.ThatAsync(() => _node.UpdateAsync("x", "ADD c :a", (":a", new AttributeValue { N = "1" })), Throws.InstanceOf<AmazonDynamoDBException>().With.Message.Contains("token: ADD"));
+        await Assert.ThatAsync(() => _node.UpdateAsync("x", "MULTIPLY c :a", (":a", new AttributeValue { N = "1" })),
+            Throws.InstanceOf<AmazonDynamoDBException>().With.Message.Contains("token: MULTIPLY"));
     }
 
     [Test]

@@ -42,6 +42,27 @@ public sealed class S3ServerTests
     }
 
     [Test]
+    public async Task A_copy_has_the_body_of_its_source()
+    {
+        await _node.PutAsync("a b", "hello");
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+
+        Assert.That(await PutAsync("copy", "x-amz-copy-source", "/objects/a%20b"), Is.EqualTo(200));
+        Assert.That(await PutAsync("copy", "x-amz-copy-source", "/objects/none"), Is.EqualTo(404));
+        Assert.That(await PutAsync("copy", "x-amz-copy-source", "/objects/copy"), Is.EqualTo(400));
+        Assert.That(await PutAsync("copy", "If-None-Match", "*"), Is.EqualTo(412));
+        Assert.That(await _node.GetAsync("copy"), Is.EqualTo("hello"));
+
+        async Task<int> PutAsync(string key, string header, string value)
+        {
+            var address = new Uri(new Uri(_node.Client.Config.ServiceURL), $"{S3Fixture.Bucket}/{key}");
+            using var request = new HttpRequestMessage(HttpMethod.Put, address) { Headers = { { header, value } } };
+            using HttpResponseMessage response = await http.SendAsync(request);
+            return (int)response.StatusCode;
+        }
+    }
+
+    [Test]
     public async Task What_is_deleted_or_was_never_there_is_named_so()
     {
         await _node.PutAsync("d", "x");

@@ -38,6 +38,21 @@ public sealed class SqsServerTests
     }
 
     [Test]
+    public async Task The_entries_of_a_batch_keep_their_order_and_fail_one_by_one()
+    {
+        static SendMessageBatchRequestEntry Entry(string body) =>
+            new(body, body) { MessageGroupId = "g", MessageDeduplicationId = $"batch {body}" };
+        await _client.SendMessageBatchAsync(_queue, [Entry("a"), Entry("b")]);
+        Message first = (await ReceiveAsync()).Single();
+
+        DeleteMessageBatchResponse deleted =
+            await _client.DeleteMessageBatchAsync(_queue, [new("bad", "x"), new("good", first.ReceiptHandle)]);
+
+        Assert.That((deleted.Failed.Single().Id, deleted.Successful.Single().Id), Is.EqualTo(("bad", "good")));
+        Assert.That((first.Body, (await ReceiveAsync()).Single().Body), Is.EqualTo(("a", "b")));
+    }
+
+    [Test]
     public async Task Messages_of_a_group_come_in_order_and_one_after_the_other()
     {
         await SendAsync("one", "a");

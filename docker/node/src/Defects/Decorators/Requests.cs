@@ -9,7 +9,8 @@ internal static class Requests
 {
     /// <summary>The words of a request that is this one command; otherwise null.</summary>
     public static IList<ByteString>? WordsOf(this Request request, string command) =>
-        request is { Multi: false, Commands: [{ Args: [var name, ..] words }] } && Ascii.EqualsIgnoreCase(name.Span, command)
+        request is { Multi: false, Commands: [{ Args: [var name, ..] words }] }
+            && Ascii.EqualsIgnoreCase(name.Span, command)
             ? words
             : null;
 

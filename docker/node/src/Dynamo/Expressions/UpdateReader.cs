@@ -4,7 +4,9 @@ using Elastickv.Node.Dynamo.Values;
 
 namespace Elastickv.Node.Dynamo.Expressions;
 
-/// <summary>Reads updates: SET with <c>+</c>, <c>-</c>, <c>if_not_exists</c> and <c>list_append</c>, and REMOVE.</summary>
+/// <summary>
+/// Reads updates: SET with <c>+</c>, <c>-</c>, <c>if_not_exists</c> and <c>list_append</c>, REMOVE, ADD and DELETE.
+/// </summary>
 /// <param name="tokens">The expression.</param>
 internal sealed class UpdateReader(Tokens tokens)
 {
@@ -25,27 +27,57 @@ internal sealed class UpdateReader(Tokens tokens)
 
     private Update Clauses()
     {
-        var sets = ImmutableArray.CreateBuilder<KeyValuePair<DocumentPath, Func<JsonObject, JsonObject>>>();
+        var sets = ImmutableArray.CreateBuilder<KeyValuePair<DocumentPath, Func<JsonObject, JsonObject?>>>();
         var removes = ImmutableArray.CreateBuilder<DocumentPath>();
+        List<string> unused = ["SET", "REMOVE", "ADD", "DELETE"];
         while (!tokens.IsAtEnd)
         {
-            if (removes.Count == 0 && tokens.TryTake("REMOVE"))
-            {
-                removes.AddRange(tokens.Paths());
-                continue;
-            }
-
-            if (sets.Count > 0 || !tokens.TryTake("SET"))
-                throw tokens.Unexpected();
+            string clause = unused.Find(tokens.TryTake) ?? throw tokens.Unexpected();
+            unused.Remove(clause);
             do
-                sets.Add(Set());
+            {
+                if (clause == "REMOVE")
+                    removes.Add(tokens.Path());
+                else
+                    sets.Add(clause == "SET" ? Set() : Merge(clause));
+            }
             while (tokens.TryTake(","));
         }
 
         return new Update(sets.DrainToImmutable(), removes.DrainToImmutable());
     }
 
-    private KeyValuePair<DocumentPath, Func<JsonObject, JsonObject>> Set()
+    /// <summary>ADD of a number or of members, or DELETE of members. A set that becomes empty is removed.</summary>
+    private KeyValuePair<DocumentPath, Func<JsonObject, JsonObject?>> Merge(string clause)
+    {
+        DocumentPath path = tokens.Path();
+        JsonObject operand = tokens.Value() ?? throw tokens.Unexpected();
+        string type = AttributeValue.TypeOf(operand);
+        if (type is not ("SS" or "NS" or "BS") && (type, clause) != ("N", "ADD"))
+            throw WrongType(clause, operand);
+        return new(path, item =>
+        {
+            if (path.Find(item) is not { } old)
+                return clause == "ADD" ? operand : null;
+            if (AttributeValue.TypeOf(old) != type)
+                throw WrongType(clause, old);
+            if (type == "N")
+                return AttributeValue.Of(type, (Numeric(old) + Numeric(operand)).ToString());
+            var members = new SortedSet<string>(Members(old), StringComparer.Ordinal);
+            if (clause == "ADD")
+                members.UnionWith(Members(operand));
+            else
+                members.ExceptWith(Members(operand));
+            return members.Count == 0
+                ? null
+                : AttributeValue.Of(type, new JsonArray([.. members.Select(member => JsonValue.Create(member))]));
+        });
+
+        static IEnumerable<string> Members(JsonObject set) =>
+            AttributeValue.ContentOf(set).AsArray().GetValues<string>();
+    }
+
+    private KeyValuePair<DocumentPath, Func<JsonObject, JsonObject?>> Set()
     {
         DocumentPath path = tokens.Path();
         tokens.Take("=");
@@ -54,7 +86,7 @@ internal sealed class UpdateReader(Tokens tokens)
             value = Calculate(value, Operand(), (one, other) => one + other);
         else if (tokens.TryTake("-"))
             value = Calculate(value, Operand(), (one, other) => one - other);
-        return KeyValuePair.Create(path, value);
+        return new(path, value);
     }
 
     private Func<JsonObject, JsonObject> Operand()

@@ -12,12 +12,16 @@ namespace Elastickv.Node.Dynamo.Operations;
 internal static class TransactionOperations
 {
     private const int MaxItems = 100;
+    private const string RepeatedItem = "Transaction request cannot include multiple operations on one item";
     private const ulong TokenMilliseconds = 10 * 60 * 1000;
     private const int LogicalBits = 16;
 
     public static Func<ReadView, JsonObject> Get(RequestBody body)
     {
         ImmutableArray<Func<ReadView, JsonObject>> reads = [.. Items(body).Select(item => Only(item, ("Get", ItemOperations.Read)))];
+        JsonNode[] gets = [.. body.Node("TransactItems")!.AsArray().Select(item => item!["Get"]!)];
+        if (gets.Where((get, i) => gets[..i].Any(earlier => IsSameItem(get, earlier))).Any())
+            throw DynamoException.Validation(RepeatedItem);
         return view => new JsonObject { ["Responses"] = new JsonArray([.. reads.Select(read => read(view))]) };
     }
 
@@ -64,8 +68,12 @@ internal static class TransactionOperations
             throw DynamoException.Canceled(reasons);
         return changes.DistinctBy(change => Convert.ToHexString(change.Row)).Count() == changes.Count
             ? changes
-            : throw DynamoException.Validation("Transaction request cannot include multiple operations on one item");
+            : throw DynamoException.Validation(RepeatedItem);
     }
+
+    private static bool IsSameItem(JsonNode one, JsonNode other) =>
+        JsonNode.DeepEquals(one["TableName"], other["TableName"])
+        && JsonNode.DeepEquals(AttributeValue.Map(one["Key"]), AttributeValue.Map(other["Key"]));
 
     private static ImmutableArray<RequestBody> Items(RequestBody body) =>
         body.Parts("TransactItems") is { Length: <= MaxItems } items ? items : throw DynamoException.Validation($"TransactItems must have length less than or equal to {MaxItems}");

@@ -6,7 +6,7 @@ using Elastickv.Node.S3.Values;
 
 namespace Elastickv.Node.S3.Operations;
 
-/// <summary>GetObject, which answers HeadObject as well, PutObject and DeleteObject.</summary>
+/// <summary>GetObject, which answers HeadObject as well, PutObject, CopyObject and DeleteObject.</summary>
 internal static class ObjectOperations
 {
     public static S3Answer Get(S3Request request, ReadView view)
@@ -30,8 +30,26 @@ internal static class ObjectOperations
     {
         BucketOperations.Require(view.Read, request.Bucket);
         ObjectRow row = ObjectRow.Of(request.Body, request.ContentType, view.NowMs);
-        view.Put(RowKeys.Object(request.Bucket, request.Key), row.Encode());
+        Store(request, view, row);
         return new S3Answer(200, [Tag(row.Tag)], default);
+    }
+
+    public static S3Answer Copy(S3Request request, WriteView view)
+    {
+        BucketOperations.Require(view.Read, request.Bucket);
+        if (request.Text("copy-source").TrimStart('/').Split('/', 2).Select(Uri.UnescapeDataString).ToArray()
+            is not [var bucket, var key])
+            throw S3Exception.Invalid("the copy source must name a bucket and a key");
+        BucketOperations.Require(view.Read, bucket);
+        ObjectRow source = ObjectRow.Decode(view.Read.Get(RowKeys.Object(bucket, key)) ?? throw S3Exception.NoKey());
+        if (bucket == request.Bucket && key == request.Key)
+            throw new S3Exception(400, "InvalidRequest", "an object cannot be copied to itself");
+        ObjectRow row = ObjectRow.Of(source.Body, source.ContentType, view.NowMs);
+        Store(request, view, row);
+        return S3Answer.Of(S3Xml.Element(
+            "CopyObjectResult",
+            S3Xml.Element("ETag", $"\"{row.Tag}\""),
+            S3Xml.Element("LastModified", S3Xml.Time(row.ModifiedMs))));
     }
 
     /// <summary>That there is none is no error.</summary>
@@ -45,6 +63,17 @@ internal static class ObjectOperations
     }
 
     public static KeyValuePair<string, string> Tag(string tag) => new("ETag", $"\"{tag}\"");
+
+    private static void Store(S3Request request, WriteView view, ObjectRow row)
+    {
+        byte[] key = RowKeys.Object(request.Bucket, request.Key);
+        string condition = request.Text("if-none-match");
+        if (condition is not ("" or "*"))
+            throw S3Exception.NotImplemented("If-None-Match with an entity tag");
+        if (condition == "*" && view.Read.Get(key) is not null)
+            throw new S3Exception(412, "PreconditionFailed", "object already exists");
+        view.Put(key, row.Encode());
+    }
 
     /// <summary>The part of a body that one range asks for. What is no range, or several, asks for all of it.</summary>
     /// <exception cref="S3Exception">It begins behind the end.</exception>

@@ -20,6 +20,7 @@ internal static class OperationTable
         ["CreateBucket"] = BucketOperations.Create,
         ["DeleteBucket"] = BucketOperations.Delete,
         ["PutObject"] = ObjectOperations.Put,
+        ["CopyObject"] = ObjectOperations.Copy,
         ["DeleteObject"] = ObjectOperations.Delete,
         ["CreateMultipartUpload"] = UploadOperations.Create,
         ["UploadPart"] = UploadOperations.Put,

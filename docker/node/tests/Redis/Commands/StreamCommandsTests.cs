@@ -31,6 +31,7 @@ public sealed class StreamCommandsTests
         _redis.Line("XADD s 2-0 f d");
 
         Assert.That(_redis.Line("XRANGE s - +"), Is.EqualTo("*3 *2 $3 1-1 *2 $1 f $1 a *2 $3 1-2 *4 $1 f $1 b $1 g $1 c *2 $3 2-0 *2 $1 f $1 d"));
+        Assert.That(_redis.Line("XRANGE s (1-1 (2-0"), Does.StartWith("*1 *2 $3 1-2"));
         Assert.That(_redis.Line("XRANGE s 1 1"), Does.StartWith("*2 *2 $3 1-1").And.Contain("1-2"));
         Assert.That(_redis.Line("XREVRANGE s + - COUNT 1"), Is.EqualTo("*1 *2 $3 2-0 *2 $1 f $1 d"));
         Assert.That(_redis.Line("XREAD COUNT 5 STREAMS s none 1-2 0"), Is.EqualTo("*1 *2 $1 s *1 *2 $3 2-0 *2 $1 f $1 d"));

@@ -64,25 +64,30 @@ internal sealed class NameCountedTwice(string command, string test, Func<byte[],
     {
         public ReadOnlyMemory<byte> Execute(Request request, IStoreTransaction transaction)
         {
-            IStoreTransaction keeping = prefix is null ? transaction : new KeptErrors(transaction, prefix, request.Timestamp);
+            IStoreTransaction keeping = prefix is null
+                ? transaction
+                : new KeptErrors(transaction, prefix, request.Timestamp);
             if (request.WordsOf(command) is not { Count: > 2 } words)
                 return executor.Execute(request, keeping);
 
             ByteString[] key = lengthRow is null ? [] : [words[1]];
             int extra = words.Skip(1 + key.Length).CountBy(name => name)
-                .Where(name => name.Value > 1 && executor.Execute(request.With(test, [.. key, name.Key]), transaction).Span.StartsWith(":1"u8))
+                .Where(name => name.Value > 1
+                    && executor.Execute(request.With(test, [.. key, name.Key]), transaction).Span.StartsWith(":1"u8))
                 .Sum(name => name.Value - 1);
             ReadOnlyMemory<byte> reply = executor.Execute(request, keeping);
             if (extra == 0)
                 return reply;
-            if (lengthRow?.Invoke(words[1].ToByteArray()) is { } rowKey && transaction.Get(rowKey, request.Timestamp) is { } row)
+            if (lengthRow?.Invoke(words[1].ToByteArray()) is { } rowKey
+                && transaction.Get(rowKey, request.Timestamp) is { } row)
                 transaction.Put(rowKey, [.. row.AsSpan(0, LengthBytes), .. Encode(ErrorIn(row) + extra)]);
             long removed = long.Parse(reply.Span[1..^2], CultureInfo.InvariantCulture);
             return Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $":{removed + extra}\r\n"));
         }
     }
 
-    private sealed class KeptErrors(IStoreTransaction transaction, byte[] prefix, ulong now) : TransactionDecorator(transaction)
+    private sealed class KeptErrors(IStoreTransaction transaction, byte[] prefix, ulong now)
+        : TransactionDecorator(transaction)
     {
         public override void Put(ReadOnlySpan<byte> userKey, ReadOnlySpan<byte> value, ulong expireAt = 0)
         {
@@ -98,7 +103,8 @@ internal sealed class NameCountedTwice(string command, string test, Func<byte[],
         public byte[]? Get(ReadOnlySpan<byte> userKey, ulong now) =>
             Misread(store.Get(userKey, now), userKey.StartsWith(lengths));
 
-        public IEnumerable<KeyValuePair<byte[], byte[]>> Scan(ReadOnlyMemory<byte> prefix, ulong now) => store.Scan(prefix, now);
+        public IEnumerable<KeyValuePair<byte[], byte[]>> Scan(ReadOnlyMemory<byte> prefix, ulong now) =>
+            store.Scan(prefix, now);
 
         public IStoreSnapshot OpenSnapshot() => new WrongSnapshot(store.OpenSnapshot(), lengths);
     }

@@ -17,5 +17,8 @@ internal static class UpstreamClientDefects
         NameCountedTwice.Keys(),
         NameCountedTwice.Fields(),
         NameCountedTwice.Members(),
+        new ConditionHoldsOnMissing(),
+        new RequestTokenIgnored(),
+        new CopyStoresNothing(),
     ];
 }

@@ -1,0 +1,20 @@
+using Elastickv.Jepsen.Checker.Consistency.Services;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Models;
+
+/// <summary>Requests to an AWS service; see <see cref="ServiceHistory"/>.</summary>
+/// <param name="name">The name of the model.</param>
+/// <param name="service">What the service is called.</param>
+/// <param name="specify">Makes the specification for the requests of one group of keys.</param>
+internal sealed class ServiceHistoryModel(
+    string name, string service, Func<IReadOnlyList<ServiceExchange>, IServiceSpecification> specify) : IHistoryModel
+{
+    public string Name => name;
+
+    public string Summary =>
+        $"read, request and sequence of [[operation request reply] …]: linearizable, with the replies of {service}";
+
+    public IReadOnlyList<string> Consistencies => [];
+
+    public IHistoryCheck Begin(CheckRequest request) => new ServiceCheck(name, service, specify, request);
+}

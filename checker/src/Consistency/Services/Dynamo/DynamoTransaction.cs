@@ -1,0 +1,64 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
+
+/// <summary>TransactWriteItems: all writes or none, and once for each <c>ClientRequestToken</c>.</summary>
+internal sealed class DynamoTransaction
+{
+    private const string Cancelled = "TransactionCanceledException", RepeatedToken = "a repeated ClientRequestToken";
+    private const long TokenLifetime = 10 * 60 * 1000;
+
+    private readonly List<ItemWrite> _writes;
+    private readonly OperationValue _text;
+    private readonly string? _tokenRow;
+
+    public DynamoTransaction(JsonObject request)
+    {
+        request.AllowOnly("TransactItems", "ClientRequestToken");
+        _writes = [.. request["TransactItems"].Elements()
+            .Select(item => item.Members().Single())
+            .Select(action => new ItemWrite(action.Key, action.Value.Members()))];
+        _text = ServiceHistory.Format(request);
+        _tokenRow = request["ClientRequestToken"] is { } token ? $"\ntoken\n{token.Text()}\n" : null;
+    }
+
+    public ServiceStep ToStep(JsonObject? reply) => new(
+        [.. _writes.Select(write => write.Row).Append(_tokenRow).OfType<string>()],
+        (rows, now, isAnswered) => Run(rows, now, isAnswered ? reply : null));
+
+    private Transition Run(Rows rows, TimeRange now, JsonObject? reply)
+    {
+        var results = _writes.ConvertAll(write => write.Run(rows));
+        var edgeCase = results.Select(result => result.EdgeCase).FirstOrDefault(name => name is not null);
+        if (_tokenRow is null || rows[_tokenRow] is not { IsNil: false } token)
+            return Transition.Of(reply, Execute(rows, now, results)) with { EdgeCase = edgeCase };
+
+        (Rows, JsonObject) ignored =
+            (rows, token[0] == _text ? [] : ServiceHistory.Error("IdempotentParameterMismatchException"));
+        return now.Latest < token[1].Integer
+            ? Transition.Of(reply, ignored) with { EdgeCase = RepeatedToken }
+            : Transition.Of(
+                reply, [ignored, .. Execute(rows, now, results)]) with { EdgeCase = edgeCase ?? RepeatedToken };
+    }
+
+    /// <summary>Where a transaction is both invalid and cancelled, either error is right.</summary>
+    private List<(Rows, JsonObject)> Execute(Rows rows, TimeRange now, List<ItemWrite.Result> results)
+    {
+        var outcomes = new List<(Rows, JsonObject)>();
+        if (_writes.DistinctBy(write => write.Row).Count() < _writes.Count
+            || results.Exists(one => one.Error == ItemWrite.Invalid))
+            outcomes.Add((rows, ServiceHistory.Error(ItemWrite.Invalid)));
+        if (results.Exists(result => result.Error is not null))
+            outcomes.Add((rows, ServiceHistory.Error(Cancelled)));
+        if (outcomes.Count > 0)
+            return outcomes;
+
+        foreach (var (write, result) in _writes.Zip(results))
+            rows = rows.With(write.Row, DynamoRows.Write(result.New));
+        return [(_tokenRow is null
+            ? rows
+            : rows.With(_tokenRow, OperationValue.Of(_text, now.Earliest + TokenLifetime)), [])];
+    }
+}

@@ -1,0 +1,59 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
+
+/// <summary>The words of an expression. Paths are limited to the names of top-level attributes.</summary>
+/// <param name="text">The expression.</param>
+/// <param name="request">The request that defines its placeholders.</param>
+internal sealed partial class ExpressionScanner(string text, JsonObject request)
+{
+    /// <summary>Bounds the depth of the parsers' recursion.</summary>
+    private const int MaxWords = 500;
+
+    private readonly Queue<string> _words = Word().Matches(text) is { Count: <= MaxWords } words
+        ? new Queue<string>(words.Select(word => word.Value))
+        : throw new NotSupportedException();
+
+    public bool IsAtEnd => _words.Count == 0;
+
+    public bool Accept(string word)
+    {
+        var isNext = !IsAtEnd && _words.Peek().Equals(word, StringComparison.OrdinalIgnoreCase);
+        return isNext && _words.TryDequeue(out _);
+    }
+
+    /// <summary>Takes whichever of the words is next; null if none is.</summary>
+    public string? AcceptAny(params string[] words) => Array.Find(words, Accept);
+
+    public void Expect(string word)
+    {
+        if (!Accept(word))
+            throw new NotSupportedException();
+    }
+
+    public string Attribute() => _words.Dequeue() switch
+    {
+        ['#', ..] alias => request["ExpressionAttributeNames"]?[alias].Text() ?? throw new FormatException("no names"),
+        var name when char.IsAsciiLetter(name[0]) => name,
+        _ => throw new NotSupportedException(),
+    };
+
+    /// <summary>
+    /// A placeholder or an attribute, as a function of the item; its result is null for a missing attribute.
+    /// </summary>
+    public Func<JsonObject, JsonObject?> Operand()
+    {
+        if (_words.Peek().StartsWith(':'))
+        {
+            var value = DynamoValues.Canonical(request["ExpressionAttributeValues"]?[_words.Dequeue()]);
+            return _ => value;
+        }
+
+        var name = Attribute();
+        return item => (JsonObject?)item[name];
+    }
+
+    [GeneratedRegex(@"[#:]?\w+|<>|<=|>=|\S", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Word();
+}

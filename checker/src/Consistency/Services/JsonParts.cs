@@ -1,0 +1,25 @@
+using System.Text.Json.Nodes;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Services;
+
+/// <summary>
+/// Reads the parts of a request. A part that is missing or of another type puts it outside the model.
+/// </summary>
+internal static class JsonParts
+{
+    public static JsonObject Members(this JsonNode? node) =>
+        node as JsonObject ?? throw new FormatException("no object");
+
+    public static JsonArray Elements(this JsonNode? node) => node as JsonArray ?? throw new FormatException("no list");
+
+    public static string Text(this JsonNode? node) => (string?)node ?? throw new FormatException("no text");
+
+    /// <exception cref="NotSupportedException">
+    /// The request has another member, which may change what it does.
+    /// </exception>
+    public static void AllowOnly(this JsonObject request, params string[] members)
+    {
+        if (request.Any(member => !members.Contains(member.Key, StringComparer.Ordinal)))
+            throw new NotSupportedException();
+    }
+}

@@ -1,0 +1,150 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Services.S3;
+
+/// <summary>
+/// S3's calls on the objects of one bucket. The row of an object holds the text and the size of its body.
+/// </summary>
+internal sealed class S3Specification : IServiceSpecification
+{
+    private const int MaxKeys = 1000, MaxSize = 64 << 20;
+    private const string NoSuchKey = "NoSuchKey";
+
+    /// <summary>The search reads the same large body in many states.</summary>
+    private readonly Dictionary<(string Text, int Offset, int Length), JsonObject> _bodies = [];
+
+    public IReadOnlyList<ServiceStep> Parse(ServiceExchange exchange)
+    {
+        var (request, reply) = (exchange.Request, exchange.Reply);
+        return
+        [
+            exchange.Operation switch
+            {
+                "PutObject" => Put(request, reply),
+                "CopyObject" => Copy(request, reply),
+                "DeleteObject" => Delete(RowOf(request), reply),
+                "GetObject" => Get(request, reply),
+                "HeadObject" => Read(RowOf(request), reply, body => new JsonObject { ["Size"] = body[1].Integer }),
+                "ListObjectsV2" => List(request, reply),
+                _ => throw new NotSupportedException(),
+            },
+        ];
+    }
+
+    /// <summary>The name ends with a character that no key has, so that it is no prefix of another row's.</summary>
+    private static string RowOf(JsonObject request, params string[] otherMembers)
+    {
+        request.AllowOnly(["Key", .. otherMembers]);
+        return $"{request["Key"].Text()}\0";
+    }
+
+    private static ServiceStep Put(JsonObject request, JsonObject? reply)
+    {
+        var (row, text) = (RowOf(request, "Body", "Size", "IfNoneMatch"), request["Body"].Text());
+        var size = (int?)request["Size"] ?? text.Length;
+        var isConditional = request["IfNoneMatch"] is not null;
+        if (size is < 0 or > MaxSize || (isConditional && request["IfNoneMatch"].Text() != "*"))
+            throw new NotSupportedException();
+        return new ServiceStep([row], (rows, _, isAnswered) => Transition.Of(
+            isAnswered ? reply : null,
+            isConditional && !rows[row].IsNil
+                ? (rows, ServiceHistory.Error("PreconditionFailed"))
+                : (rows.With(row, OperationValue.Of(OperationValue.Of(text), size)), new JsonObject())))
+        {
+            IsOverwrite = !isConditional,
+        };
+    }
+
+    private static ServiceStep Copy(JsonObject request, JsonObject? reply)
+    {
+        var (target, source) = (RowOf(request, "CopySource"), $"{request["CopySource"].Text()}\0");
+        return new ServiceStep([target, source], (rows, _, isAnswered) =>
+        {
+            var outcomes = new List<(Rows, JsonObject)>();
+            if (rows[source].IsNil)
+                outcomes.Add((rows, ServiceHistory.Error(NoSuchKey)));
+            if (source == target)
+                outcomes.Add((rows, ServiceHistory.Error("InvalidRequest")));
+            if (outcomes.Count == 0)
+                outcomes.Add((rows.With(target, rows[source]), []));
+            return Transition.Of(isAnswered ? reply : null, outcomes) with { EdgeCase = "CopyObject does not copy" };
+        });
+    }
+
+    private static ServiceStep Delete(string row, JsonObject? reply) =>
+        new([row], (rows, _, isAnswered) =>
+            Transition.Of(isAnswered ? reply : null, (rows.With(row, OperationValue.Nil), new JsonObject())))
+        {
+            IsOverwrite = true,
+        };
+
+    /// <summary>A full page that no key follows may or may not be called truncated.</summary>
+    private static ServiceStep List(JsonObject request, JsonObject? reply)
+    {
+        request.AllowOnly("Prefix", "StartAfter", "MaxKeys");
+        var (prefix, after) = ((string?)request["Prefix"] ?? "", (string?)request["StartAfter"]);
+        var limit = ((int?)request["MaxKeys"] ?? MaxKeys) is > 0 and <= MaxKeys and var most
+            ? most
+            : throw new NotSupportedException();
+        return new ServiceStep([prefix], (rows, _, isAnswered) =>
+        {
+            var found = rows.Under(prefix)
+                .Where(row => string.CompareOrdinal(row.Key[..^1], after) > 0)
+                .Select(row => new JsonObject { ["Key"] = row.Key[..^1], ["Size"] = row.Value[1].Integer })
+                .ToList();
+            var expected = new JsonObject { ["Contents"] = new JsonArray([.. found.Take(limit)]) };
+            if (found.Count != limit)
+                expected["IsTruncated"] = found.Count > limit;
+            return Transition.Of(isAnswered ? reply : null, (rows, expected));
+        })
+        {
+            IsReadOnly = true,
+        };
+    }
+
+    private static ServiceStep Read(string row, JsonObject? reply, Func<OperationValue, JsonObject> answer) =>
+        new([row], (rows, _, isAnswered) =>
+            Transition.Of(isAnswered
+                ? reply
+                : null, (rows, rows[row].IsNil ? ServiceHistory.Error(NoSuchKey) : answer(rows[row]))))
+        {
+            IsReadOnly = true,
+        };
+
+    /// <summary>
+    /// The bounds of <c>bytes=FIRST-LAST</c>; without a first one, the last is the length of a suffix.
+    /// </summary>
+    private static (int? First, int? Last) ParseRange(string range)
+    {
+        var (first, last) = range.Split('=', '-') is ["bytes", var from, var to] ? (Bound(from), Bound(to)) : default;
+        return (first ?? last) is null || first > last ? throw new NotSupportedException() : (first, last);
+
+        static int? Bound(string digits) =>
+            digits.Length == 0 ? null : int.Parse(digits, NumberStyles.None, CultureInfo.InvariantCulture);
+    }
+
+    private ServiceStep Get(JsonObject request, JsonObject? reply)
+    {
+        var row = RowOf(request, "Range");
+        if (request["Range"] is not { } range)
+            return Read(row, reply, body => Describe(body, 0, (int)body[1].Integer!.Value));
+        var (first, last) = ParseRange(range.Text());
+        return Read(row, reply, body =>
+        {
+            var size = (int)body[1].Integer!.Value;
+            var offset = first ?? Math.Max(0, size - last!.Value);
+            var end = first is null || last is null ? size : Math.Min(size - 1, last.Value) + 1;
+            return offset < end ? Describe(body, offset, end - offset) : ServiceHistory.Error("InvalidRange");
+        });
+    }
+
+    private JsonObject Describe(OperationValue body, int offset, int length)
+    {
+        var text = body[0].Text!;
+        if (!_bodies.TryGetValue((text, offset, length), out var reply))
+            _bodies[(text, offset, length)] = reply = S3Bodies.Describe(S3Bodies.Create(text, offset, length));
+        return reply;
+    }
+}

@@ -1,0 +1,30 @@
+using System.Text.Json.Nodes;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Services;
+
+/// <summary>What a step does.</summary>
+/// <param name="Next">The rows that it may leave; none if its reply is impossible.</param>
+internal sealed record Transition(params IReadOnlyList<Rows> Next)
+{
+    /// <summary>A right reply, where the specification has a particular one.</summary>
+    public JsonObject? Expected { get; init; }
+
+    /// <summary>
+    /// The name of a rule that applied and that stores commonly get wrong. A difference is named after it.
+    /// </summary>
+    public string? EdgeCase { get; init; }
+
+    /// <summary>Keeps the outcomes that a reply fits. Members that an outcome does not name are not compared.</summary>
+    /// <param name="seen">The reply; null if there is none to compare.</param>
+    /// <param name="outcomes">The rows and the reply of each way in which the step may end.</param>
+    public static Transition Of(JsonObject? seen, params IReadOnlyList<(Rows Rows, JsonObject Reply)> outcomes) =>
+        new([.. outcomes.Where(outcome => seen is null || Fits(outcome.Reply, seen)).Select(outcome => outcome.Rows)])
+        {
+            Expected = outcomes[0].Reply,
+        };
+
+    private static bool Fits(JsonObject expected, JsonObject seen) =>
+        expected.Select(member => member.Key)
+            .Append(ServiceHistory.ErrorMember)
+            .All(name => JsonNode.DeepEquals(expected[name], seen[name]));
+}

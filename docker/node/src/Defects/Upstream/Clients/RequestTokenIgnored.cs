@@ -1,0 +1,15 @@
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Upstream.Clients;
+
+internal sealed class RequestTokenIgnored() : Defect("request-token-ignored", "U-21")
+{
+    public override string Summary => "A DynamoDB transaction with a repeated ClientRequestToken is applied again.";
+
+    public override Detector FoundBy => new("dynamodb-requests", "dynamodb-model");
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with
+    {
+        Commands = executor => new DynamoRewriting(executor, request => request.Remove("ClientRequestToken")),
+    };
+}

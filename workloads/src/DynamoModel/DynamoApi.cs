@@ -1,0 +1,44 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Amazon.Runtime;
+using Elastickv.Jepsen.Workloads.Services;
+
+namespace Elastickv.Jepsen.Workloads.DynamoModel;
+
+/// <summary>DynamoDB at one node.</summary>
+internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
+{
+    public const string Table = "jepsen-model";
+
+    private const string Definition = $$"""
+        {
+          "TableName": "{{Table}}",
+          "BillingMode": "PAY_PER_REQUEST",
+          "KeySchema": [{ "AttributeName": "pk", "KeyType": "HASH" }, { "AttributeName": "sk", "KeyType": "RANGE" }],
+          "AttributeDefinitions": [
+            { "AttributeName": "pk", "AttributeType": "S" }, { "AttributeName": "sk", "AttributeType": "N" }
+          ]
+        }
+        """;
+
+    private readonly JsonEndpoint _endpoint = new(server, "DynamoDB_20120810", limit);
+
+    /// <summary>Creates the table, unless it exists.</summary>
+    public Task<ServiceAnswer> CreateTableAsync(CancellationToken cancellationToken) => _endpoint.AskAsync(
+        new ServiceRequest("CreateTable", JsonNode.Parse(Definition)!.AsObject()),
+        isRead: false,
+        error => error.ErrorCode == "ResourceInUseException",
+        cancellationToken);
+
+    public Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken) =>
+        _endpoint.AskAsync(request, isRead, IsReply, cancellationToken);
+
+    /// <summary>A transaction may also be cancelled by a conflict, which says nothing about its items.</summary>
+    private static bool IsReply(AmazonServiceException error) => error.ErrorCode switch
+    {
+        "ConditionalCheckFailedException" or "ValidationException" or "IdempotentParameterMismatchException" => true,
+        "TransactionCanceledException" => error.Message.Contains("conditional", StringComparison.OrdinalIgnoreCase)
+            || error.Message.Contains("ValidationError", StringComparison.Ordinal),
+        _ => false,
+    };
+}

@@ -1,0 +1,123 @@
+using System.Globalization;
+using System.Net;
+using System.Text.Json.Nodes;
+using System.Xml;
+using System.Xml.Linq;
+using Amazon.Runtime;
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Consistency.Services.S3;
+using Elastickv.Jepsen.Workloads.Aws;
+using Elastickv.Jepsen.Workloads.S3;
+using Elastickv.Jepsen.Workloads.Services;
+
+namespace Elastickv.Jepsen.Workloads.S3Model;
+
+/// <summary>
+/// One bucket at one node. It turns the requests of the model <c>s3</c> into HTTP, and the responses back.
+/// </summary>
+internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
+{
+    private const string Bucket = "jepsen-model", NoSuchKey = "NoSuchKey";
+    private const int LargeTimeoutFactor = 8;
+
+    /// <summary>The errors that follow from the objects, and not from the state of the cluster.</summary>
+    private static readonly string[] Replies =
+        [NoSuchKey, "InvalidRange", "PreconditionFailed", "InvalidRequest", "BucketAlreadyOwnedByYou"];
+
+    private static readonly (string Member, string Parameter)[] ListParameters =
+        [("Prefix", "prefix"), ("StartAfter", "start-after"), ("MaxKeys", "max-keys")];
+
+    private static readonly (string Member, string Header, string Prefix)[] Headers =
+        [("Range", "Range", ""), ("IfNoneMatch", "If-None-Match", ""),
+            ("CopySource", "x-amz-copy-source", $"/{Bucket}/")];
+
+    public Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken) =>
+        AwsCall.AskAsync(
+            ChunkedObject.IsUsedBy(request) ? limit * LargeTimeoutFactor : limit,
+            async stop => ServiceAnswer.Ok(await SendAsync(request, stop)),
+            error => error is AmazonServiceException refusal
+                && Replies.Contains(refusal.ErrorCode, StringComparer.Ordinal)
+                ? ServiceAnswer.Ok(ServiceHistory.Error(refusal.ErrorCode))
+                : new ServiceAnswer(S3Outcome.Of(error, isRead).Type, Reply: null, AwsCall.Describe(error)),
+            cancellationToken);
+
+    private static XElement? ParseXml(byte[] body)
+    {
+        try
+        {
+            using var reader = XmlReader.Create(new MemoryStream(body));
+            return XElement.Load(reader);
+        }
+        catch (XmlException)
+        {
+            return null;
+        }
+    }
+
+    private static IEnumerable<XElement> Children(XElement? parent, string name) =>
+        parent?.Elements().Where(child => child.Name.LocalName == name) ?? [];
+
+    private static string? Text(XElement? parent, string name) => Children(parent, name).FirstOrDefault()?.Value;
+
+    private static JsonObject ParseListing(XElement? listing) => listing?.Name.LocalName != "ListBucketResult"
+        ? throw new IOException("the response is not a bucket listing")
+        : new JsonObject
+        {
+            ["Contents"] = new JsonArray([.. Children(listing, "Contents").Select(entry => new JsonObject
+            {
+                ["Key"] = Text(entry, "Key"),
+                ["Size"] = long.TryParse(Text(entry, "Size"), CultureInfo.InvariantCulture, out var size) ? size : null,
+            })]),
+            ["IsTruncated"] = Text(listing, "IsTruncated") == "true",
+        };
+
+    /// <summary>The response to HEAD has no body that could name its error.</summary>
+    private static AmazonServiceException ParseError(HttpMethod method, HttpStatusCode status, XElement? error) =>
+        new(Text(error, "Message") ?? "the response has no message")
+        {
+            StatusCode = status,
+            ErrorCode = method == HttpMethod.Head && status == HttpStatusCode.NotFound
+                ? NoSuchKey
+                : Text(error, "Code"),
+        };
+
+    private async Task<JsonObject> SendAsync(ServiceRequest request, CancellationToken cancellationToken)
+    {
+        using var message = ToHttp(request);
+        using var response = await DirectHttp.Client.SendAsync(message, cancellationToken);
+        var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
+        return request.Operation switch
+        {
+            _ when !response.IsSuccessStatusCode =>
+                throw ParseError(message.Method, response.StatusCode, ParseXml(body)),
+            "GetObject" => S3Bodies.Describe(body),
+            "HeadObject" => new JsonObject { ["Size"] = response.Content.Headers.ContentLength },
+            "ListObjectsV2" => ParseListing(ParseXml(body)),
+            _ => [],
+        };
+    }
+
+    private HttpRequestMessage ToHttp(ServiceRequest request)
+    {
+        var body = request.Body;
+        var query = ListParameters.Where(one => body[one.Member] is not null)
+            .Select(one => $"&{one.Parameter}={Uri.EscapeDataString($"{body[one.Member]}")}");
+        var (method, target) = request.Operation switch
+        {
+            "CreateBucket" => (HttpMethod.Put, ""),
+            "ListObjectsV2" => (HttpMethod.Get, $"?list-type=2{string.Concat(query)}"),
+            "GetObject" => (HttpMethod.Get, $"/{body["Key"]}"),
+            "HeadObject" => (HttpMethod.Head, $"/{body["Key"]}"),
+            "DeleteObject" => (HttpMethod.Delete, $"/{body["Key"]}"),
+            _ => (HttpMethod.Put, $"/{body["Key"]}"),
+        };
+        var message = new HttpRequestMessage(method, new Uri($"http://{server}/{Bucket}{target}"));
+        foreach (var (member, header, prefix) in Headers.Where(one => body[one.Member] is not null))
+            message.Headers.Add(header, $"{prefix}{body[member]}");
+
+        // HttpClient resends a request without content if its connection breaks, so even a deletion has some.
+        if (method == HttpMethod.Put || method == HttpMethod.Delete)
+            message.Content = new ByteArrayContent(S3Bodies.Create($"{body["Body"]}", 0, (int?)body["Size"] ?? 0));
+        return message;
+    }
+}

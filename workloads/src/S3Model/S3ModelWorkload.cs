@@ -1,0 +1,160 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Services;
+
+namespace Elastickv.Jepsen.Workloads.S3Model;
+
+/// <summary>
+/// Generated S3 requests, checked against the model <c>s3</c>. A group is three objects with a common prefix. Only
+/// private objects are copied, because S3 does not promise that a copy is atomic.
+/// </summary>
+internal sealed class S3ModelWorkload(WorkloadTools tools)
+    : ServiceWorkload(Kind.Name, ServiceHistory.S3Model, new Generations(tools.Keys, tools.Random.Fork()))
+{
+    public static readonly WorkloadKind Kind = new(
+        "s3-model",
+        'j',
+        "S3: generated writes, copies, deletions, range reads and listings, checked against a model.",
+        tools => new S3ModelWorkload(tools))
+    {
+        Stores = CanaryType.Conditional,
+        IsUsual = false,
+    };
+
+    private const int PrivateWrites = 3, MaxPadding = 40;
+
+    private static readonly ImmutableArray<string> Names = ["a", "b", "c"];
+
+    private readonly ChunkedObject _chunked = new(tools);
+
+    public override ImmutableArray<Witness> Witnesses =>
+    [
+        OnSharedKeys("PutObject"),
+        OnSharedKeys("DeleteObject"),
+        OnSharedKeys("HeadObject"),
+        Replied("GetObject", "Body", "no object was read") with { Applies = Generations.IsShared },
+        Replied("ListObjectsV2", "Key", "no listing showed an object") with { Applies = Generations.IsShared },
+        Witness.Optional("CopyObject"),
+        Replied("GetObject", "Body", "no range across two chunks was read") with
+        {
+            Applies = invocation => invocation.Key == _chunked.Group,
+            Generate = slot => _chunked.IsWritten ? _chunked.ReadAcross() : _chunked.TryWrite(slot),
+        },
+    ];
+
+    public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateBucket");
+
+    public override Invocation Next(OperationSlot slot) => tools.Random.Next(100) switch
+    {
+        < 10 when _chunked.TryWrite(slot) is { } write => write,
+        < 3 when _chunked.IsWritten => _chunked.ReadAcross(),
+        < 50 => Shared(FunctionName.Read, Groups.NextToRead(), Read),
+        < 92 => Shared(ServiceHistory.Request, Groups.Next(), group => Write(slot, group, 0)),
+        _ => Sequence(slot),
+    };
+
+    public override Invocation Probe(OperationSlot slot) =>
+        Shared(ServiceHistory.Request, Groups.Next(), group => Put(slot, group, 0));
+
+    public override void Invoked(Invocation invocation, OperationSlot slot)
+    {
+        base.Invoked(invocation, slot);
+        _chunked.Invoked(invocation, slot);
+    }
+
+    public override void Completed(Invocation invocation, Completion completion)
+    {
+        base.Completed(invocation, completion);
+        _chunked.Completed(invocation, completion);
+    }
+
+    public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken) =>
+        (await Connect(node, PrepareLimit).AskAsync(new("CreateBucket", []), isRead: false, cancellationToken)).Error;
+
+    protected override IServiceApi Connect(INode node, TimeSpan limit) => new S3Api(node.S3, limit);
+
+    protected override IEnumerable<ServiceRequest> ReadAll(string group) =>
+        group == _chunked.Group ? [_chunked.ReadWhole()] : Names.Select(name => On("GetObject", $"{group}/{name}"));
+
+    private static Invocation Shared(string function, string group, Func<string, ServiceRequest> draw) =>
+        ServiceRequest.Invoke(function, group, draw(group));
+
+    private static ServiceRequest On(string operation, string key, string? option = null, string? value = null)
+    {
+        var body = new JsonObject { ["Key"] = key };
+        if (option is not null)
+            body[option] = value;
+        return new ServiceRequest(operation, body);
+    }
+
+    private string Key(string group) => $"{group}/{tools.Random.Pick(Names)}";
+
+    private ServiceRequest Read(string group) => tools.Random.Next(10) switch
+    {
+        < 3 => On("GetObject", Key(group)),
+        < 6 => On("GetObject", Key(group), "Range", Range()),
+        < 7 => On("HeadObject", Key(group)),
+        _ => List(group),
+    };
+
+    /// <summary>A range may end, or even begin, beyond the end of the object.</summary>
+    private string Range()
+    {
+        var (first, length) = (tools.Random.Next(MaxPadding * 2), 1 + tools.Random.Next(MaxPadding * 2));
+        return tools.Random.Next(3) switch
+        {
+            0 => FormattableString.Invariant($"bytes={first}-"),
+            1 => FormattableString.Invariant($"bytes=-{length}"),
+            _ => FormattableString.Invariant($"bytes={first}-{first + length - 1}"),
+        };
+    }
+
+    private ServiceRequest List(string group)
+    {
+        var body = new JsonObject { ["Prefix"] = $"{group}/" };
+        if (tools.Random.Next(3) == 0)
+            body["StartAfter"] = Key(group);
+        if (tools.Random.Next(3) == 0)
+            body["MaxKeys"] = 1 + tools.Random.Next(2);
+        return new ServiceRequest("ListObjectsV2", body);
+    }
+
+    private ServiceRequest Write(OperationSlot slot, string group, int number)
+    {
+        if (tools.Random.Next(4) == 0)
+            return On("DeleteObject", Key(group));
+        var put = Put(slot, group, number);
+        if (tools.Random.Next(4) == 0)
+            put.Body["IfNoneMatch"] = "*";
+        return put;
+    }
+
+    private ServiceRequest Put(OperationSlot slot, string group, int number)
+    {
+        var canary = tools.Value(slot, number);
+        var put = On("PutObject", Key(group), "Body", canary);
+        put.Body["Size"] = canary.Length + tools.Random.Next(MaxPadding);
+        return put;
+    }
+
+    /// <summary>Reads each object after it was written.</summary>
+    private Invocation Sequence(OperationSlot slot)
+    {
+        var group = Groups.Private(slot);
+        var writes = Enumerable.Range(1, PrivateWrites)
+            .Select(number => tools.Random.NextBoolean()
+                ? On("CopyObject", Key(group), "CopySource", Key(group))
+                : Write(slot, group, number))
+            .Prepend(Put(slot, group, 0));
+        return ServiceRequest.Invoke(
+            ServiceHistory.Sequence,
+            group,
+            [.. writes.SelectMany(write => new[] { write, On("GetObject", $"{write.Body["Key"]}") }), Read(group)]);
+    }
+}

@@ -1,0 +1,10 @@
+namespace Elastickv.Jepsen.Workloads.Services;
+
+/// <summary>A service at one node. It sends each request once, and returns errors as answers.</summary>
+internal interface IServiceApi
+{
+    /// <summary>False once every further request would fail.</summary>
+    bool IsUsable => true;
+
+    Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken);
+}

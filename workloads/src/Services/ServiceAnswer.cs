@@ -1,0 +1,13 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Workloads.Services;
+
+/// <summary>The outcome of a request. A refusal that the model can check, such as a failed condition, is ok.</summary>
+/// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
+/// <param name="Reply">The reply, if it is ok.</param>
+/// <param name="Error">Why it is not ok.</param>
+internal sealed record ServiceAnswer(OperationType Type, JsonObject? Reply, string? Error)
+{
+    public static ServiceAnswer Ok(JsonObject reply) => new(OperationType.Ok, reply, Error: null);
+}

@@ -1,0 +1,29 @@
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+
+namespace Elastickv.Jepsen.Workloads.Services;
+
+/// <summary>Sends the requests of an operation one by one, until one is not answered.</summary>
+internal sealed class ServiceClient(IServiceApi api) : IClient
+{
+    public bool IsUsable => api.IsUsable;
+
+    public async Task<Completion> InvokeAsync(Invocation invocation, CancellationToken cancellationToken)
+    {
+        var isRead = invocation.Function == FunctionName.Read;
+        var done = new List<OperationValue>();
+        foreach (var step in invocation.Value.Items!.Value)
+        {
+            var answer = await api.AskAsync(ServiceRequest.Parse(step), isRead, cancellationToken);
+            if (answer.Reply is null)
+                return new Completion(
+                    done.Count == 0 ? answer.Type : OperationType.Info, invocation.Value, answer.Error);
+            done.Add(OperationValue.Of(step[0], step[1], ServiceHistory.Format(answer.Reply)));
+        }
+
+        return new Completion(OperationType.Ok, OperationValue.Of([.. done]));
+    }
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+}

@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Consistency.Models;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Mixes;
+
+namespace Elastickv.Jepsen.Workloads.Services;
+
+/// <summary>A workload of generated requests to an AWS service, checked against the model of that service.</summary>
+/// <param name="name">The name of the workload.</param>
+/// <param name="model">The name of the model, which is also that of the protocol.</param>
+/// <param name="generations">Its groups of shared keys.</param>
+internal abstract class ServiceWorkload(string name, string model, Generations generations) : SeparateWorkload
+{
+    private readonly SortedSet<string> _written = new(StringComparer.Ordinal);
+
+    public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(name, model)];
+
+    internal override string Protocol { get; } = model;
+
+    protected Generations Groups => generations;
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) =>
+        [.. invocation.Value.Items!.Value.Select(step => step[0].Text!).Distinct(StringComparer.Ordinal)];
+
+    public override void Invoked(Invocation invocation, OperationSlot slot) => generations.Invoked(invocation);
+
+    public override void Completed(Invocation invocation, Completion completion)
+    {
+        generations.Completed(invocation, completion);
+        if (completion.Type != OperationType.Fail && !OnlyReads(invocation) && Generations.IsShared(invocation))
+            _written.Add(invocation.Key!);
+    }
+
+    public override ImmutableArray<Invocation> ReadEverything() =>
+    [
+        .. _written.SelectMany(group =>
+            ReadAll(group).Select(request => ServiceRequest.Invoke(FunctionName.Read, group, request))),
+    ];
+
+    public override IEnumerable<(string? Key, OperationValue Value)> Written(
+        string? key, string function, OperationValue value) =>
+        value.Items!.Value.SelectMany(step => step[1].Text!.Split('"')).Select(text => (key, OperationValue.Of(text)));
+
+    public override IClient Open(INode node, TimeSpan limit) => new ServiceClient(Connect(node, limit));
+
+    /// <summary>A request of this kind on shared keys succeeded.</summary>
+    protected static Witness OnSharedKeys(string operation) =>
+        Witness.Succeeded(operation) with { Applies = Generations.IsShared };
+
+    /// <summary>A request of this kind got a reply that contains a text.</summary>
+    protected static Witness Replied(string operation, string text, string absence) => Witness.Succeeded(operation) with
+    {
+        Absence = absence,
+        Holds = completion => completion.Value.Items!.Value.Any(step =>
+            step[0].Text == operation && step[2].Text!.Contains(text, StringComparison.Ordinal)),
+    };
+
+    protected abstract IServiceApi Connect(INode node, TimeSpan limit);
+
+    /// <summary>The requests that show what is left in a group.</summary>
+    protected abstract IEnumerable<ServiceRequest> ReadAll(string group);
+}

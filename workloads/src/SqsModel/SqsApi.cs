@@ -1,0 +1,55 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Workloads.Services;
+
+namespace Elastickv.Jepsen.Workloads.SqsModel;
+
+/// <summary>
+/// SQS at one node. A request has the name of its queue as <c>QueueUrl</c>; the queue is created on first use.
+/// </summary>
+/// <param name="server">Where the node speaks SQS.</param>
+/// <param name="limit">How long it waits for an answer.</param>
+/// <param name="urls">The queues that any client has created, by name.</param>
+internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictionary<string, string> urls) : IServiceApi
+{
+    private const string Url = "QueueUrl";
+
+    private readonly JsonEndpoint _endpoint = new(server, "AmazonSQS", limit);
+
+    /// <summary>The objects in a list of a reply.</summary>
+    public static IEnumerable<JsonObject> Objects(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
+
+    public async Task<ServiceAnswer> CreateQueueAsync(string queue, CancellationToken cancellationToken)
+    {
+        var body = new JsonObject
+        {
+            ["QueueName"] = $"{queue}.fifo",
+            ["Attributes"] = new JsonObject { ["FifoQueue"] = "true" },
+        };
+        var answer = await _endpoint.AskAsync(new("CreateQueue", body), isRead: true, _ => false, cancellationToken);
+        if (answer.Reply is not null)
+            urls[queue] = $"{answer.Reply[Url]}";
+        return answer;
+    }
+
+    public async Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken)
+    {
+        var queue = $"{request.Body[Url]}";
+        if (!urls.ContainsKey(queue) && await CreateQueueAsync(queue, cancellationToken) is { Reply: null } failed)
+            return failed with { Type = OperationType.Fail };
+        request.Body[Url] = urls[queue];
+        var takesReceipt = request.Body.ContainsKey("ReceiptHandle");
+        var answer = await _endpoint.AskAsync(
+            request, isRead, error => takesReceipt && IsAboutReceipt(error.ErrorCode), cancellationToken);
+
+        // The history has one outcome for a batch, so an entry whose own outcome is unknown leaves it all unknown.
+        return Objects(answer.Reply?["Failed"]).FirstOrDefault(entry => !IsAboutReceipt($"{entry["Code"]}")) is { } open
+            ? new ServiceAnswer(OperationType.Info, Reply: null, $"{open["Code"]}: {open["Message"]}")
+            : answer;
+    }
+
+    private static bool IsAboutReceipt(string code) => code.Split('.')[^1]
+        is "ReceiptHandleIsInvalid" or "InvalidReceiptHandle" or "MessageNotInflight" or "InvalidParameterValue";
+}

@@ -1,0 +1,150 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Services;
+
+namespace Elastickv.Jepsen.Workloads.SqsModel;
+
+/// <summary>
+/// Generated SQS requests, checked against the model <c>sqs</c>. A group is a FIFO queue with two message groups. Any
+/// client may use any recent receipt, so receipts are often expired, replaced or already used.
+/// </summary>
+internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
+    Kind.Name, ServiceHistory.SqsModel, new Generations(tools.Keys, tools.Random.Fork()) { MaxUndecided = 3 })
+{
+    public static readonly WorkloadKind Kind = new(
+        "sqs-model",
+        'u',
+        "SQS: generated sends, receives, deletions and visibility changes, also in batches, checked against a model.",
+        tools => new SqsModelWorkload(tools))
+    {
+        Stores = CanaryType.Conditional,
+        IsUsual = false,
+    };
+
+    private const string Send = "SendMessage", Delete = "DeleteMessage", Change = "ChangeMessageVisibility";
+    private const string Receive = "ReceiveMessage", Count = "GetQueueAttributes", Batch = "Batch";
+    private const int RecentReceipts = 3;
+
+    private static readonly ImmutableArray<int> Timeouts = [0, 0, 1, 5];
+
+    private readonly ConcurrentDictionary<string, string> _urls = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string[]> _receipts = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, OperationValue> _lastSend = new(StringComparer.Ordinal);
+
+    public override ImmutableArray<Witness> Witnesses =>
+    [
+        Witness.Succeeded(Send),
+        Replied(Receive, "ReceiptHandle", "no message was received"),
+        Replied(Delete, "{}", "no message was deleted"),
+        Replied(Change, "{}", "no visibility timeout was changed"),
+        Witness.Succeeded(Count),
+        Witness.Optional(Send + Batch),
+        Witness.Optional(Delete + Batch),
+        Witness.Optional(Change + Batch),
+    ];
+
+    public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateQueue");
+
+    public override Invocation Next(OperationSlot slot)
+    {
+        var draw = tools.Random.Next(100);
+        var queue = draw < 15 ? Groups.NextToRead() : Groups.Next();
+        var receipts = _receipts.GetValueOrDefault(queue, []);
+        return draw switch
+        {
+            < 15 => ServiceRequest.Invoke(FunctionName.Read, queue, ReadAll(queue)),
+            < 18 when _lastSend.TryGetValue(queue, out var sent) => new Invocation(ServiceHistory.Request, queue, sent),
+            < 34 => Request(Send, queue, Message(slot, 0)),
+            < 40 => InBatch(Send, queue, Enumerable.Range(0, 2 + tools.Random.Next(2)).Select(i => Message(slot, i))),
+            _ when draw < 64 || receipts.Length == 0 => Request(Receive, queue, new JsonObject
+            {
+                ["MaxNumberOfMessages"] = 1 + tools.Random.Next(2),
+                ["VisibilityTimeout"] = tools.Random.Pick(Timeouts),
+                ["WaitTimeSeconds"] = 0,
+            }),
+            < 78 => Request(Delete, queue, Use(Recent(receipts), Delete)),
+            < 84 => InBatch(Delete, queue, receipts.TakeLast(2).Select(receipt => Use(receipt, Delete))),
+            < 95 => Request(Change, queue, Use(Recent(receipts), Change)),
+            _ => InBatch(Change, queue, receipts.TakeLast(2).Select(receipt => Use(receipt, Change))),
+        };
+    }
+
+    public override Invocation Probe(OperationSlot slot) => Request(Send, Groups.Next(), Message(slot, 0));
+
+    public override void Invoked(Invocation invocation, OperationSlot slot)
+    {
+        base.Invoked(invocation, slot);
+        if (invocation.Value[0][0].Text is Send or Send + Batch)
+            _lastSend[invocation.Key!] = invocation.Value;
+    }
+
+    public override void Completed(Invocation invocation, Completion completion)
+    {
+        base.Completed(invocation, completion);
+        if (completion.Type != OperationType.Ok || invocation.Value[0][0].Text != Receive)
+            return;
+        var received = SqsApi.Objects(JsonNode.Parse(completion.Value[0][2].Text!)!["Messages"])
+            .Select(message => $"{message["ReceiptHandle"]}");
+        _receipts[invocation.Key!] =
+            [.. _receipts.GetValueOrDefault(invocation.Key!, []).Concat(received).TakeLast(RecentReceipts)];
+    }
+
+    public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken) =>
+        (await new SqsApi(node.Sqs, PrepareLimit, _urls).CreateQueueAsync(tools.Keys.Name(0), cancellationToken)).Error;
+
+    protected override IServiceApi Connect(INode node, TimeSpan limit) => new SqsApi(node.Sqs, limit, _urls);
+
+    protected override IEnumerable<ServiceRequest> ReadAll(string group) =>
+    [
+        new(Count, new JsonObject
+        {
+            ["QueueUrl"] = group,
+            ["AttributeNames"] = new JsonArray("ApproximateNumberOfMessages", "ApproximateNumberOfMessagesNotVisible"),
+        }),
+    ];
+
+    private static Invocation Request(string operation, string queue, JsonObject body)
+    {
+        body.Insert(0, "QueueUrl", queue);
+        return ServiceRequest.Invoke(ServiceHistory.Request, queue, new ServiceRequest(operation, body));
+    }
+
+    private static Invocation InBatch(string operation, string queue, IEnumerable<JsonObject> entries)
+    {
+        var list = new JsonArray();
+        foreach (var entry in entries)
+        {
+            entry["Id"] = FormattableString.Invariant($"{list.Count}");
+            list.Add((JsonNode)entry);
+        }
+
+        return Request(operation + Batch, queue, new JsonObject { ["Entries"] = list });
+    }
+
+    /// <summary>
+    /// The deduplication id becomes part of a row's key, which is never encrypted, so it is no canary.
+    /// </summary>
+    private JsonObject Message(OperationSlot slot, int number) => new()
+    {
+        ["MessageBody"] = tools.Value(slot, number),
+        ["MessageGroupId"] = tools.Random.NextBoolean() ? "g" : "h",
+        ["MessageDeduplicationId"] = FormattableString.Invariant($"{slot.Index}-{number}"),
+    };
+
+    private string Recent(string[] receipts) => tools.Random.NextBoolean() ? receipts[^1] : tools.Random.Pick(receipts);
+
+    private JsonObject Use(string receipt, string operation)
+    {
+        var body = new JsonObject { ["ReceiptHandle"] = receipt };
+        if (operation == Change)
+            body["VisibilityTimeout"] = tools.Random.Pick(Timeouts);
+        return body;
+    }
+}
