@@ -1,8 +1,10 @@
+using Elastickv.Node.Admin.Recovery;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Encryption;
 using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.StateMachine.Writers;
 using Elastickv.Node.Tests.Hosting.Clusters;
+using Elastickv.Node.Transport.Rpc;
 
 namespace Elastickv.Node.Tests.Hosting;
 
@@ -152,6 +154,31 @@ public sealed class KeyLifecycleTests
 
         await RestartAllAsync(_ => options => FewEntries(options) with { KekFile = NextKek() });
         await _cluster.AppliedEverywhereAsync(await WriteAsync("b", 3));
+    }
+
+    [Test]
+    public async Task After_a_rewrap_a_lost_sidecar_is_rebuilt_with_the_flags_that_name_both_KEKs()
+    {
+        await _rollout.BootstrapAsync(1, 2);
+        await _rollout.EnableStorageAsync();
+        await _rollout.EnableRaftAsync();
+        await RestartAllAsync(_ => options => FewEntries(options) with { KekNextFile = NextKek() });
+        await _rollout.RewrapAsync();
+        await _cluster.AppliedEverywhereAsync(await WriteAsync("a", 3));
+        await _cluster.StopAsync(0);
+        var node = _cluster.Options(0);
+        File.Delete(node.SidecarPath);
+
+        using var rpc = new RpcClient();
+        var resync = ResyncOptions.Read(
+        [
+            $"--raftId={node.RaftId}", $"--raftDataDir={node.RaftDataDir}", $"--encryptionSidecarPath={node.SidecarPath}",
+            $"--kekFile={node.KekFile}", $"--kekNextFile={NextKek()}", "--timeout=60s",
+            $"--peers={string.Join(',', node.BootstrapMembers.Select(member => $"{member.Id}={member.Address}"))}",
+        ]);
+        await new SidecarResync(resync, rpc, TimeProvider.System).RunAsync(CancellationToken.None);
+
+        Assert.That(_rollout.Sidecar(0).Keys[1].Wrapped, Is.EqualTo(_rollout.Sidecar(1).Keys[1].Wrapped));
     }
 
     [Test]

@@ -13,6 +13,9 @@ public sealed record ResyncOptions
 
     public required string KekFile { get; init; }
 
+    /// <inheritdoc cref="NodeOptions.KekNextFile"/>
+    public string KekNextFile { get; init; } = "";
+
     public required string SidecarPath { get; init; }
 
     /// <summary>The other members: <c>--peers</c>, or else <c>--raftBootstrapMembers</c>, under the addresses by which this node reaches them.</summary>
@@ -37,6 +40,7 @@ public sealed record ResyncOptions
             RaftId = raftId,
             DataDirectory = Path.Combine(flags.String("raftDataDir"), raftId),
             KekFile = flags.String("kekFile"),
+            KekNextFile = flags.String("kekNextFile"),
             SidecarPath = Required(flags, "encryptionSidecarPath"),
             Peers = [.. NodeOptionsReader.ReadPairs("peers", members).Where(pair => pair.Key != raftId).Select(pair => new GroupMember(pair.Key, pair.Value, false))],
             Defects = NodeOptionsReader.ReadDefects(flags),

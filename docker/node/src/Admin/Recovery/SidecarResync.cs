@@ -19,7 +19,8 @@ public sealed class SidecarResync(ResyncOptions options, RpcClient rpc, TimeProv
     /// <exception cref="Exception">It cannot be done; the message says why, and the old file stands.</exception>
     public async Task<string> RunAsync(CancellationToken cancellationToken)
     {
-        KekWrapper kek = KekSource.Load(options.KekFile) ?? throw new EncryptionException(EncryptionError.KekRequiredWithFlag);
+        KekWrapper kek = KekSource.Load(options.KekFile, nextFile: options.KekNextFile)
+            ?? throw new EncryptionException(EncryptionError.KekRequiredWithFlag);
         using RowStore? rows = OpenRows();
         IReadOnlyDictionary<uint, ushort> used = rows is null ? new Dictionary<uint, ushort>() : UsedEpochs.Find(rows, NodeIdentity.Of(options.RaftId));
         SidecarFile file = sidecarOf?.Invoke(options) ?? new SidecarFile(options.SidecarPath);
