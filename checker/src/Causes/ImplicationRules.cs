@@ -35,6 +35,10 @@ internal static class ImplicationRules
         // Nothing can be read, or registered, under a key that every node has dropped.
         new("key-unknown", Anywhere, "registry-stray"),
         new("key-unknown", NamesAKey, MechanismCatalogue.KeepsFailing, "node-died", MechanismCatalogue.NodeRefused),
+
+        // A broken sidecar keeps its node from starting, and hides which keys exist and which were retired.
+        new("sidecar-illegal", SameNode, "key-unknown", "registry-lost"),
+        new("sidecar-illegal", NamesTheSidecar, MechanismCatalogue.NodeRefused),
     ];
 
     private static readonly ImmutableArray<Implication> OnClients =
@@ -88,6 +92,9 @@ internal static class ImplicationRules
         SameKey(root, other) || (ClientKey(root) is { } key && key.TrimEnd("0123456789".ToCharArray()) == ClientKey(other));
 
     private static bool NamesAKey(Clue root, Clue other) => DamageRules.IsAboutMissingKeys(other);
+
+    private static bool NamesTheSidecar(Clue root, Clue other) =>
+        SameNode(root, other) && other.Finding.Variant?.Contains("sidecar", StringComparison.Ordinal) == true;
 
     /// <summary>A row's key is the client's key after a prefix such as <c>!redis|str|</c>.</summary>
     private static string? ClientKey(Clue clue) => clue.Finding.Key is { } key ? key[(key.LastIndexOf('|') + 1)..] : null;

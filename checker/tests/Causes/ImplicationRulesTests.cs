@@ -13,6 +13,7 @@ public sealed class ImplicationRulesTests
     [TestCase("nonce-unregistered", "shared-ciphertext n1 -", "nonce-unregistered n1 r18")]
     [TestCase("nonce-reused", "nonce-reused n1 r3", "registry-missing n1 keys.3.local_epoch")]
     [TestCase("epoch-behind", "nonce-unregistered n1 r3", "registry-missing n1 keys.3", "epoch-behind n1 keys.1")]
+    [TestCase("sidecar-illegal", "key-unknown n1 r20", "registry-lost n1 writers", "sidecar-illegal n1 keys")]
     [TestCase("key-purpose", "key-purpose n1 r1", "nonce-unregistered n1 r2")]
     [TestCase("key-unknown", "key-unknown n1 r20", "registry-stray n1 writers")]
     [TestCase("sidecar-behind", "sealed-too-early n1 r1", "canary-leak n1 r2", "sidecar-behind n1 active")]

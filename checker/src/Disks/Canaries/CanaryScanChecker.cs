@@ -128,13 +128,23 @@ public sealed class CanaryScanChecker : IChecker
     private static string? ControlMissing(RunRecord run, DiskImage image, CanaryScan scan)
     {
         if (!run.Canaries.IsEmpty && !scan.Rewritten.Contains(image) && !run.Timeline.Any(MayRewrite))
-            return scan.Tally.Count(image, Phase.Phase0) > 0 ? null : "no value written in phase 0";
+        {
+            return scan.Tally.Count(image, Phase.Phase0) > 0 || (MayHaveEncryptedOldValues(run.Timeline) && scan.Tally.HasControl(image))
+                ? null
+                : "no value written in phase 0";
+        }
+
         var hasControl = run.Kek.Length == KeyWrap.KeySize && SidecarFile.Of(image) is not null;
         return hasControl && !scan.Tally.HasControl(image) ? "none of the wrapped keys of its own sidecar" : null;
 
         static bool MayRewrite(RunEvent happened) =>
             happened is { Name: "rewrite-values" or "retire-storage-key", Data: RolloutEnded { Result: not RolloutResult.Unsupported } };
     }
+
+    /// <summary>A member that joins with an empty disk after the storage cutover encrypts the old entries as it applies them, and its snapshots spread that.</summary>
+    private static bool MayHaveEncryptedOldValues(ImmutableArray<RunEvent> timeline) => timeline
+        .SkipWhile(happened => happened is not { Kind: RunEventKind.Phase, Name: Phase.Phase1 })
+        .Any(happened => happened is { Kind: RunEventKind.NodeStart, Name: StartReason.Newcomer });
 
     /// <summary>What was searched, and how many different values of each phase were found in each place of any disk.</summary>
     private static ImmutableSortedDictionary<string, long> Looked(RunRecord run, CanaryScan scan)

@@ -30,7 +30,9 @@ internal sealed class RotationEffect(DiskKeys keys, Rotations rotations, AuditNo
         var rotation = last.Value;
         if (entry.Index <= rotation.Index || entry.Term < rotation.Term || rotations.IsLost(entry))
             return;
-        if (key.Id == rotation.Key)
+
+        // The key may also be that of a later rotation, which no log holds any more.
+        if (key.Id == rotation.Key || rotations.Retired(key, entry.Index) is null)
         {
             _new++;
             return;

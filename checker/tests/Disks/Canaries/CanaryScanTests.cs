@@ -64,6 +64,16 @@ public sealed class CanaryScanTests
         Assert.That(Scans.Check(run).Findings.Single().Capture, Is.EqualTo("late"));
     }
 
+    [TestCase(1, 1)]
+    [TestCase(3, 0)]
+    public void After_a_member_joined_an_encrypted_cluster_the_wrapped_keys_may_be_the_control(long joinedAt, int doubts)
+    {
+        RunEvent[] events = [new(2, RunEventKind.Phase, Phase.Phase1, [], null), new(joinedAt, RunEventKind.NodeStart, StartReason.Newcomer, ["n1"], "ready")];
+        var run = Scans.Run([new Disk("n1").With("keys.json", Upstream.Sidecar)]) with { Kek = Upstream.Kek, Timeline = [.. events.OrderBy(happened => happened.Time)] };
+
+        Assert.That(Scans.Check(run).Findings.Count(finding => finding.Kind == "control-dark"), Is.EqualTo(doubts));
+    }
+
     [Test]
     public void Without_values_the_wrapped_keys_are_the_control()
     {

@@ -50,4 +50,20 @@ public sealed class RotationEffectTests
 
         Assert.That(notes.Said(), Has.Length.EqualTo(isFound ? 1 : 0));
     }
+
+    [Test]
+    public void The_key_of_a_later_rotation_that_was_compacted_away_is_not_an_old_key()
+    {
+        var run = Sketch.Run(Sketch.Node("n1", Sketch.Rotate(201, 2)).CommittedTo(201));
+        using var keys = new DiskKeys(run);
+        var notes = new AuditNotes();
+        var log = DiskWalk.Entries(run.Disks[0], notes, _ => { });
+        var effect = new RotationEffect(keys, Rotations.Of(run, keys, CommittedLog.Of(run)), notes);
+
+        for (var index = 600UL; index <= 900; index++)
+            effect.Take(run.Disks[0], log, Sketch.At(index), keys.Ring.Find(4)!, new Nonce(Sketch.Id("n1"), 1, index));
+        effect.Close();
+
+        Assert.That(notes.Result().Findings, Is.Empty);
+    }
 }
