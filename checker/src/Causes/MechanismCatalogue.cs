@@ -16,6 +16,7 @@ internal static class MechanismCatalogue
     public const string ForeignReply = "foreign-reply";
     public const string KeysMissed = "keys-missed";
     public const string ReplicaStalled = "replica-stalled";
+    public const string MembersDiffer = "members-differ";
     public const string LogNotTruncated = "log-not-truncated";
     public const string KeepsFailing = "keeps-failing";
 
@@ -313,6 +314,12 @@ internal static class MechanismCatalogue
             "a node takes snapshots and removes the log that they cover",
             MechanismScope.Itself,
             LogNotTruncated),
+        new(
+            MembersDiffer,
+            "nodes disagree about the members of the cluster",
+            "nodes that applied the same log list the same voters and learners",
+            MechanismScope.Itself,
+            MembersDiffer),
         new(
             ReplicaStalled,
             "a replica makes no progress while its leader does",

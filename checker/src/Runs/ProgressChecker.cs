@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
 /// Asks whether a replica stood still behind its leader after all faults were healed and the leader had committed new
-/// writes. A replica that is behind and still moving is only slow.
+/// writes. A replica that is behind and still moving is only slow. Replicas that caught up must list the same members.
 /// </summary>
 public sealed class ProgressChecker : IChecker
 {
@@ -30,9 +30,24 @@ public sealed class ProgressChecker : IChecker
                where replica.Applied < replica.Committed && replica.IdleSeconds >= StalledSeconds
                where !NodeStops.HasSpoiltDisk(run, happened.Nodes[0], happened.Time)
                select Explain(happened, replica),
+            .. replicas.GroupBy(happened => ((ReplicaObserved)happened.Data!).Committed).SelectMany(CompareMembers),
         ];
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("replicas", replicas.Count);
         return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
+    }
+
+    /// <summary>Blames those of the replicas, all observed at one commit index, that differ from the most common list.</summary>
+    private static IEnumerable<Finding> CompareMembers(IEnumerable<RunEvent> replicas)
+    {
+        var lists = replicas.GroupBy(happened => ((ReplicaObserved)happened.Data!).Members, StringComparer.Ordinal)
+            .Where(same => same.Key is not null)
+            .OrderByDescending(same => same.Count())
+            .ToList();
+        return from odd in lists.Skip(1)
+               from happened in odd
+               let message = $"{happened.Nodes[0]} lists the members {odd.Key}, but {lists[0].First().Nodes[0]} lists {lists[0].Key}, "
+                   + "although both have applied the whole log."
+               select new Finding(MechanismCatalogue.MembersDiffer, message) { Node = happened.Nodes[0], Time = happened.Time };
     }
 
     private static Finding Explain(RunEvent happened, ReplicaObserved replica)

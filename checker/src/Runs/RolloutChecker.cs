@@ -21,8 +21,9 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var ends = run.Timeline.Where(happened => happened.Kind == RunEventKind.RolloutEnd).ToLookup(happened => happened.Name, StringComparer.Ordinal);
+        var dropped = run.Timeline.Select(happened => happened.Data).OfType<StepDropped>().ToLookup(step => step.Action, StringComparer.Ordinal);
         var open = actions.CountBy(action => action, StringComparer.Ordinal)
-            .Where(planned => ends[planned.Key].Count(end => Is(end, RolloutResult.Done)) < planned.Value)
+            .Where(planned => ends[planned.Key].Count(end => Is(end, RolloutResult.Done)) + dropped[planned.Key].Count() < planned.Value)
             .Select(planned => planned.Key)
             .ToList();
         var unsupported = open.FindAll(action => ends[action].Any(end => Is(end, RolloutResult.Unsupported)));
@@ -43,7 +44,8 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
             NotTested = [.. open.Select(action => unsupported.Contains(action)
                 ? new Untested(UntestedReason.Unsupported, action,
                     "the node replies to its call with gRPC Unimplemented")
-                : new Untested(UntestedReason.NotReached, action, LastFailure(ends[action])?.Detail ?? "the plan ended before this step"))],
+                : new Untested(UntestedReason.NotReached, action, LastFailure(ends[action])?.Detail ?? "the plan ended before this step")),
+                .. dropped.Select(steps => new Untested(UntestedReason.NotReached, steps.Key, steps.First().Reason))],
         };
     }
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 

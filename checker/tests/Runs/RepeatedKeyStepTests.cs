@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 using Elastickv.Jepsen.Checker.Disks.Envelopes;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;

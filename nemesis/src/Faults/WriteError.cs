@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
-using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Nemesis.Disks;
 using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Witnesses;

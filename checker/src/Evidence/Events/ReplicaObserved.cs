@@ -10,5 +10,8 @@ public sealed record ReplicaObserved(ulong Applied, ulong Committed, ulong Snaps
 {
     public const string Name = "replica";
 
+    /// <summary>The members that it listed once it had caught up, with learners marked; null if it did not say.</summary>
+    public string? Members { get; init; }
+
     public override string Describe() => $"applied {Applied} of {Committed}, snapshot at {Snapshot}";
 }

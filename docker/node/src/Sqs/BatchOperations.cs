@@ -47,9 +47,11 @@ internal static class BatchOperations
         }
         catch (AwsException refusal)
         {
-            return (id, _ => throw refusal);
+            return (id, Refuse(refusal));
         }
     }
+
+    private static Operation Refuse(AwsException refusal) => _ => throw refusal;
 
     private static JsonObject Run((string Id, Operation Run)[] operations, WriteView view)
     {

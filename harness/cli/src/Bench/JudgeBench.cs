@@ -46,7 +46,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
     private static async Task<(TimeSpan Time, double PeakBytes)> JudgeAsync(RunFolder folder, CancellationToken cancellationToken)
     {
         var start = Stopwatch.GetTimestamp();
-        using var judge = Process.Start(new ProcessStartInfo(Environment.ProcessPath!, ["judge", folder.Root]) { RedirectStandardOutput = true })!;
+        using var judge = Process.Start(new ProcessStartInfo(Environment.ProcessPath!, ["judge", folder.Root]) { RedirectStandardOutput = true, UseShellExecute = false })!;
         var peak = 0L;
         try
         {

@@ -34,7 +34,9 @@ internal sealed record SwarmChoice(ulong Seed, IReadOnlyDictionary<Situation, in
                 .ToList();
             if (fitting.Count == 0)
                 break;
-            var plan = guidance?.Choose(fitting.Select(run => run.Plan), CampaignTimes.Usual) ?? fitting[0].Plan;
+
+            // More nodes take more of the machine, and longer to judge.
+            var plan = guidance?.Choose(fitting.Select(run => run.Plan), plan => CampaignTimes.Usual(plan) * plan.Settings.Nodes) ?? fitting[0].Plan;
             runs.Add(fitting.First(run => run.Plan.Seed == plan.Seed));
             total -= CampaignTimes.Usual(plan);
             seed = unchecked(seed + Candidates);

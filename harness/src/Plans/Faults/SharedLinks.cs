@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Clusters.Links;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 

@@ -1,4 +1,11 @@
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
 /// <summary>Nothing is done: the plan only waits for the step's trigger while clients go on.</summary>
-public sealed record WaitStep : Step;
+public sealed record WaitStep : Step
+{
+    /// <summary>
+    /// Whether a quiet period follows the wait: no fault begins until the active ones are healed, the leader has
+    /// committed writes and every replica has caught up.
+    /// </summary>
+    public bool Quiet { get; init; }
+}

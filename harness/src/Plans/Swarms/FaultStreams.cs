@@ -1,10 +1,8 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Generation;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
-using Elastickv.Jepsen.Harness.Runs.Workers;
 
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 

@@ -16,6 +16,8 @@ public static class SwarmGenerator
     /// <summary>What such plans are called in a store and in a campaign.</summary>
     public const string Name = "swarm";
 
+    private static readonly TimeSpan QuietInterval = TimeSpan.FromSeconds(7);
+
     /// <param name="seed">What chance comes from.</param>
     /// <param name="settings">As <see cref="SwarmSettings.Draw"/> gives them, or changed.</param>
     /// <param name="offer">What the node and the machine allow.</param>
@@ -33,9 +35,11 @@ public static class SwarmGenerator
         aimed.MeetKeySteps();
         var streams = new FaultStreams(draft, aimed).Write(faults[false]).ToList();
 
+        var quiet = AddQuietPeriods(draft);
+
         // The last restart gets no capture: the final one follows.
         var body = draft.Steps;
-        AddEnding(draft, offer, [.. keys.Last, .. streams, .. aimed.Ends]);
+        AddEnding(draft, offer, [.. keys.Last, .. streams, .. aimed.Ends, .. quiet]);
         var steps = CapturePlacement.Add(body, settings.Captures, keys.CaptureFault).AddRange(draft.Steps.Skip(body.Length));
         var planned = steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name).Distinct(StringComparer.Ordinal);
         var plan = new Plan { Version = Plan.CurrentVersion, Seed = seed, Settings = settings with { Faults = [.. planned] }, Steps = steps };
@@ -43,9 +47,26 @@ public static class SwarmGenerator
         return plan;
     }
 
+    /// <summary>Each follows a fault that may leave a node stuck, some seconds after the one before.</summary>
+    private static List<string> AddQuietPeriods(Draft draft)
+    {
+        var (ids, last) = (new List<string>(), TimeSpan.Zero);
+        foreach (var fault in draft.Faults.Where(fault => fault.Fault.DisablesNodes || fault.Fault.TransfersLeadership).OrderBy(fault => fault.To))
+        {
+            if (fault.To < last + QuietInterval || fault.To > draft.End)
+                continue;
+            last = fault.To;
+            ids.Add($"{fault.Id}-quiet");
+            draft.Add(fault.To, new WaitStep { Id = ids[^1], When = new Trigger { After = [fault.EndId] }, Quiet = true });
+        }
+
+        return ids;
+    }
+
     private static void AddEnding(Draft draft, SwarmOffer offer, ImmutableArray<string> last)
     {
-        var when = new Trigger { At = draft.End, After = last };
+        draft.Add(TimeSpan.MaxValue, new WaitStep { Id = "calm", When = new Trigger { At = draft.End, After = last }, Quiet = true });
+        var when = new Trigger { After = ["calm"] };
         if (offer.Kill is { } kill)
         {
             var restart = Episode.Of(kill with { Targets = NodeIds.All(draft.Settings.Nodes) }, TimeSpan.Zero);

@@ -1,7 +1,6 @@
 using Elastickv.Jepsen.Harness.Plans.Generation;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
-using Elastickv.Jepsen.Harness.Runs.Recovery;
 
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 

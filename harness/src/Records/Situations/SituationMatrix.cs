@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 

@@ -14,6 +14,17 @@ internal sealed class FaultBudget(int nodes)
     private readonly HashSet<string> _captured = new(StringComparer.Ordinal);
     private bool _isStepRunning;
     private bool _isStepOverdue;
+    private bool _isQuiet;
+
+    /// <summary>Whether no fault is active.</summary>
+    public bool IsEmpty
+    {
+        get
+        {
+            lock (_lock)
+                return _active.Count == 0;
+        }
+    }
 
     /// <summary>
     /// Whether a node is about to lose its disk. It must be registered under every key that it has used by then, so no
@@ -36,7 +47,7 @@ internal sealed class FaultBudget(int nodes)
     {
         lock (_lock)
         {
-            if (_isStepOverdue || (fault.WipesNodes && _isStepRunning))
+            if (_isStepOverdue || _isQuiet || (fault.WipesNodes && _isStepRunning))
                 return false;
             if (fault.ControlsProcess && fault.Nodes.Any(IsControlled))
                 return false;
@@ -86,6 +97,23 @@ internal sealed class FaultBudget(int nodes)
     {
         lock (_lock)
             _captured.Remove(node);
+    }
+
+    /// <summary>Admits no fault until <see cref="EndQuiet"/>. Refused while a fault is active that is slow to heal.</summary>
+    public bool TryBeginQuiet()
+    {
+        lock (_lock)
+        {
+            if (_isQuiet || _active.Values.Any(fault => fault.NeedsCluster))
+                return false;
+            return _isQuiet = true;
+        }
+    }
+
+    public void EndQuiet()
+    {
+        lock (_lock)
+            _isQuiet = false;
     }
 
     /// <summary>Notes the state of the key operation. While it is overdue no fault begins, so that it can complete.</summary>

@@ -21,6 +21,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     private readonly ConcurrentDictionary<string, Fault> _begun = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, WitnessCheck> _active = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, string> _avoided = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, bool> _skipped = new(StringComparer.Ordinal);
     private readonly MissingNodes _missing = new();
     private int _busy;
 
@@ -93,6 +94,9 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     /// <summary>The nodes that a fault hurts at this moment; empty if it has not begun, met nobody, or has ended.</summary>
     public ImmutableArray<string> HurtNow(string id) => _active.TryGetValue(id, out var check) ? check.Fault.Nodes : [];
 
+    /// <summary>Whether the fault of a step was left out.</summary>
+    internal bool WasLeftOut(string id) => _skipped.ContainsKey(id) || _avoided.ContainsKey(id);
+
     /// <summary>The fault that a step has begun, with its nodes; null if it has not.</summary>
     internal Fault? Find(string id) => _begun.GetValueOrDefault(id);
 
@@ -164,6 +168,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 
     private void Skip(FaultBeginStep step, ImmutableArray<string> nodes, string note, FaultOutcome outcome, string reason)
     {
+        _skipped[step.Id] = true;
         timeline.RecordData(RunEventKind.Note, note, nodes, new FaultSkipped(step.Id, step.Fault.Name, reason));
         Record(step.Fault.Name, nodes, new FaultWitnessed(step.Id, outcome, reason));
     }

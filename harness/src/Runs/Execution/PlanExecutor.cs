@@ -32,6 +32,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     private readonly Dictionary<string, StepProgress> _progress = plan.Steps.ToDictionary(step => step.Id, _ => new StepProgress(), StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, string> _awaited = new(StringComparer.Ordinal);
     private readonly ClusterWaits _waits = new(faults.Scene, events, plan.Settings.Rate);
+    private readonly TaskCompletionSource _stuck = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly long _start = time.GetTimestamp();
     private volatile bool _hasStepFailed;
 
@@ -81,7 +82,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
 
     private async Task GiveUpWhenStuckAsync(StallWatch stall, CancellationTokenSource stop)
     {
-        await stall.UntilStuckAsync(stop.Token);
+        await await Task.WhenAny(stall.UntilStuckAsync(stop.Token), _stuck.Task);
         faults.Timeline.RecordData(PlanBegan.Kind, PlanStuck.Name, [], new PlanStuck(stall.Timeout.TotalSeconds, Awaited));
         await stop.CancelAsync();
     }
@@ -104,9 +105,14 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
                 case CaptureStep capture when isDue:
                     await captures.TakeAsync(capture, progress.Begin);
                     break;
+                case WaitStep { Quiet: true } when isDue:
+                    await BeQuietAsync(step, run);
+                    break;
                 case RolloutStep action:
                     await rolloutBefore;
-                    await TakeAsync(action, run);
+                    stop.ThrowIfCancellationRequested();
+                    if (!new OptionalSteps(plan, faults).TryDrop(action, run.TimeUp.IsCancellationRequested))
+                        await TakeAsync(action, run);
                     break;
             }
         }
@@ -119,6 +125,16 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
             _awaited.TryRemove(step.Id, out _);
             progress.Finish();
         }
+    }
+
+    /// <summary>A cluster that does not recover is left as it is, for the checks at the end of the run.</summary>
+    private async Task BeQuietAsync(Step step, Context run)
+    {
+        _awaited[step.Id] = "the cluster to recover in a quiet period";
+        if (await new QuietPeriod(faults, _waits).PassAsync(run.Interruption.Stop))
+            return;
+        _stuck.TrySetResult();
+        await Task.Delay(Timeout.InfiniteTimeSpan, run.Interruption.Stop);
     }
 
     private async Task InjectAsync(FaultBeginStep step, bool isDue, Context run)
@@ -192,12 +208,11 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     private async Task TakeAsync(RolloutStep step, Context run)
     {
         var (progress, stop) = (_progress[step.Id], run.Interruption.Stop);
-        stop.ThrowIfCancellationRequested();
         await run.Gate.EnterStepAsync(step.Action, progress.Done).WaitAsync(stop);
         _awaited[step.Id] = $"the step {step.Action}";
         var limit = faults.Scene.Profile.ElectionTimeout(_hasStepFailed ? RolloutLimitAfterFailure : RolloutLimit);
         var isDone = await WithinBudgetAsync(() => rollout.TakeAsync(step, limit, progress.Begin, stop), stop);
-        _hasStepFailed = !isDone && RolloutAction.OptionalCall(step.Action) is null;
+        _hasStepFailed = !isDone && (plan.Settings.Overlap || RolloutAction.OptionalCall(step.Action) is null);
         if (isDone)
             run.Stall.NoteProgress();
     }

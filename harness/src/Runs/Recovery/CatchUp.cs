@@ -59,7 +59,10 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
         var applied = last?.Applied;
         if (last is { } known && limit > TimeSpan.Zero)
         {
-            var observed = new ReplicaObserved(known.Applied, committed, known.Snapshot, time.GetElapsedTime(moved).TotalSeconds);
+            var observed = new ReplicaObserved(known.Applied, committed, known.Snapshot, time.GetElapsedTime(moved).TotalSeconds)
+            {
+                Members = applied >= committed ? await ListMembersAsync(node, cancellationToken) : null,
+            };
             timeline.RecordData(RaftObserved.Kind, ReplicaObserved.Name, [node.Id], observed);
         }
 
@@ -70,6 +73,19 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
             $"after {time.GetElapsedTime(start).TotalSeconds:0} s its applied index is "
             + $"{applied?.ToString(CultureInfo.InvariantCulture) ?? "unknown"}, and the commit index is {committed}"));
         return false;
+    }
+
+    private async Task<string?> ListMembersAsync(INode node, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var members = await control.GetMembersAsync(node, AskLimit, cancellationToken);
+            return string.Join(", ", members.Select(member => member.IsLearner ? $"{member.Id} (learner)" : member.Id).Order(StringComparer.Ordinal));
+        }
+        catch (GrpcException)
+        {
+            return null;
+        }
     }
 
     /// <summary>What the leader has committed by now; null if nobody leads, which other checks tell.</summary>

@@ -36,7 +36,8 @@ public sealed class FinalReads(ICluster cluster, IWorkload workload, HistoryLog 
     /// <param name="cancellationToken">Gives up.</param>
     public async Task RunAsync(bool isServing, Func<INode, bool> isOutside, CancellationToken cancellationToken)
     {
-        var reads = workload.ReadEverything().Where(IsAllowed).ToList();
+        // Reads that also write, such as the drain of a queue, come last: they may use up the time.
+        var reads = workload.ReadEverything().Where(IsAllowed).OrderBy(read => workload.KindOf(read).Writes).ToList();
         timeline.Record(RunEventKind.FinalReads, "final-reads", $"{reads.Count} keys from {cluster.Nodes.Count} nodes");
         var byRoute = reads.ToLookup(read => Policy?.NeedsLeader(workload.KindOf(read)) == true);
         var readers = cluster.Nodes

@@ -1,5 +1,8 @@
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
@@ -246,6 +249,39 @@ public sealed class PlanGuardTests
             Assert.That(_events.Names(RunEventKind.Capture), Is.EqualTo(new[] { "behind" }));
             Assert.That(_cluster.Nodes[2].State, Is.EqualTo(NodeState.Running));
         });
+    }
+
+    [Test]
+    public async Task A_rewrap_is_dropped_with_a_fault_that_prepares_it_and_the_run_stays_decided()
+    {
+        _overlap = true;
+
+        await RunAsync(
+            new AvoidedFault("nodes"),
+            PlanSample.Kill("f1", "n2"),
+            PlanSample.End("f1"),
+            new RolloutStep { Id = "rewrap", Action = RolloutAction.RewrapKeys, When = After("f1-end") });
+
+        var result = new RolloutChecker([RolloutAction.RewrapKeys]).Check(new RunRecord { History = new History([]), Timeline = [.. _events.All] }, default);
+        Assert.That((Order, result.Verdict, result.NotTested.Single().Name), Is.EqualTo(("", Verdict.Valid, RolloutAction.RewrapKeys)));
+    }
+
+    [TestCase("nobody", ExpectedResult = "fault-begin fault-end")]
+    [TestCase("the leader", ExpectedResult = "stuck")]
+    [TestCase("a follower", ExpectedResult = "stuck")]
+    public async Task<string> No_restart_cures_a_cluster_that_is_stuck_in_a_quiet_period(string stuck)
+    {
+        _overlap = true;
+        var committed = 100L;
+        _control.Position = node =>
+        {
+            var now = stuck == "the leader" ? 100 : (ulong)Interlocked.Increment(ref committed);
+            return new LogPosition(now, stuck == "a follower" && node.Id == "n3" ? 40 : now) { Follows = true };
+        };
+
+        await RunAsync(null, new WaitStep { Id = "calm", When = new Trigger(), Quiet = true }, PlanSample.Kill("f1", "n2", After("calm")), PlanSample.End("f1"));
+
+        return Order + string.Concat(Data<PlanStuck>().Select(_ => "stuck"));
     }
 
     private async Task RunAsync(AvoidedFault? rule, params Step[] steps)

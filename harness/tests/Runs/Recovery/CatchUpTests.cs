@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -107,5 +108,22 @@ public class CatchUpTests
 
         var result = new ProgressChecker().Check(new RunRecord { History = new History([]), Timeline = [.. _events.All] }, default);
         Assert.That(result.Findings.Select(finding => (finding.Kind, finding.Node)), Is.EqualTo(new[] { ("replica-stalled", "n3") }));
+    }
+
+    [Test]
+    public async Task A_replica_that_lists_other_members_than_the_rest_is_a_violation()
+    {
+        _control.Position = _ => new LogPosition(100, 100);
+        await Wait();
+        var agreeing = _events.All.ToImmutableArray();
+        var odd = agreeing.Select(happened => happened is { Nodes: ["n1"], Data: ReplicaObserved replica }
+            ? happened with { Data = replica with { Members = "n1, n2, n3 (learner)" } }
+            : happened);
+
+        Assert.That(Judge(agreeing), Is.Empty);
+        Assert.That(Judge([.. odd]), Has.Length.EqualTo(1).And.All.StartsWith("n1 lists the members n1, n2, n3 (learner), but n"));
+
+        static string[] Judge(ImmutableArray<RunEvent> timeline) =>
+            [.. new ProgressChecker().Check(new RunRecord { History = new History([]), Timeline = timeline }, default).Findings.Select(finding => finding.Message)];
     }
 }
