@@ -6,23 +6,48 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>The key operations that a swarm plan adds after the rollout. Like its faults, they are left out where they do not fit.</summary>
-internal sealed class OptionalSteps(Plan plan, FaultDriver faults)
+/// <summary>
+/// What a swarm plan leaves out when it falls behind: the rest of a slow stream of faults, and the key operations that it
+/// adds after the rollout. That leaves time for its ending.
+/// </summary>
+/// <param name="plan">The plan.</param>
+/// <param name="faults">Knows which faults were left out.</param>
+/// <param name="elapsed">For how long the plan has run.</param>
+internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan> elapsed)
 {
+    /// <summary>Key operations go on until this multiple of the time limit.</summary>
+    private const double KeyTimeFactor = 1.5;
+
+    /// <summary>Whether an aimed fault or a quiet period was to follow a fault that was left out.</summary>
+    public bool LacksCause(Step step) =>
+        plan.Settings.Overlap && FindCause(step) is { } cause
+        && faults.WasLeftOut(plan.Steps.OfType<FaultEndStep>().FirstOrDefault(end => end.Id == cause)?.Fault ?? cause);
+
+    /// <summary>Whether the fault of a stream comes too late, once the key operations are over.</summary>
+    public bool IsLate(FaultBeginStep step) =>
+        plan.Settings.Overlap && step.When.At is not null && elapsed() > plan.Settings.TimeLimit && !plan.Settings.Names(step.Fault.Name);
+
     /// <summary>Returns whether a step is left out, and records why.</summary>
-    public bool TryDrop(RolloutStep step, bool isTimeUp)
+    public bool TryDrop(RolloutStep step)
     {
-        if (FindReason(step, isTimeUp) is not { } reason)
+        if (FindReason(step) is not { } reason)
             return false;
         faults.Timeline.RecordData(RunEventKind.Note, StepDropped.Name, [], new StepDropped(step.Action, reason));
         return true;
     }
 
-    private string? FindReason(RolloutStep step, bool isTimeUp)
+    private static string? FindCause(Step step) => step switch
+    {
+        FaultBeginStep { When.On: not null } => step.When.During,
+        WaitStep { When: { At: null, After: [var end] } } => end,
+        _ => null,
+    };
+
+    private string? FindReason(RolloutStep step)
     {
         if (!plan.Settings.Overlap || (step.Key is null && RolloutAction.InOrder.Contains(step.Action)))
             return null;
-        if (isTimeUp)
+        if (elapsed() > plan.Settings.TimeLimit * KeyTimeFactor)
             return "the time limit was reached";
         return step.Action == RolloutAction.RewrapKeys && FollowsMissingFault(step) ? "not every node was given the new KEK" : null;
     }

@@ -39,6 +39,10 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     /// <summary>What the plan is waiting for from the cluster now, for people.</summary>
     public ImmutableArray<string> Awaited => [.. _awaited.Values.Order(StringComparer.Ordinal)];
 
+    private OptionalSteps Optional => new(plan, faults, () => time.GetElapsedTime(_start));
+
+    private bool AreKeyStepsDone => plan.Steps.OfType<RolloutStep>().All(step => _progress[step.Id].Done.IsCompleted);
+
     /// <summary>Runs until every step is over.</summary>
     /// <param name="interruption">A person wants the run to end: nothing is begun any more, not even a rollout step.</param>
     /// <param name="timeUp">The time limit has passed.</param>
@@ -111,7 +115,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
                 case RolloutStep action:
                     await rolloutBefore;
                     stop.ThrowIfCancellationRequested();
-                    if (!new OptionalSteps(plan, faults).TryDrop(action, run.TimeUp.IsCancellationRequested))
+                    if (!Optional.TryDrop(action))
                         await TakeAsync(action, run);
                     break;
             }
@@ -143,7 +147,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         if (admission is null)
         {
             if (!run.Interruption.Stop.IsCancellationRequested)
-                faults.Drop(step, "the time limit was reached");
+                faults.Drop(step, Optional.LacksCause(step) ? "the fault that it was to follow was left out" : "the time limit was reached");
         }
         else if (admission.AvoidedBecause is { } reason)
         {
@@ -250,6 +254,8 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
                 await _progress[id].Done.WaitAsync(timeUp);
             if (trigger.During is { } during)
                 await _progress[during].Begun.WaitAsync(timeUp);
+            if (Optional.LacksCause(step) || (step is FaultBeginStep begin && AreKeyStepsDone && Optional.IsLate(begin)))
+                return false;
             var wait = (trigger.At ?? TimeSpan.Zero) - time.GetElapsedTime(_start);
             if (wait > TimeSpan.Zero)
                 await Task.Delay(wait, time, timeUp);

@@ -266,6 +266,24 @@ public sealed class PlanGuardTests
         Assert.That((Order, result.Verdict, result.NotTested.Single().Name), Is.EqualTo(("", Verdict.Valid, RolloutAction.RewrapKeys)));
     }
 
+    [Test]
+    public async Task A_stream_that_falls_behind_loses_its_last_faults_and_those_aimed_at_them_but_not_the_ending()
+    {
+        _overlap = true;
+
+        await RunAsync(
+            null,
+            new WaitStep { Id = "slow", When = new Trigger { At = PlanSample.Settings.TimeLimit + TimeSpan.FromSeconds(1) } },
+            PlanSample.Kill("f1", "n2", After("slow") with { At = TimeSpan.FromSeconds(1) }),
+            PlanSample.End("f1"),
+            PlanSample.Kill("f2", "n3", new Trigger { During = "f1", On = Moment.Election }),
+            PlanSample.End("f2"),
+            PlanSample.Kill("f3", "n1", After("f2-end")),
+            PlanSample.End("f3"));
+
+        Assert.That(Data<FaultBegan>().Select(began => began.Step), Is.EqualTo(new[] { "f3" }));
+    }
+
     [TestCase("nobody", ExpectedResult = "fault-begin fault-end")]
     [TestCase("the leader", ExpectedResult = "stuck")]
     [TestCase("a follower", ExpectedResult = "stuck")]
