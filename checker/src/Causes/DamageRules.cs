@@ -19,7 +19,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     public void Apply()
     {
         foreach (var root in Open(clue =>
-            clue.Mechanism.Name is MechanismCatalogue.StartedInSpite or MechanismCatalogue.KeysMissed
+            clue.Mechanism.Name is MechanismCatalogue.StartedInSpite or MechanismCatalogue.KeysMissed or "rebuilt-without-key"
             && clue.Node is not null))
             _damaged.TryAdd(root.Node!, root);
         FollowNarrowerStarts();
@@ -46,6 +46,8 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
 
     private static bool IsAboutEnvelopes(Clue clue) =>
         IsStop(clue) && clue.Finding.Variant?.Contains("envelope", StringComparison.Ordinal) == true;
+
+    private static bool IsAboutStaleSidecar(Clue clue) => clue.Finding.Variant?.Contains("raft_applied_index is behind", StringComparison.Ordinal) == true;
 
     private static bool IsSidecarLag(Clue clue) =>
         clue.Finding.Kind is "sidecar-missing" or "sidecar-behind" or "sidecar-not-as-logged" or "sidecar-differs" or "key-missing";
@@ -161,7 +163,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         foreach (var group in OpenGroups(clue => matches(clue) && CanResultFromDamage(clue)))
         {
             var isSpread = group.Exists(SpreadsToOtherNodes);
-            if (IsStop(group[0]) && !group.Exists(clue => IsHalt(clue) || IsAboutMissingKeys(clue)))
+            if (IsStop(group[0]) && !group.Exists(clue => IsHalt(clue) || IsAboutMissingKeys(clue) || IsAboutStaleSidecar(clue)))
                 continue;
 
             // What intact nodes show as well is a bug of its own.
@@ -180,11 +182,18 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         clue.Mechanism.Scope == MechanismScope.Replicas || clue.Finding.Kind == "sidecar-differs" || clue.Signature == Signatures.ClearLog
         || IsAboutEnvelopes(clue) || (clue.Mechanism.Name == MechanismCatalogue.KeepsFailing && IsAboutMissingKeys(clue));
 
-    /// <summary>Snapshots copy a store's cleartext, and replicas halt at a clear or corrupt entry in a sealed log.</summary>
+    /// <summary>
+    /// Snapshots copy a store's cleartext, unless only the stores that were restored from one have any. Replicas halt at a
+    /// clear or corrupt entry in a sealed log.
+    /// </summary>
     private void FollowClearData()
     {
-        if (Open(clue => clue.Signature == Signatures.ClearStore) is [var store, ..])
-            Follow(Open(clue => clue.Signature == Signatures.ClearSnapshots), store);
+        var (stores, snapshots) = (Open(clue => clue.Signature == Signatures.ClearStore), Open(clue => clue.Signature == Signatures.ClearSnapshots));
+        var origin = snapshots.Find(snapshot => snapshot.Node is not null && !stores.Exists(store => store.Node == snapshot.Node));
+        if (origin is not null && stores.TrueForAll(store => store.Node is { } node && HowItCaughtUp(node) is not null))
+            Follow(stores, origin);
+        else if (stores is [var store, ..])
+            Follow(snapshots, store);
         if (Open(clue => clue.Signature is Signatures.ClearLog or Signatures.CorruptEntry) is [var entry, ..])
             Follow(Open(IsAboutEnvelopes), entry);
     }

@@ -199,6 +199,35 @@ public sealed class NodeCauseTests
     }
 
     [Test]
+    public void A_node_that_missed_keys_and_then_refuses_its_stale_sidecar_has_one_bug()
+    {
+        var run = new RunSketch().Event(3, RunEventKind.Note, RunNote.SnapshotInstalled, "n3", new SnapshotInstalled(9, 2))
+            .Exit(4, "n3", UnknownKey)
+            .Refuse(6, "n3", "encryption startup guard: sidecar raft_applied_index is behind the persisted applied index");
+
+        Assert.That(run.Check(new RefusalChecker()).Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That(run.Signatures(), Is.EqualTo(["keys-missed: snapshot"]));
+    }
+
+    [Test]
+    public void A_rebuilt_sidecar_that_lacks_a_key_explains_what_its_node_cannot_read()
+    {
+        var run = new RunSketch().Start(3, "n3", StartReason.Newcomer).Exit(6, "n3", UnknownKey)
+            .Found("disks", OnDisk("key-missing", "n3"), OnDisk("rebuilt-without-key", "n3"));
+
+        Assert.That(run.Signatures(), Is.EqualTo(["rebuilt-without-key"]));
+    }
+
+    [Test]
+    public void Cleartext_that_only_a_restored_store_has_comes_from_the_snapshots()
+    {
+        var run = new RunSketch().Event(3, RunEventKind.Note, RunNote.SnapshotInstalled, "n3", new SnapshotInstalled(9, 2))
+            .Found("canary-scan", OnDisk("canary-leak", "n3"), OnDisk("canary-leak", "n1") with { File = "data/fsm-snap/1" });
+
+        Assert.That(run.Signatures(), Is.EqualTo(["cleartext: snapshots"]));
+    }
+
+    [Test]
     public void An_unknown_key_without_a_snapshot_is_another_bug() =>
         Assert.That(
             new RunSketch().Log("n3", UnknownKey).Found("live", NotLive("n3")).Signatures(),
