@@ -1,4 +1,4 @@
-# Runs scenarios and random plans with new seeds until the budget is spent. Call it on a schedule, as scheduled.yml does.
+# Runs guided swarm plans and scenarios with new seeds until the budget is spent. Call it on a schedule, as scheduled.yml does.
 # Started by hand without an image or a source, it tests the reference node. See docs/ci.md.
 name: nightly
 on:
