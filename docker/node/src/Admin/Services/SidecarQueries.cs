@@ -13,6 +13,12 @@ namespace Elastickv.Node.Admin.Services;
 /// <summary>The methods that only tell: GetCapability, GetSidecarState, ResyncSidecar (spec §7.2).</summary>
 internal sealed class SidecarQueries(IConsensus consensus, IEncryptionState state)
 {
+    /// <summary>
+    /// A leader that cannot commit answers like a follower after this time. The follower that it needs for a quorum may be
+    /// waiting for that answer to install a snapshot.
+    /// </summary>
+    private static readonly TimeSpan FenceLimit = TimeSpan.FromSeconds(2);
+
     private static readonly string BuildSha =
         typeof(SidecarQueries).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "";
 
@@ -83,10 +89,16 @@ internal sealed class SidecarQueries(IConsensus consensus, IEncryptionState stat
     {
         if (!consensus.Status.IsLeader)
             return false;
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(FenceLimit);
         try
         {
-            await consensus.ReadFenceAsync(cancellationToken);
+            await consensus.ReadFenceAsync(limit.Token);
             return true;
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return false;
         }
         catch (NotLeaderException)
         {

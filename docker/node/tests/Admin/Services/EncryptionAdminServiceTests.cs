@@ -115,6 +115,17 @@ public sealed class EncryptionAdminServiceTests
     }
 
     [Test]
+    public async Task A_leader_that_cannot_commit_still_tells_its_keys_to_a_follower_that_installs_its_snapshot()
+    {
+        using FakeCluster cluster = await BootstrappedAsync();
+        cluster.Fence = stop => Task.Delay(Timeout.Infinite, stop);
+
+        SidecarStateReport report = await cluster.Service.GetSidecarStateAsync(new Empty(), default).WaitAsync(TimeSpan.FromMinutes(1));
+
+        Assert.That((report.WrappedDeksById.Count, report.WriterRegistryForCaller.Count), Is.EqualTo((2, 0)));
+    }
+
+    [Test]
     public async Task Resync_gives_the_keys_and_the_callers_own_registry()
     {
         using FakeCluster cluster = await BootstrappedAsync();
