@@ -125,6 +125,7 @@ internal sealed class LogWrites
                 {
                     IsCertain = isCertain && isNew,
                     MayBeRefused = !isSure,
+                    MayRise = request.MayRise && !versions.HasAll(LoggedVersions.First, index),
                 };
             }
         }

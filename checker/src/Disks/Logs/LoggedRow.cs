@@ -13,4 +13,7 @@ internal sealed record LoggedRow(ulong Index, string Name, UInt128 UserKey, ulon
 
     /// <summary>Whether the log shows a reason why its request may have written nothing: a conflict, or an earlier attempt.</summary>
     public bool MayBeRefused { get; init; }
+
+    /// <summary>Whether an entry that no log holds may have made the node raise its version.</summary>
+    public bool MayRise { get; init; }
 }

@@ -31,7 +31,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
             seen.Add(digest);
             entries.Add(logged.Index);
             requests.Add(logged.Commit);
-            if (RowMeaning.Of(row, ring) is { } meaning && (meaning.Tombstone ? logged.Plaintext is not null : meaning.Plaintext != logged.Plaintext))
+            if (RowMeaning.Of(row, ring) is { } meaning && !Matches(meaning, logged) && !WasRaised(state, logged))
                 Found(state, logged, row.Offset,
                     $"holds a different value for version {logged.Commit} of {logged.Name} than log entry "
                         + $"{logged.Index} writes");
@@ -49,6 +49,16 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
                 $"is missing version {logged.Commit} of {logged.Name}, which log entry {logged.Index} writes, although "
                     + "it holds other rows of that entry");
     }
+
+    private static bool Matches(RowMeaning meaning, LoggedRow logged) => meaning.Tombstone ? logged.Plaintext is null : meaning.Plaintext == logged.Plaintext;
+
+    /// <summary>
+    /// Whether the entry's row has a later version than the entry names. A node raises a version that an earlier entry has
+    /// used, and that entry may be one that no log holds any more.
+    /// </summary>
+    private bool WasRaised(ReplicaState state, LoggedRow logged) => logged.MayRise && state.Read().Any(row =>
+        row.Kind == RowKind.Version && row.CommitTimestamp > logged.Commit && RowDigest.Of(row.UserKey.Span) == logged.UserKey
+        && RowMeaning.Of(row, ring) is { } meaning && Matches(meaning, logged));
 
     /// <summary>Entries that left nothing, though nothing in the log was in their way: a part of the store may have been lost, of all nodes alike.</summary>
     private void JudgeAbsent(ReplicaState state, HashSet<ulong> entries)

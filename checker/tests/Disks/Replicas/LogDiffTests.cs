@@ -23,6 +23,18 @@ public sealed class LogDiffTests
         Assert.That(_notes.Counted("rows-compared-with-log"), Is.EqualTo(1));
     }
 
+    [TestCase(2, 0)]
+    [TestCase(3, 1)]
+    public void After_a_gap_in_the_log_a_command_may_have_been_given_a_later_version(byte later, int findings)
+    {
+        byte[] command = [.. ForgedWal.Field(1, "SET"u8), .. ForgedWal.Field(1, "a"u8), .. ForgedWal.Field(1, [2])];
+        var entry = Sketch.Entry(50, [0, .. ForgedWal.Field(1, Sketch.Version(50)), .. ForgedWal.Field(2, command)]);
+
+        Judge([entry], 50, Row("!redis|str|a", 50), Sealer.Clear("!redis|str|a", Sketch.Version(50) + 1, [0xFF, 1, 0, later]));
+
+        Assert.That(_notes.Said(), Has.Length.EqualTo(findings));
+    }
+
     [Test]
     public void An_entry_is_applied_as_a_whole_but_for_its_fences()
     {
