@@ -44,6 +44,9 @@ internal sealed class ProcessClock
         return new ProcessClock(path, start + image.Tail);
     }
 
+    /// <summary>Whether a failure was due to the end of the process: it loses its memory a moment before it is seen to have ended.</summary>
+    public static async Task<bool> IsDyingAsync(Task ended) => await Task.WhenAny(ended, Task.Delay(TimeSpan.FromSeconds(10))) == ended;
+
     /// <summary>From now on the process's wall clock differs from the machine's by this much.</summary>
     /// <exception cref="IOException">The process is gone.</exception>
     public void Set(TimeSpan offset)

@@ -62,8 +62,7 @@ internal sealed class ContainerLife
         }
         catch (IOException)
         {
-            // A dead process has no time.
-            if ((await _engine.Containers.InspectAsync(_container, CancellationToken.None)).State!.Running)
+            if (!await ProcessClock.IsDyingAsync(Ended))
                 throw;
         }
     }

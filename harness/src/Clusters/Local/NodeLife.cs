@@ -38,15 +38,16 @@ internal sealed class NodeLife
     }
 
     /// <summary>Sets its wall clock this far from the machine's. Nothing if it ends meanwhile.</summary>
-    public void SetClock(TimeSpan offset)
+    public async Task SetClockAsync(TimeSpan offset)
     {
         try
         {
             (_clock ??= TakeClock()).Set(offset);
         }
-        catch (IOException) when (Ended.IsCompleted || ProcessIdentity.Of(Pid) is null)
+        catch (IOException)
         {
-            // A dead process has no time.
+            if (!await ProcessClock.IsDyingAsync(Ended))
+                throw;
         }
     }
 

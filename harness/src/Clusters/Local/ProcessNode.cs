@@ -188,7 +188,8 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     public async Task SetClockAsync(TimeSpan offset, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
-        Living?.SetClock(offset);
+        if (Living is { } life)
+            await life.SetClockAsync(offset);
     }
 
     public Task<TimeSpan?> ReadClockOffsetAsync(CancellationToken cancellationToken) => Task.FromResult(Living?.ReadClockOffset());
