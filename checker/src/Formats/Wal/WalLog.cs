@@ -145,7 +145,9 @@ public sealed class WalLog
         var isFirst = Terms.Runs.Count == 0;
         _firstSnapshot = isFirst ? index : _firstSnapshot;
         _newestSnapshot = Math.Max(_newestSnapshot, index);
-        var isOwn = Terms.At(index) == term || (!isFirst && index < Terms.Runs[0].First);
+        var isInReleasedPart = Terms.Runs is [var start, var held, ..]
+            && start.Last == _firstSnapshot && index > start.Last && index < held.First && term <= held.Term;
+        var isOwn = Terms.At(index) == term || (!isFirst && index < Terms.Runs[0].First) || isInReleasedPart;
         if (isOwn)
             return;
         Terms.Replace(index, term);

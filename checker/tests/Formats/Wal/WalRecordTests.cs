@@ -37,7 +37,8 @@ public sealed class WalRecordTests
     [TestCase("e11 c71 c61 s51", ExpectedResult = "installed 5, newest 5, committed 7, holes ")]
     [TestCase("e11 e31", ExpectedResult = "installed 0, newest 0, committed 0, holes (2, 2)")]
     [TestCase("s21 e51 s51 e71", ExpectedResult = "installed 2, newest 5, committed 2, holes (6, 6)")]
-    [TestCase("s21 e51 s41", ExpectedResult = "installed 4, newest 4, committed 4, holes ")]
+    [TestCase("s21 e51 s42", ExpectedResult = "installed 4, newest 4, committed 4, holes ")]
+    [TestCase("s21 e51 e61 s41 e71", ExpectedResult = "installed 2, newest 4, committed 2, holes ")]
     public string Snapshots_and_hard_states_tell_where_the_log_stands(string records)
     {
         var wal = new ForgedWal();

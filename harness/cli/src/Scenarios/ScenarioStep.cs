@@ -21,7 +21,7 @@ internal sealed record ScenarioStep
         ("capture", ["label", "id", "when"]),
         ("rollout", ["key", "id", "when"]),
         ("rollout-to", ["when"]),
-        ("wait", ["id"]),
+        ("wait", ["quiet", "id"]),
     ];
 
     public string? Fault { get; init; }
@@ -43,6 +43,8 @@ internal sealed record ScenarioStep
     public TimeSpan? Seconds { get; init; }
 
     public bool MayCostQuorum { get; init; }
+
+    public bool Quiet { get; init; }
 
     public uint? Key { get; init; }
 

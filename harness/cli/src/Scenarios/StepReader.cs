@@ -68,7 +68,7 @@ internal sealed class StepReader
         else if (step.Capture is { } stopped)
             _steps.Add(new CaptureStep { Id = step.Id ?? $"{stopped}-capture", When = when, Fault = stopped, Label = step.Label ?? stopped });
         else
-            _steps.Add(new WaitStep { Id = step.Id ?? $"wait-{_steps.OfType<WaitStep>().Count() + 1}", When = when });
+            _steps.Add(new WaitStep { Id = step.Id ?? $"wait-{_steps.OfType<WaitStep>().Count() + 1}", When = when, Quiet = step.Quiet });
     }
 
     private Trigger Anchor(Trigger? when)

@@ -36,7 +36,7 @@ internal static class StepWriter
         FaultEndStep end => new() { Heal = end.Fault, Id = step.Id == ScenarioStep.HealId(end.Fault) ? null : step.Id, When = when },
         CaptureStep capture => new() { Capture = capture.Fault, Label = capture.Label, Id = step.Id, When = when },
         RolloutStep rollout => new() { Rollout = rollout.Action, Key = rollout.Key, Id = step.Id == rollout.Action ? null : step.Id, When = when },
-        _ => new() { Wait = when ?? new Trigger(), Id = step.Id },
+        _ => new() { Wait = when ?? new Trigger(), Quiet = step is WaitStep { Quiet: true }, Id = step.Id },
     };
 
     private static JsonObject? Parameters(FaultBeginStep step)
