@@ -36,6 +36,9 @@ internal sealed class SwarmPlans
             [.. WorkloadCatalogue.All.Select(kind => kind.Name).Where(name => name != ColdValuesWorkload.Kind.Name && IsSpoken(name))])
         {
             StandingWorkloads = [ColdValuesWorkload.Kind.Name],
+
+            // A message that is received under a clock an hour ahead stays invisible for that hour.
+            NeedRightClocks = ["sqs", "sqs-model"],
             UnimplementedCalls = node.Profile.UnimplementedCalls,
             SecondKek = isEverything ? faults.OfType<NewKek>().FirstOrDefault(IsPossible) : null,
         };

@@ -91,6 +91,15 @@ internal sealed class SwarmPlanTests
     }
 
     [Test]
+    public void A_plan_with_SQS_queues_has_no_clock_fault()
+    {
+        var plans = Plans(Planner()).Where(plan => plan.Settings.Workload.Contains("sqs", StringComparison.Ordinal)).ToList();
+
+        Assert.That(plans, Is.Not.Empty);
+        Assert.That(plans.SelectMany(plan => plan.Settings.Faults), Has.None.StartsWith("clock-"));
+    }
+
+    [Test]
     public void A_plan_can_be_saved_as_a_scenario_file()
     {
         var path = Path.Combine(Path.GetTempPath(), $"swarm-{Guid.NewGuid():N}.json");

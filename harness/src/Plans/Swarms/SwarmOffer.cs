@@ -17,6 +17,9 @@ public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<str
     /// <summary>The fault that gives a node the next KEK beside its own; null if the node knows only one.</summary>
     public Fault? SecondKek { get; init; }
 
+    /// <summary>The workloads whose final reads cannot finish after a node's clock was far ahead. They get no clock faults.</summary>
+    public ImmutableArray<string> NeedRightClocks { get; init; } = [];
+
     /// <summary>The fault that only pauses a node, if it is on offer.</summary>
     internal Fault? Pause => Faults.FirstOrDefault(fault => fault is { StopsNodes: true, RestartsNodes: false });
 

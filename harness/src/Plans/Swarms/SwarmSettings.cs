@@ -33,7 +33,7 @@ public static class SwarmSettings
         var random = new SeededRandom(~seed);
         var nodes = random.Next(FiveNodesOneIn) == 0 ? 5 : 3;
         var (load, log) = (random.Pick(Loads), random.Pick(Logs));
-        var workloads = Some(offer.Workloads, MostWorkloads, random).Union(offer.StandingWorkloads, StringComparer.Ordinal);
+        var workloads = Some(offer.Workloads, MostWorkloads, random).Union(offer.StandingWorkloads, StringComparer.Ordinal).ToList();
         var settings = given with
         {
             Nodes = nodes,
@@ -52,7 +52,9 @@ public static class SwarmSettings
         };
 
         var moments = new AllowedMoments(settings);
-        var streams = offer.Faults.Where(moments.Allows).GroupBy(fault => fault.Stream, fault => fault.Name, StringComparer.Ordinal).ToArray();
+        var spareClocks = workloads.Intersect(offer.NeedRightClocks, StringComparer.Ordinal).Any();
+        var streams = offer.Faults.Where(fault => moments.Allows(fault) && !(spareClocks && fault.Group == "clock"))
+            .GroupBy(fault => fault.Stream, fault => fault.Name, StringComparer.Ordinal).ToArray();
         random.Shuffle(streams);
         var count = Math.Max(2, (int)Math.Round(streams.Length * random.Pick(StreamShares)));
         var faults = streams.Take(count).SelectMany(stream => Some(stream, MostKindsPerStream, random));
