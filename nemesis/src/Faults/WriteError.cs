@@ -32,8 +32,8 @@ public sealed record WriteError : DiskFault
     public override string Name => "write-error";
 
     public override string Summary =>
-        "Makes writes to a node's log, store, snapshots or sidecar fail, then restarts it. It must start and keep "
-        + "every acknowledged write.";
+        "Makes writes to a node's log, store, snapshots or sidecar fail for a while. It may exit, but must recover and "
+        + "keep every acknowledged write.";
 
     public override bool RestartsNodes => true;
 
@@ -64,7 +64,10 @@ public sealed record WriteError : DiskFault
         var victim = scene.Node(node);
         await victim.SetWritesFailAsync(Places[Part], fail: false, cancellationToken);
         var fate = victim.State == NodeState.Stopped ? $"{node} had exited" : null;
-        await victim.StopAsync(Grace, cancellationToken);
+
+        // A node that survived a failed snapshot must take the next one by itself, and a restart would hide that it does not.
+        if (Places[Part] != Place.Snapshots)
+            await victim.StopAsync(Grace, cancellationToken);
         return await base.RepairAsync(scene, node, cancellationToken) ?? fate;
     }
 }

@@ -57,6 +57,8 @@ internal sealed class ObservableCluster : IDisposable
                 case nameof(INode.KillAsync) or nameof(INode.StopAsync) or nameof(INode.PauseAsync) or nameof(INode.SetClockAsync)
                     or nameof(INode.SetDiskFullAsync) or nameof(INode.StallDiskAsync) when IsInert:
                     return Task.CompletedTask;
+                case nameof(INode.SetWritesFailAsync):
+                    return Task.FromResult(!IsInert);
                 case nameof(INode.SetClockAsync):
                     offset = (TimeSpan)arguments[0]!;
                     return null;

@@ -3,9 +3,6 @@ using System.CommandLine;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
-using Elastickv.Jepsen.Harness.Clusters.Engine;
-using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
-using Elastickv.Jepsen.Harness.Clusters.Volumes;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 

@@ -44,8 +44,29 @@ internal sealed class ProcessClock
         return new ProcessClock(path, start + image.Tail);
     }
 
-    /// <summary>Whether a failure was due to the end of the process: it loses its memory a moment before it is seen to have ended.</summary>
-    public static async Task<bool> IsDyingAsync(Task ended) => await Task.WhenAny(ended, Task.Delay(TimeSpan.FromSeconds(10))) == ended;
+    /// <summary>
+    /// Sets a clock, and takes it anew if that fails: a process that has only just started replaces its memory when it
+    /// executes the node, and one that is dying loses it before it is seen to have ended.
+    /// </summary>
+    /// <param name="set">Told whether to take the clock anew.</param>
+    /// <param name="ended">Completes when the process has ended; then nothing is left to do.</param>
+    /// <exception cref="IOException">It keeps failing while the process lives.</exception>
+    internal static async Task SetPatientlyAsync(Func<bool, Task> set, Task ended)
+    {
+        const int MostTries = 50;
+        for (var tries = 1; !ended.IsCompleted; tries++)
+        {
+            try
+            {
+                await set(tries > 1);
+                return;
+            }
+            catch (IOException) when (tries < MostTries)
+            {
+                await Task.WhenAny(ended, Task.Delay(TimeSpan.FromMilliseconds(100)));
+            }
+        }
+    }
 
     /// <summary>From now on the process's wall clock differs from the machine's by this much.</summary>
     /// <exception cref="IOException">The process is gone.</exception>

@@ -53,19 +53,13 @@ internal sealed class ContainerLife
     }
 
     /// <summary>Sets the wall clock of its processes this far from the machine's. Nothing if they end meanwhile.</summary>
-    public async Task SetClockAsync(TimeSpan offset)
-    {
-        try
+    public Task SetClockAsync(TimeSpan offset) => ProcessClock.SetPatientlyAsync(
+        async anew =>
         {
-            foreach (var clock in _clocks ??= await TakeClocksAsync())
+            foreach (var clock in _clocks = anew || _clocks is null ? await TakeClocksAsync() : _clocks)
                 clock.Set(offset);
-        }
-        catch (IOException)
-        {
-            if (!await ProcessClock.IsDyingAsync(Ended))
-                throw;
-        }
-    }
+        },
+        Ended);
 
     /// <summary>Null if it ends meanwhile.</summary>
     public TimeSpan? ReadClockOffset()

@@ -38,18 +38,13 @@ internal sealed class NodeLife
     }
 
     /// <summary>Sets its wall clock this far from the machine's. Nothing if it ends meanwhile.</summary>
-    public async Task SetClockAsync(TimeSpan offset)
-    {
-        try
+    public Task SetClockAsync(TimeSpan offset) => ProcessClock.SetPatientlyAsync(
+        anew =>
         {
-            (_clock ??= TakeClock()).Set(offset);
-        }
-        catch (IOException)
-        {
-            if (!await ProcessClock.IsDyingAsync(Ended))
-                throw;
-        }
-    }
+            (_clock = anew || _clock is null ? TakeClock() : _clock).Set(offset);
+            return Task.CompletedTask;
+        },
+        Ended);
 
     /// <summary>Null if it ends meanwhile.</summary>
     public TimeSpan? ReadClockOffset()

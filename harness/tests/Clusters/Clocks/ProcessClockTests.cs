@@ -13,6 +13,25 @@ public sealed class ProcessClockTests
     /// <summary>How long a busy machine may take for an answer; the clock is set by far more.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromMinutes(5);
 
+    [TestCase(false, ExpectedResult = "False True")]
+    [TestCase(true, ExpectedResult = "False")]
+    public async Task<string> A_clock_that_cannot_be_set_is_taken_anew_unless_its_process_ends(bool ends)
+    {
+        var (tries, ended) = (new List<bool>(), new TaskCompletionSource());
+
+        await ProcessClock.SetPatientlyAsync(
+            anew =>
+            {
+                tries.Add(anew);
+                if (ends)
+                    ended.SetResult();
+                return anew ? Task.CompletedTask : throw new IOException("Input/output error");
+            },
+            ended.Task);
+
+        return string.Join(' ', tries);
+    }
+
     [TestCase(3600)]
     [TestCase(-3600.25)]
     public async Task The_clock_of_one_node_is_set_and_no_other(double seconds)

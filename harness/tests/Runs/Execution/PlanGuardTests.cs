@@ -270,6 +270,8 @@ public sealed class PlanGuardTests
     public async Task A_stream_that_falls_behind_loses_its_last_faults_and_those_aimed_at_them_but_not_the_ending()
     {
         _overlap = true;
+        var committed = 0L;
+        _control.Position = _ => new LogPosition((ulong)Interlocked.Add(ref committed, 20), 0);
 
         await RunAsync(
             null,
