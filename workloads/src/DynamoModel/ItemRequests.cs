@@ -126,8 +126,11 @@ internal sealed class ItemRequests
     {
         var keys = Enumerable.Range(0, 2 + _random.Next(2)).Select(_ => SortKey());
         var mayRepeat = IsPrivate && _random.Next(4) == 0;
-        return new JsonObject { ["TransactItems"] =
-            new JsonArray([.. (mayRepeat ? keys : keys.Distinct()).Select(part)]) };
+        return new JsonObject
+        {
+            ["TransactItems"] =
+            new JsonArray([.. (mayRepeat ? keys : keys.Distinct()).Select(part)])
+        };
     }
 
     private JsonObject Action(string action, int sortKey, bool changesAll)

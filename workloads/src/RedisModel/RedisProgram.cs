@@ -51,12 +51,12 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
     {
         var draw =
             new ArgumentSource(tools.Random, Keys.Remove(key).Insert(0, key), () => tools.Value(slot, _canaries++))
-        {
-            IsPrivate = IsPrivate,
-            AllowsOptions = function != RedisHistory.Script,
-            Size = size,
-            Clock = 1 + _commands.Count + (IsPrivate ? 0 : slot.Index),
-        };
+            {
+                IsPrivate = IsPrivate,
+                AllowsOptions = function != RedisHistory.Script,
+                Size = size,
+                Clock = 1 + _commands.Count + (IsPrivate ? 0 : slot.Index),
+            };
         _commands.Add([rule.Name, .. rule.Arguments(draw)]);
         if (!IsPrivate || rule.IsRead || function == RedisHistory.Multi)
             return;

@@ -56,9 +56,9 @@ internal static class SqsProtocol
 
     private static Dictionary<string, Func<RequestMembers, Func<WriteView, JsonObject>>> WithBatches(
         Dictionary<string, Func<RequestMembers, Func<WriteView, JsonObject>>> writes) => new(writes)
-    {
-        ["SendMessageBatch"] = BatchOperations.Of(writes["SendMessage"]),
-        ["DeleteMessageBatch"] = BatchOperations.Of(writes["DeleteMessage"]),
-        ["ChangeMessageVisibilityBatch"] = BatchOperations.Of(writes["ChangeMessageVisibility"]),
-    };
+        {
+            ["SendMessageBatch"] = BatchOperations.Of(writes["SendMessage"]),
+            ["DeleteMessageBatch"] = BatchOperations.Of(writes["DeleteMessage"]),
+            ["ChangeMessageVisibilityBatch"] = BatchOperations.Of(writes["ChangeMessageVisibility"]),
+        };
 }

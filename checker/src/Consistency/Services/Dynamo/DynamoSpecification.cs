@@ -36,14 +36,14 @@ internal sealed class DynamoSpecification : IServiceSpecification
             return reply is null
                 ? null
                 : new JsonObject(reply.Select(member => KeyValuePair.Create(member.Key, member switch
-            {
-                { Value: null } or { Key: "Attributes", Value: JsonObject { Count: 0 } } => null,
-                { Key: "Item" or "Attributes" or "LastEvaluatedKey" } => DynamoValues.Map(member.Value),
-                { Key: "Items" } => new JsonArray([.. member.Value.Elements().Select(DynamoValues.Map)]),
-                { Key: "Responses" } =>
-                    new JsonArray([.. member.Value.Elements().Select(one => Normalize(one.Members()))]),
-                _ => member.Value.DeepClone(),
-            })));
+                {
+                    { Value: null } or { Key: "Attributes", Value: JsonObject { Count: 0 } } => null,
+                    { Key: "Item" or "Attributes" or "LastEvaluatedKey" } => DynamoValues.Map(member.Value),
+                    { Key: "Items" } => new JsonArray([.. member.Value.Elements().Select(DynamoValues.Map)]),
+                    { Key: "Responses" } =>
+                        new JsonArray([.. member.Value.Elements().Select(one => Normalize(one.Members()))]),
+                    _ => member.Value.DeepClone(),
+                })));
         }
         catch (Exception e) when (e is FormatException or InvalidOperationException or NotSupportedException
             or OverflowException)
@@ -93,15 +93,16 @@ internal sealed class DynamoSpecification : IServiceSpecification
         names.Distinct(StringComparer.Ordinal).Count() < names.Length
             ? ServiceHistory.Error(ItemWrite.Invalid)
             : new JsonObject
-        {
-            ["Responses"] = new JsonArray([.. names.Select(name =>
+            {
+                ["Responses"] = new JsonArray([.. names.Select(name =>
                 DynamoRows.Read(rows[name]) is { } item ? new JsonObject { ["Item"] = item } : [])]),
-        });
+            });
 
     private static ServiceStep Query(DynamoQuery query, JsonObject? reply) =>
         Read([query.Partition], reply, query.Answer);
 
     private static ServiceStep Read(ImmutableArray<string> scopes, JsonObject? reply, Func<Rows, JsonObject> answer) =>
         new(scopes, (rows, _, isAnswered) =>
-            Transition.Of(isAnswered ? reply : null, (rows, answer(rows)))) { IsReadOnly = true };
+            Transition.Of(isAnswered ? reply : null, (rows, answer(rows))))
+        { IsReadOnly = true };
 }

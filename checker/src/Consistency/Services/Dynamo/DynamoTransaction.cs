@@ -40,7 +40,8 @@ internal sealed class DynamoTransaction
         return now.Latest < token[1].Integer
             ? Transition.Of(reply, ignored) with { EdgeCase = RepeatedToken }
             : Transition.Of(
-                reply, [ignored, .. Execute(rows, now, results)]) with { EdgeCase = edgeCase ?? RepeatedToken };
+                reply, [ignored, .. Execute(rows, now, results)]) with
+            { EdgeCase = edgeCase ?? RepeatedToken };
     }
 
     /// <summary>Where a transaction is both invalid and cancelled, either error is right.</summary>
