@@ -158,9 +158,13 @@ public class WorkloadRehearsals
     [Test]
     public async Task Values_may_have_any_form([Values] ValueShape shape)
     {
-        var result = await Rehearsal.RunAsync(new MemoryRedis(), 7, new ValueForm(300, shape), [.. Kinds]);
+        // A model-based workload needs all operations of a rehearsal for its many witnesses.
+        foreach (var kinds in Kinds.GroupBy(kind => kind.Name.EndsWith("-model", StringComparison.Ordinal) ? kind.Name : ""))
+        {
+            var result = await Rehearsal.RunAsync(new MemoryRedis(), 7, new ValueForm(300, shape), [.. kinds]);
 
-        Assert.That(result.Verdict.Verdict, Is.EqualTo(Verdict.Valid), string.Join('\n', result.Findings));
+            Assert.That(result.Verdict.Verdict, Is.EqualTo(Verdict.Valid), string.Join('\n', result.Findings));
+        }
     }
 
     [Test]
