@@ -213,7 +213,9 @@ public sealed class NodeCauseTests
     public void A_rebuilt_sidecar_that_lacks_a_key_explains_what_its_node_cannot_read()
     {
         var run = new RunSketch().Start(3, "n3", StartReason.Newcomer).Exit(6, "n3", UnknownKey)
-            .Found("disks", OnDisk("key-missing", "n3"), OnDisk("rebuilt-without-key", "n3"));
+            .Found("disks", OnDisk("key-missing", "n3"), OnDisk("rebuilt-without-key", "n3"))
+            .Start(7, "n3")
+            .Found("live", NotLive("n3"));
 
         Assert.That(run.Signatures(), Is.EqualTo(["rebuilt-without-key"]));
     }
