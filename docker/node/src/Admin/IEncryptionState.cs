@@ -15,6 +15,9 @@ public interface IEncryptionState
     /// <summary>Whether <c>--encryptionSidecarPath</c> is given.</summary>
     bool HasSidecarPath { get; }
 
+    /// <summary>How many Raft groups the node runs.</summary>
+    int Groups => 1;
+
     /// <summary>
     /// The KEK of a node that has all of <c>--encryption-enabled</c>, a KEK and a sidecar path; otherwise null. Only with it a node can apply
     /// encryption entries, and may propose them (H-06).

@@ -18,8 +18,7 @@ internal static class NodeFlags
         "adminAllowInsecureDevCookie", "adminAllowPlaintextNonLoopback", "adminEnabled", "adminInsecureNoAuth", "s3PathStyleOnly", "tsoEnabled",
     ];
 
-    /// <summary>Flags that change what the cluster is: ignoring them would lie.</summary>
-    private static readonly string[] UnsupportedStrings = ["raftGroupPeers", "raftGroups", "shardRanges"];
+    
 
     /// <param name="extras">Whether flags that upstream does not have are known.</param>
     public static GoFlags Create(bool extras = true)
@@ -39,13 +38,16 @@ internal static class NodeFlags
         flags.AddString("raftBootstrapMembers", "", "members of the new cluster: id=host:port,...");
         flags.AddString("raftJoinMembers", "", "members of the group that this node will be added to: id=host:port,...");
         flags.AddBool("raftJoinAsLearner", "it is to be added as a learner first; needs --raftJoinMembers");
+        flags.AddString("raftGroups", "", "this node's address in each Raft group: group=host:port,...");
+        flags.AddString("raftGroupPeers", "", "members of each new group: group=id@host:port,...;group=...");
+        flags.AddString("shardRanges", "", "the group of each range of keys: start:end=group,...");
         flags.AddString("raftRedisMap", "", "Redis address by Raft address: host:port=host:port,...");
         flags.AddString("raftDynamoMap", "", "DynamoDB address by Raft address, in the same form");
         flags.AddString("raftS3Map", "", "S3 address by Raft address, in the same form");
         flags.AddString("raftSqsMap", "", "SQS address by Raft address, in the same form");
         flags.AddBool("encryption-enabled", "take part in data-at-rest encryption");
         flags.AddString("kekFile", "", "file of the 32-byte key encryption key");
-        flags.AddString("kekUri", "", "key service of the key encryption key; none is supported");
+        flags.AddString("kekUri", "", "key service of the key encryption key: vault-transit://, aws-kms:// or gcp-kms://");
         flags.AddString("kekNextFile", "", "file of the key encryption key that is to replace it: see admin encryption rewrap-deks");
         flags.AddBool("encryption-rotate-on-startup", "give each active purpose a new key before serving, if this node leads");
         flags.AddBool("encryption-compress", "compress values with Snappy before they are sealed");
@@ -60,17 +62,14 @@ internal static class NodeFlags
             flags.AddString(name, "", "accepted and ignored");
         foreach (var name in IgnoredBools)
             flags.AddBool(name, "accepted and ignored");
-        foreach (var name in UnsupportedStrings)
-            flags.AddString(name, "", "not supported by this node");
+        
         return flags;
     }
 
     /// <exception cref="RefusalException">A flag is set that this node does not support.</exception>
     public static void RefuseUnsupported(GoFlags flags)
     {
-        var set = UnsupportedStrings.FirstOrDefault(f => flags.String(f).Length > 0);
-        if (set is not null)
-            throw new RefusalException($"--{set} is not supported by this node");
+        
         if (flags.String("raftEngine") is var engine && engine != "etcd")
             throw new RefusalException($"unsupported raft engine \"{engine}\"");
     }

@@ -54,7 +54,7 @@ public sealed record NodeOptions
     /// <summary>Empty if not given.</summary>
     public string KekFile { get; init; } = "";
 
-    /// <summary>A key service; none is supported. Empty if not given.</summary>
+    /// <summary>A key service. Empty if not given.</summary>
     public string KekUri { get; init; } = "";
 
     /// <summary>File of the KEK that is to replace the present one; empty if not given.</summary>
@@ -80,6 +80,24 @@ public sealed record NodeOptions
 
     public Tuning Tuning { get; init; } = new();
 
-    /// <summary><c>&lt;raftDataDir&gt;/&lt;raftId&gt;</c> (spec §12.5).</summary>
-    public string DataDirectory => Path.Combine(RaftDataDir, RaftId);
+    /// <summary>All Raft groups, the default group first; empty without <c>--raftGroups</c>.</summary>
+    internal ImmutableArray<GroupSpec> Groups { get; init; } = [];
+
+    /// <summary>The group that <see cref="Address"/>, the members and <see cref="DataDirectory"/> belong to.</summary>
+    internal ulong GroupId { get; init; } = 1;
+
+    internal ImmutableArray<ShardRange> Ranges { get; init; } = [new ShardRange([], 1)];
+
+    /// <summary>Whether the group replicates the keys, the cutovers and the writer registry.</summary>
+    internal bool IsDefaultGroup => Groups.IsEmpty || Groups[0].Id == GroupId;
+
+    /// <summary>The options of each group, the default group first.</summary>
+    internal IEnumerable<NodeOptions> PerGroup => Groups.Skip(1).Select(For).Prepend(this);
+
+    /// <summary><c>&lt;raftDataDir&gt;/&lt;raftId&gt;</c>, and <c>group-N</c> in it if there are several groups.</summary>
+    public string DataDirectory =>
+        Path.Combine(RaftDataDir, RaftId, Groups.Length > 1 ? FormattableString.Invariant($"group-{GroupId}") : "");
+
+    internal NodeOptions For(GroupSpec group) =>
+        this with { GroupId = group.Id, Address = group.Address, BootstrapMembers = group.Founders };
 }

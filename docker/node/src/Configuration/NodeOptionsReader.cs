@@ -25,8 +25,11 @@ public static class NodeOptionsReader
         var id = flags.String("raftId");
         if (id.Length == 0)
             throw new RefusalException("flag --raftId is required");
-        var address = Checked("address", flags.String("address"));
-        var founders = ReadMembers(flags, id, address);
+        var groups = GroupFlags.ReadGroups(flags, id);
+        foreach (var group in groups)
+            Checked("raftGroups", group.Address);
+        var address = groups.IsEmpty ? Checked("address", flags.String("address")) : groups[0].Address;
+        var founders = flags.String("raftGroupPeers").Length > 0 ? groups[0].Founders : ReadMembers(flags, id, address);
         return new NodeOptions
         {
             RaftId = CheckedId(id),
@@ -39,6 +42,9 @@ public static class NodeOptionsReader
             MetricsToken = flags.String("metricsToken"),
             RaftDataDir = flags.String("raftDataDir"),
             BootstrapMembers = founders,
+            Groups = groups,
+            GroupId = groups.IsEmpty ? 1 : groups[0].Id,
+            Ranges = GroupFlags.ReadRanges(flags, [.. groups.Select(group => group.Id).DefaultIfEmpty(1UL)]),
             JoinMembers =
                 isUpstream && flags.String("raftJoinMembers").Length == 0 ? [] : ReadJoinMembers(flags, founders),
             RedisByRaftAddress = ReadMap(flags, "raftRedisMap"),

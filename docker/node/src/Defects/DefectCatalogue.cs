@@ -5,6 +5,7 @@ using Elastickv.Node.Defects.Consensus;
 using Elastickv.Node.Defects.Data;
 using Elastickv.Node.Defects.Disks;
 using Elastickv.Node.Defects.Envelopes;
+using Elastickv.Node.Defects.Groups;
 using Elastickv.Node.Defects.Leaks;
 using Elastickv.Node.Defects.Nonces;
 using Elastickv.Node.Defects.Operators;
@@ -131,6 +132,13 @@ internal static class DefectCatalogue
         new SnapshotCutoverZero(),
         new StorageKeyLingers(),
         new RepliesCrossed(),
+        new GroupStaysClear(),
+        new NoncesPerGroup(),
+        new CrossShardTorn(),
+        new MarkerNotReadable(),
+        new KekKeptOnDisk(),
+        new KeyServiceFailsOpen(),
+        new RawForwardUnchecked(),
         .. UpstreamClientDefects.All.Concat(UpstreamNodeDefects.All)
             .OrderBy(defect => defect.Id, StringComparer.Ordinal),
     ];

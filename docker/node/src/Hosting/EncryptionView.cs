@@ -12,7 +12,7 @@ using Elastickv.Proto;
 namespace Elastickv.Node.Hosting;
 
 /// <summary>This node's encryption as the admin services see it: the sidecar on disk and the registry in the store.</summary>
-internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, RowStore rows, RewriteJob? rewrite) : IEncryptionState
+internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, IReadOnlyList<GroupHost> groups) : IEncryptionState
 {
     private volatile StoreReport? _lastReport;
 
@@ -24,7 +24,9 @@ internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, Ro
 
     public Sidecar? ReadSidecar() => HasSidecarPath ? new SidecarFile(options.SidecarPath).Read() : null;
 
-    public WriterRow? FindWriter(uint dekId, ushort nodeId16) => WriterRegistry.Find(rows, dekId, nodeId16);
+    public WriterRow? FindWriter(uint dekId, ushort nodeId16) => WriterRegistry.Find(groups[0].Engine.Rows, dekId, nodeId16);
+
+    public int Groups => groups.Count;
 
     public EncryptionCounters Counters => cipher is null ? EncryptionCounters.None : new EncryptionCounters(
         cipher.Values.Failures.Counts,
@@ -38,12 +40,15 @@ internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, Ro
 
     public StoreReport VerifyStore()
     {
-        var report = new StoreVerification(options, cipher, rows, rewrite?.IsFinished ?? false).Run();
+        var report = new StoreVerification(cipher).Run(groups);
         report.FullNodeId = Identity.FullId;
         _lastReport = report;
         return report;
     }
 
-    public RewriteProgress Rewrite(int? rowsPerSecond) =>
-        rewrite?.Start(rowsPerSecond ?? RewriteJob.DefaultRate) ?? throw new InvalidOperationException("this node takes no part in encryption");
+    public RewriteProgress Rewrite(int? rowsPerSecond) => groups
+        .Select(group => group.Rewrite?.Start(rowsPerSecond ?? RewriteJob.DefaultRate)
+            ?? throw new InvalidOperationException("this node takes no part in encryption"))
+        .Aggregate((all, one) => new RewriteProgress(
+            all.IsFinished && one.IsFinished, all.Examined + one.Examined, all.Rewritten + one.Rewritten, all.Error ?? one.Error));
 }

@@ -1,4 +1,5 @@
 using Elastickv.Node.Dynamo;
+using Elastickv.Node.RawKv;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.S3;
 using Elastickv.Node.Sqs;
@@ -16,5 +17,9 @@ internal static class FrontEndCommands
         SqsProtocol.Requests.Read,
         SqsProtocol.Requests.Write,
         SqsProtocol.Upstream.Read,
-        SqsProtocol.Upstream.Write);
+        SqsProtocol.Upstream.Write,
+        RawCommands.Get,
+        RawCommands.Put,
+        RawCommands.Delete,
+        RawCommands.Swap);
 }

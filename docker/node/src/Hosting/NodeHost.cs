@@ -9,12 +9,14 @@ using Elastickv.Node.Hosting.Startup;
 using Elastickv.Node.Hosting.Upstream;
 using Elastickv.Node.Logging;
 using Elastickv.Node.Metrics;
+using Elastickv.Node.RawKv;
 using Elastickv.Node.Redis;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Configuration;
 using Elastickv.Node.Redis.Metrics;
 using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.Seams;
+using Elastickv.Node.Shards;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.Storage.Rows;
 using Elastickv.Node.Transport;
@@ -31,59 +33,38 @@ public sealed class NodeHost : IAsyncDisposable
     /// <summary>How long one member may take to say what it is capable of (spec §8.1).</summary>
     private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(5);
 
-    private readonly GroupEngine _engine;
+    private readonly List<GroupHost> _groups = [];
     private readonly RpcClient _rpc = new() { IsPeer = true };
-    private readonly KestrelEndpoint _endpoint;
-    private readonly PeerTransport _transport;
+    private readonly Coordinator? _coordinator;
     private readonly RedisServer _redis;
     private readonly List<HttpEndpoint> _frontEnds = [];
-    private readonly CommandExecutor _executor;
+    private readonly CommandExecutor _executor = new(RespLimits.Default, FrontEndCommands.All);
     private readonly WriterRegistrar? _registrar;
     private readonly EncryptionAdminService _encryptionAdmin;
     private readonly HttpEndpoint? _metrics;
-    private readonly RewriteJob? _rewrite;
     private readonly StartupRotation? _startupRotation;
+    private readonly Task _stopped;
     private readonly CancellationTokenSource _stop = new();
     private Task _joining = Task.CompletedTask;
+    private Task _recovering = Task.CompletedTask;
 
     private NodeHost(NodeOptions options, NodeLog log, TimeProvider time, Random random, NodeSeams seams)
     {
         MetricsServer.Check(options.MetricsAddress, options.MetricsToken);
-        var encryption = EncryptionStart.Check(options, seams);
-        GroupEngine.RequireOrigin(options);
-        DataDirectory.Ensure(options.DataDirectory);
-        EngineMarker.Ensure(options.DataDirectory);
-        var members = MemberList.Load(options);
-        _executor = new CommandExecutor(RespLimits.Default, FrontEndCommands.All);
-        var counters = new RaftCounters();
-        _engine = GroupEngine.Open(
-            new EngineSettings
-            {
-                Options = options,
-                Members = members,
-                Executor = _executor,
-                Seams = seams,
-                Log = log,
-                Counters = counters,
-                Time = time,
-                Random = random,
-                Settled = seams.RegistersAtOnce ? () => _registrar?.Poke() : () => { },
-            },
-            encryption);
-        Consensus = seams.Group(_engine.Group);
-        Ended = _engine.Ended;
-        MemberList.Save(options, members);
-        _registrar = _engine.Cipher is { } cipher ? new WriterRegistrar(cipher, Consensus, _rpc, log) : null;
-        _endpoint = new KestrelEndpoint(options.Address);
-        _transport = new PeerTransport(
-            _engine.Identity, (uint)options.Tuning.ElectionTimeoutMs, members.AddressOf, _engine.Group, _engine.SnapshotDirectory,
-            new SnapshotReception(_engine.Group.ReceiveSnapshot, _engine.Cipher, members, _rpc, seams).AcceptAsync, counters);
-        _transport.MapTo(_endpoint);
-        _rewrite = _engine.Rewrite is { } steps ? new RewriteJob(_engine.Group, steps, log, time) : null;
-        var view = new EncryptionView(options, _engine.Cipher, _engine.Store.Rows, _rewrite);
+        var parts = new NodeParts(EncryptionStart.Check(options, seams), seams, log, time, random, _rpc);
+        _groups.Add(new GroupHost(options, parts, null, seams.RegistersAtOnce ? () => _registrar?.Poke() : () => { }));
+        foreach (var other in options.PerGroup.Skip(1))
+            _groups.Add(new GroupHost(other, parts, Cipher, () => { }));
+        Consensus = _groups[0].Consensus;
+        Ended = _stopped = Task.WhenAny(_groups.Select(group => group.Engine.Ended)).Unwrap();
+        _registrar = Cipher is { } cipher ? new WriterRegistrar(cipher, Consensus, _rpc, log) : null;
+        _coordinator = _groups.Count > 1 ? CreateCoordinator(options, parts) : null;
+
+        var view = new EncryptionView(options, Cipher, _groups);
         _encryptionAdmin = new EncryptionAdminService(Consensus, view, new CapabilityProbe(_rpc, ProbeLimit), time, seams.Admin);
-        MapAdminServices(options, view, time);
-        if (options.RotatesOnStartup && _engine.Cipher is { } rotating)
+        foreach (var group in _groups)
+            MapAdminServices(group, view, time);
+        if (options.RotatesOnStartup && Cipher is { } rotating)
         {
             _startupRotation = new StartupRotation(rotating, Consensus, _encryptionAdmin.Rotation, log, time);
             _encryptionAdmin.IsStartupRotationPending = () => _startupRotation.IsPending;
@@ -96,25 +77,39 @@ public sealed class NodeHost : IAsyncDisposable
             Inner = FrontEndCommands.All,
             Profile = options.Profile,
             Seams = seams.Protocols,
+            Shards = _coordinator,
         };
         var metrics = new RedisMetrics(time);
         var clients = seams.Clients(Consensus);
-        _redis = new RedisServer(redis, clients, seams.Readers(clients), seams.Forwarded(clients), seams.AfterLostForward, seams.Reads(_engine.Store), _engine.Clock, metrics, time, log.Write);
+        _redis = new RedisServer(redis, clients, seams.Readers(clients), seams.Forwarded(clients), seams.AfterLostForward, seams.Reads(_groups[0].Engine.Store), parts.Clock, metrics, time, log.Write);
         _frontEnds.AddRange(FrontEnds.Create(options, _redis.Router));
+        var raw = new RawStore(_redis.Router);
+        foreach (var endpoint in _groups.Select(group => group.Endpoint))
+        {
+            endpoint.MapService(new RawKvCalls(raw, Consensus, _rpc, seams.RawForward));
+            endpoint.MapService(new DistributionCalls(raw, Consensus, options.Ranges));
+        }
+
         if (options.MetricsAddress.Length > 0)
-            _metrics = MetricsServer.At(options.MetricsAddress, options.MetricsToken, new NodeMetrics(Consensus, counters, view, metrics));
+            _metrics = MetricsServer.At(options.MetricsAddress, options.MetricsToken, new NodeMetrics(Consensus, _groups[0].Counters, view, metrics));
     }
 
     /// <summary>The raw rows.</summary>
-    internal RowStore Rows => _engine.Rows;
+    internal RowStore Rows => _groups[0].Engine.Rows;
 
     /// <summary>The keys in memory; null on a node that takes no part in encryption.</summary>
-    internal NodeCipher? Cipher => _engine.Cipher;
+    internal NodeCipher? Cipher => _groups[0].Engine.Cipher;
+
+    /// <summary>The Raft groups, the default group first.</summary>
+    internal IReadOnlyList<GroupHost> Groups => _groups;
+
+    /// <summary>Null with one group.</summary>
+    internal Coordinator? Coordinator => _coordinator;
 
     public IConsensus Consensus { get; }
 
     /// <summary>Where Raft and gRPC listen.</summary>
-    public IPEndPoint LocalEndPoint => _endpoint.LocalEndPoint;
+    public IPEndPoint LocalEndPoint => _groups[0].Endpoint.LocalEndPoint;
 
     /// <summary>Where Redis listens.</summary>
     public IPEndPoint RedisEndPoint => _redis.LocalEndPoint;
@@ -140,8 +135,9 @@ public sealed class NodeHost : IAsyncDisposable
         var host = new NodeHost(options, log, time, random, seams);
         try
         {
-            host._engine.Run(host._transport, logsHalt: options.Profile == NodeProfile.Reference);
-            await host._endpoint.StartAsync(CancellationToken.None);
+            foreach (var group in host._groups)
+                await group.StartAsync();
+            host._recovering = host._coordinator?.RecoverAsync(host._stop.Token) ?? Task.CompletedTask;
             if (host._metrics is not null)
                 await host._metrics.StartAsync(CancellationToken.None);
             host._registrar?.Start();
@@ -168,7 +164,7 @@ public sealed class NodeHost : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        await _joining.ContinueWith(_ => { }, TaskScheduler.Default);
+        await Task.WhenAll(_joining, _recovering).ContinueWith(_ => { }, TaskScheduler.Default);
         foreach (var frontEnd in _frontEnds)
             await frontEnd.DisposeAsync();
         await _redis.DisposeAsync();
@@ -176,33 +172,39 @@ public sealed class NodeHost : IAsyncDisposable
             await _metrics.DisposeAsync();
         if (_startupRotation is not null)
             await _startupRotation.DisposeAsync();
-        if (_rewrite is not null)
-            await _rewrite.DisposeAsync();
         if (_registrar is not null)
             await _registrar.DisposeAsync();
-        await _transport.DisposeAsync();
-        await _endpoint.DisposeAsync();
-        await _engine.DisposeAsync();
+        foreach (var group in _groups)
+            await group.DisposeAsync();
         _encryptionAdmin.Dispose();
         _executor.Dispose();
         _rpc.Dispose();
         _stop.Dispose();
     }
 
-    private void MapAdminServices(NodeOptions options, EncryptionView view, TimeProvider time)
+    private Coordinator CreateCoordinator(NodeOptions options, NodeParts parts) => new(
+        _groups.Select(group => parts.Seams.Shard(group.Shard)).ToDictionary(shard => shard.Id),
+        new ShardMap(options.Ranges),
+        parts.Seams.Commands(_executor),
+        new KeyGate(Cipher, _rpc),
+        parts.Clock,
+        parts.Time);
+
+    /// <summary>RaftAdmin speaks for the port's group, and EncryptionAdmin for the default group on every port.</summary>
+    private void MapAdminServices(GroupHost group, EncryptionView view, TimeProvider time)
     {
         var gate = _encryptionAdmin.Membership;
-        gate.NewcomersChooseEpochs = options.Tuning.SnapshotsMembershipChanges;
-        if (options.Profile == NodeProfile.Upstream)
+        gate.NewcomersChooseEpochs = group.Options.Tuning.SnapshotsMembershipChanges;
+        if (group.Options.Profile == NodeProfile.Upstream)
         {
-            _endpoint.MapService(new UpstreamEncryptionCalls(_encryptionAdmin, Consensus, view));
-            _endpoint.MapService(new UpstreamRaftCalls(Consensus, gate, time));
+            group.Endpoint.MapService(new UpstreamEncryptionCalls(_encryptionAdmin, Consensus, view));
+            group.Endpoint.MapService(new UpstreamRaftCalls(group.Consensus, gate, time));
             return;
         }
 
-        _endpoint.MapService(new EncryptionAdminCalls(_encryptionAdmin));
-        _endpoint.MapService(
-            new RaftAdminCalls(new RaftAdminService(Consensus), new MembershipMethods(Consensus, gate)));
+        group.Endpoint.MapService(new EncryptionAdminCalls(_encryptionAdmin));
+        group.Endpoint.MapService(
+            new RaftAdminCalls(new RaftAdminService(group.Consensus), new MembershipMethods(group.Consensus, gate)));
     }
 
     private async Task ServeClientsAsync(NodeOptions options, NodeLog log)
@@ -212,14 +214,15 @@ public sealed class NodeHost : IAsyncDisposable
         _redis.Start();
         foreach (var frontEnd in _frontEnds)
             await frontEnd.StartAsync(CancellationToken.None);
-        _rewrite?.Resume();
+        foreach (var group in _groups)
+            group.Rewrite?.Resume();
         log.Write($"node {options.RaftId} serves Raft and gRPC on {LocalEndPoint}, Redis on {RedisEndPoint}");
     }
 
     /// <summary>A joiner also ends when it cannot open its client ports.</summary>
     private async Task EndOfJoinerAsync()
     {
-        await Task.WhenAny(_engine.Ended, _joining);
-        await (_joining.IsFaulted ? _joining : _engine.Ended);
+        await Task.WhenAny(_stopped, _joining);
+        await (_joining.IsFaulted ? _joining : _stopped);
     }
 }

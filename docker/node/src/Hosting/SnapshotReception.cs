@@ -20,7 +20,9 @@ internal sealed class SnapshotReception(Func<LoopInput.SnapshotArrived, bool> re
 {
     private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(5);
 
-    private readonly SnapshotAdmission? _admission = cipher is null ? null : new SnapshotAdmission(cipher, rpc);
+    /// <summary>Decides from its sender's address whether a snapshot may be installed now; null admits all.</summary>
+    public Func<string, CancellationToken, Task<bool>>? Admit { get; init; } =
+        cipher is null ? null : new SnapshotAdmission(cipher, rpc).AdmitAsync;
 
     /// <returns>Whether the file is the loop's now.</returns>
     /// <exception cref="InvalidDataException">The file is no whole snapshot.</exception>
@@ -29,7 +31,7 @@ internal sealed class SnapshotReception(Func<LoopInput.SnapshotArrived, bool> re
         var snapshot = Verify(message, file);
         if (!await LearnMembersAsync(message, cancellationToken))
             return false;
-        if (_admission is not null && (members.AddressOf(message.From) is not { } leader || !await _admission.AdmitAsync(leader, cancellationToken)))
+        if (Admit is not null && (members.AddressOf(message.From) is not { } leader || !await Admit(leader, cancellationToken)))
             return false;
         SidecarStateReport? sidecar = null;
         if (cipher is not null && seams.Snapshots.Judge(snapshot, cipher) is not null)

@@ -17,30 +17,36 @@ namespace Elastickv.Node.Hosting;
 /// Reads everything that this node keeps, while it runs: opens each value, and counts by key the values, the sealed entries of the log and the sealed rows
 /// of the snapshots (spec §9). It takes as long as reading takes.
 /// </summary>
-internal sealed class StoreVerification(NodeOptions options, NodeCipher? cipher, RowStore rows, bool isRewritten)
+internal sealed class StoreVerification(NodeCipher? cipher)
 {
-    public StoreReport Run()
+    public StoreReport Run(IReadOnlyList<GroupHost> groups)
     {
         var sidecar = cipher?.Sidecar ?? Sidecar.Empty;
         var report = new StoreReport { ActiveStorageId = sidecar.ActiveStorage, ActiveRaftId = sidecar.ActiveRaft };
-        AddValues(report);
-        AddSnapshots(report);
-        AddLog(report, sidecar.RaftEnvelopeCutoverIndex);
-        report.RewriteFinished = isRewritten;
+        report.RewriteFinished = groups.All(group => group.Rewrite?.IsFinished == true);
+        foreach (var group in groups)
+        {
+            AddValues(report, group.Engine.Rows);
+            AddSnapshots(report, group.Options);
+        }
+
+        AddLog(report, groups[0].Options, sidecar.RaftEnvelopeCutoverIndex);
         return report;
     }
 
-    private void AddValues(StoreReport report)
+    private void AddValues(StoreReport report, RowStore rows)
     {
         using var view = rows.OpenSnapshot();
         var audit = StoreAudit.Run(view, cipher?.Values);
-        (report.ClearValues, report.Tombstones, report.Failures, report.FirstFailure) =
-            ((ulong)audit.Clear, (ulong)audit.Tombstones, (ulong)audit.Failures, audit.FirstFailure ?? "");
+        report.ClearValues += (ulong)audit.Clear;
+        report.Tombstones += (ulong)audit.Tombstones;
+        report.Failures += (ulong)audit.Failures;
+        report.FirstFailure = audit.FirstFailure ?? report.FirstFailure;
         foreach (var (key, count) in audit.SealedPerKey)
-            report.ValuesPerDek[key] = (ulong)count;
+            report.ValuesPerDek[key] = report.ValuesPerDek.GetValueOrDefault(key) + (ulong)count;
     }
 
-    private void AddSnapshots(StoreReport report)
+    private static void AddSnapshots(StoreReport report, NodeOptions options)
     {
         var directory = Path.Combine(options.DataDirectory, "fsm-snap");
         foreach (var file in Directory.Exists(directory) ? Directory.GetFiles(directory, "*.fsm") : [])
@@ -57,7 +63,7 @@ internal sealed class StoreVerification(NodeOptions options, NodeCipher? cipher,
         }
     }
 
-    private void AddLog(StoreReport report, ulong cutover)
+    private static void AddLog(StoreReport report, NodeOptions options, ulong cutover)
     {
         if (cutover == 0)
             return;

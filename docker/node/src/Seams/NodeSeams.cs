@@ -1,4 +1,5 @@
 using Elastickv.Node.Admin.Services;
+using Elastickv.Node.Configuration;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Consensus.Loop;
 using Elastickv.Node.Consensus.Proposals;
@@ -9,6 +10,7 @@ using Elastickv.Node.Guards;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Redis.Configuration;
 using Elastickv.Node.Redis.Requests;
+using Elastickv.Node.Shards;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.Storage.Mvcc;
@@ -119,4 +121,20 @@ internal sealed record NodeSeams
 
     /// <summary>The refusals that need only flags, KEK and sidecar.</summary>
     public Action<bool, KekWrapper?, SidecarFile?> CheckStart { get; init; } = (isEnabled, kek, file) => StartupGuards.Check(isEnabled, kek, file);
+
+    /// <summary>Loads the KEK of a node, given the function that takes file, key service and next file.</summary>
+    public Func<Func<string, string, string, KekWrapper?>, NodeOptions, KekWrapper?> Kek { get; init; } =
+        (load, options) => load(options.KekFile, options.KekUri, options.KekNextFile);
+
+    /// <summary>Writes or checks the engine marker in a data directory, given the function that does so.</summary>
+    public Action<string, Action<string>> MarkEngine { get; init; } = (directory, ensure) => ensure(directory);
+
+    /// <summary>The storage envelope of one group. All groups share the node's keys and nonces.</summary>
+    public Func<NodeOptions, NodeCipher, IValueSealer> GroupValues { get; init; } = (_, cipher) => cipher.Values;
+
+    /// <summary>A group as the coordinator of transactions uses it.</summary>
+    public Func<IShard, IShard> Shard { get; init; } = shard => shard;
+
+    /// <summary>Turns a RawKV write that a follower has forwarded into the answer for its client.</summary>
+    public Func<Task<bool>, Task<bool>> RawForward { get; init; } = forward => forward;
 }

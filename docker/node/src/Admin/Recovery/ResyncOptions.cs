@@ -13,6 +13,9 @@ public sealed record ResyncOptions
 
     public required string KekFile { get; init; }
 
+    /// <inheritdoc cref="NodeOptions.KekUri"/>
+    public string KekUri { get; init; } = "";
+
     /// <inheritdoc cref="NodeOptions.KekNextFile"/>
     public string KekNextFile { get; init; } = "";
 
@@ -34,15 +37,22 @@ public sealed record ResyncOptions
         GoFlags flags = CreateFlags();
         flags.Parse(arguments);
         string raftId = Required(flags, "raftId");
+        ImmutableArray<GroupSpec> groups = GroupFlags.ReadGroups(flags, raftId);
         string members = flags.String("peers") is { Length: > 0 } peers ? peers : flags.String("raftBootstrapMembers");
         return new ResyncOptions
         {
             RaftId = raftId,
             DataDirectory = Path.Combine(flags.String("raftDataDir"), raftId),
             KekFile = flags.String("kekFile"),
+            KekUri = flags.String("kekUri"),
             KekNextFile = flags.String("kekNextFile"),
             SidecarPath = Required(flags, "encryptionSidecarPath"),
-            Peers = [.. NodeOptionsReader.ReadPairs("peers", members).Where(pair => pair.Key != raftId).Select(pair => new GroupMember(pair.Key, pair.Value, false))],
+            Peers =
+            [
+                .. NodeOptionsReader.ReadPairs("peers", members).Select(pair => new GroupMember(pair.Key, pair.Value, false))
+                    .Concat(members.Length == 0 && !groups.IsEmpty ? groups[0].Founders : [])
+                    .Where(peer => peer.Id != raftId),
+            ],
             Defects = NodeOptionsReader.ReadDefects(flags),
             Timeout = GoDuration.Parse("timeout", flags.String("timeout")),
         };

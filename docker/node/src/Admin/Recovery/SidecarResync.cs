@@ -19,10 +19,26 @@ public sealed class SidecarResync(ResyncOptions options, RpcClient rpc, TimeProv
     /// <exception cref="Exception">It cannot be done; the message says why, and the old file stands.</exception>
     public async Task<string> RunAsync(CancellationToken cancellationToken)
     {
-        KekWrapper kek = KekSource.Load(options.KekFile, nextFile: options.KekNextFile)
+        KekWrapper kek = KekSource.Load(options.KekFile, options.KekUri, options.KekNextFile)
             ?? throw new EncryptionException(EncryptionError.KekRequiredWithFlag);
-        using RowStore? rows = OpenRows();
-        IReadOnlyDictionary<uint, ushort> used = rows is null ? new Dictionary<uint, ushort>() : UsedEpochs.Find(rows, NodeIdentity.Of(options.RaftId));
+        List<RowStore> stores = [];
+        try
+        {
+            stores.AddRange(OpenStores());
+            return await RebuildAsync(kek, stores, cancellationToken);
+        }
+        finally
+        {
+            stores.ForEach(store => store.Dispose());
+        }
+    }
+
+    private async Task<string> RebuildAsync(KekWrapper kek, List<RowStore> stores, CancellationToken cancellationToken)
+    {
+        Dictionary<uint, ushort> used = stores
+            .SelectMany(rows => UsedEpochs.Find(rows, NodeIdentity.Of(options.RaftId)))
+            .GroupBy(epoch => epoch.Key, epoch => epoch.Value)
+            .ToDictionary(epochs => epochs.Key, epochs => epochs.Max());
         SidecarFile file = sidecarOf?.Invoke(options) ?? new SidecarFile(options.SidecarPath);
         LeaderState leader = await new LeaderQuery(rpc, options, time).AskAsync(cancellationToken);
         Sidecar sidecar = new SidecarRebuilder(kek, ReadOld(file), used, time).Rebuild(leader);
@@ -32,11 +48,11 @@ public sealed class SidecarResync(ResyncOptions options, RpcClient rpc, TimeProv
     }
 
     /// <summary>A node whose data directory is gone too has no store to learn from.</summary>
-    private RowStore? OpenRows()
-    {
-        string directory = Path.Combine(options.DataDirectory, "fsm.db");
-        return File.Exists(Path.Combine(directory, RowStore.FileName)) ? RowStore.Open(directory) : null;
-    }
+    private IEnumerable<RowStore> OpenStores() => !Directory.Exists(options.DataDirectory)
+        ? []
+        : Directory.EnumerateDirectories(options.DataDirectory, "fsm.db", SearchOption.AllDirectories)
+            .Where(directory => File.Exists(Path.Combine(directory, RowStore.FileName)))
+            .Select(RowStore.Open);
 
     /// <summary>A damaged sidecar is one of the reasons to be here: it tells nothing.</summary>
     private static Sidecar? ReadOld(SidecarFile file)

@@ -11,6 +11,9 @@ namespace Elastickv.Node.Admin.Services;
 /// <summary>EnableStorageEnvelope and EnableRaftEnvelope: the markers of phases 1 and 2 (spec §6.3, §6.4, §7.2). A repeated call answers with the first one's index.</summary>
 internal sealed class CutoverMethods(IEncryptionState state, MutationGate gate, EntryProposer proposer, CapabilityCheck capability, WriterChecks writers, Func<CancellationToken, CancellationToken> patience)
 {
+    public static string NeedsOneGroup(int groups) =>
+        $"requires exactly one shard group until per-group raft cutover indexes are implemented (got {groups})";
+
     public Task<EnableStorageEnvelopeResponse> EnableStorageAsync(EnableStorageEnvelopeRequest request, CancellationToken cancellationToken)
     {
         RequestChecks.Writer(0, request.ProposerNodeId, request.ProposerLocalEpoch);
@@ -53,6 +56,8 @@ internal sealed class CutoverMethods(IEncryptionState state, MutationGate gate, 
     private async Task<EnableRaftEnvelopeResponse> RunRaftAsync(EnableRaftEnvelopeRequest request, MutationTurn turn, CancellationToken cancellationToken)
     {
         Sidecar sidecar = state.RequireBootstrapped();
+        if (state.Groups > 1)
+            throw Refusals.FailedPrecondition($"raft envelope cutover {NeedsOneGroup(state.Groups)}");
         if (sidecar.RaftEnvelopeCutoverIndex != 0)
             return new EnableRaftEnvelopeResponse { WasAlreadyActive = true, AppliedIndex = sidecar.RaftEnvelopeCutoverIndex };
         IReadOnlyList<CapabilityVerdict> summary = await capability.RequireAllAsync(cancellationToken);

@@ -25,5 +25,6 @@ internal static class UpstreamNodeDefects
         new RefusalRaisesEpoch(),
         new NewcomerWithoutKeys(),
         new FirstSnapshotForgotten(),
+        new OneLeaderRequired(),
     ];
 }

@@ -1,6 +1,8 @@
+using Elastickv.Node.Encryption.Keys.Services;
+
 namespace Elastickv.Node.Encryption.Keys;
 
-/// <summary>Where the KEK comes from: a file or the environment (spec §1.2, §1.3). The remote key services are not supported.</summary>
+/// <summary>Where the KEK comes from: a file, the environment or a key service (spec §1.2, §1.3, §15.2).</summary>
 public static class KekSource
 {
     /// <summary>The KEK, or null if no source is named.</summary>
@@ -18,7 +20,13 @@ public static class KekSource
     {
         var environment = Attempt(KekEnvironment.VariableName, KekEnvironment.Take);
         if (uri.Length > 0)
-            throw Failure(uri, new EncryptionException(EncryptionError.KekFileInvalid, "no key service is supported; use --kekFile"));
+        {
+            return Attempt(uri, () => file.Length == 0 && environment is null
+                ? KeyService.Open(uri, Environment.GetEnvironmentVariable)
+                : throw new EncryptionException(
+                    EncryptionError.KekFileInvalid, $"configure exactly one of --kekFile, --kekUri, or {KekEnvironment.VariableName}"));
+        }
+
         if (file.Length > 0 && environment is not null)
             throw Failure(file, new EncryptionException(EncryptionError.KekFileInvalid, $"{KekEnvironment.VariableName} is set too; give one source"));
         return file.Length > 0 ? Attempt(file, () => KekFile.Load(file)) : environment;

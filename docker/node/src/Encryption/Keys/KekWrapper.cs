@@ -13,7 +13,7 @@ public sealed class KekWrapper
 
     private const int FingerprintSize = 8;
 
-    private readonly DataKey _kek;
+    private readonly IKek _kek;
     private readonly TimeProvider _time;
 
     /// <param name="kek">32 bytes.</param>
@@ -21,10 +21,17 @@ public sealed class KekWrapper
     /// <param name="time">Measures what unwrapping takes; the system's if null.</param>
     public KekWrapper(ReadOnlySpan<byte> kek, string identity, TimeProvider? time = null)
     {
-        _kek = new DataKey(kek);
+        _kek = new LocalKek(new DataKey(kek), identity);
         _time = time ?? TimeProvider.System;
         Identity = identity;
         Fingerprint = [.. HMACSHA256.HashData(kek, "elastickv kek fingerprint v1"u8)[..FingerprintSize]];
+    }
+
+    /// <summary>A KEK in a key service. Its URI stands for it in the fingerprint.</summary>
+    internal KekWrapper(IKek service, string uri)
+    {
+        (_kek, _time, Identity) = (service, TimeProvider.System, uri);
+        Fingerprint = [.. SHA256.HashData(System.Text.Encoding.UTF8.GetBytes(uri))[..FingerprintSize]];
     }
 
     private KekWrapper(KekWrapper present, KekWrapper next)
@@ -65,11 +72,7 @@ public sealed class KekWrapper
     {
         if (dataKey.Length != DataKey.Size)
             throw new EncryptionException(EncryptionError.BadKeySize, $"got {dataKey.Length} bytes, want {DataKey.Size}");
-        var wrapped = new byte[WrappedSize];
-        var nonce = wrapped.AsSpan(0, DataKey.NonceSize);
-        RandomNumberGenerator.Fill(nonce);
-        _kek.Seal(nonce, dataKey, wrapped.AsSpan(DataKey.NonceSize, DataKey.Size), wrapped.AsSpan(^DataKey.TagSize..), []);
-        return wrapped;
+        return _kek.Wrap(dataKey);
     }
 
     /// <summary>The 32 bytes of a wrapped data key.</summary>
@@ -87,20 +90,5 @@ public sealed class KekWrapper
         }
     }
 
-    private byte[] UnwrapOwn(ReadOnlySpan<byte> wrapped)
-    {
-        if (wrapped.Length != WrappedSize)
-            throw new EncryptionException(EncryptionError.KekUnwrapFailed, $"wrapped DEK has {wrapped.Length} bytes, want {WrappedSize}");
-        var key = new byte[DataKey.Size];
-        try
-        {
-            _kek.Open(wrapped[..DataKey.NonceSize], wrapped.Slice(DataKey.NonceSize, DataKey.Size), wrapped[^DataKey.TagSize..], key, []);
-        }
-        catch (EncryptionException mismatch)
-        {
-            throw new EncryptionException(EncryptionError.KekUnwrapFailed, Identity, mismatch);
-        }
-
-        return key;
-    }
+    private byte[] UnwrapOwn(ReadOnlySpan<byte> wrapped) => _kek.Unwrap(wrapped);
 }

@@ -60,22 +60,22 @@ internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, R
         var last = sidecar.Keys.Keys.Max();
         if (last == uint.MaxValue)
             throw new RefusalException("encryption rotate-on-startup: wait before serving: key_id 4294967295 is in use, there is none above it");
-        var isNext = cipher.Kek.Next is not null && !cipher.Kek.IsOwn(sidecar.Keys[sidecar.ActiveStorage].Wrapped.AsSpan());
-        var request = new RotateDEKRequest
-        {
-            Purpose = (RotateDEKRequest.Types.Purpose)purpose,
-            NewDekId = last + 1,
-            WrappedNewDek = ByteString.CopyFrom(NewKey.Wrap(isNext ? cipher.Kek.Next! : cipher.Kek)),
-            ProposerNodeId = cipher.Identity.FullId,
-            ProposerLocalEpoch = cipher.PinnedEpoch(purpose),
-        };
         try
         {
+            var isNext = cipher.Kek.Next is not null && !cipher.Kek.IsOwn(sidecar.Keys[sidecar.ActiveStorage].Wrapped.AsSpan());
+            var request = new RotateDEKRequest
+            {
+                Purpose = (RotateDEKRequest.Types.Purpose)purpose,
+                NewDekId = last + 1,
+                WrappedNewDek = ByteString.CopyFrom(NewKey.Wrap(isNext ? cipher.Kek.Next! : cipher.Kek)),
+                ProposerNodeId = cipher.Identity.FullId,
+                ProposerLocalEpoch = cipher.PinnedEpoch(purpose),
+            };
             var response = await rotate.InvokeAtStartAsync(request, _stop.Token);
             log.Write($"encryption: rotate-on-startup: {purpose.Name()} key_id {request.NewDekId} at index {response.AppliedIndex}");
             return true;
         }
-        catch (Exception e) when (e is RpcException or OperationCanceledException)
+        catch (Exception e) when (e is RpcException or KeyServiceException or OperationCanceledException)
         {
             return false;
         }

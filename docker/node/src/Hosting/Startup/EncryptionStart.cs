@@ -1,3 +1,4 @@
+using Elastickv.Node.Admin.Services;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Encryption;
 using Elastickv.Node.Encryption.Keys;
@@ -38,9 +39,11 @@ internal sealed class EncryptionStart
         var file = options.SidecarPath.Length > 0 ? seams.Sidecar(options.SidecarPath) : null;
         if (options.EncryptionEnabled)
             RequireMatchingCutover(options, file?.Read());
-        var kek = seams.LoadKek(options.KekFile, options.KekUri, options.KekNextFile);
+        var kek = seams.Kek(seams.LoadKek, options);
         seams.CheckStart(options.EncryptionEnabled, kek, file);
         var start = new EncryptionStart(options, file, kek, seams);
+        if (options.Groups.Length > 1 && start._sidecar is { RaftEnvelopeCutoverIndex: not 0 })
+            throw new RefusalException($"encryption: active raft envelope sidecar {CutoverMethods.NeedsOneGroup(options.Groups.Length)}");
         if (!start.IsCapable)
             seams.RequireClearDirectory(options.DataDirectory);
         return start;

@@ -25,6 +25,9 @@ internal sealed record EngineSettings
 
     public required TimeProvider Time { get; init; }
 
+    /// <summary>Shared by all groups of the node.</summary>
+    public required HybridLogicalClock Clock { get; init; }
+
     /// <summary>Seeded by the caller; gives election timeouts and the first proposal id.</summary>
     public required Random Random { get; init; }
 

@@ -3,8 +3,8 @@ using Elastickv.Node.Encryption;
 namespace Elastickv.Node.Hosting.Startup;
 
 /// <summary>The group's loop ended on an error: the process must end with exit code 1 (spec §3.3).</summary>
-public sealed class EngineStoppedException(Exception cause)
-    : Exception($"failed to serve: raft group 1 engine stopped: {cause.Message}", cause)
+public sealed class EngineStoppedException(Exception cause, ulong group = 1)
+    : Exception($"failed to serve: raft group {group} engine stopped: {cause.Message}", cause)
 {
     /// <summary>The line by which operators know why a replica halted (spec §3.3).</summary>
     internal string Diagnosis => InnerException switch

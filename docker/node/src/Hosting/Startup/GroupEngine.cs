@@ -6,6 +6,7 @@ using Elastickv.Node.Consensus.Proposals;
 using Elastickv.Node.Encryption.Envelopes;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Seams;
+using Elastickv.Node.Shards;
 using Elastickv.Node.Snapshots;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Rollout;
@@ -36,6 +37,8 @@ internal sealed class GroupEngine : IAsyncDisposable
         (Store, Group, Cipher) = (store, group, cipher);
     }
 
+    public ulong Id { get; private init; }
+
     public MvccStore Store { get; }
 
     public RaftGroup Group { get; }
@@ -49,7 +52,7 @@ internal sealed class GroupEngine : IAsyncDisposable
 
     public RewriteSteps? Rewrite => _parts.Rewrite;
 
-    public HybridLogicalClock Clock => _parts.Clock;
+    
 
     public string SnapshotDirectory => _parts.SnapshotFiles.Files;
 
@@ -57,7 +60,8 @@ internal sealed class GroupEngine : IAsyncDisposable
     public Task Ended => _ended.Task;
 
     /// <summary>Opens the files, refuses what must be refused, raises the epochs, and applies what was committed before the process last ended.</summary>
-    public static GroupEngine Open(EngineSettings settings, EncryptionStart encryption)
+    /// <param name="shared">The keys that the default group has opened. The default group itself ignores this.</param>
+    public static GroupEngine Open(EngineSettings settings, EncryptionStart encryption, NodeCipher? shared)
     {
         var options = settings.Options;
         encryption.RequireDistinctMembers(settings.Members.All.Select(m => m.Id));
@@ -71,10 +75,10 @@ internal sealed class GroupEngine : IAsyncDisposable
             rows = settings.Seams.OpenRows(Path.Combine(options.DataDirectory, "fsm.db"));
             var ceiling = RowRecovery.Recover(
                 rows, files, LogRecovery.Newest(replay), settings.Counters, settings.Seams.Start.RestoreRows);
-            var cipher = encryption.Open(rows, replay, settings.Time);
+            var cipher = options.IsDefaultGroup ? encryption.Open(rows, replay, settings.Time) : shared;
             var engine = Compose(settings, new EngineFiles(files, rows, wal, replay), cipher, ceiling);
             engine._loop.Settle();
-            if (cipher is not null)
+            if (cipher is not null && options.IsDefaultGroup)
                 EncryptionStart.CheckReplayed(cipher, rows);
             files.RemoveLeftovers();
             return engine;
@@ -109,16 +113,19 @@ internal sealed class GroupEngine : IAsyncDisposable
         _rows.Dispose();
     }
 
-    private static GroupEngine Compose(EngineSettings settings, EngineFiles files, NodeCipher? cipher, long ceiling)
+    private static GroupEngine Compose(EngineSettings settings, EngineFiles files, NodeCipher? keys, long ceiling)
     {
         var (options, tuning, seams) = (settings.Options, settings.Options.Tuning, settings.Seams);
         var newest = LogRecovery.Newest(files.Replay);
         var core = seams.Core(Config(options), Begin(settings, files), settings.Random);
         if (newest.Index > core.Snapshot.Index)
             core.SnapshotTaken(newest);
-        var clock = new HybridLogicalClock(settings.Time);
-        var store = new MvccStore(files.Rows, cipher is null ? null : seams.Values(cipher.Values));
-        var state = new ReplicatedState(store, seams.Commands(settings.Executor), cipher, clock)
+        var clock = settings.Clock;
+
+        // Every group seals its rows, but only the default group changes the keys.
+        var cipher = options.IsDefaultGroup ? keys : null;
+        var store = new MvccStore(files.Rows, keys is null ? null : seams.Values(seams.GroupValues(options, keys)));
+        var state = new ReplicatedState(store, new StepExecutor(seams.Commands(settings.Executor)), cipher, clock)
         {
             Wrap = apply => seams.Payloads(apply, cipher),
         };
@@ -128,6 +135,8 @@ internal sealed class GroupEngine : IAsyncDisposable
         var status = new StatusBoard(options.RaftId, members, settings.Counters, settings.Time);
         var lease = seams.Lease((long)(TimeSpan.FromMilliseconds(tuning.LeaseMs).TotalSeconds * settings.Time.TimestampFrequency));
         var steps = options.JoinMembers.IsEmpty ? seams.Snapshots : seams.JoinerSnapshots(seams.Snapshots);
+        if (!options.IsDefaultGroup)
+            steps = steps with { Judge = (_, _) => null };
         var parts = new LoopParts
         {
             Core = core,
@@ -142,7 +151,7 @@ internal sealed class GroupEngine : IAsyncDisposable
                 members.ChangedAt(index);
                 MemberList.Save(options, members);
             }),
-            Rewrite = cipher is null ? null : new RewriteSteps(files.Rows, cipher.Values),
+            Rewrite = keys is null ? null : new RewriteSteps(files.Rows, keys.Values),
             Clock = clock,
             Lease = lease,
             Time = settings.Time,
@@ -154,7 +163,10 @@ internal sealed class GroupEngine : IAsyncDisposable
         };
         var ticker = new Ticker(settings.Time, TimeSpan.FromMilliseconds(tuning.TickMs), mostAtOnce: Math.Max(1, tuning.HeartbeatTicks / 2));
         return new GroupEngine(
-            inbox, parts, new GroupLoop(parts, inbox, ticker), files.Rows, store, new RaftGroup(inbox, status, lease, members, settings.Counters, settings.Time), cipher);
+            inbox, parts, new GroupLoop(parts, inbox, ticker), files.Rows, store, new RaftGroup(inbox, status, lease, members, settings.Counters, settings.Time), keys)
+        {
+            Id = options.GroupId,
+        };
     }
 
     private static RaftConfig Config(NodeOptions options) => new()
@@ -195,7 +207,7 @@ internal sealed class GroupEngine : IAsyncDisposable
         }
         catch (Exception e)
         {
-            var stopped = new EngineStoppedException(e);
+            var stopped = new EngineStoppedException(e, Id);
             if (logsHalt)
                 _parts.Log.Write(stopped.Diagnosis);
             _ended.SetException(stopped);

@@ -47,6 +47,9 @@ public sealed record RedisServerOptions
 
     internal ClientSeams Seams { get; init; } = new();
 
+    /// <summary>Carries out every request if there are several groups; otherwise null.</summary>
+    internal IShardCoordinator? Shards { get; init; }
+
     /// <summary>The value of an environment variable, or null.</summary>
     internal Func<string, string?> Environment { get; init; } = System.Environment.GetEnvironmentVariable;
 

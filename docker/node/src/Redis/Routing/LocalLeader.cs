@@ -50,7 +50,8 @@ internal sealed class LocalLeader(
     }
 
     public Task<RouteOutcome> AttemptAsync(RoutedRequest request, CancellationToken cancellationToken) =>
-        request.IsRead ? ReadAsync(request)
+        options.Shards is not null ? ProposeAsync(request, cancellationToken)
+        : request.IsRead ? ReadAsync(request)
         : options.ConflictWindow > TimeSpan.Zero ? ProposeOptimisticallyAsync(request, cancellationToken)
         : ProposeAsync(request, cancellationToken);
 
@@ -117,6 +118,8 @@ internal sealed class LocalLeader(
         try
         {
             byte[] payload = ReplicatedRequest.Encode(clock.Next(), [.. request.Commands.Select(_scripts.Resolve)], request.IsMulti);
+            if (options.Shards is { } shards)
+                return RouteOutcome.Done(await shards.ExecuteAsync(Replicated.Request.Parser.ParseFrom(payload.AsSpan(1)), cancellationToken));
             Applied applied = await (request.IsForwarded ? forwarded : consensus).ProposeAsync(payload, ProposalKind.User, cancellationToken);
             return RouteOutcome.Done((ReadOnlyMemory<byte>)applied.Reply!);
         }

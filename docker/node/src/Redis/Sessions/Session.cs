@@ -182,7 +182,7 @@ internal sealed class Session : IDisposable
         if (BlockingCommands.Serves(spec) && !_connection.IsPeer)
             return WaitAsync(spec, request);
 
-        return spec.Read is not null && _services.Consensus.Status.IsLeader
+        return spec.Read is not null && _services.Consensus.Status.IsLeader && _services.Options.Shards is null
             ? ReadHereAsync(spec, request)
             : RouteAsync([request], isMulti: false, spec.Read is null ? null : spec);
     }

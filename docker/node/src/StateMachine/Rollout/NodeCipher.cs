@@ -14,6 +14,8 @@ namespace Elastickv.Node.StateMachine.Rollout;
 /// </summary>
 public class NodeCipher : IProposalSealer
 {
+    private static readonly TimeSpan KeyServiceRetry = TimeSpan.FromMilliseconds(250);
+
     private readonly SidecarFile _file;
     private readonly KekWrapper _kek;
     private readonly TimeProvider _time;
@@ -78,7 +80,23 @@ public class NodeCipher : IProposalSealer
 
     /// <summary>The 32 bytes of a wrapped key.</summary>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.KekUnwrapFailed"/>.</exception>
-    public byte[] Unwrap(ReadOnlySpan<byte> wrapped) => _kek.Unwrap(wrapped);
+    /// <remarks>A committed key cannot be skipped, so this waits for a key service that does not answer.</remarks>
+    public byte[] Unwrap(ReadOnlySpan<byte> wrapped)
+    {
+        while (true)
+        {
+            try
+            {
+                return _kek.Unwrap(wrapped);
+            }
+            catch (KeyServiceException)
+            {
+                WaitForKeyService();
+            }
+        }
+    }
+
+    protected virtual void WaitForKeyService() => Thread.Sleep(KeyServiceRetry);
 
     /// <summary>A key that comes while this process runs, as the sidecar keeps it.</summary>
     public virtual SidecarKey Describe(uint id, Purpose purpose, ReadOnlySpan<byte> wrapped, ReadOnlySpan<byte> key) => new()

@@ -24,6 +24,8 @@ public sealed class MvccTransaction : IStoreTransaction
 
     public ulong CommitTimestamp { get; }
 
+    internal IRowReader Rows => _batch;
+
     public byte[]? Get(ReadOnlySpan<byte> userKey, ulong now) => Reader.GetNewest(userKey, now);
 
     public IEnumerable<KeyValuePair<byte[], byte[]>> Scan(ReadOnlyMemory<byte> prefix, ulong now) => Reader.Scan(prefix.Span, now);

@@ -1,3 +1,4 @@
+using Elastickv.Node.Encryption.Keys;
 using Grpc.Core;
 using Grpc.Core.Interceptors;
 
@@ -16,6 +17,10 @@ internal sealed class StatusInterceptor : Interceptor
         catch (RpcException e)
         {
             throw Answer((StatusCode)e.Code, e.Message);
+        }
+        catch (KeyServiceException e)
+        {
+            throw Answer(StatusCode.Unavailable, e.Message);
         }
         catch (Exception e) when (e is not Grpc.Core.RpcException && !context.CancellationToken.IsCancellationRequested)
         {

@@ -52,10 +52,11 @@ public sealed class KekSourceTests
     [TestCase("aws-kms://key")]
     [TestCase("gcp-kms://key")]
     [TestCase("vault-transit://key")]
-    public void Refuses_a_key_service(string uri)
+    [TestCase("azure://key")]
+    public void Refuses_a_malformed_uri(string uri)
     {
         var error = Expect.Failure(() => KekSource.Load("", uri));
-        Assert.That(error.Message, Does.StartWith($"failed to load KEK from {uri}: ").And.Contain("no key service is supported"));
+        Assert.That(error.Message, Does.StartWith($"failed to load KEK from {uri}: ").And.Contain("invalid KEK URI"));
     }
 
     [Test]

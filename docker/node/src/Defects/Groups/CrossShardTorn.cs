@@ -1,0 +1,21 @@
+using Elastickv.Node.Defects.Decorators;
+using Elastickv.Node.Replicated;
+using Elastickv.Node.Seams;
+using Elastickv.Node.Shards;
+
+namespace Elastickv.Node.Defects.Groups;
+
+internal sealed class CrossShardTorn() : Defect("cross-shard-torn", "D-46")
+{
+    public override string Summary => "Recovery rolls back a prepared cross-shard transaction although its primary group has committed.";
+
+    public override Detector FoundBy => new("coordinator-killed", "bank");
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Shard = shard => new AssumesAbort(shard) };
+
+    private sealed class AssumesAbort(IShard shard) : ShardDecorator(shard)
+    {
+        public override async Task<bool> ProposeAsync(ShardStep step, CancellationToken cancellationToken) =>
+            await base.ProposeAsync(step, cancellationToken) && step.Kind != ShardStep.Types.Kind.Resolve;
+    }
+}

@@ -1,0 +1,15 @@
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Operators;
+
+internal sealed class MarkerNotReadable() : Defect("upgrade-blocks-rollback", "D-108")
+{
+    public override string Summary => "A start rewrites the engine marker in a form that the previous build refuses.";
+
+    public override Detector FoundBy => new("rolling-upgrade", "liveness");
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with
+    {
+        MarkEngine = (directory, _) => File.WriteAllText(Path.Combine(directory, "raft-engine"), "etcd/2\n"),
+    };
+}

@@ -1,0 +1,111 @@
+using Elastickv.Node.Configuration;
+using Elastickv.Node.Consensus;
+using Elastickv.Node.Consensus.Membership;
+using Elastickv.Node.Hosting.Jobs;
+using Elastickv.Node.Hosting.Startup;
+using Elastickv.Node.Logging;
+using Elastickv.Node.Redis.Commands;
+using Elastickv.Node.Redis.Protocol;
+using Elastickv.Node.Seams;
+using Elastickv.Node.Shards;
+using Elastickv.Node.StateMachine;
+using Elastickv.Node.StateMachine.Rollout;
+using Elastickv.Node.Transport;
+using Elastickv.Node.Transport.Peers;
+using Elastickv.Node.Transport.Rpc;
+
+namespace Elastickv.Node.Hosting;
+
+/// <summary>One Raft group of a node: its files, its loop and its port.</summary>
+internal sealed class GroupHost : IAsyncDisposable
+{
+    private readonly CommandExecutor _executor = new(RespLimits.Default, FrontEndCommands.All);
+    private readonly PeerTransport _transport;
+    private readonly Shard? _shard;
+
+    /// <param name="shared">The keys that the default group has opened; null for the default group itself.</param>
+    /// <param name="settled">Called on the loop's thread whenever it has done all there was to do.</param>
+    public GroupHost(NodeOptions options, NodeParts node, NodeCipher? shared, Action settled)
+    {
+        Options = options;
+        GroupEngine.RequireOrigin(options);
+        DataDirectory.Ensure(options.DataDirectory);
+        node.Seams.MarkEngine(options.DataDirectory, directory => EngineMarker.Ensure(directory));
+        var members = MemberList.Load(options);
+        var settings = new EngineSettings
+        {
+            Options = options,
+            Members = members,
+            Executor = _executor,
+            Seams = node.Seams,
+            Log = node.Log,
+            Counters = Counters,
+            Time = node.Time,
+            Clock = node.Clock,
+            Random = new Random(node.Random.Next()),
+            Settled = settled + (() => _shard?.Settled()),
+        };
+        Engine = GroupEngine.Open(settings, node.Encryption, shared);
+        Consensus = node.Seams.Group(Engine.Group);
+        MemberList.Save(options, members);
+        Rewrite = Engine.Rewrite is { } steps ? new RewriteJob(Engine.Group, steps, node.Log, node.Time) : null;
+
+        var keys = new KeyGate(Engine.Cipher, node.Rpc);
+        var leader = new ShardLeaderCalls(Consensus, node.Clock, keys);
+        _shard = new Shard(options.GroupId, Engine.Store, Consensus, leader, node.Rpc);
+        Endpoint = new KestrelEndpoint(options.Address);
+        if (options.Groups.Length > 1)
+            Endpoint.MapService(leader);
+        _transport = CreateTransport(members, keys, node);
+        _transport.MapTo(Endpoint);
+    }
+
+    public NodeOptions Options { get; }
+
+    public GroupEngine Engine { get; }
+
+    public IConsensus Consensus { get; }
+
+    public RaftCounters Counters { get; } = new();
+
+    public KestrelEndpoint Endpoint { get; }
+
+    /// <summary>Null on a node that takes no part in encryption.</summary>
+    public RewriteJob? Rewrite { get; }
+
+    public IShard Shard => _shard!;
+
+    public Task StartAsync()
+    {
+        Engine.Run(_transport, logsHalt: Options.Profile == NodeProfile.Reference);
+        return Endpoint.StartAsync(CancellationToken.None);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (Rewrite is not null)
+            await Rewrite.DisposeAsync();
+        await _transport.DisposeAsync();
+        await Endpoint.DisposeAsync();
+        await Engine.DisposeAsync();
+        _executor.Dispose();
+    }
+
+    private PeerTransport CreateTransport(Members members, KeyGate keys, NodeParts node)
+    {
+        var reception = Options.IsDefaultGroup
+            ? new SnapshotReception(Engine.Group.ReceiveSnapshot, Engine.Cipher, members, node.Rpc, node.Seams)
+            : new SnapshotReception(Engine.Group.ReceiveSnapshot, null, members, node.Rpc, node.Seams)
+            {
+                Admit = keys.AdmitsSnapshotAsync,
+            };
+        return new PeerTransport(
+            Engine.Identity,
+            (uint)Options.Tuning.ElectionTimeoutMs,
+            members.AddressOf,
+            Options.IsDefaultGroup ? Engine.Group : keys.Guard(Engine.Group),
+            Engine.SnapshotDirectory,
+            reception.AcceptAsync,
+            Counters);
+    }
+}

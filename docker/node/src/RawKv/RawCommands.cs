@@ -1,0 +1,35 @@
+using Elastickv.Node.Redis.Commands;
+using Elastickv.Node.Redis.Data;
+using Elastickv.Node.Redis.Protocol;
+
+namespace Elastickv.Node.RawKv;
+
+/// <summary>The inner commands on raw keys. A read answers with nothing, or with one byte and the value.</summary>
+internal static class RawCommands
+{
+    public static CommandSpec Get { get; } = new("!raw|get", 2, (ReadView view, Arguments words, RespWriter reply) =>
+        reply.Bulk(view.Get(Row(words)) is { } value ? [1, .. value] : Array.Empty<byte>()));
+
+    public static CommandSpec Put { get; } = new("!raw|put", 3, (WriteView view, Arguments words, RespWriter reply) =>
+    {
+        view.Put(Row(words), words[2]);
+        reply.Bulk("1"u8);
+    });
+
+    public static CommandSpec Delete { get; } = new("!raw|delete", 2, (WriteView view, Arguments words, RespWriter reply) =>
+    {
+        view.Delete(Row(words));
+        reply.Bulk("1"u8);
+    });
+
+    /// <summary>Key, expected value (empty for none), new value. Answers with nothing if the value is another.</summary>
+    public static CommandSpec Swap { get; } = new("!raw|swap", 4, (WriteView view, Arguments words, RespWriter reply) =>
+    {
+        var isExpected = words[2].SequenceEqual(view.Read.Get(Row(words)));
+        if (isExpected)
+            view.Put(Row(words), words[3]);
+        reply.Bulk(isExpected ? "1"u8 : default);
+    });
+
+    private static byte[] Row(Arguments words) => [.. "!raw|"u8, .. words[1]];
+}

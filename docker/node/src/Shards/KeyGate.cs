@@ -1,0 +1,66 @@
+using Elastickv.Node.Admin.Client;
+using Elastickv.Node.Consensus;
+using Elastickv.Node.Raft;
+using Elastickv.Node.Replicated;
+using Elastickv.Node.StateMachine.Entries;
+using Elastickv.Node.StateMachine.Rollout;
+using Elastickv.Node.Transport.Rpc;
+
+namespace Elastickv.Node.Shards;
+
+/// <summary>
+/// Keys and cutovers travel in the default group only. A replica of another group takes no entry or snapshot that is
+/// ahead of this node's keys, since it would store new values in cleartext, or rows that it cannot decrypt. Raft sends
+/// again what was dropped.
+/// </summary>
+/// <param name="cipher">Null on a node that takes no part in encryption.</param>
+internal sealed class KeyGate(NodeCipher? cipher, RpcClient rpc)
+{
+    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>The last entry of the default group that changed this node's keys.</summary>
+    public ulong Index => cipher?.Sidecar.RaftAppliedIndex ?? 0;
+
+    public bool Admits(ShardStep step) => step.EncryptionIndex <= Index;
+
+    /// <summary>Whether a snapshot that this leader has sent may be installed.</summary>
+    public async Task<bool> AdmitsSnapshotAsync(string leader, CancellationToken cancellationToken)
+    {
+        if (cipher is null)
+            return true;
+
+        // The snapshot replaces the rows that show which epochs this node has used.
+        if (cipher.MissingRegistrations().Count > 0)
+            return false;
+        try
+        {
+            var state = await new EncryptionAdminClient(rpc, leader, AskTimeout).GetSidecarStateAsync(cancellationToken);
+            return state.LatestAppliedIndex <= Index;
+        }
+        catch (RpcException e)
+        {
+            // The leader has no sidecar yet.
+            return e.Code == RpcCode.FailedPrecondition;
+        }
+    }
+
+    public IPeerReceiver Guard(IPeerReceiver group) => new GuardedReceiver(group, this);
+
+    private bool Admits(Entry entry) =>
+        entry.Type != EntryType.Normal
+        || !ProposalFraming.IsFramed(entry.Data.Span)
+        || entry.Data.Span[ProposalFraming.HeaderSize] != (byte)Opcode.Single
+        || Request.Parser.ParseFrom(entry.Data.Span[(ProposalFraming.HeaderSize + 1)..]).Step is not { } step
+        || Admits(step);
+
+    private sealed class GuardedReceiver(IPeerReceiver group, KeyGate gate) : IPeerReceiver
+    {
+        public void PeerIntroduced(ulong id, TimeSpan electionTimeout) => group.PeerIntroduced(id, electionTimeout);
+
+        public bool Receive(Message message) => message.Entries.All(gate.Admits) && group.Receive(message);
+
+        public void PeerUnreachable(ulong id) => group.PeerUnreachable(id);
+
+        public void SnapshotSent(ulong id, bool arrived) => group.SnapshotSent(id, arrived);
+    }
+}

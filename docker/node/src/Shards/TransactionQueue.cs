@@ -1,0 +1,55 @@
+using Elastickv.Node.Replicated;
+
+namespace Elastickv.Node.Shards;
+
+/// <summary>
+/// Lets the conflicting transactions of one coordinator run in the order of their arrival. It only saves retries: each
+/// group validates for itself. Safe to use from any thread.
+/// </summary>
+internal sealed class TransactionQueue
+{
+    private readonly Lock _lock = new();
+    private readonly List<Ticket> _tickets = [];
+
+    public Ticket Join()
+    {
+        var ticket = new Ticket(this);
+        lock (_lock)
+            _tickets.Add(ticket);
+        return ticket;
+    }
+
+    /// <summary>Whether this coordinator is still working on a transaction.</summary>
+    public bool Holds(string transaction)
+    {
+        lock (_lock)
+            return _tickets.Exists(ticket => ticket.Parts.Values.Any(part => part.Transaction == transaction));
+    }
+
+    internal sealed class Ticket(TransactionQueue queue) : IDisposable
+    {
+        private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public IReadOnlyDictionary<ulong, ShardPart> Parts { get; private set; } = new Dictionary<ulong, ShardPart>();
+
+        /// <summary>Claims the rows of these parts. Returns the end of an earlier conflicting transaction, if any.</summary>
+        public Task? Claim(IReadOnlyDictionary<ulong, ShardPart> parts)
+        {
+            lock (queue._lock)
+            {
+                Parts = parts;
+                return queue._tickets.TakeWhile(other => other != this).LastOrDefault(Conflicts)?._left.Task;
+            }
+        }
+
+        public void Dispose()
+        {
+            lock (queue._lock)
+                queue._tickets.Remove(this);
+            _left.SetResult();
+        }
+
+        private bool Conflicts(Ticket other) =>
+            Parts.Any(own => other.Parts.TryGetValue(own.Key, out var theirs) && ShardRules.Conflict(own.Value, theirs));
+    }
+}

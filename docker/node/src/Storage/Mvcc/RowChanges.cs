@@ -1,0 +1,30 @@
+using Elastickv.Node.Storage.Rows;
+
+namespace Elastickv.Node.Storage.Mvcc;
+
+/// <summary>Finds versions that are newer than a state that was read, without decrypting them.</summary>
+internal static class RowChanges
+{
+    public static bool Exist(IRowReader rows, ReadOnlySpan<byte> key, bool isPrefix, ulong since)
+    {
+        var visitor = new Finder(isPrefix ? null : key.Length, since);
+        if (isPrefix)
+            rows.Scan(key, RowKey.AfterPrefix(key), ref visitor);
+        else if (rows.GreatestTimestamp > since)
+            rows.Scan(RowKey.Encode(key, rows.GreatestTimestamp), RowKey.Encode(key, since), ref visitor);
+        return visitor.Found;
+    }
+
+    private struct Finder(int? keyLength, ulong since) : IRowVisitor
+    {
+        public bool Found { get; private set; }
+
+        public bool Visit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
+        {
+            Found = RowKey.IsVersion(key)
+                && (keyLength is null || RowKey.UserKey(key).Length == keyLength)
+                && RowKey.CommitTimestamp(key) > since;
+            return !Found;
+        }
+    }
+}
