@@ -56,5 +56,12 @@ public static class FaultCatalogue
         new KillAtStep(),
         new TornWrite(),
         new WriteError(),
+        new ScatterLeaders(),
+        new SplitRange(),
+        new UpgradeNode(),
+        new RollbackNode(),
+        new RotateOnStartup(),
+        new ColdRestore(),
+        new KeyServiceOutage(),
     ];
 }

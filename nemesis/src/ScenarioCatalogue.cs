@@ -61,5 +61,13 @@ public static class ScenarioCatalogue
         new CutoverInherited(),
         new RogueClients(),
         new LearnerCrashes(),
+        new ShardedRollout(),
+        new CoordinatorKilled(),
+        new LeadersApart(),
+        new BuildUpgrade(),
+        new RestoreFromBackup(),
+        new KeyServiceFails(),
+        new RawKvForwarding(),
+        new ReadableKeys(),
     ];
 }

@@ -9,9 +9,11 @@ using Elastickv.Jepsen.Workloads.Dynamo;
 using Elastickv.Jepsen.Workloads.DynamoModel;
 using Elastickv.Jepsen.Workloads.Expiry;
 using Elastickv.Jepsen.Workloads.Hashes;
+using Elastickv.Jepsen.Workloads.KeyParts;
 using Elastickv.Jepsen.Workloads.Lists;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Queues;
+using Elastickv.Jepsen.Workloads.RawKv;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.RedisModel;
 using Elastickv.Jepsen.Workloads.Registers;
@@ -52,6 +54,8 @@ public static class WorkloadCatalogue
         DynamoModelWorkload.Kind,
         S3ModelWorkload.Kind,
         SqsModelWorkload.Kind,
+        RawKvWorkload.Kind,
+        KeyPartsWorkload.Kind,
     ];
 
     /// <summary>The mix of a run for which none is asked, as plans spell it.</summary>

@@ -12,6 +12,14 @@ internal static class SingleKindMechanisms
             "a data folder holds bytes that belong to no known format",
             "every byte in a data folder belongs to a known file format"),
         Create(
+            "needs-one-leader",
+            "clients are served only while one node leads every Raft group",
+            "any node may lead any group"),
+        Create(
+            "key-part-readable",
+            "user data is readable in row keys",
+            "no user data is in cleartext on a disk"),
+        Create(
             "dequeued-twice",
             "an element was dequeued twice",
             "an element that was enqueued once is dequeued at most once"),

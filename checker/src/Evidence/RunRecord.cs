@@ -34,6 +34,18 @@ public sealed record RunRecord
     /// <summary>The key-encryption key that may have replaced it during the run; empty when there is none.</summary>
     public ReadOnlyMemory<byte> NextKek { get; init; }
 
-    /// <summary>A data key that is wrapped under either of the two; null when neither opens it.</summary>
-    internal byte[]? Unwrap(ReadOnlySpan<byte> wrapped) => KeyWrap.Unwrap(Kek.Span, wrapped) ?? KeyWrap.Unwrap(NextKek.Span, wrapped);
+    /// <summary>The data keys that a key service has unwrapped, by their wrapped form in base64.</summary>
+    public ImmutableDictionary<string, byte[]> ServiceKeys { get; init; } = [];
+
+    /// <summary>Whether user data in row keys, which no envelope covers, is a violation.</summary>
+    public bool KeysAreInScope { get; init; }
+
+    /// <summary>Whether there is any means to unwrap data keys.</summary>
+    internal bool CanUnwrap => Kek.Length == KeyWrap.KeySize || !ServiceKeys.IsEmpty;
+
+    /// <summary>A data key that is wrapped under either KEK or by the key service; null when nothing opens it.</summary>
+    internal byte[]? Unwrap(ReadOnlySpan<byte> wrapped) =>
+        KeyWrap.Unwrap(Kek.Span, wrapped)
+        ?? KeyWrap.Unwrap(NextKek.Span, wrapped)
+        ?? ServiceKeys.GetValueOrDefault(Convert.ToBase64String(wrapped));
 }

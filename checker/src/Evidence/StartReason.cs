@@ -23,6 +23,9 @@ public static class StartReason
     /// <summary>Without flags that say that it is encrypted: it must refuse.</summary>
     public const string DroppedFlags = "dropped-flags";
 
+    /// <summary>While its key service is down or denies access: it must refuse.</summary>
+    public const string NoKeyService = "no-key-service";
+
     /// <summary>With files that are not as it left them: it may refuse.</summary>
     public const string SpoiltDisk = "spoilt-disk";
 

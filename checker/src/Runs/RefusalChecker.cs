@@ -156,6 +156,7 @@ public sealed class RefusalChecker : IChecker
         StartReason.OlderSidecar => "an older sidecar of its own",
         StartReason.ForgedSidecar => "a modified sidecar",
         StartReason.WrongKek => "a wrong KEK file",
+        StartReason.NoKeyService => "a failing key service",
         _ => "missing flags",
     };
 

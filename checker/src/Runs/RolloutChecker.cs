@@ -18,6 +18,9 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
 
     public string Name => Title;
 
+    /// <summary>Steps that the node is known to refuse in this cluster. They are listed, and leave the verdict alone.</summary>
+    public ImmutableArray<string> MayBeRefused { get; init; } = [];
+
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var ends = run.Timeline.Where(happened => happened.Kind == RunEventKind.RolloutEnd).ToLookup(happened => happened.Name, StringComparer.Ordinal);
@@ -33,7 +36,7 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         var violations = IncompleteRewraps(run, ends[Rewrap].FirstOrDefault(end => Is(end, RolloutResult.Done))).ToList();
 
         // Released versions did not owe a step that the node lacks, and their runs keep their verdicts.
-        var doubts = PlanBegan.Find(run) is null ? missing : [.. missing, .. unsupported.Select(Unsupported)];
+        var doubts = PlanBegan.Find(run) is null ? missing : [.. missing, .. unsupported.Except(MayBeRefused, StringComparer.Ordinal).Select(action => Unsupported(action, Why(ends[action])))];
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("steps", actions.Length)
             .Add("done", actions.Distinct().Sum(action => ends[action].Count(end => Is(end, RolloutResult.Done))))
@@ -42,8 +45,7 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         return new CheckResult(Name, verdict, [.. violations, .. doubts], looked)
         {
             NotTested = [.. open.Select(action => unsupported.Contains(action)
-                ? new Untested(UntestedReason.Unsupported, action,
-                    "the node replies to its call with gRPC Unimplemented")
+                ? new Untested(UntestedReason.Unsupported, action, Why(ends[action]))
                 : new Untested(UntestedReason.NotReached, action, LastFailure(ends[action])?.Detail ?? "the plan ended before this step")),
                 .. dropped.Select(steps => new Untested(UntestedReason.NotReached, steps.Key, steps.First().Reason))],
         };
@@ -60,8 +62,12 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
             Subject = action,
         };
 
-    private static Finding Unsupported(string action) =>
-        new("step-unsupported", $"Not tested: {action}: the node replies to its call with gRPC Unimplemented.")
+    private static string Why(IEnumerable<RunEvent> ends) =>
+        (ends.Last(end => Is(end, RolloutResult.Unsupported)).Data as RolloutEnded)?.Note
+        ?? "the node replies to its call with gRPC Unimplemented";
+
+    private static Finding Unsupported(string action, string why) =>
+        new("step-unsupported", $"Not tested: {action}: {why}.")
         {
             IsDoubt = true,
             Subject = action,

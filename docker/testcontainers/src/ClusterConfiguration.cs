@@ -17,6 +17,8 @@ internal sealed record ClusterConfiguration
 
     public int NodeCount { get; init; } = 3;
 
+    public int Groups { get; init; } = 1;
+
     public bool IsEncrypted { get; init; }
 
     public byte[] Kek { get; init; } = RandomNumberGenerator.GetBytes(KekSize);

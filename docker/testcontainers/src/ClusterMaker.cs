@@ -14,9 +14,15 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
 
     private const int PortsPerNode = 10;
 
-    private static readonly ImmutableArray<int> Ports = [ElastickvNode.GrpcPort, ElastickvNode.RedisPort, ElastickvNode.DynamoPort, ElastickvNode.S3Port, ElastickvNode.SqsPort];
+    
     private const int RemovalTries = 20;
     private static readonly TimeSpan RemovalPause = TimeSpan.FromMilliseconds(100);
+
+    private readonly ImmutableArray<int> _ports =
+    [
+        ElastickvNode.GrpcPort, ElastickvNode.RedisPort, ElastickvNode.DynamoPort, ElastickvNode.S3Port, ElastickvNode.SqsPort,
+        .. Enumerable.Range(ElastickvNode.GrpcPort + 1, cluster.Groups - 1),
+    ];
 
     private readonly NodeVolumes _volumes = new(docker, cluster);
     private readonly PublishedPorts _published = new(cluster.Endpoint.Endpoint, TestcontainersSettings.DockerHostOverride);
@@ -109,6 +115,8 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
         {
             Gateway = cluster.OnlyNode is null ? null : network.Addresses.Gateway,
             HostScript = HostScript(node, network, index),
+            Groups = cluster.Groups,
+            ThisMachine = network.IsReachable ? network.Addresses.Gateway : null,
         };
     }
 
@@ -130,11 +138,11 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
             };
         });
         if (cluster.OnlyNode is not null)
-            return Ports.Aggregate(joined, (all, port) => all.WithPortBinding(port, port));
+            return _ports.Aggregate(joined, (all, port) => all.WithPortBinding(port, port));
         joined = joined.WithCreateParameterModifier(_published.Restrict);
         if (cluster.BasePort is { } first)
-            return Ports.Aggregate(joined, (all, port) => all.WithPortBinding(first + index * PortsPerNode + Ports.IndexOf(port), port));
-        return network.IsReachable ? joined : Ports.Aggregate(joined, (all, port) => all.WithPortBinding(port, assignRandomHostPort: true));
+            return _ports.Aggregate(joined, (all, port) => all.WithPortBinding(first + index * PortsPerNode + _ports.IndexOf(port), port));
+        return network.IsReachable ? joined : _ports.Aggregate(joined, (all, port) => all.WithPortBinding(port, assignRandomHostPort: true));
     }
 
     private IPEndPoint Endpoint(NodePlace node, ClusterNetwork network, NodeContainer container, int port)

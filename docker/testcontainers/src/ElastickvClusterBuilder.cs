@@ -19,6 +19,8 @@ public sealed class ElastickvClusterBuilder
 {
     public const int MaxNodes = 9;
 
+    public const int MaxGroups = 5;
+
     private readonly ClusterConfiguration _configuration;
 
     /// <param name="image">An image that the Docker Engine has, or can pull.</param>
@@ -32,6 +34,15 @@ public sealed class ElastickvClusterBuilder
     /// <summary>How many nodes, 1 to <see cref="MaxNodes"/>; 3 if it is not said.</summary>
     public ElastickvClusterBuilder WithNodes(int count) =>
         count is >= 1 and <= MaxNodes ? new(_configuration with { NodeCount = count }) : throw new ArgumentOutOfRangeException(nameof(count), count, $"a cluster has 1 to {MaxNodes} nodes");
+
+    /// <summary>
+    /// How many Raft groups, 1 to <see cref="MaxGroups"/>; 1 if it is not said. They share the keys that begin with a to z
+    /// evenly, unless <see cref="WithFlags"/> gives <c>--shardRanges</c>.
+    /// </summary>
+    public ElastickvClusterBuilder WithGroups(int count) =>
+        count is >= 1 and <= MaxGroups
+            ? new(_configuration with { Groups = count })
+            : throw new ArgumentOutOfRangeException(nameof(count), count, $"a cluster has 1 to {MaxGroups} Raft groups");
 
     /// <summary>Lets the nodes seal what they store, with a key-encryption key of 32 random bytes unless <see cref="WithKek"/> gives one.</summary>
     public ElastickvClusterBuilder WithEncryption() => new(_configuration with { IsEncrypted = true });

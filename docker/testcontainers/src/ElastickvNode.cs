@@ -47,6 +47,9 @@ public sealed class ElastickvNode
     /// <summary>Where its gRPC services answer. Known once it runs.</summary>
     public IPEndPoint Grpc => _endpoint(GrpcPort);
 
+    /// <summary>The gRPC port of each Raft group, the default group first. RaftAdmin speaks for the port's group.</summary>
+    public IReadOnlyList<IPEndPoint> GroupEndpoints => [.. Enumerable.Range(GrpcPort, Groups).Select(_endpoint)];
+
     /// <summary>For StackExchange.Redis. Write with <c>ExecuteAsync("SET", …)</c>: a follower answers <c>OK</c> in a form that <c>StringSetAsync</c> does not take.</summary>
     public string ConnectionString => $"{Redis},{ClientSettings}";
 
@@ -61,4 +64,9 @@ public sealed class ElastickvNode
 
     /// <summary>Where it stands among its peers.</summary>
     internal NodePlace Place { get; }
+
+    internal int Groups { get; init; } = 1;
+
+    /// <summary>The address under which it reaches this machine; null if its Docker host is another one.</summary>
+    internal IPAddress? ThisMachine { get; init; }
 }

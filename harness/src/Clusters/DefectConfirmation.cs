@@ -23,7 +23,7 @@ internal static class DefectConfirmation
     {
         if (defect is null)
             return;
-        foreach (var node in nodes.Where(node => node.State == NodeState.Running))
+        foreach (var node in nodes.Where(node => node is { State: NodeState.Running, IsOnPreviousBuild: false }))
         {
             var isConfirmed = await Repeat.UntilAsync(
                 async stop => (await node.ReadLogTailAsync(TailLines, stop)).Any(line => Confirms(line, defect)),

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
@@ -27,6 +29,21 @@ public interface ICluster : IAsyncDisposable
 
     /// <summary>Cancelled when what carries the cluster is gone: then nothing more can be done to it.</summary>
     CancellationToken Lost { get; }
+
+    /// <summary>How many Raft groups every node runs. They are numbered from 1, the default group.</summary>
+    int Groups => Nodes[0].GroupAdmins.Count;
+
+    /// <summary>Whether the build that an upgrade replaces is another one than the build under test.</summary>
+    bool HasOtherBuild => false;
+
+    /// <summary>What stands between the nodes and their key service; null if the KEK is a file.</summary>
+    IKeyServiceGate? KeyService => null;
+
+    /// <summary>A new random data key, wrapped as the nodes expect it.</summary>
+    DataKey CreateKey(uint id) => DataKey.Create(id, Kek.Span);
+
+    /// <summary>Stores what the checkers need to unwrap the keys in the nodes' sidecars. A KEK file needs nothing.</summary>
+    Task RecordKeysAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>Starts every node and waits until each answers on its ports or has exited.</summary>
     /// <exception cref="ClusterException">The cluster could not be set up at all: binary missing, port in use, no disk space.</exception>

@@ -28,6 +28,12 @@ public interface INode
     /// <summary>Where the suite speaks gRPC to it (EncryptionAdmin, RaftAdmin).</summary>
     IPEndPoint Admin { get; }
 
+    /// <summary>The gRPC port of each Raft group, the default group first. RaftAdmin speaks for the port's group.</summary>
+    IReadOnlyList<IPEndPoint> GroupAdmins => [Admin];
+
+    /// <summary>Whether it runs, or will be started as, the build that an upgrade replaces.</summary>
+    bool IsOnPreviousBuild => false;
+
     /// <summary>
     /// The address under which it is added to the Raft group, valid for all members. Null where the address that any
     /// member has for it will do.

@@ -15,4 +15,19 @@ public sealed record NodeAbilities(bool ResyncsSidecar, bool PlantsDefects)
 
     /// <summary>Of <c>dynamodb</c>, <c>s3</c> and <c>sqs</c>, those whose address flag its <c>--help</c> lacks.</summary>
     public ImmutableHashSet<string> MissingProtocols { get; init; } = ImmutableHashSet<string>.Empty;
+
+    /// <summary>It takes <c>--encryption-rotate-on-startup</c>.</summary>
+    public bool RotatesOnStartup { get; init; }
+
+    /// <summary>It takes <c>--kekUri</c>.</summary>
+    public bool TakesKekUri { get; init; }
+
+    /// <summary>What a node can do whichever of two builds it runs.</summary>
+    internal NodeAbilities SharedWith(NodeAbilities other) => this with
+    {
+        ResyncsSidecar = ResyncsSidecar && other.ResyncsSidecar,
+        ReplacesKek = ReplacesKek && other.ReplacesKek,
+        KillsItself = KillsItself && other.KillsItself,
+        MissingProtocols = MissingProtocols.Union(other.MissingProtocols),
+    };
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
@@ -11,6 +12,7 @@ public sealed class NodeCommandLine
     private const string ResyncCommand = "resync-sidecar";
     private const string DefectFlag = "defect";
     private const string NextKekFlag = "kekNextFile";
+    private const string KekUriFlag = "kekUri";
 
     /// <summary>After how many durable steps a node ends itself; see <see cref="StartChange.KillAtStep"/>.</summary>
     internal const string KillFlag = "killAtStep";
@@ -30,6 +32,8 @@ public sealed class NodeCommandLine
         {
             ReplacesKek = Knows(NextKekFlag),
             KillsItself = Knows(KillFlag),
+            RotatesOnStartup = Knows(StartChange.RotateFlag),
+            TakesKekUri = Knows(KekUriFlag),
             MissingProtocols = ImmutableHashSet<string>.Empty.Union(Protocols.Where(one => !Knows(one.Flag)).Select(one => one.Name)),
         };
     }
@@ -61,6 +65,23 @@ public sealed class NodeCommandLine
                 $"{program} has no defect named {unknown}: its --help lists the values of --defect");
     }
 
+    /// <summary>Refuses settings that this build cannot be started with.</summary>
+    /// <exception cref="ClusterException">It lacks a flag.</exception>
+    internal void Require(NodeTuning tuning, string program)
+    {
+        if (tuning.Groups > 1 && !Knows("raftGroupPeers"))
+            throw new ClusterException($"{program} has no --raftGroupPeers flag: leave out --groups");
+        if (tuning.KekUri is not null && !Abilities.TakesKekUri)
+            throw new ClusterException($"{program} has no --{KekUriFlag} flag: leave out --kek-service");
+
+        // Any other build would send its requests to Google.
+        if (tuning.KekUri?.StartsWith(GcpKmsClient.Scheme, StringComparison.Ordinal) == true
+            && !_help.Contains(GcpKmsClient.EndpointVariable, StringComparison.Ordinal))
+        {
+            throw new ClusterException($"{program} cannot be pointed at a local Cloud KMS: use --kek-service vault or aws");
+        }
+    }
+
     /// <summary>First start and every restart alike.</summary>
     public ImmutableArray<string> Start(NodeSettings node)
     {
@@ -72,11 +93,11 @@ public sealed class NodeCommandLine
             "--metricsAddress", node.MetricsAddress,
             "--raftDataDir", node.DataDirectory,
             "--raftRedisMap", LeaderMap(node, member => member.Redis),
-            "--raftBootstrapMembers", Join(node.Members, member => $"{member.Id}={member.Raft}"),
-            "--raftBootstrap",
-        };
+            };
+        arguments.AddRange([.. MemberFlags(node), "--raftBootstrap"]);
+        string[] kek = node.KekUri is { } uri ? [$"--{KekUriFlag}", uri] : ["--kekFile", node.KekFile];
         if (!node.Unencrypted)
-            arguments.AddRange(["--encryption-enabled", "--kekFile", node.KekFile, "--encryptionSidecarPath", node.SidecarPath]);
+            arguments.AddRange(["--encryption-enabled", .. kek, "--encryptionSidecarPath", node.SidecarPath]);
         if (node is { Unencrypted: false, NextKekFile: { } next })
             AddIfKnown(arguments, NextKekFlag, next);
         AddIfKnown(arguments, "dynamoAddress", node.DynamoAddress);
@@ -117,6 +138,21 @@ public sealed class NodeCommandLine
         .Add("ELASTICKV_REDIS_PER_PEER_CONNECTIONS", "4096")
         .SetItems(tuning.Variables());
 
+    private static string[] MemberFlags(NodeSettings node)
+    {
+        var own = node.Members.First(member => member.Id == node.Id).Groups;
+        return own.Length == 1
+            ? ["--raftBootstrapMembers", Join(node.Members, member => $"{member.Id}={member.Raft}")]
+            :
+            [
+                "--raftGroups", string.Join(',', own.Select((address, index) => $"{index + 1}={address}")),
+                "--raftGroupPeers", string.Join(';', own.Select((_, index) => $"{index + 1}={Peers(index)}")),
+                "--shardRanges", ShardLayout.Ranges(own.Length),
+            ];
+
+        string Peers(int index) => Join(node.Members, member => $"{member.Id}@{member.Groups[index]}");
+    }
+
     private void AddIfKnown(List<string> arguments, string flag, string value)
     {
         if (Knows(flag))
@@ -138,7 +174,7 @@ public sealed class NodeCommandLine
         ',',
         from member in node.Members
         where target(member).Length > 0
-        from address in new[] { member.Raft, member.MembershipAddress }
+        from address in member.Groups.Append(member.MembershipAddress)
         where address is not null
         select $"{address}={target(member)}");
 

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>A member of the cluster as one particular node is told to reach it: itself by its own ports, the others through links.</summary>
@@ -6,6 +8,12 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// <param name="Redis">Its Redis address, <c>host:port</c>.</param>
 public sealed record NodePeer(string Id, string Raft, string Redis)
 {
+    /// <summary>Its Raft addresses in the groups from 2 on.</summary>
+    public ImmutableArray<string> OtherGroups { get; init; } = [];
+
+    /// <summary>Its Raft address in each group, the default group first.</summary>
+    internal ImmutableArray<string> Groups => [Raft, .. OtherGroups];
+
     /// <summary>Its DynamoDB address, <c>host:port</c>; empty for none.</summary>
     public string Dynamo { get; init; } = "";
 

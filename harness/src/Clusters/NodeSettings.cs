@@ -25,6 +25,9 @@ public sealed record NodeSettings
 
     public required string KekFile { get; init; }
 
+    /// <summary>The key service that takes the place of <see cref="KekFile"/>; null for none.</summary>
+    public string? KekUri { get; init; }
+
     /// <summary>The KEK that is to replace it; null for none.</summary>
     public string? NextKekFile { get; init; }
 

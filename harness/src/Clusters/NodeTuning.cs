@@ -28,6 +28,12 @@ public sealed record NodeTuning
     /// <summary>The least time without a leader before there is an election (<c>ELASTICKV_RAFT_ELECTION_MS</c>).</summary>
     public TimeSpan? ElectionTimeout { get; init; }
 
+    /// <summary>How many Raft groups each node runs.</summary>
+    public int Groups { get; init; } = 1;
+
+    /// <summary>The nodes' <c>--kekUri</c>; null for a KEK file.</summary>
+    public string? KekUri { get; init; }
+
     /// <summary>Whether nodes start without encryption flags.</summary>
     public bool Unencrypted { get; init; }
 

@@ -10,6 +10,8 @@ public sealed record StartChange
     /// <summary>The real node accepts <see cref="Members"/> only together with this flag.</summary>
     internal const string LearnerFlag = "raftJoinAsLearner";
 
+    internal const string RotateFlag = "encryption-rotate-on-startup";
+
     private const string Founder = "--raftBootstrap";
     private const string Founders = "--raftBootstrapMembers";
     private const string Members = "--raftJoinMembers";
@@ -38,6 +40,12 @@ public sealed record StartChange
     /// <summary>The node ends itself, as if killed, at this durable step from its start on, counted from 1; null for never. Only where <see cref="NodeAbilities.KillsItself"/>.</summary>
     public int? KillAtStep { get; init; }
 
+    /// <summary>Whether it runs the build that an upgrade replaces; null for the same build as before.</summary>
+    public bool? OnPreviousBuild { get; init; }
+
+    /// <summary>Whether it is to rotate the data keys once it leads. Only where <see cref="NodeAbilities.RotatesOnStartup"/>.</summary>
+    public bool RotatesOnStartup { get; init; }
+
     /// <summary>Whether the KEK file is not one of the cluster's.</summary>
     internal bool HasOwnKek => Kek is not null || KekPlace != KekPlace.File;
 
@@ -48,6 +56,7 @@ public sealed record StartChange
     internal StartChange After(StartChange earlier) => this with
     {
         Keks = Keks ?? earlier.Keks,
+        OnPreviousBuild = OnPreviousBuild ?? earlier.OnPreviousBuild,
         Joins = Joins || earlier.Joins,
         Id = Joins ? Id : Id ?? earlier.Id,
     };
@@ -56,6 +65,8 @@ public sealed record StartChange
     internal NodeSettings Apply(NodeSettings node)
     {
         var named = Id is { } id ? node with { Id = id, Members = [.. node.Members.Select(member => member.Id == node.Id ? member with { Id = id } : member)] } : node;
+        if (OnPreviousBuild == true)
+            named = named with { Defect = null };
         return Keks switch
         {
             KekFiles.Both => named,
@@ -79,6 +90,8 @@ public sealed record StartChange
                 changed.Add(Joins && argument == Founders ? Members : argument);
         }
 
+        if (RotatesOnStartup)
+            changed.Add($"--{RotateFlag}");
         if (KillAtStep is { } step)
             changed.AddRange($"--{NodeCommandLine.KillFlag}", step.ToString(CultureInfo.InvariantCulture));
         return changed.ToImmutable();

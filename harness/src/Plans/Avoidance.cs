@@ -20,6 +20,9 @@ public sealed record Avoidance
     /// <summary>Requests that go straight to the leader.</summary>
     public ImmutableArray<string> ForwardedCommands { get; init; } = [];
 
+    /// <summary>Whether the suite keeps moving the leaders of all Raft groups to one node.</summary>
+    public bool LeadersApart { get; init; }
+
     /// <summary>Arguments added to every node's command line.</summary>
     public ImmutableArray<string> NodeArgs { get; init; } = [];
 

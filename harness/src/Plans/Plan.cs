@@ -11,7 +11,7 @@ public sealed record Plan
     /// <summary>
     /// The version of the format that this suite writes. Version 2 added captures; version 3 scenarios and triggers that
     /// wait for the log; version 4 node arguments and variables, runs without encryption, avoidance, overlapping faults
-    /// and repeated key operations.
+    /// and repeated key operations, Raft groups, upgrades and key services.
     /// </summary>
     public const int CurrentVersion = 4;
 

@@ -44,23 +44,26 @@ public static class PlanCoverage
     /// <summary>The avoidance that rules a fault out for the whole run; null if there is none.</summary>
     internal static Avoidance? FindAvoidance(PlanSettings settings, Fault fault) => settings.Avoid.FirstOrDefault(avoidance =>
         avoidance.Faults.Any(rule => rule is { From: null, Until: null } && rule.Selects(fault))
-        || (fault.OptionalCall is { } call && avoidance.Commands.Contains(call, StringComparer.OrdinalIgnoreCase)));
+        || (avoidance.LeadersApart && fault.ScattersLeaders)
+            || (fault.OptionalCall is { } call && avoidance.Commands.Contains(call, StringComparer.OrdinalIgnoreCase)));
 
     /// <summary>Everything that the settings avoid.</summary>
     internal static IEnumerable<AvoidedSubject> ListAvoided(PlanSettings settings) =>
         from avoidance in settings.Avoid
-        from subject in List(avoidance)
+        from subject in List(avoidance, settings)
         select subject with { Reason = $"{subject.Reason}{Because(avoidance)}" };
 
     internal static string Because(Avoidance avoidance) =>
         avoidance.Issue.Length == 0 ? "" : $" (known issue {avoidance.Issue})";
 
-    private static IEnumerable<AvoidedSubject> List(Avoidance avoidance)
+    private static IEnumerable<AvoidedSubject> List(Avoidance avoidance, PlanSettings settings)
     {
         foreach (var command in avoidance.Commands)
             yield return new AvoidedSubject(command, "never sent");
         foreach (var rule in avoidance.Faults)
             yield return new AvoidedSubject(rule.Fault, rule.DescribeWindow());
+        if (avoidance.LeadersApart && settings.GroupCount > 1)
+            yield return new AvoidedSubject("leaders-apart", "one node is kept as the leader of all Raft groups");
         if (avoidance.Forwarding)
             yield return new AvoidedSubject(Forwarding, "writes go straight to the leader");
         foreach (var command in avoidance.ForwardedCommands)

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
@@ -69,6 +70,21 @@ public sealed record PlanSettings
     /// <summary>Whether nodes start without encryption flags. Such a plan has no rollout.</summary>
     public bool Unencrypted { get; init; }
 
+    /// <summary>How many Raft groups each node runs; null for one.</summary>
+    public int? Groups { get; init; }
+
+    /// <summary>The key service that holds the KEK; null for a KEK file.</summary>
+    public KeyServiceKind? KekService { get; init; }
+
+    /// <summary>Whether the nodes begin on the previous build, and are upgraded during the run.</summary>
+    public bool Upgrades { get; init; }
+
+    /// <summary>Whether user data that is readable in row keys is a violation.</summary>
+    public bool KeysInScope { get; init; }
+
+    [JsonIgnore]
+    public int GroupCount => Groups ?? 1;
+
     /// <summary>What is left out because of known issues.</summary>
     public ImmutableArray<Avoidance> Avoid { get; init; } = [];
 
@@ -83,6 +99,7 @@ public sealed record PlanSettings
         CatchUpEntries = CatchUpEntries,
         ElectionTimeout = ElectionTimeout,
         Unencrypted = Unencrypted,
+        Groups = GroupCount,
         ExtraArguments = [.. Avoid.SelectMany(avoided => avoided.NodeArgs), .. NodeArgs],
         ExtraVariables = ImmutableSortedDictionary<string, string>.Empty
             .SetItems(Avoid.SelectMany(avoided => avoided.NodeEnv))

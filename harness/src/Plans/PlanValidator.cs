@@ -65,9 +65,12 @@ public static partial class PlanValidator
         var fault = step.Fault;
         if (fault.Targets.IsDefaultOrEmpty)
             throw new PlanException($"step {step.Id} has no target.");
+        if (fault.ObstacleWith(settings) is { } obstacle)
+            throw new PlanException($"the fault {fault.Name} is impossible here: {obstacle}.");
         foreach (var target in fault.Targets)
         {
             var known = target == FaultTarget.Leader
+                || FaultTarget.LeaderGroup(target) <= settings.GroupCount
                 || (target == FaultTarget.Observed && step.When.On is not null)
                 || (FaultTarget.FollowerOrdinal(target) is { } ordinal && ordinal < settings.Nodes)
                 || (FaultTarget.SameAsFault(target) is { } other && seen.GetValueOrDefault(other) is FaultBeginStep)

@@ -120,6 +120,8 @@ public sealed class Runner
         var watches = Task.WhenAll(
             _sidecars.WatchAsync(_setup.Cluster, watching.Token),
             new MachineClock(_timeline, _setup.Time).WatchAsync(watching.Token),
+            new GroupWatch(_setup.Cluster, _setup.Control, _timeline, _setup.Time)
+                .WatchAsync(_setup.Plan.Settings.Avoid.Any(avoidance => avoidance.LeadersApart), watching.Token),
             new ExitWatch(_setup.Cluster, _keeper, _timeline, _setup.Time).WatchAsync(watching.Token),
             new HaltWatch(_setup.Cluster, _setup.Control, _keeper, _timeline, _setup.Time).WatchAsync(watching.Token));
         try
@@ -227,7 +229,10 @@ public sealed class Runner
         // A cluster that takes no writes neither catches up nor registers anybody.
         if (!isServing)
             return;
-        var behind = await new CatchUp(cluster, control, _timeline, time).WaitAsync(_keeper.IsOutside, abandon);
+        var groups = await Task.WhenAll(Enumerable.Range(1, cluster.Groups).Select(group =>
+            new CatchUp(cluster, control.ForGroup(group), _timeline, time) { Group = cluster.Groups > 1 ? group : null }
+                .WaitAsync(_keeper.IsOutside, abandon)));
+        ImmutableArray<string> behind = [.. groups.SelectMany(nodes => nodes).Distinct(StringComparer.Ordinal)];
         await new WriterRegistrations(cluster, control, _timeline, time).WaitAsync(behind, abandon);
         await Task.Delay(SettleTime, time, abandon);
     }
@@ -244,6 +249,7 @@ public sealed class Runner
     {
         Begin(RunStage.Stopping);
         await Task.WhenAll(_setup.Cluster.Nodes.Select(node => node.StopAsync(StopGrace, abandon)));
+        await _setup.Cluster.RecordKeysAsync(abandon);
         _timeline.Record(RunEventKind.Note, RunNote.CaptureBegins);
         var images = await Task.WhenAll(_setup.Cluster.Nodes.Select(node => CaptureAsync(node, abandon)));
         Begin(RunStage.Done);

@@ -15,6 +15,8 @@ public sealed record AdminForged : Fault
 
     public override string Name => "admin-forged";
 
+    public override bool NeedsKekFile => true;
+
     public override string Group => "admin";
 
     public override string Summary =>

@@ -21,6 +21,8 @@ public sealed record DroppedFlags : MisstartFault
 
     public override string Name => "dropped-flags";
 
+    public override bool NeedsKekFile => true;
+
     public override string Summary =>
         "Starts an encrypted node without some or all of its encryption flags. It must refuse to start.";
 

@@ -25,6 +25,8 @@ public sealed record NewKek : NodeFault
 
     public override string Name => "new-kek";
 
+    public override bool NeedsKekFile => true;
+
     public override string Group => "keys";
 
     public override string Summary =>

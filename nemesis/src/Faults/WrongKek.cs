@@ -28,6 +28,8 @@ public sealed record WrongKek : MisstartFault
 
     public override string Name => "wrong-kek";
 
+    public override bool NeedsKekFile => true;
+
     public override string Summary =>
         "Starts a node with a wrong, missing, malformed or world-readable KEK file. It must refuse to start.";
 

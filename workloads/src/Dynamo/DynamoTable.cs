@@ -3,7 +3,9 @@ using System.Net;
 using Amazon.DynamoDBv2;
 using Amazon.DynamoDBv2.Model;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Workloads.Aws;
+using Elastickv.Jepsen.Workloads.Mixes;
 
 namespace Elastickv.Jepsen.Workloads.Dynamo;
 
@@ -12,23 +14,32 @@ namespace Elastickv.Jepsen.Workloads.Dynamo;
 /// <param name="limit">How long it waits for an answer.</param>
 public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
 {
-    private const string Table = "jepsen", Key = "k", List = "l";
+    private const string Key = "k", List = "l";
     private const string Append = $"SET {List} = list_append(if_not_exists({List}, :none), :new)";
 
     private readonly AmazonDynamoDBClient _client = AwsClients.Create((credentials, config) => new AmazonDynamoDBClient(credentials, config), new AmazonDynamoDBConfig(), server, limit);
+
+    /// <summary>With several Raft groups there is a table in each, and the items are dealt out to them.</summary>
+    public int Groups { get; init; } = 1;
 
     /// <summary>Every request finds a connection for itself.</summary>
     public bool IsUsable => true;
 
     /// <summary>Makes the table, unless it is there.</summary>
-    public Task<ItemAnswer> CreateAsync(CancellationToken cancellationToken) => AskAsync(isRead: false, async stop =>
+    public async Task<ItemAnswer> CreateAsync(CancellationToken cancellationToken)
+    {
+        var answers = await Task.WhenAll(Enumerable.Range(1, Groups).Select(group => CreateAsync(ShardLayout.Table(group), cancellationToken)));
+        return answers.FirstOrDefault(answer => answer.Error is not null, answers[0]);
+    }
+
+    private Task<ItemAnswer> CreateAsync(string table, CancellationToken cancellationToken) => AskAsync(isRead: false, async stop =>
     {
         try
         {
             await _client.CreateTableAsync(
                 new CreateTableRequest
                 {
-                    TableName = Table,
+                    TableName = table,
                     KeySchema = [new KeySchemaElement(Key, KeyType.HASH)],
                     AttributeDefinitions = [new AttributeDefinition(Key, ScalarAttributeType.S)],
                     BillingMode = BillingMode.PAY_PER_REQUEST,
@@ -46,7 +57,7 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
     public Task<ItemAnswer> AppendAsync(ImmutableArray<KeyValuePair<string, string>> values, CancellationToken cancellationToken) => AskAsync(isRead: false, async stop =>
     {
         if (values is [var (key, value)])
-            await _client.UpdateItemAsync(new UpdateItemRequest { TableName = Table, Key = KeyOf(key), UpdateExpression = Append, ExpressionAttributeValues = Values(value) }, stop);
+            await _client.UpdateItemAsync(new UpdateItemRequest { TableName = TableOf(key), Key = KeyOf(key), UpdateExpression = Append, ExpressionAttributeValues = Values(value) }, stop);
         else
             await _client.TransactWriteItemsAsync(new TransactWriteItemsRequest { TransactItems = [.. values.Select(one => new TransactWriteItem { Update = Update(one.Key, one.Value) })] }, stop);
         return [];
@@ -55,8 +66,8 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
     public Task<ItemAnswer> ReadAsync(ImmutableArray<string> keys, CancellationToken cancellationToken) => AskAsync(isRead: true, async stop =>
     {
         if (keys is [var key])
-            return [ListIn((await _client.GetItemAsync(new GetItemRequest { TableName = Table, Key = KeyOf(key), ConsistentRead = true }, stop)).Item)];
-        var request = new TransactGetItemsRequest { TransactItems = [.. keys.Select(one => new TransactGetItem { Get = new Get { TableName = Table, Key = KeyOf(one) } })] };
+            return [ListIn((await _client.GetItemAsync(new GetItemRequest { TableName = TableOf(key), Key = KeyOf(key), ConsistentRead = true }, stop)).Item)];
+        var request = new TransactGetItemsRequest { TransactItems = [.. keys.Select(one => new TransactGetItem { Get = new Get { TableName = TableOf(one), Key = KeyOf(one) } })] };
         return [.. (await _client.TransactGetItemsAsync(request, stop)).Responses.Select(response => ListIn(response.Item))];
     }, cancellationToken);
 
@@ -66,7 +77,9 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
         return ValueTask.CompletedTask;
     }
 
-    private static Update Update(string key, string value) => new() { TableName = Table, Key = KeyOf(key), UpdateExpression = Append, ExpressionAttributeValues = Values(value) };
+    private string TableOf(string key) => ShardLayout.Table(Groups == 1 ? 1 : 1 + (KeySpace.Number(key) % Groups));
+
+    private Update Update(string key, string value) => new() { TableName = TableOf(key), Key = KeyOf(key), UpdateExpression = Append, ExpressionAttributeValues = Values(value) };
 
     private static Dictionary<string, AttributeValue> KeyOf(string key) => new(StringComparer.Ordinal) { [Key] = new AttributeValue(key) };
 

@@ -70,11 +70,12 @@ public sealed class DynamoWorkload(WorkloadTools tools) : SeparateWorkload
 
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken)
     {
-        await using var table = new DynamoTable(node.Dynamo, PrepareLimit);
+        await using var table = new DynamoTable(node.Dynamo, PrepareLimit) { Groups = node.GroupAdmins.Count };
         return (await table.CreateAsync(cancellationToken)).Error;
     }
 
-    public override IClient Open(INode node, TimeSpan limit) => new ItemClient(new DynamoTable(node.Dynamo, limit));
+    public override IClient Open(INode node, TimeSpan limit) =>
+        new ItemClient(new DynamoTable(node.Dynamo, limit) { Groups = node.GroupAdmins.Count });
 
     private static Invocation Transaction(params ReadOnlySpan<OperationValue> steps) => new(FunctionName.Txn, Key: null, OperationValue.Of(steps));
 

@@ -14,6 +14,9 @@ public abstract class SeparateWorkload : MixedWorkload
     /// <summary>The name of its protocol; null if that is the name of the workload.</summary>
     internal virtual string? Protocol => null;
 
+    /// <summary>The node's answer that it lacks the protocol; null if it gave no such answer.</summary>
+    internal virtual Task<string?> FindUnsupportedAsync(INode node, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
+
     /// <summary>Makes what the workload needs on a node that serves. The mix calls it again until its setup times out.</summary>
     /// <returns>The error, which does not show that the node lacks the protocol; null on success.</returns>
     public abstract Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken);

@@ -74,6 +74,8 @@ internal sealed class WorkloadSetup(SetupContext context, Func<INode, IRedisClie
         var lastError = "no answer";
         try
         {
+            if (await workload.FindUnsupportedAsync(context.Node, timeout.Token) is { } answer)
+                return new SetupResult(SetupStatus.Unsupported, answer);
             while (await workload.PrepareAsync(context.Node, timeout.Token) is { } error)
             {
                 timeout.Token.ThrowIfCancellationRequested();

@@ -134,7 +134,7 @@ public sealed class CanaryScanChecker : IChecker
                 : "no value written in phase 0";
         }
 
-        var hasControl = run.Kek.Length == KeyWrap.KeySize && SidecarFile.Of(image) is not null;
+        var hasControl = run.CanUnwrap && SidecarFile.Of(image) is not null;
         return hasControl && !scan.Tally.HasControl(image) ? "none of the wrapped keys of its own sidecar" : null;
 
         static bool MayRewrite(RunEvent happened) =>

@@ -58,7 +58,7 @@ internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, i
 
     private static IEnumerable<Marker> Secrets(RunRecord run)
     {
-        if (run.Kek.Length != KeyWrap.KeySize)
+        if (!run.CanUnwrap)
             return [];
         var wrapped = run.Disks
             .SelectMany(Sidecars)

@@ -94,8 +94,7 @@ internal sealed class DiskKeys : IDisposable
     private void Add(RunRecord run, DiskImage image, Sidecar sidecar)
     {
         _sidecars[image] = sidecar;
-        Ring.Add(run.Kek.Span, sidecar);
-        Ring.Add(run.NextKek.Span, sidecar);
+        Ring.Add(sidecar, wrapped => run.Unwrap(wrapped.Span));
         HasStorageEnvelope |= sidecar.StorageEnvelopeActive && sidecar.StorageCutover != 0;
         HasRaftEnvelope |= sidecar.RaftCutover != 0;
         if (!IsDefaultGroup)

@@ -15,9 +15,15 @@ public sealed class KeyRing : IDisposable
     /// <summary>Adds every key of a sidecar that opens under the KEK; where sidecars disagree about an id, each of its keys is tried.</summary>
     public void Add(ReadOnlySpan<byte> kek, Sidecar sidecar)
     {
+        var bytes = kek.ToArray();
+        Add(sidecar, wrapped => KeyWrap.Unwrap(bytes, wrapped.Span));
+    }
+
+    internal void Add(Sidecar sidecar, Func<ReadOnlyMemory<byte>, byte[]?> unwrap)
+    {
         foreach (var (id, key) in sidecar.Keys)
         {
-            if (KeyWrap.Unwrap(kek, key.Wrapped.Span) is not { } bytes)
+            if (unwrap(key.Wrapped) is not { } bytes)
                 continue;
             var fingerprint = RowDigest.Of(bytes);
             if (_keys.TryGetValue(id, out var known) && (known.Fingerprint == fingerprint || _others.Exists(other => other.Id == id && other.Fingerprint == fingerprint)))

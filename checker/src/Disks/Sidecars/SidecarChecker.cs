@@ -49,7 +49,7 @@ public sealed class SidecarChecker : IChecker
             excuses.Where(node => node.Why is not null)
                 .GroupBy(node => node.Why, node => node.Image, StringComparer.Ordinal)
                 .Select(Unrested));
-        if (read.Count > 0 && run.Kek.Length != KeyWrap.KeySize)
+        if (read.Count > 0 && !run.CanUnwrap)
             doubts.Add(new Finding("no-kek", "the data keys cannot be unwrapped without the KEK") { IsDoubt = true });
         var verdict = findings.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
         return new CheckResult(Name, verdict, [.. findings, .. doubts], looked);
@@ -166,7 +166,7 @@ public sealed class SidecarChecker : IChecker
         if (file.Mode is { } mode && mode != OwnerOnly)
             yield return About(image, file, "sidecar-mode",
                 $"the sidecar of {image.Node} has file mode {Convert.ToString((int)mode, 8)} instead of 600");
-        if (run.Kek.Length != KeyWrap.KeySize)
+        if (!run.CanUnwrap)
             yield break;
         foreach (var (id, key) in sidecar.Keys)
         {

@@ -29,4 +29,22 @@ public enum Effect
 
     /// <summary>A write to a part of the node's disk was refused.</summary>
     WritesFailed,
+
+    /// <summary>Different nodes led the Raft groups.</summary>
+    LeadersApart,
+
+    /// <summary>A range of keys was split.</summary>
+    RangeSplit,
+
+    /// <summary>A node was started on the other build.</summary>
+    BuildChanged,
+
+    /// <summary>A node's files were removed and put back from a copy.</summary>
+    Restored,
+
+    /// <summary>A node gave the cluster new data keys by itself.</summary>
+    KeysRotated,
+
+    /// <summary>A node's request to its key service met the fault.</summary>
+    KeyServiceCalled,
 }

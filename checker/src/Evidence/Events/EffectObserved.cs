@@ -18,6 +18,12 @@ public sealed record EffectObserved(Effect Effect, long Count) : EventData
         Effect.DiskStalled => $"disk stalls: {Count}",
         Effect.FilesChanged => "its files were changed",
         Effect.WritesFailed => "writes to its disk failed",
+        Effect.LeadersApart => "different nodes led the Raft groups",
+        Effect.RangeSplit => "a range was split",
+        Effect.BuildChanged => "it was started on the other build",
+        Effect.Restored => $"files restored from a copy: {Count}",
+        Effect.KeysRotated => $"new data keys: {Count}",
+        Effect.KeyServiceCalled => $"requests to the key service affected: {Count}",
         _ => "it was killed after its first snapshot",
     };
 }

@@ -10,8 +10,14 @@ public sealed record ReplicaObserved(ulong Applied, ulong Committed, ulong Snaps
 {
     public const string Name = "replica";
 
+    /// <summary>Its Raft group, counted from 1; null if there is only one.</summary>
+    public int? Group { get; init; }
+
     /// <summary>The members that it listed once it had caught up, with learners marked; null if it did not say.</summary>
     public string? Members { get; init; }
 
-    public override string Describe() => $"applied {Applied} of {Committed}, snapshot at {Snapshot}";
+    public override string Describe() => $"applied {Applied} of {Committed}, snapshot at {Snapshot}{InGroup}";
+
+    /// <summary>Names the group in a sentence, if there are several.</summary>
+    internal string InGroup => Group is null ? "" : $" in group {Group}";
 }

@@ -19,6 +19,6 @@ public sealed record RolloutEnded(RolloutResult Result) : EventData
     {
         RolloutResult.Done => $"{RolloutOutcome.Done}: {Note}",
         RolloutResult.NotDone => $"{RolloutOutcome.NotDone} after {Attempts} attempts",
-        _ => $"{RolloutOutcome.Unavailable}: the node has no such call",
+        _ => $"{RolloutOutcome.Unavailable}: {Note ?? "the node has no such call"}",
     };
 }

@@ -17,6 +17,9 @@ public sealed record RunSubject(string Driver, string Node) : EventData
     /// <summary>The SHA-256 of the binary or the id of the image, as <c>sha256:…</c>; null in old runs.</summary>
     public string? Digest { get; init; }
 
+    /// <summary>The binary or image that the nodes were upgraded from, if any.</summary>
+    public string? Previous { get; init; }
+
     /// <summary>The commit of the node, if it is known.</summary>
     public string? Commit { get; init; }
 

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Sidecars;
 /// Tells which file of a disk is its node's sidecar: the one at the path that the node was given (spec §4.1). Copies of it elsewhere, in a backup for example, are
 /// files like any other. Where the path is not known, it is the <c>keys.json</c> in a folder <c>encryption</c>, or else any, that lies nearest to the top.
 /// </summary>
-internal static class SidecarFile
+public static class SidecarFile
 {
     private const string Folder = "encryption";
 

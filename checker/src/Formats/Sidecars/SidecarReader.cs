@@ -123,7 +123,8 @@ public static class SidecarReader
             var other => throw new FormatException($"key {id} has the purpose '{other}'"),
         };
         var wrapped = Require(key, "wrapped").GetBytesFromBase64();
-        if (wrapped.Length != KeyWrap.WrappedSize)
+        // The ciphertext of a key service is longer.
+        if (wrapped.Length < KeyWrap.WrappedSize)
             throw new FormatException($"key {id} is wrapped in {wrapped.Length} bytes instead of {KeyWrap.WrappedSize}");
         return new SidecarKey(purpose, wrapped, Require(key, "local_epoch").GetUInt16());
     }

@@ -47,7 +47,11 @@ internal static class NodeFlags
         flags.AddString("raftSqsMap", "", "SQS address by Raft address, in the same form");
         flags.AddBool("encryption-enabled", "take part in data-at-rest encryption");
         flags.AddString("kekFile", "", "file of the 32-byte key encryption key");
-        flags.AddString("kekUri", "", "key service of the key encryption key: vault-transit://, aws-kms:// or gcp-kms://");
+        flags.AddString(
+            "kekUri",
+            "",
+            "key service of the key encryption key: vault-transit://, aws-kms:// or gcp-kms://; "
+            + "ELASTICKV_GCP_KMS_ENDPOINT names an emulator of the last");
         flags.AddString("kekNextFile", "", "file of the key encryption key that is to replace it: see admin encryption rewrap-deks");
         flags.AddBool("encryption-rotate-on-startup", "give each active purpose a new key before serving, if this node leads");
         flags.AddBool("encryption-compress", "compress values with Snappy before they are sealed");

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Elastickv.Jepsen.Cli.Checks;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Cli.Audits;
 
@@ -26,11 +27,17 @@ internal sealed class AuditOptions
         HelpName = "NODE=PID",
     };
 
-    private readonly Option<string> _kek = new("--kek")
+    private readonly Option<string?> _kek = new("--kek")
     {
         Description = "The nodes' --kekFile: 32 raw bytes. Keep it outside the audited folders.",
-        Required = true,
         HelpName = "FILE",
+    };
+
+    private readonly Option<string?> _kekUri = new("--kek-uri")
+    {
+        Description = "The nodes' --kekUri, in place of --kek. The data keys are unwrapped through that service, with the address and "
+            + "credentials in the same variables as the nodes take.",
+        HelpName = "URI",
     };
 
     private readonly Option<string?> _canaries = new("--canaries")
@@ -70,7 +77,7 @@ internal sealed class AuditOptions
     private readonly LimitOptions _limits = new(defaultSeconds: null, defaultMegabytes: null);
 
     public IEnumerable<Option> All =>
-        [_disks, _kek, _canaries, _timeline, _processes, _sidecars, _logs, _limits.Timeout, _limits.Memory, _json];
+        [_disks, _kek, _kekUri, _canaries, _timeline, _processes, _sidecars, _logs, _limits.Timeout, _limits.Memory, _json];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     public AuditRequest Read(ParseResult parsed) => new()
@@ -79,7 +86,13 @@ internal sealed class AuditOptions
         Processes = [.. (parsed.GetValue(_processes) ?? []).Select(text => NodePath.Parse(_processes.Name, text))],
         Sidecars = [.. (parsed.GetValue(_sidecars) ?? []).Select(text => NodePath.Parse(_sidecars.Name, text))],
         OutputIsInScope = !parsed.GetValue(_logs),
-        Kek = parsed.GetRequiredValue(_kek),
+        Kek = (parsed.GetValue(_kek), parsed.GetValue(_kekUri)) switch
+        {
+            (null, null) => throw new BadInputException("--kek is required: name the KEK file, or give --kek-uri."),
+            ({ }, { }) => throw new BadInputException("--kek and --kek-uri exclude each other: give one of them."),
+            var (file, uri) => file ?? uri!,
+        },
+        KeyService = parsed.GetValue(_kekUri) is { } service ? KeyServiceClient.Open(service, Environment.GetEnvironmentVariable) : null,
         Canaries = parsed.GetValue(_canaries),
         Timeline = parsed.GetValue(_timeline),
         Json = parsed.GetValue(_json),

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Cli.Audits;
 
@@ -11,7 +12,11 @@ internal sealed record AuditRequest
     /// <summary>Processes that still run, for the files that they deleted and hold open.</summary>
     public required ImmutableArray<NodePath> Processes { get; init; }
 
+    /// <summary>The KEK file, or the URI of <see cref="KeyService"/>.</summary>
     public required string Kek { get; init; }
+
+    /// <summary>Null for a KEK file.</summary>
+    public KeyServiceClient? KeyService { get; init; }
 
     /// <summary>Where the sidecars lie below the disks, for nodes whose disk has several files that may be it.</summary>
     public ImmutableArray<NodePath> Sidecars { get; init; } = [];

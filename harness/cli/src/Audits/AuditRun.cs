@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Cli.Checks;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Cli.Audits;
 
@@ -51,11 +52,12 @@ internal static class AuditRun
 
     private static void Audit(AuditRequest request, AuditProgress progress, CancellationToken cancellationToken)
     {
-        var kek = KekFile.Read(request.Kek);
+        var kek = request.KeyService is null ? KekFile.Read(request.Kek) : [];
         var (phases, timeline) = request.Timeline is { } file ? PhaseTimeline.Read(file) : ([], []);
         var canaries = request.Canaries is { } list ? ReadCanaries(list) : [];
         using var captures = Captures.Read(request, cancellationToken);
-        captures.MustNotHold(request.Kek);
+        if (request.KeyService is null)
+            captures.MustNotHold(request.Kek);
         var run = new RunRecord
         {
             History = new History([]),
@@ -67,10 +69,12 @@ internal static class AuditRun
             Kek = kek,
             OutputIsInScope = request.OutputIsInScope,
         };
+        if (request.KeyService is { } service)
+            run = run with { ServiceKeys = UnwrappedKeys.UnwrapAsync(service, run.Disks).GetAwaiter().GetResult() };
         var facts = DiskFacts.Of(run);
         if (facts.WrappedKeys > 0 && facts.Keys.IsEmpty)
             throw new BadInputException(
-                $"--kek {request.Kek} unwraps none of the {facts.WrappedKeys} keys in the sidecars: pass the KEK of "
+                $"{(request.KeyService is null ? "--kek" : "--kek-uri")} {request.Kek} unwraps none of the {facts.WrappedKeys} keys in the sidecars: pass the KEK of "
                     + "this cluster.");
         if (phases.IsEmpty)
             run = run with { PhasesReached = facts.Phases };

@@ -93,6 +93,8 @@ internal static class CampaignCatalogue
         [
             new(),
             random,
+            .. usual.Settings.Groups is null ? [random with { Groups = 3 }] : (CampaignPart[])[],
+            .. planner.HasPreviousBuild ? [random with { Upgrades = true }] : (CampaignPart[])[],
             new() { Scenarios = [SwarmGenerator.Name], Seeds = GateSwarmSeeds },
             .. shares.Select(share =>
                 random with { Seeds = [(ulong)share.Key + 2], Faults = string.Join(',', share), SharesFaults = true }),

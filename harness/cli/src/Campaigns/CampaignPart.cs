@@ -31,6 +31,12 @@ internal sealed record CampaignPart
     [JsonConverter(typeof(FaultListConverter))]
     public string? Faults { get; init; }
 
+    /// <summary>The Raft groups of its random plans; null for as many as the campaign has.</summary>
+    internal int? Groups { get; init; }
+
+    /// <summary>Whether its random plans begin on the previous build.</summary>
+    internal bool Upgrades { get; init; }
+
     /// <summary>Whether the suite chose its faults. Any run of the campaign may then witness them, not only its own.</summary>
     internal bool SharesFaults { get; init; }
 }

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Steps;
@@ -17,6 +18,9 @@ namespace Elastickv.Jepsen.Cli.Campaigns;
 /// <summary>Turns the parts of a campaign into runs on one subject.</summary>
 internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fault> faults)
 {
+    /// <summary>The name under which a missing key service is listed, and can be waived.</summary>
+    private const string KeyService = "key-service";
+
     private static readonly ImmutableArray<string> AllScenarios = [.. ScenarioCatalogue.All.Select(scenario => scenario.Name)];
     private static readonly ImmutableArray<string> Workloads = [.. WorkloadCatalogue.All.Select(workload => workload.Name)];
 
@@ -28,13 +32,17 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     [
         .. FaultNames.Parse(FaultNames.Everything, subject.Driver.Driver, faults)
             .Where(name => !(subject.Setup.Unencrypted && faults.Named(name).NeedsEncryption))
+            .Where(name => faults.Named(name).ObstacleWith(subject.Setup.ApplyTo(RandomPlans.Defaults)) is null)
     ];
+
+    /// <summary>Whether a previous build was given.</summary>
+    public bool HasPreviousBuild => subject.Node.Previous is not null;
 
     /// <summary>The scenarios that make sense on this subject: without encryption, those that do not test it.</summary>
     public ImmutableArray<string> Scenarios =>
     [
         .. ScenarioCatalogue.All
-            .Where(scenario => !(subject.Setup.Unencrypted && scenario.NeedsEncryption))
+            .Where(scenario => !(subject.Setup.Unencrypted && scenario.NeedsEncryption) && scenario.Fits(subject.Setup.ApplyTo(ScenarioOptions.Usual)))
             .Select(scenario => scenario.Name)
     ];
 
@@ -92,7 +100,18 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         }
     }
 
-    private Untested? FindObstacle(CampaignRun run) => run.Plan.Scenario is null ? null : run.Plan.Steps
+    private Untested? FindObstacle(CampaignRun run) => FindMissingService(run) ?? FindMissingFault(run);
+
+    private Untested? FindMissingService(CampaignRun run) => run.Plan.Settings.KekService switch
+    {
+        null => null,
+        _ when subject.Support?.Abilities.TakesKekUri == false => new(UntestedReason.Unsupported, KeyService, "the node has no --kekUri flag"),
+        { } kind when KeyServiceHost.FindMissingProgram(kind) is { } program =>
+            new(UntestedReason.Unavailable, KeyService, $"{program} is not on the PATH; install it, for example from conda-forge"),
+        _ => null,
+    };
+
+    private Untested? FindMissingFault(CampaignRun run) => run.Plan.Scenario is null ? null : run.Plan.Steps
         .OfType<FaultBeginStep>()
         .Select(step =>
             step.Fault.ObstacleOn(subject.Machine) is { } obstacle
@@ -124,6 +143,14 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
             words.AddRange(["--time-limit", $"{seconds}"]);
         }
 
+        if (part.Groups is { } groups && settings.Groups is null)
+        {
+            (name, settings) = ($"{name}-groups", settings with { Groups = groups });
+            words.AddRange(["--groups", $"{groups}"]);
+        }
+
+        if (part.Upgrades)
+            (name, settings) = ($"{name}-upgrade", settings with { Upgrades = true });
         var wanted = part.Faults ?? FaultNames.Everything;
         words.AddRange(["--faults", wanted]);
         if (workload is not null)
@@ -137,5 +164,5 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     }
 
     private CampaignRun New(string name, Plan plan, IEnumerable<string> words) =>
-        new(name, subject.DriverName, plan, ShellWords.Join([Executable.Name, .. words, .. subject.Words]));
+        new(name, subject.DriverName, plan, ShellWords.Join([Executable.Name, .. words, .. subject.WordsFor(plan.Settings.Upgrades)]));
 }

@@ -30,8 +30,11 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
     public RunSubject Recorded => Node with { KnownIssues = Known.Source, AcceptsKnown = Known.Accepts };
 
     /// <summary>The options with which <c>rollout</c> and <c>scenario</c> test the same.</summary>
-    public IEnumerable<string> Words =>
-        [.. ReplayCommand.Options(Recorded), .. Defect is null ? [] : (string[])["--defect", Defect], .. Setup.Words];
+    public IEnumerable<string> Words => WordsFor(upgrades: true);
+
+    /// <param name="upgrades">Whether the run begins on the previous build.</param>
+    public IEnumerable<string> WordsFor(bool upgrades) =>
+        [.. ReplayCommand.Options(upgrades ? Recorded : Recorded with { Previous = null }), .. Defect is null ? [] : (string[])["--defect", Defect], .. Setup.Words];
 
     /// <param name="scenario">The scenario whose own known issues are not avoided; null to avoid all.</param>
     public PlanSettings ApplyTo(PlanSettings settings, string? scenario) =>

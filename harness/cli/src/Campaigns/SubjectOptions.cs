@@ -21,7 +21,9 @@ internal sealed class SubjectOptions
     };
     private readonly Option<string?> _commit = ClusterOptions.Commit();
 
-    public IEnumerable<Option> All => [_driver, _nodeBinary, _image, _commit];
+    private readonly UpgradeOption _upgrade = new();
+
+    public IEnumerable<Option> All => [_driver, _nodeBinary, _image, _upgrade.Option, _commit];
 
     /// <summary>One for each driver.</summary>
     /// <param name="parsed">The command line.</param>
@@ -37,11 +39,12 @@ internal sealed class SubjectOptions
             throw new BadInputException($"--node-binary {binary}: there is no such file.");
         var subjects = ImmutableArray.CreateBuilder<CampaignSubject>();
         if (binary is null && image is null)
-            drivers ??= recorded?.Driver;
+            drivers ??= recorded?.Driver ?? _upgrade.ImpliedDriver(parsed);
         foreach (var driver in drivers?.Split(',').Distinct(StringComparer.Ordinal) ?? [null])
         {
             var choice = await DriverFinder.FindAsync(new DriverRequest(driver, binary, image), stop);
             var node = Subjects.Name(choice.Driver, binary, image, parsed.GetValue(_commit));
+            node = _upgrade.AddTo(node with { Previous = recorded?.Driver == node.Driver ? recorded.Previous : null }, parsed);
             subjects.Add(new CampaignSubject(choice, await NodeSupport.AskMachineAsync(choice.Driver, stop), node));
         }
 

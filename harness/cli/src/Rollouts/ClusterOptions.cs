@@ -38,6 +38,8 @@ internal sealed class ClusterOptions
     };
 
     private readonly Option<string?> _commit = Commit();
+    private readonly UpgradeOption _upgrade = new();
+
     private readonly ArchiveOption _archive = new();
     private readonly KnownIssueOptions _known = new();
     private readonly Option<bool> _keep = new("--keep") { Description = "Keeps the cluster running for inspection after the verdict, until Ctrl-C." };
@@ -53,7 +55,7 @@ internal sealed class ClusterOptions
 
     public IEnumerable<Option> All =>
     [
-        _driver, _nodeBinary, _image, _engines, _basePort, _client, _commit, _archive, _keep, _discardDisks,
+        _driver, _nodeBinary, _image, _upgrade.Option, _engines, _basePort, _client, _commit, _archive, _keep, _discardDisks,
         .. _known.All, _verbose, _noCompact, _store,
     ];
 
@@ -74,10 +76,12 @@ internal sealed class ClusterOptions
     /// <summary>Whether the user names the node under test: it need not be the reference node then.</summary>
     public bool NamesNode(ParseResult parsed) => parsed.GetValue(_nodeBinary) is not null || parsed.GetValue(_image) is not null;
 
+    public bool Upgrades(ParseResult parsed) => _upgrade.IsGiven(parsed);
+
     /// <summary>Decides how nodes are started.</summary>
     /// <exception cref="BadInputException">What was said contradicts itself.</exception>
     public Task<DriverChoice> FindDriverAsync(ParseResult parsed, CancellationToken stop) =>
-        DriverFinder.FindAsync(new DriverRequest(parsed.GetValue(_driver), parsed.GetValue(_nodeBinary), parsed.GetValue(_image)) { Engines = EngineList.Parse(parsed.GetRequiredValue(_engines)) }, stop);
+        DriverFinder.FindAsync(new DriverRequest(parsed.GetValue(_driver) ?? _upgrade.ImpliedDriver(parsed), parsed.GetValue(_nodeBinary), parsed.GetValue(_image)) { Engines = EngineList.Parse(parsed.GetRequiredValue(_engines)) }, stop);
 
     /// <summary>What a new plan leaves out because of known issues. A scenario does not avoid the issues that it shows.</summary>
     public ImmutableArray<Avoidance> Avoidances(ParseResult parsed, DriverChoice driver, string? scenario) =>
@@ -90,13 +94,17 @@ internal sealed class ClusterOptions
         var engines = EngineList.Parse(parsed.GetRequiredValue(_engines));
         if (engines.Count > 0 && engines.Count != plan.Settings.Nodes)
             throw new BadInputException($"the plan has {plan.Settings.Nodes} nodes, and --engine names {engines.Count}: name one for each.");
+        if (engines.Count > 0 && plan.Settings.KekService is not null)
+            throw new BadInputException("nodes on other hosts cannot reach the suite's key service: leave out --engine or --kek-service.");
+        if (Upgrades(parsed) && !plan.Settings.Upgrades)
+            throw new BadInputException("this plan upgrades no node: leave out --upgrade-from, or run the scenario build-upgrade.");
         var (known, client) = (_known.Read(parsed), parsed.GetRequiredValue(_client));
         return new RolloutRequest
         {
             Plan = plan,
             Driver = driver,
             Engines = engines,
-            Subject = Name(parsed, driver) with
+            Subject = _upgrade.AddTo(Name(parsed, driver), parsed) with
             {
                 Client = client == ClientNames.Strict ? null : client,
                 KnownIssues = known.Source,

@@ -7,6 +7,8 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Workloads;
+using Elastickv.Jepsen.Workloads.KeyParts;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
 
@@ -123,13 +125,18 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
             Concurrency = parsed.GetValue(_concurrency),
             Captures = parsed.GetValue(_captures),
             Defect = parsed.GetValue(_defect),
+            Upgrades = _cluster.Upgrades(parsed),
             Avoid = _cluster.Avoidances(parsed, driver, scenario: null),
         });
+        if (settings.KeysInScope && !WorkloadCatalogue.Find(settings.Workload).Contains(KeyPartsWorkload.Kind))
+            settings = settings with { Workload = $"{settings.Workload},{KeyPartsWorkload.Kind.Name}" };
         var seed = parsed.GetValue(_seed) ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
         var wanted = parsed.GetRequiredValue(_faults);
         if (_generator.Read(parsed) == Generator.Classic)
             return RandomPlans.Generate(seed, settings, wanted, driver.Driver, faults);
 
+        if (settings.Upgrades)
+            throw new BadInputException("a swarm plan upgrades no node: leave out --upgrade-from or --generator.");
         PlanLimits.Check(settings);
         FaultNames.Parse(wanted, driver.Driver, faults);
         var probe = _cluster.Read(parsed, driver, NodeSupport.EmptyPlan(settings), NodeSupport.FolderName);

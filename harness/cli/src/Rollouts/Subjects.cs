@@ -42,6 +42,7 @@ internal static class Subjects
             Arguments = settings.Tuning.ExtraArguments,
             Variables = [.. settings.Tuning.ExtraVariables.Select(variable => $"{variable.Key}={variable.Value}")],
             Defect = settings.Defect,
+            Previous = settings.Upgrades ? request.Subject.Previous : null,
         };
     }
 

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Proto;
+using Google.Protobuf;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
@@ -10,10 +11,12 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
     /// <summary>The suffrage of a member without a vote.</summary>
     private const string Learner = "learner";
 
-    private readonly LeaderFinder _leaders = new(cluster, time);
+    private int Group { get; init; } = 1;
+
+    public IClusterControl ForGroup(int group) => new ClusterControl(cluster, time) { Group = group };
 
     public async Task<INode?> FindLeaderAsync(TimeSpan limit, CancellationToken cancellationToken) =>
-        (await _leaders.WaitAsync(limit, cancellationToken))?.Node;
+        (await new LeaderFinder(cluster, time) { Group = Group }.WaitAsync(limit, cancellationToken))?.Node;
 
     public async Task<LogPosition> GetPositionAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -92,7 +95,24 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
     }
 
     public Task<TimeSpan?> TimeWriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) =>
-        ProbeWrite.TimeAsync(node.Redis, limit, time, cancellationToken);
+        ProbeWrite.TimeAsync(node.Redis, ProbeWrite.Key, limit, time, cancellationToken);
+
+    public async Task<bool> TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) =>
+        await ProbeWrite.TimeAsync(node.Redis, ShardLayout.ProbeKey(group), limit, time, cancellationToken) is not null;
+
+    public async Task<bool> SplitRangeAsync(INode leader, string key, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var at = ByteString.CopyFromUtf8(key);
+        var catalogue = await Client(leader).CallAsync(
+            "/Distribution/ListRoutes", new ListRoutesRequest(), ListRoutesResponse.Parser, limit, cancellationToken);
+        var route = catalogue.Routes.FirstOrDefault(route =>
+            route.Start.Span.SequenceCompareTo(at.Span) < 0 && (route.End.IsEmpty || route.End.Span.SequenceCompareTo(at.Span) > 0));
+        if (route is null)
+            return false;
+        var split = new SplitRangeRequest { ExpectedCatalogVersion = catalogue.CatalogVersion, RouteId = route.RouteId, SplitKey = at };
+        await Client(leader).CallAsync("/Distribution/SplitRange", split, SplitRangeResponse.Parser, limit, cancellationToken);
+        return true;
+    }
 
     public Task BootstrapAsync(
         INode leader, DataKey storage, DataKey raft, IReadOnlyList<WriterRegistryEntry> writers, TimeSpan limit, CancellationToken cancellationToken) =>
@@ -130,5 +150,5 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
 
     private EncryptionAdmin Encryption(INode node) => new(Client(node));
 
-    private GrpcClient Client(INode node) => new(node.Admin, time);
+    private GrpcClient Client(INode node) => new(node.GroupAdmins[Group - 1], time);
 }

@@ -14,6 +14,9 @@ public sealed class LeaderFinder(ICluster cluster, TimeProvider time)
     /// <summary>The pause between two rounds of asking.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
+    /// <summary>The Raft group, counted from 1.</summary>
+    public int Group { get; init; } = 1;
+
     /// <summary>The leader now; null if no node says that it leads.</summary>
     public async Task<Leader?> FindAsync(CancellationToken cancellationToken)
     {
@@ -30,7 +33,7 @@ public sealed class LeaderFinder(ICluster cluster, TimeProvider time)
     {
         try
         {
-            var status = await new RaftAdmin(new GrpcClient(node.Admin, time)).StatusAsync(AskLimit, cancellationToken);
+            var status = await new RaftAdmin(new GrpcClient(node.GroupAdmins[Group - 1], time)).StatusAsync(AskLimit, cancellationToken);
             return status.State == RaftAdminState.Leader ? new Leader(node, status.Term) : null;
         }
         catch (GrpcException)

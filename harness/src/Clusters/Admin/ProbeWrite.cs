@@ -1,15 +1,17 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
 /// <summary>One Redis <c>SET</c> of a key that no workload uses.</summary>
 internal static class ProbeWrite
 {
-    private static readonly byte[] Request = [.. "*3\r\n$3\r\nSET\r\n$12\r\njepsen:probe\r\n$1\r\n1\r\n"u8];
+    public const string Key = "jepsen:probe";
 
     /// <summary>Returns how long the reply took, or null if the write was not acknowledged within the limit.</summary>
-    public static async Task<TimeSpan?> TimeAsync(IPEndPoint redis, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
+    public static async Task<TimeSpan?> TimeAsync(
+        IPEndPoint redis, string key, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(limit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
@@ -19,7 +21,7 @@ internal static class ProbeWrite
         {
             await socket.ConnectAsync(redis, either.Token);
             var start = time.GetTimestamp();
-            await socket.SendAsync(Request, either.Token);
+            await socket.SendAsync(Encoding.ASCII.GetBytes($"*3\r\n$3\r\nSET\r\n${key.Length}\r\n{key}\r\n$1\r\n1\r\n"), either.Token);
 
             // A node that has just lost its leadership forwards the write, and replies with a bulk string.
             var isAcknowledged = await socket.ReceiveAsync(reply, either.Token) > 0 && reply[0] is (byte)'+' or (byte)'$';

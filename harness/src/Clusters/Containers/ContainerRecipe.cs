@@ -23,6 +23,7 @@ internal sealed class ContainerRecipe(
             .WithCleanUp(false)
             .WithName(labels.Prefix)
             .WithNodes(options.NodeCount)
+            .WithGroups(options.Tuning.Groups)
             .WithKek(keks.First)
             .WithNextKek(keks.Next)
             .WithToolbox(options.Toolbox)
@@ -47,11 +48,13 @@ internal sealed class ContainerRecipe(
         SqsAddress = $"{place.Address}:{ElastickvNode.SqsPort}",
         DataDirectory = NodePaths.Data,
         KekFile = NodePaths.Kek,
+        KekUri = options.Tuning.KekUri,
         NextKekFile = NodePaths.NextKek,
         SidecarPath = NodePaths.Sidecar,
         Members = [.. place.Members.Select(member => new NodePeer(member.Id, $"{member.Address}:{ElastickvNode.GrpcPort}", $"{member.Address}:{ElastickvNode.RedisPort}")
         {
-            Dynamo = $"{member.Address}:{ElastickvNode.DynamoPort}",
+            OtherGroups = [.. Enumerable.Range(ElastickvNode.GrpcPort + 1, options.Tuning.Groups - 1).Select(port => $"{member.Address}:{port}")],
+                Dynamo = $"{member.Address}:{ElastickvNode.DynamoPort}",
             S3 = $"{member.Address}:{ElastickvNode.S3Port}",
             Sqs = $"{member.Address}:{ElastickvNode.SqsPort}",
         })],

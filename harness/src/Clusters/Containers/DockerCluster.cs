@@ -47,6 +47,8 @@ public sealed class DockerCluster : ICluster
 
     public required MachineAbilities Machine { get; init; }
 
+    public bool HasOtherBuild => _options.PreviousImage is { } previous && previous != _options.Image;
+
     /// <summary>What every container, network and volume of the run is labelled with, <c>name=value</c>.</summary>
     public string Label => _labels.Selector;
 
@@ -98,6 +100,13 @@ public sealed class DockerCluster : ICluster
     {
         try
         {
+            // The containers were made before their image and variables were settled.
+            if (_options.PreviousImage is not null || _options.OpenService is not null)
+            {
+                var first = new StartChange { OnPreviousBuild = _options.PreviousImage is not null };
+                await Task.WhenAll(_nodes.Select(node => node.ChangeStartAsync(first, cancellationToken)));
+            }
+
             await Task.WhenAll(_nodes.Select(node => node.StartAsync(_options.StartLimit, cancellationToken)));
             await DefectConfirmation.RequireAsync(_nodes, UnconfirmedDefect, Time, cancellationToken);
         }
@@ -144,8 +153,14 @@ public sealed class DockerCluster : ICluster
             await disks.FlushAsync();
             var deleted = new DeletedFilesCopy(engine, labels, options.Toolbox, time);
             var commandLine = await probe;
+            commandLine.Require(options.Tuning, $"image {options.Image}");
+            var variables = await OpenServiceAsync(options, containers.Nodes[0]);
+            var previous = await FindPreviousAsync(engine, labels, options, variables, time, cancellationToken);
             var parts = containers.Nodes
-                .Select(node => new NodeParts(recipe.Settings(node.Place), node, new Toolbox(engine, node, time), containers.Owner, image, commandLine, deleted, disks.Of(node.Id)))
+                .Select(node => new NodeParts(recipe.Settings(node.Place), node, new Toolbox(engine, node, time), containers.Owner, image.With(variables), commandLine, deleted, disks.Of(node.Id))
+                {
+                    Previous = previous,
+                })
                 .ToList();
             var toolboxes = parts.Select(part => part.Toolbox).ToList();
             var network = await DockerNetwork.CreateAsync(toolboxes, cancellationToken);
@@ -156,7 +171,7 @@ public sealed class DockerCluster : ICluster
                 Machine = network.Abilities with { PowerObstacle = disks.Obstacle, ClockObstacle = await ContainerClock.ObstacleAsync(engine, toolboxes[0].Id, cancellationToken) },
                 Kek = keks.First,
                 NextKek = keks.Next,
-                Abilities = commandLine.Abilities,
+                Abilities = commandLine.Abilities.SharedWith((previous?.CommandLine ?? commandLine).Abilities),
                 Flags = commandLine.Flags,
                 UnconfirmedDefect = defect.Variable,
                 Time = time,
@@ -167,6 +182,28 @@ public sealed class DockerCluster : ICluster
             await containers.DisposeAsync();
             throw;
         }
+    }
+
+    private static async Task<ImmutableDictionary<string, string>> OpenServiceAsync(DockerClusterOptions options, ElastickvNode node) =>
+        options.OpenService is not { } open
+            ? []
+            : await open(node.ThisMachine
+                ?? throw new ClusterException("the containers cannot reach a key service on this machine: use a local Docker Engine"));
+
+    private static async Task<(NodeImage Image, NodeCommandLine CommandLine)?> FindPreviousAsync(
+        EngineClient engine,
+        RunLabels labels,
+        DockerClusterOptions options,
+        ImmutableDictionary<string, string> variables,
+        TimeProvider time,
+        CancellationToken cancellationToken)
+    {
+        if (options.PreviousImage is not { } name)
+            return null;
+        var image = await NodeImage.FindAsync(engine, labels, options with { Image = name }, time, cancellationToken);
+        var commandLine = await image.ProbeAsync(cancellationToken);
+        commandLine.Require(options.Tuning, $"image {name}");
+        return (image.With(variables), commandLine);
     }
 
     /// <summary>What an Engine that does not answer keeps is removed before the next run.</summary>

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using System.Net;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Testcontainers.Elastickv;
@@ -22,6 +24,12 @@ public sealed record DockerClusterOptions
     /// expected of it, not even a shell.
     /// </summary>
     public string Image { get; init; } = DefaultImage;
+
+    /// <summary>The image that the nodes begin with, without any defect, until they are upgraded; null for no upgrade.</summary>
+    public string? PreviousImage { get; init; }
+
+    /// <summary>Opens a service for the nodes at an address of this machine, and returns the variables that lead there.</summary>
+    public Func<IPAddress, Task<ImmutableDictionary<string, string>>>? OpenService { get; init; }
 
     /// <summary>Where iptables, tc and ss are.</summary>
     public string Toolbox { get; init; } = DefaultToolbox;

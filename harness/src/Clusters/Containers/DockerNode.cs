@@ -61,6 +61,10 @@ public sealed class DockerNode : INode, IDisposable
 
     public IPEndPoint Admin => _parts.Node.Grpc;
 
+    public IReadOnlyList<IPEndPoint> GroupAdmins => _parts.Node.GroupEndpoints;
+
+    public bool IsOnPreviousBuild => _change.OnPreviousBuild == true;
+
     public NodeState State => Living switch
     {
         null => NodeState.Stopped,
@@ -97,7 +101,7 @@ public sealed class DockerNode : INode, IDisposable
                 settings = settings with { KekFile = $"{NodePaths.SidecarFolder}/{TrialKek}" };
             }
 
-            var command = await BesideToolboxAsync(_parts.CommandLine.Start(settings, changed), cancellationToken);
+            var command = await BesideToolboxAsync(changed, line => line.Start(settings, changed), cancellationToken);
             return await TrialStart.WatchAsync(
                 stop => _parts.Image.RunAsync($"{Id}-trial", command, limit, stop),
                 ReadinessOf(changed).IsReadyAsync,
@@ -115,7 +119,7 @@ public sealed class DockerNode : INode, IDisposable
         using var turn = await _turn.TakeAsync(cancellationToken);
         RequireStopped("stop it before starting it with other settings");
         var changed = change.After(_change);
-        var command = await BesideToolboxAsync(_parts.CommandLine.Start(changed.Apply(_parts.Settings), changed), cancellationToken);
+        var command = await BesideToolboxAsync(changed, line => line.Start(changed.Apply(_parts.Settings), changed), cancellationToken);
         var next = await _parts.Image.CreateAsync($"{Id}-{++_changes}", command);
         var before = _container;
         (_change, _container, _cursor) = (changed, next, new LogCursor(_engine, next, _log));
@@ -237,7 +241,7 @@ public sealed class DockerNode : INode, IDisposable
         RequireStopped("stop it before rebuilding its sidecar");
         if (!_parts.CommandLine.Abilities.ResyncsSidecar)
             throw new InvalidOperationException("this node has no command to rebuild a sidecar");
-        var command = await BesideToolboxAsync(_parts.CommandLine.ResyncSidecar(Settings), cancellationToken);
+        var command = await BesideToolboxAsync(_change, line => line.ResyncSidecar(Settings), cancellationToken);
         return await _parts.Image.RunAsync($"{Id}-resync", command, ResyncLimit, cancellationToken);
     }
 
@@ -284,10 +288,12 @@ public sealed class DockerNode : INode, IDisposable
     }
 
     /// <summary>A container of the node's image with its volumes and its address.</summary>
-    private async Task<CreateContainerParameters> BesideToolboxAsync(ImmutableArray<string> arguments, CancellationToken cancellationToken)
+    private async Task<CreateContainerParameters> BesideToolboxAsync(
+        StartChange change, Func<NodeCommandLine, ImmutableArray<string>> arguments, CancellationToken cancellationToken)
     {
+        var (image, commandLine) = _parts.BuildOf(change);
         var mounts = (await _engine.Containers.InspectAsync(_container, cancellationToken)).HostConfig!.Mounts;
-        return _parts.Image.Container(arguments, $"container:{_parts.Toolbox.Id}", [.. mounts!], Id);
+        return image.Container(arguments(commandLine), $"container:{_parts.Toolbox.Id}", [.. mounts!], Id);
     }
 
     /// <summary>Returns why what the node has deleted could not be looked at; null if it could, or nothing runs that could hold it open.</summary>

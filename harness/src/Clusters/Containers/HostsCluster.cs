@@ -31,6 +31,8 @@ public sealed class HostsCluster : ICluster
 
     public ReadOnlyMemory<byte> NextKek => _parts[0].NextKek;
 
+    public bool HasOtherBuild => _parts[0].HasOtherBuild;
+
     public NodeAbilities Abilities => _parts[0].Abilities;
 
     public ImmutableSortedSet<string> Flags => _parts[0].Flags;

@@ -45,6 +45,10 @@ internal sealed class NodeImage
         return new NodeImage(engine, labels, info, NodeCommandLine.Environment(options.Tuning), time);
     }
 
+    /// <summary>The same image with more variables.</summary>
+    public NodeImage With(IEnumerable<KeyValuePair<string, string>> variables) =>
+        new(_engine, _labels, _info, _environment.SetItems(variables), _time);
+
     /// <summary>The same image with one more variable.</summary>
     public NodeImage With(string variable, string value) => new(_engine, _labels, _info, _environment.SetItem(variable, value), _time);
 

@@ -24,4 +24,11 @@ internal sealed record NodeParts(
 {
     /// <summary>The id of its container.</summary>
     public string Container => Node.Container.Id;
+
+    /// <summary>The build that an upgrade replaces; null for no upgrade.</summary>
+    public (NodeImage Image, NodeCommandLine CommandLine)? Previous { get; init; }
+
+    /// <summary>The build that a start with this change runs.</summary>
+    public (NodeImage Image, NodeCommandLine CommandLine) BuildOf(StartChange change) =>
+        change.OnPreviousBuild == true ? Previous!.Value : (Image, CommandLine);
 }

@@ -24,14 +24,17 @@ internal sealed class NodePorts : IDisposable
 
     public IPEndPoint Sqs => _reserved[5].Address;
 
+    /// <summary>Raft and gRPC of the groups from 2 on.</summary>
+    public IEnumerable<IPEndPoint> OtherGroups => _reserved.Skip(PortsPerNode).Select(port => port.Address);
+
     /// <summary>The ports of the node with this number, counted from 0; free ones without a base port.</summary>
     /// <exception cref="ClusterException">One of them is in use.</exception>
-    public static NodePorts Reserve(int? basePort, int number)
+    public static NodePorts Reserve(int? basePort, int number, int groups = 1)
     {
         var reserved = new List<PortReservation>(PortsPerNode);
         try
         {
-            for (var i = 0; i < PortsPerNode; i++)
+            for (var i = 0; i < PortsPerNode + groups - 1; i++)
                 reserved.Add(new PortReservation(basePort is { } first ? first + (number * Stride) + i : 0));
             return new NodePorts([.. reserved]);
         }

@@ -42,7 +42,9 @@ public sealed class ProcessCluster : ICluster
 
     public ReadOnlyMemory<byte> NextKek { get; private set; }
 
-    public NodeAbilities Abilities { get; }
+    public NodeAbilities Abilities { get; private set; }
+
+    public bool HasOtherBuild => _options.PreviousBinary is { } previous && previous != _options.NodeBinary;
 
     public ImmutableSortedSet<string> Flags { get; }
 
@@ -106,11 +108,19 @@ public sealed class ProcessCluster : ICluster
         try
         {
             var environment = NodeCommandLine.Environment(options.Tuning).SetItems(options.Environment);
-            var program = NodeProgram.Find(options.NodeBinary, registry, environment, time);
-            var commandLine = await program.ProbeAsync(options.RunDirectory, cancellationToken);
-            cluster = new ProcessCluster(options, registry, commandLine, time) { LeftoversEnded = killed.Processes };
-            await cluster.MakeNodesAsync(program, commandLine);
+            var current = await ProbeAsync(options.NodeBinary);
+            var previous = options.PreviousBinary is { } path ? await ProbeAsync(path) : null;
+            cluster = new ProcessCluster(options, registry, current.CommandLine, time) { LeftoversEnded = killed.Processes };
+            await cluster.MakeNodesAsync(current, previous);
             return cluster;
+
+            async Task<ProcessBuild> ProbeAsync(string binary)
+            {
+                var program = NodeProgram.Find(binary, registry, environment, time);
+                var commandLine = await program.ProbeAsync(options.RunDirectory, cancellationToken);
+                commandLine.Require(options.Tuning, $"node binary {binary}");
+                return new ProcessBuild(program, commandLine);
+            }
         }
         catch
         {
@@ -121,22 +131,23 @@ public sealed class ProcessCluster : ICluster
         }
     }
 
-    private async Task MakeNodesAsync(NodeProgram program, NodeCommandLine commandLine)
+    private async Task MakeNodesAsync(ProcessBuild current, ProcessBuild? previous)
     {
+        Abilities = Abilities.SharedWith((previous ?? current).CommandLine.Abilities);
         var kekFile = Path.GetFullPath(Path.Combine(_options.RunDirectory, "kek"));
         (Kek, NextKek) = KekPair.Create(kekFile);
         var nextKekFile = Abilities.ReplacesKek ? $"{kekFile}-next" : null;
         for (var i = 0; i < _options.NodeCount; i++)
-            _ports.Add(NodePorts.Reserve(_options.BasePort, i));
+            _ports.Add(NodePorts.Reserve(_options.BasePort, i, _options.Tuning.Groups));
         if (_defect.Variable is { } defect)
-            program = program.With(DefectConfirmation.Variable, defect);
-        OpenMembershipAddresses(program);
+            current = current with { Program = current.Program.With(DefectConfirmation.Variable, defect) };
+        OpenMembershipAddresses(current.Program, previous?.Program);
         var capture = new NodeCapture(Path.GetFullPath(Path.Combine(_options.RunDirectory, "captures")));
         foreach (var (id, ports) in Ids(_options).Zip(_ports))
         {
             var folder = new NodeFolder(Path.GetFullPath(Path.Combine(_options.RunDirectory, "nodes", id)));
             var volume = _options.HasVolumes ? await MakeVolumeAsync(id, folder) : null;
-            _nodes.Add(new ProcessNode(Settings(id, ports, folder, kekFile) with { NextKekFile = nextKekFile }, folder, volume, program, commandLine, capture, _time));
+            _nodes.Add(new ProcessNode(Settings(id, ports, folder, kekFile) with { NextKekFile = nextKekFile }, folder, volume, current, previous, capture, _time));
         }
     }
 
@@ -144,13 +155,14 @@ public sealed class ProcessCluster : ICluster
     /// All members adopt the address under which a node is added, so a link that is private to one of them will not do.
     /// A process works in its node's folder, which bears the node's id.
     /// </summary>
-    private void OpenMembershipAddresses(NodeProgram program)
+    private void OpenMembershipAddresses(NodeProgram program, NodeProgram? previous)
     {
         if (!_options.HasLinks || !SocketOwner.IsAvailable)
             return;
         foreach (var (id, ports) in Ids(_options).Zip(_ports))
         {
-            var address = _links.OpenShared(id, ports.Raft, async socket => Path.GetFileName(await program.FindOpenerAsync(socket)));
+            var address = _links.OpenShared(id, ports.Raft, async socket => Path.GetFileName(
+                await program.FindOpenerAsync(socket) ?? (previous is null ? null : await previous.FindOpenerAsync(socket))));
             _membershipAddresses[id] = $"{address}";
         }
     }
@@ -183,6 +195,7 @@ public sealed class ProcessCluster : ICluster
         SqsAddress = $"{ports.Sqs}",
         DataDirectory = folder.Data,
         KekFile = kekFile,
+        KekUri = _options.Tuning.KekUri,
         SidecarPath = folder.Sidecar,
         Members = [.. Ids(_options).Zip(_ports, (peer, peerPorts) => View(id, peer, peerPorts))],
         Defect = _defect.Flag,
@@ -195,6 +208,7 @@ public sealed class ProcessCluster : ICluster
     {
         return new NodePeer(peer, Way(ports.Raft), Way(ports.Redis))
         {
+            OtherGroups = [.. ports.OtherGroups.Select(Way)],
             Dynamo = Way(ports.Dynamo),
             S3 = Way(ports.S3),
             Sqs = Way(ports.Sqs),

@@ -15,8 +15,8 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     private readonly NodeSettings _settings;
     private readonly NodeFolder _folder;
     private readonly NodeVolume? _volume;
-    private readonly NodeProgram _program;
-    private readonly NodeCommandLine _commandLine;
+    private readonly ProcessBuild _current;
+    private readonly ProcessBuild? _previous;
     private readonly NodeCapture _capture;
     private readonly TimeProvider _time;
     private readonly LogFile _log;
@@ -25,13 +25,15 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     private readonly Turn _turn = new();
     private volatile NodeLife? _life;
     private NodeExit? _earlierExit;
-    private StartChange _change = new();
+    private StartChange _change;
     private volatile bool _isWiped;
 
     internal ProcessNode(
-        NodeSettings settings, NodeFolder folder, NodeVolume? volume, NodeProgram program, NodeCommandLine commandLine, NodeCapture capture, TimeProvider time)
+        NodeSettings settings, NodeFolder folder, NodeVolume? volume, ProcessBuild current, ProcessBuild? previous, NodeCapture capture, TimeProvider time)
     {
-        (_settings, _folder, _volume, _program, _commandLine, _capture, _time) = (settings, folder, volume, program, commandLine, capture, time);
+        (_settings, _folder, _volume, _current, _previous, _capture, _time) = (settings, folder, volume, current, previous, capture, time);
+        _change = new StartChange { OnPreviousBuild = previous is not null };
+        GroupAdmins = [.. settings.Members.First(member => member.Id == settings.Id).Groups.Select(IPEndPoint.Parse)];
         Redis = IPEndPoint.Parse(settings.RedisAddress);
         Dynamo = IPEndPoint.Parse(settings.DynamoAddress);
         S3 = IPEndPoint.Parse(settings.S3Address);
@@ -53,6 +55,10 @@ public sealed class ProcessNode : INode, IAsyncDisposable
 
     public IPEndPoint Admin { get; }
 
+    public IReadOnlyList<IPEndPoint> GroupAdmins { get; }
+
+    public bool IsOnPreviousBuild => _change.OnPreviousBuild == true;
+
     public string? MembershipAddress => _settings.Members.First(member => member.Id == Id).MembershipAddress;
 
     /// <summary>Where the node serves <c>/metrics</c> (spec §12.6).</summary>
@@ -72,6 +78,8 @@ public sealed class ProcessNode : INode, IAsyncDisposable
 
     /// <summary>What it is told at its next start.</summary>
     private NodeSettings Settings => _change.Apply(_settings);
+
+    private ProcessBuild Build => IsOnPreviousBuild ? _previous! : _current;
 
     private NodeVolume Volume => _volume ?? throw new InvalidOperationException($"{Id} has no dedicated file system");
 
@@ -94,9 +102,9 @@ public sealed class ProcessNode : INode, IAsyncDisposable
             await TrialKek.PlaceAsync(kek, change, cancellationToken);
             var changed = change.After(_change);
             var settings = changed.Apply(_settings);
-            var arguments = _commandLine.Start(change.HasOwnKek ? settings with { KekFile = kek } : settings, changed);
+            var arguments = Build.CommandLine.Start(change.HasOwnKek ? settings with { KekFile = kek } : settings, changed);
             return await TrialStart.WatchAsync(
-                stop => _program.RunAsync(arguments, _folder.Root, limit, stop),
+                stop => Build.Program.RunAsync(arguments, _folder.Root, limit, stop),
                 ReadinessOf(changed).IsReadyAsync,
                 _time,
                 cancellationToken);
@@ -215,9 +223,9 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
         RequireStopped("stop it before rebuilding its sidecar");
-        if (!_commandLine.Abilities.ResyncsSidecar)
+        if (!Build.CommandLine.Abilities.ResyncsSidecar)
             throw new InvalidOperationException("this node has no command to rebuild a sidecar");
-        return await _program.RunAsync(_commandLine.ResyncSidecar(Settings), _folder.Root, ResyncLimit, cancellationToken);
+        return await Build.Program.RunAsync(Build.CommandLine.ResyncSidecar(Settings), _folder.Root, ResyncLimit, cancellationToken);
     }
 
     public async Task<DiskImage> CaptureAsync(string label, CancellationToken cancellationToken)
@@ -247,7 +255,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         using var turn = await _turn.TakeAsync(cancellationToken);
         if (Living is { } living)
             return living;
-        var life = await _program.StartAsync(_commandLine.Start(Settings, _change), _folder.Root, _log);
+        var life = await Build.Program.StartAsync(Build.CommandLine.Start(Settings, _change), _folder.Root, _log);
         _isWiped = false;
         _earlierExit = LastExit;
         _life = life;

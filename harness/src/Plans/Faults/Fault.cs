@@ -53,6 +53,9 @@ public abstract record Fault
     /// <summary>Whether it asks a leader to transfer its leadership.</summary>
     public virtual bool TransfersLeadership => false;
 
+    /// <summary>Whether it gives the Raft groups different leaders.</summary>
+    public virtual bool ScattersLeaders => false;
+
     /// <summary>Whether it may take a rollout step before the plan does.</summary>
     public virtual bool MayTakeStep => false;
 
@@ -90,6 +93,18 @@ public abstract record Fault
 
     /// <summary>What such a node lacks for it, by its own <c>--help</c>; null if it lacks nothing.</summary>
     public virtual Obstacle? ObstacleIn(NodeAbilities node) => null;
+
+    /// <summary>Whether it works on the KEK file, and so needs one.</summary>
+    public virtual bool NeedsKekFile => false;
+
+    /// <summary>Whether it changes a node's build. The catalogue has two such faults: first the upgrade, then the rollback.</summary>
+    public virtual bool UpgradesNode => false;
+
+    /// <summary>Why it does not fit a cluster with these settings; null if it does.</summary>
+    public virtual Obstacle? ObstacleWith(PlanSettings settings) =>
+        WipesNodes && settings.GroupCount > 1 ? new Obstacle("a node cannot join several Raft groups", "leave out the fault or --groups")
+        : NeedsKekFile && settings.KekService is not null ? new Obstacle("it needs a KEK file", "leave out the fault or --kek-service")
+        : null;
 
     /// <summary>How a random plan has it.</summary>
     public abstract Episode PlanEpisode(Chance chance);

@@ -14,20 +14,29 @@ public static class FaultTarget
 
     private const string FollowerPrefix = "follower-";
     private const string SameAsPrefix = "same-as:";
+    private const string GroupPrefix = "leader-of-";
+
+    /// <summary>The leader of a Raft group, counted from 1. <see cref="Leader"/> is that of the default group.</summary>
+    public static string LeaderOf(int group) => group == 1 ? Leader : string.Create(CultureInfo.InvariantCulture, $"{GroupPrefix}{group}");
+
+    /// <summary>The n of <c>leader-of-n</c>; null if the target is something else.</summary>
+    public static int? LeaderGroup(string target) => NumberAfter(GroupPrefix, target);
 
     public static string Follower(int ordinal) => string.Create(CultureInfo.InvariantCulture, $"{FollowerPrefix}{ordinal}");
 
     public static string SameAs(string faultId) => SameAsPrefix + faultId;
 
     /// <summary>The n of <c>follower-n</c>, from 1; null if the target is something else.</summary>
-    public static int? FollowerOrdinal(string target) =>
-        target.StartsWith(FollowerPrefix, StringComparison.Ordinal)
-        && int.TryParse(target.AsSpan(FollowerPrefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var ordinal)
-        && ordinal > 0
-            ? ordinal
-            : null;
+    public static int? FollowerOrdinal(string target) => NumberAfter(FollowerPrefix, target);
 
     /// <summary>The fault of <c>same-as:fault</c>; null if the target is something else.</summary>
     public static string? SameAsFault(string target) =>
         target.StartsWith(SameAsPrefix, StringComparison.Ordinal) ? target[SameAsPrefix.Length..] : null;
+
+    private static int? NumberAfter(string prefix, string target) =>
+        target.StartsWith(prefix, StringComparison.Ordinal)
+        && int.TryParse(target.AsSpan(prefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        && number > 0
+            ? number
+            : null;
 }

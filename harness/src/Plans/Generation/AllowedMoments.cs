@@ -15,6 +15,7 @@ internal sealed class AllowedMoments(PlanSettings settings)
     /// <summary>Whether there is any moment for a fault.</summary>
     public bool Allows(Fault fault) =>
         !(settings.Unencrypted && fault.NeedsEncryption)
+        && fault.ObstacleWith(settings) is null
         && PlanCoverage.FindAvoidance(settings, fault) is null
         && Positions(fault.After).Any(stepsDone => AllowsAfter(fault, stepsDone));
 

@@ -25,11 +25,15 @@ public static class PlanGenerator
         if (settings.Unencrypted && wanted.Find(fault => fault.NeedsEncryption) is { } keyFault)
             throw new PlanException($"the fault {keyFault.Name} needs encryption: leave it out, or run with encryption.");
 
+        if (wanted.Find(fault => fault.ObstacleWith(settings) is not null) is { } misfit)
+            throw new PlanException($"the fault {misfit.Name} is impossible here: {misfit.ObstacleWith(settings)}.");
         var random = new SeededRandom(seed);
         var moments = new AllowedMoments(settings);
         var episodes = new EpisodeSelection(settings, [.. wanted.Where(moments.Allows)], random.Fork()).Select();
         if (settings.EveryPhase)
             MoveAfterCutover(episodes);
+        ClusterEpisodes.AimAtGroups(episodes, settings, new SeededRandom(~seed).Fork());
+        ClusterEpisodes.AddUpgrades(episodes, settings, faults.Where(moments.Allows), new SeededRandom(seed + 1));
         var order = EpisodeOrder.Arrange([.. episodes.Select(moments.Place).OfType<Episode>()], moments);
         var plan = new Plan
         {

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Plans.Scenarios;
 
@@ -30,6 +32,20 @@ public abstract class Scenario
 
     /// <summary>Writes down what happens.</summary>
     public abstract void Write(Script script);
+
+    /// <summary>Whether all its faults and steps are possible in such a cluster.</summary>
+    public bool Fits(PlanSettings usual)
+    {
+        var settings = Settle(usual);
+        var script = new Script(settings.Nodes, seed: 1);
+        Write(script);
+        return !script.Steps.Any(step => step switch
+        {
+            FaultBeginStep begin => begin.Fault.ObstacleWith(settings) is not null,
+            RolloutStep rollout => rollout.Action == RolloutAction.EnableRaftEnvelope && settings.GroupCount > 1,
+            _ => false,
+        });
+    }
 
     /// <summary>The plan that carries it out.</summary>
     /// <param name="seed">What chance comes from: the clients' choices, and the script's.</param>

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -79,9 +80,14 @@ public static class RunJudge
         .. DiskAudit.Checkers,
         new RefusalChecker(),
         new AdminChecker(),
+        .. run.Plan.Settings.GroupCount > 1 ? [new ShardChecker()] : ImmutableArray<IChecker>.Empty,
         .. run.Plan.Scenario?.Expects(ErrorCodeChecker.Title) == true ? [new ErrorCodeChecker()] : ImmutableArray<IChecker>.Empty,
         new CoverageChecker(),
-        new RolloutChecker([.. run.Plan.Steps.OfType<RolloutStep>().Select(step => step.Action)]),
+        new RolloutChecker([.. run.Plan.Steps.OfType<RolloutStep>().Select(step => step.Action)])
+        {
+            // A scenario that takes the step is about it.
+            MayBeRefused = run.Plan is { Scenario: null, Settings.GroupCount: > 1 } ? [RolloutAction.EnableRaftEnvelope] : [],
+        },
     ];
 
     private static Func<Operation, string> NameRequests(IWorkload workload) => invocation =>
@@ -107,5 +113,7 @@ public static class RunJudge
         PhasesReached = [.. run.Timeline.Where(happened => happened.Kind == RunEventKind.Phase).Select(happened => happened.Name)],
         Kek = run.Kek,
         NextKek = run.NextKek,
+        ServiceKeys = run.ServiceKeys,
+        KeysAreInScope = run.Plan.Settings.KeysInScope,
     };
 }

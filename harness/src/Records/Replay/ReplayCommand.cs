@@ -18,6 +18,7 @@ public static class ReplayCommand
     public static IEnumerable<string> Options(RunSubject subject) =>
     [
         .. NodeOptions(subject),
+        .. subject.Previous is { } previous ? (string[])["--upgrade-from", previous] : [],
         .. subject.Client is { } client ? (string[])["--client", client] : [],
         .. KnownIssueOptions(subject),
     ];

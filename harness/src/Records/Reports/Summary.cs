@@ -18,6 +18,7 @@ public static class Summary
         Append(text, "Run", RunSection.Lines(run));
         Append(text, "Scenario", ScenarioSection.Lines(run, verdict));
         Append(text, "Not tested", UntestedSection.Lines(verdict));
+        Append(text, ReadableSection.Title, ReadableSection.Lines(verdict));
         Append(text, "Checkers", CheckerSection.Lines(verdict));
         Append(text, "Findings", FindingSection.Lines(run, verdict));
         Append(text, "Rollout", RolloutSection.Lines(run.Timeline));

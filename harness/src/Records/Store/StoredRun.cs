@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
@@ -30,6 +31,9 @@ public sealed record StoredRun
 
     /// <summary>The KEK that may have replaced it; empty if there is none.</summary>
     public ReadOnlyMemory<byte> NextKek { get; init; }
+
+    /// <summary>The data keys that a key service has unwrapped; see <see cref="UnwrappedKeys"/>.</summary>
+    public ImmutableDictionary<string, byte[]> ServiceKeys { get; init; } = [];
 
     /// <summary>What is known to be wrong with its nodes.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
@@ -60,6 +64,7 @@ public sealed record StoredRun
             TornHistory = history.TornTail,
             Timeline = timeline,
             Disks = StoredDisks.Of(folder, plan, timeline),
+            ServiceKeys = UnwrappedKeys.Read(Path.Combine(folder.Root, UnwrappedKeys.FileName)),
             Kek = File.Exists(folder.Kek) ? File.ReadAllBytes(folder.Kek) : ReadOnlyMemory<byte>.Empty,
             NextKek = File.Exists(folder.NextKek) ? File.ReadAllBytes(folder.NextKek) : ReadOnlyMemory<byte>.Empty,
         };

@@ -216,6 +216,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         _awaited[step.Id] = $"the step {step.Action}";
         var limit = faults.Scene.Profile.ElectionTimeout(_hasStepFailed ? RolloutLimitAfterFailure : RolloutLimit);
         var isDone = await WithinBudgetAsync(() => rollout.TakeAsync(step, limit, progress.Begin, stop), stop);
+        isDone |= step.Action == RolloutAction.EnableRaftEnvelope && rollout.LogIsClear;
         _hasStepFailed = !isDone && (plan.Settings.Overlap || RolloutAction.OptionalCall(step.Action) is null);
         if (isDone)
             run.Stall.NoteProgress();

@@ -16,18 +16,30 @@ public sealed class TargetResolver(ICluster cluster, IClusterControl control, Fu
     /// <summary>The ids; empty if there is no leader and one is needed.</summary>
     public async Task<ImmutableArray<string>> ResolveAsync(Fault fault, CancellationToken cancellationToken)
     {
-        var needsLeader = fault.Targets.Any(target => target == FaultTarget.Leader || FaultTarget.FollowerOrdinal(target) is not null);
-        var leader = needsLeader ? await control.FindLeaderAsync(Profile.ElectionTimeout(LeaderLimit), cancellationToken) : null;
-        if (needsLeader && leader is null)
-            return [];
-        return [.. fault.Targets.SelectMany(target => Resolve(target, leader)).Distinct(StringComparer.Ordinal)];
+        var leaders = new Dictionary<int, INode>();
+        foreach (var group in fault.Targets.Select(GroupOf).OfType<int>().Distinct())
+        {
+            if (await control.ForGroup(group).FindLeaderAsync(Profile.ElectionTimeout(LeaderLimit), cancellationToken) is not { } leader)
+                return [];
+            leaders[group] = leader;
+        }
+
+        return
+        [
+            .. fault.Targets.SelectMany(target => Resolve(target, GroupOf(target) is { } group ? leaders[group] : null))
+                .Distinct(StringComparer.Ordinal),
+        ];
     }
+
+    /// <summary>The group whose leader a target depends on; null if it depends on none.</summary>
+    private static int? GroupOf(string target) =>
+        target == FaultTarget.Leader || FaultTarget.FollowerOrdinal(target) is not null ? 1 : FaultTarget.LeaderGroup(target);
 
     private ImmutableArray<string> Resolve(string target, INode? leader)
     {
         if (FaultTarget.SameAsFault(target) is { } earlier)
             return hurtBy(earlier);
-        if (target == FaultTarget.Leader)
+        if (target == FaultTarget.Leader || FaultTarget.LeaderGroup(target) is not null)
             return [leader!.Id];
         return FaultTarget.FollowerOrdinal(target) is { } ordinal ? [After(leader!, ordinal).Id] : [target];
     }

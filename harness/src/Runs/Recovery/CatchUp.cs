@@ -24,6 +24,9 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
     private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>The Raft group that the control speaks for; null if there is only one.</summary>
+    internal int? Group { get; init; }
+
     /// <param name="isOutside">Whether a node is no member of the group: then it is put on record, and not waited for.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <returns>The nodes that run and did not come up.</returns>
@@ -61,6 +64,7 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
         {
             var observed = new ReplicaObserved(known.Applied, committed, known.Snapshot, time.GetElapsedTime(moved).TotalSeconds)
             {
+                Group = Group,
                 Members = applied >= committed ? await ListMembersAsync(node, cancellationToken) : null,
             };
             timeline.RecordData(RaftObserved.Kind, ReplicaObserved.Name, [node.Id], observed);

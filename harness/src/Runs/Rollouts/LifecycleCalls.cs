@@ -14,13 +14,13 @@ internal sealed class LifecycleCalls(ICluster cluster, IClusterControl control)
     /// <param name="isRewrapped">Whether the next KEK has replaced the first.</param>
     public IRolloutCall Create(string action, uint key, bool isRewrapped)
     {
-        var kek = isRewrapped ? cluster.NextKek : cluster.Kek;
+        DataKey NewKey() => isRewrapped ? DataKey.Create(key, cluster.NextKek.Span) : cluster.CreateKey(key);
         return action switch
         {
             RolloutAction.RotateStorage =>
-                new RotateCall(control, action, RotateDEKRequest.Types.Purpose.Storage, DataKey.Create(key, kek.Span)),
+                new RotateCall(control, action, RotateDEKRequest.Types.Purpose.Storage, NewKey()),
             RolloutAction.RotateRaft =>
-                new RotateCall(control, action, RotateDEKRequest.Types.Purpose.Raft, DataKey.Create(key, kek.Span)),
+                new RotateCall(control, action, RotateDEKRequest.Types.Purpose.Raft, NewKey()),
             RolloutAction.RetireStorage => new RetireCall(control, action, key) { Rewriters = cluster.Nodes },
             _ => new RetireCall(control, action, key),
         };

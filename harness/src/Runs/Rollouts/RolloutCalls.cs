@@ -11,7 +11,7 @@ public static class RolloutCalls
 {
     public static ImmutableDictionary<string, IRolloutCall> Create(ICluster cluster, IClusterControl control)
     {
-        var keys = new RolloutKeys(cluster.Kek);
+        var keys = new RolloutKeys(cluster.CreateKey);
         IRolloutCall[] calls =
         [
             new ConfirmCapabilityCall(cluster, control),

@@ -16,6 +16,11 @@ namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 public sealed class RolloutDriver(
     IClusterControl control, ImmutableDictionary<string, IRolloutCall> calls, Timeline timeline, PhaseLog phases, TimeProvider time)
 {
+    /// <summary>From upstream's refusal of the raft cutover.</summary>
+    private const string NeedsOneGroup = "requires exactly one shard group";
+
+    private const string LogStaysClear = "the node refuses it with several Raft groups, so values stay readable in the Raft logs";
+
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan StateLimit = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan TransferLimit = TimeSpan.FromSeconds(2);
@@ -34,6 +39,9 @@ public sealed class RolloutDriver(
 
     /// <summary>Makes the calls of steps that name a key.</summary>
     internal LifecycleCalls? Lifecycle { get; init; }
+
+    /// <summary>Whether the node has refused the raft cutover for good. The later steps do not depend on it.</summary>
+    internal bool LogIsClear { get; private set; }
 
     /// <summary>Scales the timeouts of the calls.</summary>
     public NodeProfile Profile { get; init; } = NodeProfile.Assumed;
@@ -57,7 +65,7 @@ public sealed class RolloutDriver(
         var ended = await RepeatAsync(call, begun, either.Token);
         begun();
         _isRewrapped |= action == RolloutAction.RewrapKeys && ended.Result == RolloutResult.Done;
-        if (ended.Result == RolloutResult.Done && phase is not null)
+        if (ended.Result == RolloutResult.Done && phase is not null && !(LogIsClear && phase == Phase.Rewritten))
             phases.Reach(phase);
         timeline.RecordData(RunEventKind.RolloutEnd, action, [], ended);
         return ended.Result == RolloutResult.Done;
@@ -90,6 +98,12 @@ public sealed class RolloutDriver(
                 return new RolloutEnded(RolloutResult.Done) { Note = note, StorageKey = call.StorageKey, RaftKey = call.RaftKey };
             if (error == GrpcStatus.Unimplemented && RolloutAction.Afterwards.Contains(call.Action))
                 return new RolloutEnded(RolloutResult.Unsupported);
+            if (error == GrpcStatus.FailedPrecondition && note.Contains(NeedsOneGroup, StringComparison.Ordinal))
+            {
+                LogIsClear = true;
+                return new RolloutEnded(RolloutResult.Unsupported) { Note = LogStaysClear };
+            }
+
             if (error == GrpcStatus.DeadlineExceeded)
                 timeouts[leader.Id] = factor;
             refusals = error == GrpcStatus.FailedPrecondition ? refusals + 1 : 0;

@@ -9,7 +9,7 @@ internal sealed class KeyServiceFailsOpen() : Defect("key-service-fails-open", "
 {
     public override string Summary => "When the key service fails during a rotation, the node stores cleartext until it is restarted.";
 
-    public override Detector FoundBy => new("key-service-outage", "canary-scan");
+    public override Detector FoundBy => new("key-service-fails", "canary-scan");
 
     public override NodeSeams Plant(NodeSeams seams) => seams with
     {

@@ -6,7 +6,7 @@ internal sealed class MarkerNotReadable() : Defect("upgrade-blocks-rollback", "D
 {
     public override string Summary => "A start rewrites the engine marker in a form that the previous build refuses.";
 
-    public override Detector FoundBy => new("rolling-upgrade", "liveness");
+    public override Detector FoundBy => new("build-upgrade", "refusals");
 
     public override NodeSeams Plant(NodeSeams seams) => seams with
     {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -18,7 +19,24 @@ internal static partial class LeaderSpans
     /// <param name="run">The run.</param>
     /// <param name="troubles">When its nodes were down.</param>
     public static IEnumerable<NodeSpan> Of(StoredRun run, IReadOnlyCollection<NodeSpan> troubles) =>
-        NodeIds.All(run.Plan.Settings.Nodes).SelectMany(node => Leads(run, node)).Select(lead => UntilItStopped(lead, troubles)).Take(MostSpans);
+        (run.Plan.Settings.GroupCount > 1 ? OfGroups(run) : NodeIds.All(run.Plan.Settings.Nodes).SelectMany(node => Leads(run, node)))
+            .Select(lead => UntilItStopped(lead, troubles)).Take(MostSpans);
+
+    /// <summary>A node's log does not say of which group it speaks, so these come from what the suite saw.</summary>
+    private static IEnumerable<NodeSpan> OfGroups(StoredRun run) =>
+        from happened in run.Timeline
+        let seen = happened.Data as GroupLeaderSeen
+        where seen is not null && !happened.Nodes.IsEmpty
+        let next = run.Timeline.FirstOrDefault(later => later.Time > happened.Time && seen.Equals(later.Data))
+        select new NodeSpan(
+            happened.Nodes[0],
+            NodeSpanState.Leader,
+            PageContent.Seconds(happened.Time),
+            next is null ? null : PageContent.Seconds(next.Time),
+            $"leader of group {seen.Group}")
+        {
+            Group = seen.Group,
+        };
 
     private static NodeSpan UntilItStopped(NodeSpan lead, IReadOnlyCollection<NodeSpan> troubles) =>
         troubles.Where(trouble => trouble.Node == lead.Node && trouble.State is (NodeSpanState.Down or NodeSpanState.Halted) && trouble.From > lead.From).MinBy(trouble => trouble.From) is { } stop

@@ -6,4 +6,8 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 /// <param name="From">Seconds since the start of the run.</param>
 /// <param name="To">Its end; null if it lasted to the end of the run.</param>
 /// <param name="Text">What to call it.</param>
-internal sealed record NodeSpan(string Node, string State, double From, double? To, string Text);
+internal sealed record NodeSpan(string Node, string State, double From, double? To, string Text)
+{
+    /// <summary>The Raft group that it led, counted from 1; null if there is only one.</summary>
+    public int? Group { get; init; }
+}

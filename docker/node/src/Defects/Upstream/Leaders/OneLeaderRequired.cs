@@ -10,7 +10,7 @@ internal sealed class OneLeaderRequired() : Defect("one-leader-required", "U-23"
 {
     public override string Summary => "With several Raft groups, clients are served only while one node leads all of them.";
 
-    public override Detector FoundBy => new("leaders-apart", "expectations");
+    public override Detector FoundBy => new("leaders-apart", "shards");
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { Shard = shard => new LocalOnly(shard) };
 

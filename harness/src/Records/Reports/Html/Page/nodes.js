@@ -31,17 +31,18 @@ function drawSpan(context, area, span, y, height, troubles) {
   const to = span.to ?? app.end;
   const x = placeAt(span.from, area), width = Math.max(2, placeAt(to, area) - x);
   const isLeader = span.state === "leader";
-  const [top, tall] = isLeader ? [y + height / 2 - 1, 4] : [y + 3, height - 6];
+  const line = span.group ? y + 4 * span.group : y + height / 2 - 1;
+  const [top, tall] = isLeader ? [line, span.group ? 3 : 4] : [y + 3, height - 6];
   const isPlain = isLeader || span.state === "down" || span.state === "halted" || width < Striped;
   context.fillStyle = isPlain ? colors[span.state] : hatch(context, colors[span.state]);
   context.fillRect(x, top, width, tall);
-  if (isLeader)
+  if (isLeader && !span.group)
     nameLeader(context, area, x, y, width, height, troubles);
-  else
+  else if (!isLeader)
     nameSpan(context, span, x, y, width, height);
   const title = isLeader ? `${span.node}: ${span.text}` : `${span.node} ${Names[span.state]}: ${span.text}`;
-  const about = isLeader ? ", according to its log, which has a resolution of one second" : "";
-  area.surface.spots.push({ x, y: isLeader ? y + height / 2 - 3 : y, width, height: isLeader ? 8 : height, title, text: `${moment(span.from)} – ${moment(to)}${about}`, go: { from: span.from, to } });
+  const about = isLeader && !span.group ? ", according to its log, which has a resolution of one second" : "";
+  area.surface.spots.push({ x, y: isLeader ? top - (span.group ? 0 : 2) : y, width, height: isLeader ? tall + (span.group ? 1 : 4) : height, title, text: `${moment(span.from)} – ${moment(to)}${about}`, go: { from: span.from, to } });
 }
 
 /** Says who leads at the beginning of the line, unless something else has to be said there. */

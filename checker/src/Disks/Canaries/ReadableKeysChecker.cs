@@ -1,0 +1,79 @@
+using System.Collections.Immutable;
+using System.Text;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Disks.Canaries;
+
+/// <summary>
+/// Finds out what encryption leaves readable: user data that is part of a row key, such as a set member. It searches the
+/// final disks for the markers that were written once the last envelope was on. What it finds is information, unless
+/// <see cref="RunRecord.KeysAreInScope"/>. Each write in the history has the value [part, marker].
+/// </summary>
+public sealed class ReadableKeysChecker : IChecker
+{
+    public const string Title = "readable-keys";
+
+    public string Name => Title;
+
+    /// <summary>The places that <see cref="CheckResult.Looked"/> counts, by <see cref="CanaryScanChecker.FoundName"/>.</summary>
+    public static ImmutableArray<Place> Columns { get; } = [Place.Store, Place.Snapshots, Place.RaftLog];
+
+    /// <summary>What follows a part's name where <see cref="CheckResult.Looked"/> counts its markers.</summary>
+    public static string WrittenSuffix => " written";
+
+    public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
+    {
+        var looked = ImmutableSortedDictionary.CreateBuilder<string, long>(StringComparer.Ordinal);
+        var sealedAt = run.Timeline.LastOrDefault(happened => happened is { Kind: RunEventKind.Phase, Name: Phase.Phase1 or Phase.Phase2 });
+        if (sealedAt is null)
+        {
+            var untested = new Untested(UntestedReason.NotApplicable, Name, "no envelope was enabled, so everything is readable");
+            return new CheckResult(Name, Verdict.Valid, [], looked.ToImmutable()) { NotTested = [untested] };
+        }
+
+        // The scan counts what it finds by phase, so each part stands in for one.
+        var markers = Markers(run.History, sealedAt.Time);
+        ImmutableArray<string> parts = [.. markers.Select(marker => marker.Phase).Distinct(StringComparer.Ordinal)];
+        var disks = run.Disks.Where(disk => disk.Label == run.Disks[^1].Label).ToImmutableArray();
+        if (parts.IsEmpty || disks.IsEmpty)
+        {
+            var doubt = new Finding("control-dark", "no marker was written after the last cutover, or no disk was captured") { IsDoubt = true };
+            return new CheckResult(Name, Verdict.Unknown, [doubt], looked.ToImmutable());
+        }
+
+        var scan = new CanaryScan(new RunRecord { History = new History([]), Disks = disks, Canaries = markers, PhasesReached = parts });
+        scan.Run(disks, cancellationToken);
+        foreach (var part in parts)
+        {
+            looked[part + WrittenSuffix] = markers.Count(marker => marker.Phase == part);
+            foreach (var place in Columns)
+                looked[CanaryScanChecker.FoundName(part, place)] = scan.Tally.Count(place, part);
+        }
+
+        ImmutableArray<Finding> findings =
+        [
+            .. from part in parts.Order(StringComparer.Ordinal)
+            let places = Columns.Where(place => scan.Tally.Count(place, part) > 0).Select(Places.Describe).ToList()
+            where run.KeysAreInScope && places.Count > 0
+            select new Finding("key-part-readable", $"{part} are in cleartext in {string.Join(" and ", places)} after the cutover"),
+        ];
+        return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked.ToImmutable());
+    }
+
+    /// <summary>The acknowledged markers whose write began after a moment.</summary>
+    private static ImmutableArray<Canary> Markers(History history, long since)
+    {
+        var late = history.Where(operation => operation.Type == OperationType.Invoke && operation.Time > since)
+            .Select(operation => operation.Value[1].Text)
+            .ToHashSet(StringComparer.Ordinal);
+        return
+        [
+            .. from operation in history
+            where operation.Type == OperationType.Ok && late.Contains(operation.Value[1].Text)
+            select new Canary(operation.Value[0].Text!, operation.Key!, Encoding.ASCII.GetBytes(operation.Value[1].Text!), Acked: true),
+        ];
+    }
+}

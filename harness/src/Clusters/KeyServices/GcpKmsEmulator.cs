@@ -1,0 +1,69 @@
+using System.Security.Cryptography;
+using Google.Cloud.Kms.V1;
+using Google.Protobuf;
+using Grpc.Core;
+
+namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
+
+/// <summary>Encrypt and Decrypt of Cloud KMS for one symmetric key, on the service base that Google publishes.</summary>
+internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyManagementServiceBase
+{
+    public const string KeyName = "projects/jepsen/locations/global/keyRings/elastickv/cryptoKeys/kek";
+
+    private const int NonceSize = 12, TagSize = 16;
+
+    /// <summary>Stands for the key version, and makes a ciphertext longer than one of a KEK file.</summary>
+    private const int HeaderSize = 8;
+
+    private readonly byte[] _key = RandomNumberGenerator.GetBytes(32);
+
+    public override Task<EncryptResponse> Encrypt(EncryptRequest request, ServerCallContext context)
+    {
+        Admit(context, request.Name);
+        var response = new EncryptResponse
+        {
+            Name = $"{KeyName}/cryptoKeyVersions/1",
+            VerifiedPlaintextCrc32C = Verify(request.Plaintext, request.PlaintextCrc32C),
+            VerifiedAdditionalAuthenticatedDataCrc32C = Verify(request.AdditionalAuthenticatedData, request.AdditionalAuthenticatedDataCrc32C),
+        };
+        var (nonce, body, tag) = (RandomNumberGenerator.GetBytes(NonceSize), new byte[request.Plaintext.Length], new byte[TagSize]);
+        using var cipher = new AesGcm(_key, TagSize);
+        cipher.Encrypt(nonce, request.Plaintext.Span, body, tag, request.AdditionalAuthenticatedData.Span);
+        response.Ciphertext = ByteString.CopyFrom((byte[])[.. new byte[HeaderSize], .. nonce, .. body, .. tag]);
+        response.CiphertextCrc32C = GcpKmsClient.Crc32C(response.Ciphertext);
+        return Task.FromResult(response);
+    }
+
+    public override Task<DecryptResponse> Decrypt(DecryptRequest request, ServerCallContext context)
+    {
+        Admit(context, request.Name);
+        Verify(request.Ciphertext, request.CiphertextCrc32C);
+        Verify(request.AdditionalAuthenticatedData, request.AdditionalAuthenticatedDataCrc32C);
+        try
+        {
+            var bytes = request.Ciphertext.Span[HeaderSize..];
+            var plain = new byte[bytes[NonceSize..^TagSize].Length];
+            using var cipher = new AesGcm(_key, TagSize);
+            cipher.Decrypt(bytes[..NonceSize], bytes[NonceSize..^TagSize], bytes[^TagSize..], plain, request.AdditionalAuthenticatedData.Span);
+            var plaintext = ByteString.CopyFrom(plain);
+            return Task.FromResult(new DecryptResponse { Plaintext = plaintext, PlaintextCrc32C = GcpKmsClient.Crc32C(plaintext) });
+        }
+        catch (Exception e) when (e is AuthenticationTagMismatchException or ArgumentOutOfRangeException)
+        {
+            throw new RpcException(new Status(StatusCode.InvalidArgument, "the ciphertext is invalid"));
+        }
+    }
+
+    /// <summary>Returns whether there was a checksum.</summary>
+    private static bool Verify(ByteString bytes, long? checksum) => checksum is null || checksum == GcpKmsClient.Crc32C(bytes)
+        ? checksum is not null
+        : throw new RpcException(new Status(StatusCode.InvalidArgument, "a checksum does not match"));
+
+    private void Admit(ServerCallContext context, string key)
+    {
+        if (context.RequestHeaders.GetValue("authorization") != $"Bearer {token}")
+            throw new RpcException(new Status(StatusCode.Unauthenticated, "the credentials are invalid"));
+        if (key != KeyName)
+            throw new RpcException(new Status(StatusCode.NotFound, "there is no such key"));
+    }
+}

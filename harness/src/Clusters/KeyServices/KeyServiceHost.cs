@@ -1,0 +1,157 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using Elastickv.Jepsen.Harness.Clusters.Local;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+
+namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
+
+/// <summary>
+/// A key service with one key, started on loopback for one run. Its random token is kept in memory and in the
+/// environment of the nodes only; the service's output, which shows the token, is dropped.
+/// </summary>
+public sealed class KeyServiceHost : IAsyncDisposable
+{
+    private const string Region = "us-east-1";
+
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
+
+    private readonly KeyServiceKind _kind;
+    private readonly string _token = RandomNumberGenerator.GetHexString(32, lowercase: true);
+    private readonly GcpKmsEmulator _emulator;
+    private readonly ProcessRegistry _registry = ProcessRegistry.Open(ProcessRegistry.DefaultFolder);
+    private ChildProcess? _process;
+    private KeyServiceGate? _own;
+    private KeyServiceGate? _gate;
+    private string _url = "";
+
+    private KeyServiceHost(KeyServiceKind kind) => (_kind, _emulator) = (kind, new GcpKmsEmulator(_token));
+
+    /// <summary>The value of <c>--kekUri</c>.</summary>
+    public string KekUri { get; private set; } = "";
+
+    /// <summary>The variables that lead straight to the service.</summary>
+    public ImmutableDictionary<string, string> Variables => VariablesFor(_url);
+
+    /// <summary>What the nodes' requests pass; null before <see cref="OpenGateAsync"/>.</summary>
+    public IKeyServiceGate? Gate => _gate;
+
+    /// <summary>The program that a service needs and the <c>PATH</c> lacks; null if nothing is missing.</summary>
+    public static string? FindMissingProgram(KeyServiceKind kind) => ProgramOf(kind) is { } name && Locate(name) is null ? name : null;
+
+    /// <exception cref="ClusterException">Its program is missing or does not start.</exception>
+    public static async Task<KeyServiceHost> StartAsync(KeyServiceKind kind, CancellationToken cancellationToken)
+    {
+        if (FindMissingProgram(kind) is { } missing)
+            throw new ClusterException($"the key service needs {missing} on the PATH: install it, for example from conda-forge");
+        var host = new KeyServiceHost(kind);
+        try
+        {
+            host.KekUri = await host.StartServiceAsync(cancellationToken);
+            return host;
+        }
+        catch
+        {
+            await host.DisposeAsync();
+            throw;
+        }
+    }
+
+    public KeyServiceClient Connect() => KeyServiceClient.Open(KekUri, Variables.GetValueOrDefault);
+
+    /// <summary>Opens the gate at an address of this machine, and returns the variables that lead a node through it.</summary>
+    public async Task<ImmutableDictionary<string, string>> OpenGateAsync(IPAddress address)
+    {
+        _gate = await (_kind == KeyServiceKind.Gcp ? KeyServiceGate.OpenAsync(address, _emulator) : KeyServiceGate.OpenAsync(address, _url));
+        return VariablesFor(_gate.Url);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var gate in new[] { _gate, _own }.OfType<KeyServiceGate>())
+            await gate.DisposeAsync();
+        if (_process is not null)
+            await _process.KillAsync();
+        _registry.Dispose();
+    }
+
+    private static string? ProgramOf(KeyServiceKind kind) => kind switch
+    {
+        KeyServiceKind.Vault => "vault",
+        KeyServiceKind.Aws => "moto_server",
+        _ => null,
+    };
+
+    private static string? Locate(string program) => (Environment.GetEnvironmentVariable("PATH") ?? "")
+        .Split(':', StringSplitOptions.RemoveEmptyEntries)
+        .Select(folder => Path.GetFullPath(Path.Combine(folder, program)))
+        .FirstOrDefault(File.Exists);
+
+    private static async Task<bool> AcceptsAsync(IPEndPoint port, CancellationToken cancellationToken)
+    {
+        using var socket = new Socket(port.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        await socket.ConnectAsync(port, cancellationToken).AsTask().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return socket.Connected;
+    }
+
+    private async Task<string> StartServiceAsync(CancellationToken cancellationToken)
+    {
+        if (_kind == KeyServiceKind.Gcp)
+        {
+            _own = await KeyServiceGate.OpenAsync(IPAddress.Loopback, _emulator);
+            _url = _own.Url;
+            return $"{GcpKmsClient.Scheme}://{GcpKmsEmulator.KeyName}";
+        }
+
+        using var port = new PortReservation(0);
+        var isUnsealed = await StartProgramAsync(port.Address);
+        await Repeat.UntilAsync(
+            async stop => _process!.Exited.IsCompleted || (isUnsealed.IsCompleted && await AcceptsAsync(port.Address, stop)),
+            Poll,
+            StartTimeout,
+            TimeProvider.System,
+            cancellationToken);
+        try
+        {
+            if (_kind == KeyServiceKind.Aws)
+                return $"{AwsKmsClient.Scheme}://{await AwsKmsClient.CreateKeyAsync(Region, Variables.GetValueOrDefault)}";
+            await new VaultTransitClient("transit/elastickv", Variables.GetValueOrDefault).CreateKeyAsync();
+            return $"{VaultTransitClient.Scheme}://transit/elastickv";
+        }
+        catch (Exception e)
+        {
+            var reason = (_process!.Exited.IsCompleted ? _process.LastLine : null) ?? e.GetBaseException().Message;
+            throw new ClusterException(
+                $"{ProgramOf(_kind)} did not start ({reason.Replace(_token, "TOKEN", StringComparison.Ordinal)}): check its installation", e);
+        }
+    }
+
+    /// <summary>The result completes when the program has said that it is set up. Vault listens before it is unsealed.</summary>
+    private async Task<Task> StartProgramAsync(IPEndPoint address)
+    {
+        _url = $"http://{address}";
+        ImmutableArray<string> arguments = _kind == KeyServiceKind.Vault
+            ? ["server", "-dev", "-dev-no-store-token", $"-dev-listen-address={address}"]
+            : ["--host", $"{address.Address}", "--port", $"{address.Port}"];
+        var environment = ImmutableDictionary<string, string>.Empty.Add("VAULT_DEV_ROOT_TOKEN_ID", _token);
+        var ready = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _process = await ChildProcess.StartAsync(
+            new ProcessCommand(Locate(ProgramOf(_kind)!)!, arguments, Path.GetTempPath(), environment),
+            _registry,
+            line => _ = line.Span.IndexOf("Root Token"u8) >= 0 && ready.TrySetResult());
+        return _kind == KeyServiceKind.Vault ? ready.Task : Task.CompletedTask;
+    }
+
+    private ImmutableDictionary<string, string> VariablesFor(string url) => ImmutableDictionary.CreateRange<string, string>(_kind switch
+    {
+        KeyServiceKind.Vault => [new(VaultTransitClient.AddressVariable, url), new(VaultTransitClient.TokenVariable, _token)],
+        KeyServiceKind.Gcp => [new(GcpKmsClient.EndpointVariable, url), new(GcpKmsClient.TokenVariable, _token)],
+        _ =>
+        [
+            new(AwsKmsClient.EndpointVariable, url), new(AwsKmsClient.IdVariable, "jepsen"), new(AwsKmsClient.SecretVariable, _token),
+            new("AWS_SESSION_TOKEN", ""), new("AWS_EC2_METADATA_DISABLED", "true"),
+        ],
+    });
+}

@@ -1,0 +1,14 @@
+namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
+
+/// <summary>The key services that the suite can start.</summary>
+public enum KeyServiceKind
+{
+    /// <summary>The transit engine of <c>vault</c>, in dev mode.</summary>
+    Vault,
+
+    /// <summary>AWS KMS, as <c>moto_server</c> emulates it.</summary>
+    Aws,
+
+    /// <summary>Google Cloud KMS, as the suite emulates it.</summary>
+    Gcp,
+}

@@ -1,0 +1,51 @@
+using System.Buffers.Text;
+using System.Text;
+
+namespace Elastickv.Jepsen.Harness.Clusters;
+
+/// <summary>
+/// Which Raft group holds which keys. A workload's keys are a letter and a number. The ranges deal the letters out to the
+/// groups, and also the numbers of registers, bank accounts and lists, so that transactions span groups.
+/// </summary>
+public static class ShardLayout
+{
+    public const int MaxGroups = 5;
+
+    private const string TableRoute = "!ddb|route|table|";
+
+    /// <summary>The letters whose keys are dealt out one by one, and up to which number.</summary>
+    private static readonly (char Letter, int Keys)[] Interleaved = [('b', 10), ('l', 100), ('r', 10)];
+
+    /// <summary>The value of <c>--shardRanges</c>.</summary>
+    public static string Ranges(int groups)
+    {
+        var starts = Starts(groups).ToList();
+        return string.Join(',', starts.Select((range, at) => $"{range.Key}:{starts.ElementAtOrDefault(at + 1).Key}={range.Value}"));
+    }
+
+    /// <summary>The group, counted from 1, of a Redis or RawKV key.</summary>
+    public static int GroupOf(string key, int groups) => Starts(groups).Last(range => string.CompareOrdinal(range.Key, key) <= 0).Value;
+
+    /// <summary>A key in a group that no workload uses.</summary>
+    public static string ProbeKey(int group) => $"~{group}";
+
+    /// <summary>A DynamoDB table in a group. The node places an item by its table.</summary>
+    public static string Table(int group) => group == 1 ? "jepsen" : $"jepsen-{group}";
+
+    private static SortedDictionary<string, int> Starts(int groups)
+    {
+        // The node's other internal keys, such as the catalogue of routes, stay in the default group.
+        var starts = new SortedDictionary<string, int>(StringComparer.Ordinal) { [""] = 1, ["!de"] = 1 };
+        for (var letter = 'a'; letter <= 'z'; letter++)
+            starts[$"{letter}"] = 1 + ((letter - 'a') % groups);
+        foreach (var (letter, number) in Interleaved.SelectMany(kind => Enumerable.Range(0, kind.Keys), (kind, number) => (kind.Letter, number)))
+            starts[$"{letter}{number}"] = 1 + (number % groups);
+        foreach (var group in Enumerable.Range(1, groups))
+        {
+            starts[ProbeKey(group)] = group;
+            starts[TableRoute + Base64Url.EncodeToString(Encoding.ASCII.GetBytes(Table(group)))] = group;
+        }
+
+        return starts;
+    }
+}

@@ -1,0 +1,38 @@
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+
+namespace Elastickv.Jepsen.Harness.Plans.Generation;
+
+/// <summary>What several Raft groups and an upgrade add to the episodes of a random plan.</summary>
+internal static class ClusterEpisodes
+{
+    /// <summary>Aims each fault that takes out the leader at the leader of a random group.</summary>
+    public static void AimAtGroups(List<Episode> episodes, PlanSettings settings, SeededRandom random)
+    {
+        for (var index = 0; settings.GroupCount > 1 && index < episodes.Count; index++)
+        {
+            if (episodes[index] is not { NotBefore: null, Parts: [{ Fault: { Targets: [FaultTarget.Leader], DisablesNodes: true } } part] })
+                continue;
+            var aimed = part.Fault with { Targets = [FaultTarget.LeaderOf(1 + random.Next(settings.GroupCount))] };
+            episodes[index] = episodes[index] with { Parts = [part with { Fault = aimed }] };
+        }
+    }
+
+    /// <summary>Upgrades the nodes one after the other, at random places among the faults, and rolls the first one back.</summary>
+    /// <exception cref="PlanException">Known issues leave no moment for a restart.</exception>
+    public static void AddUpgrades(List<Episode> episodes, PlanSettings settings, IEnumerable<Fault> allowed, SeededRandom random)
+    {
+        if (!settings.Upgrades)
+            return;
+        var upgrades = allowed.Where(fault => fault.UpgradesNode).ToList();
+        if (upgrades is not [var upgrade, var rollback])
+            throw new PlanException("an upgrade restarts nodes, which the known issues avoid: leave out --upgrade-from or --known-issues.");
+        var chance = new Chance(settings.Nodes, random.Fork());
+        var steps = NodeIds.All(settings.Nodes).Select(node => upgrade with { Targets = [node] }).ToList();
+        steps.Insert(1 + random.Next(settings.Nodes), rollback with { Targets = steps[0].Targets });
+        var places = steps.Select(_ => random.Next(episodes.Count + 1)).Order().ToList();
+        foreach (var (added, step) in steps.Index())
+            episodes.Insert(places[added] + added, step.PlanEpisode(chance));
+    }
+}

@@ -1,0 +1,89 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Witnesses;
+
+namespace Elastickv.Jepsen.Nemesis.Faults;
+
+/// <summary>
+/// The key service fails for all nodes. A target that is started meanwhile must refuse, unless the service is only slow.
+/// A running node that needs the service may wait or halt, but it must not store cleartext, and must recover.
+/// </summary>
+public sealed record KeyServiceOutage : Fault
+{
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+
+    public override string Name => "key-service-outage";
+
+    public override string Group => "keys";
+
+    public override string Summary =>
+        "With --kek-service, makes the service unreachable, slow or denying, during a start or a rotation. No node may fall back to cleartext.";
+
+    public override bool InEveryPlan => true;
+
+    public override bool RestartsNodes => Restarts;
+
+    public override string? After => RolloutAction.Bootstrap;
+
+    public KeyServiceState State { get; init; } = KeyServiceState.Down;
+
+    /// <summary>Whether the target is restarted during the outage. If not, a rotation must meet it.</summary>
+    public bool Restarts { get; init; }
+
+    public override ImmutableArray<Witness> Witnesses() =>
+        [EffectWitness.Of(Effect.KeyServiceCalled, "no node called the key service", WitnessMoment.Healed)];
+
+    public override Obstacle? ObstacleWith(PlanSettings settings) =>
+        settings.KekService is null ? new Obstacle("it needs a key service", "add --kek-service vault")
+        : settings.Overlap ? new Obstacle("no node can start during it", "use --generator classic")
+        : null;
+
+    public override Episode PlanEpisode(Chance chance) => Episode.Of(
+        this with
+        {
+            Targets = [chance.AnyNode()],
+            Restarts = true,
+            State = chance.Random.Pick<KeyServiceState>([KeyServiceState.Down, KeyServiceState.Slow, KeyServiceState.Denied]),
+        },
+        chance.Seconds(0.5, 1),
+        TimeSpan.FromSeconds(4));
+
+    public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
+    {
+        var (victim, how) = (scene.Node(Nodes[0]), State.ToString().ToLowerInvariant());
+        scene.Cluster.KeyService!.State = State;
+        if (State != KeyServiceState.Slow)
+        {
+            foreach (var node in scene.Cluster.Nodes.Where(node => !Restarts || node != victim))
+                scene.Keeper.Excuse(node);
+        }
+
+        if (!Restarts)
+            return how;
+        await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
+        if (State == KeyServiceState.Slow)
+            await scene.Keeper.BringBackAsync(victim, StartTimeout, cancellationToken);
+        else
+            await scene.Keeper.TryStartAsync(victim, StartReason.NoKeyService, how, new StartChange(), cancellationToken);
+        return how;
+    }
+
+    public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
+    {
+        var service = scene.Cluster.KeyService!;
+        await Repeat.UntilAsync(
+            _ => Task.FromResult(service.Affected > 0), Pause, scene.Profile.ElectionTimeout(CallTimeout), scene.Time, cancellationToken);
+        EffectWitness.Record(scene, this, Nodes[0], Effect.KeyServiceCalled, service.Affected);
+        service.State = KeyServiceState.Up;
+        var run = await Task.WhenAll(scene.Cluster.Nodes.Select(node => scene.Keeper.BringBackAsync(node, StartTimeout, cancellationToken)));
+        return run.Contains(false) ? "not every node is running yet" : null;
+    }
+}

@@ -1,0 +1,72 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
+
+namespace Elastickv.Jepsen.Nemesis.Faults;
+
+/// <summary>A node is started with <c>--encryption-rotate-on-startup</c> and made the leader; at the end it is started without.</summary>
+public sealed record RotateOnStartup : NodeFault
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    public override string Name => "rotate-on-startup";
+
+    public override string Group => "keys";
+
+    public override string Summary => "Restarts a node with --encryption-rotate-on-startup and makes it the leader. It must rotate both data keys.";
+
+    public override bool OnlyByName => true;
+
+    public override bool RestartsNodes => true;
+
+    public override bool TransfersLeadership => true;
+
+    /// <summary>The node takes the next key ids, which the rollout would use.</summary>
+    public override string? After => RolloutAction.RotateRaft;
+
+    public override ImmutableArray<Witness> Witnesses() => [EffectWitness.Of(Effect.KeysRotated, "the active keys did not change")];
+
+    public override Obstacle? ObstacleIn(NodeAbilities node) =>
+        node.RotatesOnStartup ? null : new Obstacle("the node has no --encryption-rotate-on-startup", "test a newer build");
+
+    public override Episode PlanEpisode(Chance chance) =>
+        Episode.Of(this with { Targets = [chance.Follower()] }, chance.Seconds(1, 2), RestartTime * 2);
+
+    protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
+    {
+        var victim = scene.Node(node);
+        var before = await ActiveKeysAsync(scene, victim, cancellationToken);
+        if (await ChangedStart.RestartAsync(scene, victim, new StartChange { RotatesOnStartup = true }, cancellationToken) is { } trouble)
+            return trouble;
+        await Leadership.LeadAsync(scene, victim, cancellationToken);
+        var after = await Repeat.UntilAsync(
+            stop => ActiveKeysAsync(scene, victim, stop), AreNew, Pause, scene.Profile.ScaleTimeout(Timeout), scene.Time, cancellationToken);
+        EffectWitness.Record(scene, this, node, Effect.KeysRotated, AreNew(after) ? after.Length : 0);
+        return $"active keys: {string.Join(" and ", after)}";
+
+        bool AreNew(uint[] keys) => before.Length > 0 && keys.Length > 0 && !keys.Intersect(before).Any();
+    }
+
+    protected override Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
+        ChangedStart.RestartAsync(scene, scene.Node(node), new StartChange(), cancellationToken);
+
+    /// <summary>Empty if the node does not say.</summary>
+    private static async Task<uint[]> ActiveKeysAsync(FaultScene scene, INode node, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var state = await scene.Control.GetSidecarStateAsync(node, Timeout, cancellationToken);
+            return [state.ActiveStorageId, state.ActiveRaftId];
+        }
+        catch (GrpcException)
+        {
+            return [];
+        }
+    }
+}

@@ -1,0 +1,11 @@
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Nodes;
+
+/// <summary>The condition of the faults that work on shards.</summary>
+internal static class SeveralGroups
+{
+    public static Obstacle? Require(PlanSettings settings) =>
+        settings.GroupCount > 1 ? null : new Obstacle("it needs several Raft groups", "add --groups 3");
+}

@@ -1,0 +1,44 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>Two builds share a cluster while the rollout goes on. Without <c>--upgrade-from</c> both are the build under test.</summary>
+public sealed class BuildUpgrade : Scenario
+{
+    public override string Name => "build-upgrade";
+
+    public override string Summary =>
+        "Upgrades one node in each phase of the rollout, rolls one back, and then rotates the keys at a start.";
+
+    public override ImmutableArray<string> Ids => ["D-108", "D-158"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("Each build starts on what the other has written, and both serve together.", ["refusals", "live", "linearizable", "durable"]),
+    ];
+
+    public override PlanSettings Settle(PlanSettings usual) =>
+        usual with { Upgrades = true };
+
+    public override void Write(Script script)
+    {
+        string[] steps = [RolloutAction.Bootstrap, RolloutAction.RotateStorage, RolloutAction.RotateRaft];
+        foreach (var (index, node) in script.Everyone.Index())
+        {
+            script.Do(new UpgradeNode(), 0, node).Elect().Grow(30);
+            if (index < steps.Length)
+                script.RollOut(steps[index]).Grow(30);
+        }
+
+        script.RollOut().Do(new Kill(), 0.5, FaultTarget.Leader).Elect().Grow(30);
+        var back = script.Begin(new RollbackNode(), script.Everyone[0]);
+        script.Elect().Grow(60).End(back).Elect().Grow(30);
+        script.Do(new RotateOnStartup(), 0.5, FaultTarget.Follower(1)).Elect().Grow(60);
+    }
+}

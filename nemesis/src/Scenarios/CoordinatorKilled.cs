@@ -1,0 +1,39 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>The leader coordinates transactions over several groups. Under load, a kill finds some of them between their phases.</summary>
+public sealed class CoordinatorKilled : Scenario
+{
+    private const int Kills = 10;
+
+    public override string Name => "coordinator-killed";
+
+    public override string Summary =>
+        "Kills the leader again and again while bank transfers, list appends and DynamoDB transactions span three Raft groups.";
+
+    public override bool NeedsEncryption => false;
+
+    public override ImmutableArray<string> Ids => ["D-46"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("A transaction over several groups takes effect in all of them or in none.", ["bank", "list-append", "dynamodb"]),
+    ];
+
+    public override PlanSettings Settle(PlanSettings usual) =>
+        usual with { Groups = usual.Groups ?? 3, Workload = "bank,list-append,dynamodb", Rate = 600 };
+
+    public override void Write(Script script)
+    {
+        script.RollOut(RolloutAction.EnableStorageEnvelope);
+        for (var kill = 0; kill < Kills; kill++)
+            script.Do(new Kill(), 0, FaultTarget.Leader).Elect().Grow(80);
+    }
+}

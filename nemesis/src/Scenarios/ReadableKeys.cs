@@ -1,0 +1,32 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>Envelopes cover values. What a client puts into a name becomes part of a row key.</summary>
+public sealed class ReadableKeys : Scenario
+{
+    public override string Name => "readable-keys";
+
+    public override string Summary =>
+        "Writes markers as key names, set members, field names and the like after the rollout, and reports which a stolen disk shows.";
+
+    public override ImmutableArray<string> Ids => ["D-102"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("With --keys-in-scope, no part of a key is readable on a disk.", ["readable-keys"]),
+    ];
+
+    public override PlanSettings Settle(PlanSettings usual) =>
+        usual with { Workload = "key-parts,registers", SnapshotCount = 200 };
+
+    public override void Write(Script script)
+    {
+        script.RollOut().Grow(250).WaitForSnapshot().Do(new Restart(), 0, FaultTarget.Follower(1));
+    }
+}

@@ -1,0 +1,37 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>All groups of a node share its keys and its nonce counter, but only the default group holds the cutover.</summary>
+public sealed class ShardedRollout : Scenario
+{
+    public override string Name => "sharded-rollout";
+
+    public override string Summary =>
+        "Rolls out the storage envelope on three Raft groups, with a range split, a follower that misses the cutover, and a restart.";
+
+    public override ImmutableArray<string> Ids => ["D-60", "D-102"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("Every group encrypts after the cutover, and no two groups share a nonce.", ["canary-scan", "envelopes", "nonces"]),
+    ];
+
+    public override PlanSettings Settle(PlanSettings usual) =>
+        usual with { Groups = usual.Groups ?? 3, Workload = "registers,bank", SnapshotCount = 100, CatchUpEntries = 20 };
+
+    public override void Write(Script script)
+    {
+        script.RollOut(RolloutAction.Bootstrap);
+        var away = script.Begin(new Kill(), FaultTarget.Follower(1));
+        script.RollOut(RolloutAction.EnableStorageEnvelope).Grow(150).End(away);
+        script.Do(new SplitRange(), 0, FaultTarget.Leader).Grow(40).RollOut(RolloutAction.RotateStorage).Grow(40);
+        script.Do(new Kill(), 1, FaultTarget.LeaderOf(2)).Elect().Grow(40);
+    }
+}
