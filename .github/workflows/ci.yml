@@ -18,7 +18,7 @@ jobs:
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json
-      # .ci/run installs actionlint with it.
+      # .ci/run installs actionlint, vault and moto with it.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

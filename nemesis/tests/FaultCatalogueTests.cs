@@ -11,7 +11,7 @@ public class FaultCatalogueTests : FaultFixture
     [Test]
     public async Task Every_fault_leaves_the_cluster_as_it_found_it()
     {
-        foreach (var each in FaultCatalogue.All)
+        foreach (var each in FaultCatalogue.All.Where(fault => fault.ObstacleWith(PlanSample.Settings) is null))
         {
             var fault = On("n2", each);
             await BeginAsync(fault);
@@ -48,6 +48,13 @@ public class FaultCatalogueTests : FaultFixture
         ["rename-member"] = "member-replaced",
         ["learner"] = "learner-joins-late",
         ["admin-cut-short"] = "cutover-cut-short",
+        ["scatter-leaders"] = "leaders-apart",
+        ["split-range"] = "sharded-rollout",
+        ["upgrade-node"] = "build-upgrade",
+        ["rollback-node"] = "build-upgrade",
+        ["rotate-on-startup"] = "build-upgrade",
+        ["cold-restore"] = "cold-restore",
+        ["key-service-outage"] = "key-service-fails",
     };
 
     /// <summary>A new fault must show what it finds: in one of these tests, or in a scenario with a planted defect.</summary>

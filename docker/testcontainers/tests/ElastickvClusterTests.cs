@@ -25,15 +25,16 @@ public sealed class ElastickvClusterTests
     }
 
     [Test]
-    public async Task What_is_written_through_one_node_is_read_through_another()
+    public async Task What_is_written_through_one_node_is_read_through_another([Values(1, 3)] int groups)
     {
-        await using var cluster = new ElastickvClusterBuilder(Image).WithNodes(3).WithEncryption().WithCleanUp(false).Build();
+        await using var cluster = new ElastickvClusterBuilder(Image).WithNodes(3).WithGroups(groups)
+            .WithEncryption().WithCleanUp(false).Build();
         await cluster.StartAsync();
         await using var first = await ConnectionMultiplexer.ConnectAsync(cluster.Nodes[0].ConnectionString);
         await using var last = await ConnectionMultiplexer.ConnectAsync(cluster.Nodes[2].ConnectionString);
 
-        await first.GetDatabase().ExecuteAsync("SET", "a", "1");
+        await first.GetDatabase().ExecuteAsync("SET", "z", "1");
 
-        Assert.That($"{await last.GetDatabase().ExecuteAsync("GET", "a")}", Is.EqualTo("1"));
+        Assert.That($"{await last.GetDatabase().ExecuteAsync("GET", "z")}", Is.EqualTo("1"));
     }
 }

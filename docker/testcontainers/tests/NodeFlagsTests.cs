@@ -17,6 +17,14 @@ public sealed class NodeFlagsTests
             + " --raftBootstrapMembers n1=10.0.0.1:50051,n2=10.0.0.2:50051 --raftBootstrap"));
 
     [Test]
+    public void Each_of_several_groups_has_a_port_and_a_range() => Assert.That(
+        string.Join(' ', NodeFlags.Of(Second, new ClusterConfiguration { Image = "image", Groups = 2 })),
+        Does.Contain("10.0.0.1:50052=10.0.0.1:6379").And.EndWith(
+            "--raftGroups 1=10.0.0.2:50051,2=10.0.0.2:50052"
+            + " --raftGroupPeers 1=n1@10.0.0.1:50051,n2@10.0.0.2:50051;2=n1@10.0.0.1:50052,n2@10.0.0.2:50052"
+            + " --shardRanges :n=1,n:=2 --raftBootstrap"));
+
+    [Test]
     public void Encryption_and_flags_of_the_users_own_come_last() =>
         Assert.That(
             NodeFlags.Of(Second, new ClusterConfiguration { Image = "image", IsEncrypted = true, Flags = ["--extra"] }).TakeLast(6),

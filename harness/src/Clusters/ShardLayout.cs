@@ -14,7 +14,7 @@ public static class ShardLayout
     private const string TableRoute = "!ddb|route|table|";
 
     /// <summary>The letters whose keys are dealt out one by one, and up to which number.</summary>
-    private static readonly (char Letter, int Keys)[] Interleaved = [('b', 10), ('l', 100), ('r', 10)];
+    private static readonly (char Letter, int Keys)[] Interleaved = [('b', 10), ('l', 100), ('r', 100)];
 
     /// <summary>The value of <c>--shardRanges</c>.</summary>
     public static string Ranges(int groups)

@@ -57,6 +57,18 @@ public sealed class NodeCommandLineTests
         Assert.That(() => new NodeCommandLine(help, resyncs: true).RequireDefect(defect, "node"), Throws.TypeOf<ClusterException>().With.Message.Contains(reason));
 
     [Test]
+    public void A_key_service_takes_the_place_of_the_kek_file() => Assert.That(
+        string.Join(' ', new NodeCommandLine("", resyncs: false).Start(Settings with { KekUri = "vault-transit://a/b" })),
+        Does.Contain("--kekUri vault-transit://a/b").And.Not.Contain("--kekFile"));
+
+    [TestCase("", 3, null, "leave out --groups")]
+    [TestCase("", 1, "vault-transit://a/b", "leave out --kek-service")]
+    [TestCase("  -kekUri string\n", 1, "gcp-kms://a", "cannot be pointed at a local Cloud KMS")]
+    public void A_build_without_the_flags_for_a_cluster_is_refused(string help, int groups, string? uri, string reason) => Assert.That(
+        () => new NodeCommandLine(help, resyncs: false).Require(NodeTuning.Default with { Groups = groups, KekUri = uri }, "node"),
+        Throws.TypeOf<ClusterException>().With.Message.Contains(reason));
+
+    [Test]
     public void A_defect_is_one_more_flag() =>
         Assert.That(new NodeCommandLine("", resyncs: true).Start(Settings with { Defect = "stale-read" }).TakeLast(2), Is.EqualTo(["--defect", "stale-read"]));
 

@@ -34,6 +34,6 @@ public sealed class CoordinatorKilled : Scenario
     {
         script.RollOut(RolloutAction.EnableStorageEnvelope);
         for (var kill = 0; kill < Kills; kill++)
-            script.Do(new Kill(), 0, FaultTarget.Leader).Elect().Grow(80);
+            script.Do(new Kill(), 0, FaultTarget.Leader).Elect().Grow(20);
     }
 }

@@ -14,7 +14,7 @@ public sealed class ShardedRollout : Scenario
     public override string Name => "sharded-rollout";
 
     public override string Summary =>
-        "Rolls out the storage envelope on three Raft groups, with a range split, a follower that misses the cutover, and a restart.";
+        "Rolls out the storage envelope on three Raft groups, with a range split, a follower that misses a rotation, and a restart.";
 
     public override ImmutableArray<string> Ids => ["D-60", "D-102"];
 
@@ -28,10 +28,9 @@ public sealed class ShardedRollout : Scenario
 
     public override void Write(Script script)
     {
-        script.RollOut(RolloutAction.Bootstrap);
+        script.RollOut(RolloutAction.EnableStorageEnvelope).Grow(40).Do(new SplitRange(), 0, FaultTarget.Leader);
         var away = script.Begin(new Kill(), FaultTarget.Follower(1));
-        script.RollOut(RolloutAction.EnableStorageEnvelope).Grow(150).End(away);
-        script.Do(new SplitRange(), 0, FaultTarget.Leader).Grow(40).RollOut(RolloutAction.RotateStorage).Grow(40);
+        script.RollOut(RolloutAction.RotateStorage).Grow(150).End(away).Grow(40);
         script.Do(new Kill(), 1, FaultTarget.LeaderOf(2)).Elect().Grow(40);
     }
 }

@@ -9,12 +9,13 @@ using Elastickv.Jepsen.Workloads.Queues;
 using Elastickv.Jepsen.Workloads.S3;
 using Elastickv.Jepsen.Workloads.Scans;
 using Elastickv.Jepsen.Workloads.Sets;
+using Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Mixes;
 
 public sealed class WitnessTests
 {
-    private static IEnumerable<WorkloadKind> Kinds => WorkloadCatalogue.All;
+    private static IEnumerable<WorkloadKind> Kinds => Rehearsal.Kinds;
 
     [Test]
     public async Task A_short_run_on_a_correct_store_reaches_every_witness([ValueSource(nameof(Kinds))] WorkloadKind kind)

@@ -26,6 +26,8 @@ public sealed class RedisServerTests
         var program = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':')
             .Select(folder => Path.Combine(folder, "redis-server"))
             .FirstOrDefault(File.Exists);
+        if (program is null && Environment.GetEnvironmentVariable("ELASTICKV_JEPSEN_NEEDS_REDIS") is { Length: > 0 })
+            Assert.Fail("redis-server is not on the PATH");
         if (program is null)
             Assert.Ignore("redis-server is not on the PATH");
 

@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Canaries;
 using Elastickv.Jepsen.Workloads.Dynamo;
+using Elastickv.Jepsen.Workloads.KeyParts;
 using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.RawKv;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.S3;
 using Elastickv.Jepsen.Workloads.Services;
@@ -52,6 +54,9 @@ internal sealed class Rehearsal
         _mix = new Mix(kinds, seed, _ => throw new NotSupportedException(), form);
     }
 
+    /// <summary>The workloads that are judged by their history. That of <c>key-parts</c> only says what to look for on the disks.</summary>
+    public static IEnumerable<WorkloadKind> Kinds => WorkloadCatalogue.All.Where(kind => kind != KeyPartsWorkload.Kind);
+
     public static Task<RehearsalResult> RunAsync(MemoryRedis server, ulong seed, params ImmutableArray<WorkloadKind> kinds) => RunAsync(server, seed, form: null, kinds);
 
     public static async Task<RehearsalResult> RunAsync(MemoryRedis server, ulong seed, ValueForm? form, ImmutableArray<WorkloadKind> kinds)
@@ -89,6 +94,7 @@ internal sealed class Rehearsal
         ServiceWorkload service => new ServiceClient(new MemoryServiceApi(service.Protocol, connect())),
         S3Workload objects => objects.Over(new MemoryBucket(connect())),
         SqsWorkload messages => messages.Over(new MemoryQueues(connect())),
+        RawKvWorkload => new MemoryRawKv(connect()),
         _ => new ItemClient(new MemoryTable(connect())),
     };
 

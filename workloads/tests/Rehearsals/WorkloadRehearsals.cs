@@ -18,6 +18,7 @@ using Elastickv.Jepsen.Workloads.Hashes;
 using Elastickv.Jepsen.Workloads.Lists;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Queues;
+using Elastickv.Jepsen.Workloads.RawKv;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.RedisModel;
 using Elastickv.Jepsen.Workloads.Registers;
@@ -34,7 +35,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
 public class WorkloadRehearsals
 {
-    private static IEnumerable<WorkloadKind> Kinds => WorkloadCatalogue.All;
+    private static IEnumerable<WorkloadKind> Kinds => Rehearsal.Kinds;
 
     /// <summary>For each workload stores that do it wrongly.</summary>
     private static readonly Mistake[] Mistakes =
@@ -43,6 +44,8 @@ public class WorkloadRehearsals
         new(RegistersWorkload.Kind, "a value is missing", "GET", (_, _) => RespReply.Nil(RespKind.Bulk)),
         new(ColdValuesWorkload.Kind, "a write is forgotten", "SET", (_, _) => RespReply.SimpleString("OK"u8)),
         new(ColdValuesWorkload.Kind, "a value is missing", "GET", (_, _) => RespReply.Nil(RespKind.Bulk)),
+        new(RawKvWorkload.Kind, "a write is forgotten", "SET", (_, _) => RespReply.SimpleString("OK"u8)),
+        new(RawKvWorkload.Kind, "a deletion is forgotten", "DEL", (_, _) => RespReply.Number(1)),
         new(ListAppendWorkload.Kind, "an item is lost", "RPUSH", (_, _) => RespReply.Number(1)),
         new(ListAppendWorkload.Kind, "an item is appended twice", "RPUSH", Twice),
         new(ListAppendWorkload.Kind, "a transaction is not atomic", () => new HalfTransactions()),

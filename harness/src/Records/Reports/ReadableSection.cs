@@ -6,25 +6,27 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>The table of what a stolen disk shows in spite of encryption; empty unless the run wrote markers for it.</summary>
-public static class ReadableSection
+internal static class ReadableSection
 {
     public const string Title = "Readable on a stolen disk";
 
-    public static IEnumerable<string> Lines(RunVerdict verdict)
+    public static IEnumerable<string> Lines(RunVerdict verdict) =>
+        Rows(verdict).Select(row => $"{row[0],-26}{string.Concat(row.Skip(1).Select(cell => $"{cell,18}"))}");
+
+    /// <summary>The heading, and then a row for each kind of user data.</summary>
+    public static IEnumerable<ImmutableArray<string>> Rows(RunVerdict verdict)
     {
         var looked = verdict.Results.FirstOrDefault(result => result.Checker == ReadableKeysChecker.Title)?.Looked
             ?? ImmutableSortedDictionary<string, long>.Empty;
         var rows = looked.Where(count => count.Key.EndsWith(ReadableKeysChecker.WrittenSuffix, StringComparison.Ordinal)).ToList();
         if (rows.Count == 0)
             yield break;
-        yield return Row("after the last cutover", ["written", .. ReadableKeysChecker.Columns.Select(place => $"in {Places.Describe(place)}")]);
+        yield return ["after the last cutover", "written", .. ReadableKeysChecker.Columns.Select(place => $"in {Places.Describe(place)}")];
         foreach (var (name, written) in rows)
         {
             var part = name[..^ReadableKeysChecker.WrittenSuffix.Length];
             var found = ReadableKeysChecker.Columns.Select(place => looked.GetValueOrDefault(CanaryScanChecker.FoundName(part, place)));
-            yield return Row(part, found.Prepend(written).Select(count => $"{count}"));
+            yield return [part, .. found.Prepend(written).Select(count => $"{count}")];
         }
     }
-
-    private static string Row(string name, IEnumerable<string> cells) => $"{name,-26}{string.Concat(cells.Select(cell => $"{cell,18}"))}";
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
@@ -39,7 +40,11 @@ internal sealed class StoredFiles(string root)
             .ThenBy(entry => entry.Name, StringComparer.Ordinal)]
         : null;
 
-    /// <summary>Links are not served, and neither are key-encryption keys: with one, every disk of the run can be read.</summary>
+    /// <summary>Links are not served, and neither are keys: with one, every disk of the run can be read.</summary>
     private static bool IsServed(FileSystemInfo entry) =>
-        entry.LinkTarget is null && !(entry is FileInfo && entry.Name.Split('-', '.').Contains("kek", StringComparer.OrdinalIgnoreCase));
+        entry.LinkTarget is null && !(entry is FileInfo && HoldsKeys(entry.Name));
+
+    private static bool HoldsKeys(string file) =>
+        file.StartsWith(UnwrappedKeys.FileName, StringComparison.Ordinal)
+        || file.Split('-', '.').Contains("kek", StringComparer.OrdinalIgnoreCase);
 }

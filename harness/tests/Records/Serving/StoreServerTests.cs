@@ -66,6 +66,7 @@ public sealed class StoreServerTests : IDisposable
 
     [TestCase("kek")]
     [TestCase("kek-next")]
+    [TestCase("data-keys.json")]
     public async Task Key_encryption_keys_are_neither_served_nor_listed(string file)
     {
         await File.WriteAllBytesAsync(Path.Combine(_run.Root, file), new byte[32]);

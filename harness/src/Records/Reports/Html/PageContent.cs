@@ -29,6 +29,9 @@ internal sealed record PageContent
 
     public required IEnumerable<string> Replay { get; init; }
 
+    /// <summary>See <see cref="ReadableSection.Rows"/>.</summary>
+    public IEnumerable<IEnumerable<string>> Readable { get; init; } = [];
+
     public required ImmutableArray<string> Nodes { get; init; }
 
     /// <summary>The number of operations in the block <c>calls</c>.</summary>
@@ -72,6 +75,7 @@ internal sealed record PageContent
             Run = string.Join('/', run.Folder.Root.Split(Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries).TakeLast(2)),
             About = RunSection.Lines(run),
             Replay = ReplaySection.Lines(run),
+            Readable = ReadableSection.Rows(verdict).Select(row => row.AsEnumerable()),
             Nodes = NodeIds.All(run.Plan.Settings.Nodes),
             Calls = calls.Count,
             Omitted = calls.Omitted,

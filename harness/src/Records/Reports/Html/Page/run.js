@@ -6,9 +6,10 @@ const Keys = { "← →": "earlier, later", "+ −": "zoom in, zoom out", 0: "th
 
 /** What kind of run it was, what was looked at, how to do it again, and the keys of this page. */
 export function runFacts() {
-  const { about, replay, omitted } = app.content;
+  const { about, replay, omitted, readable } = app.content;
   return [
     section("Run", about.map(line => element("p", null, line)), omitted > 0 && element("p", null, `${plural(omitted, "operation")} are left out to keep this page small; history.jsonl has them all.`)),
+    ...readable.length > 0 ? [section("Readable on a stolen disk", textTable(readable))] : [],
     section("Checkers", checkerTable()),
     section("Replay", replay.map(line => element("p", { class: "code" }, line))),
     section("Keyboard shortcuts", element("dl", { class: "facts" }, Object.entries(Keys).flatMap(([key, what]) => [element("dt", null, element("kbd", null, key)), element("dd", null, what)]))),
@@ -19,5 +20,9 @@ export function runFacts() {
 export const checkerTable = () => element("table", null, element("tbody", null, app.content.checkers.map(({ name, verdict, looked }) => element("tr", null,
   element("td", null, verdict === "valid" ? verdict : element("b", null, verdict)),
   element("td", null, name, element("div", { class: "soft" }, Object.entries(looked).filter(([, count]) => count).map(([what, count]) => `${what.replaceAll("-", " ")} ${grouped(count)}`).join(", ")))))));
+
+/** @param {string[][]} rows The heading, and then the rows. */
+const textTable = rows => element("table", null, element("tbody", null,
+  rows.map((row, index) => element("tr", null, row.map(cell => element(index === 0 ? "th" : "td", null, cell))))));
 
 const section = (title, ...content) => element("section", { class: "group" }, element("h2", null, title), content.flat());

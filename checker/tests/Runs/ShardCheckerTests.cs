@@ -1,0 +1,23 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Runs;
+
+public sealed class ShardCheckerTests
+{
+    [TestCase(new int[0], null, ExpectedResult = Verdict.Valid)]
+    [TestCase(new[] { 2, 3 }, true, ExpectedResult = Verdict.Invalid)]
+    [TestCase(new[] { 2 }, false, ExpectedResult = Verdict.Valid)]
+    [TestCase(new[] { 2 }, null, ExpectedResult = Verdict.Valid)]
+    public Verdict Refused_writes_are_a_violation_only_if_one_leader_cures_them(int[] refused, bool? servedTogether) =>
+        Check(RunEvent.Of(1, RunEventKind.Note, "scatter-leaders", ["n1"], new GroupsProbed([.. refused], servedTogether))).Verdict;
+
+    [Test]
+    public void A_run_without_a_probe_says_so() => Assert.That(Check().NotTested.Select(gap => gap.Name), Is.EqualTo(["shards"]));
+
+    private static CheckResult Check(params RunEvent[] timeline) =>
+        new ShardChecker().Check(new RunRecord { History = new History([]), Timeline = [.. timeline] }, default);
+}
