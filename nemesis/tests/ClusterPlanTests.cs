@@ -10,16 +10,19 @@ namespace Elastickv.Jepsen.Nemesis.Tests;
 /// <summary>Random plans for several Raft groups, two builds and a key service.</summary>
 public sealed class ClusterPlanTests
 {
-    private static readonly PlanSettings Usual = PlanSample.Settings with { TimeLimit = TimeSpan.FromSeconds(120), EveryPhase = true };
+    private static readonly PlanSettings Usual =
+        PlanSample.Settings with { TimeLimit = TimeSpan.FromSeconds(120), EveryPhase = true };
 
     [Test]
-    public void A_plan_for_several_groups_splits_a_range_and_scatters_the_leaders([Range(1ul, 10ul)] ulong seed) => Assert.That(
+    public void A_plan_for_several_groups_splits_a_range_and_scatters_the_leaders([Range(1ul, 10ul)] ulong seed) =>
+        Assert.That(
         FaultsOf(seed, Usual with { Groups = 3 }).Select(fault => fault.Name),
         Is.SupersetOf(["split-range", "scatter-leaders"]).And.No.Member("replace-member").And.No.Member("learner"));
 
     [Test]
     public void Plans_aim_at_the_leader_of_every_group() => Assert.That(
-        Enumerable.Range(1, 10).SelectMany(seed => FaultsOf((ulong)seed, Usual with { Groups = 3 })).SelectMany(fault => fault.Targets),
+        Enumerable.Range(1, 10).SelectMany(seed => FaultsOf((ulong)seed, Usual with { Groups = 3 }))
+            .SelectMany(fault => fault.Targets),
         Is.SupersetOf(["leader-of-2", "leader-of-3"]));
 
     [Test]
@@ -28,7 +31,8 @@ public sealed class ClusterPlanTests
         var steps = FaultsOf(seed, Usual with { Upgrades = true }).Where(fault => fault.UpgradesNode)
             .Select(fault => $"{fault.Name} {fault.Targets[0]}").ToList();
 
-        Assert.That(steps, Is.EquivalentTo(["upgrade-node n1", "upgrade-node n2", "upgrade-node n3", "rollback-node n1"]));
+        Assert.That(
+            steps, Is.EquivalentTo(["upgrade-node n1", "upgrade-node n2", "upgrade-node n3", "rollback-node n1"]));
         Assert.That(steps[0], Is.EqualTo("upgrade-node n1"));
     }
 
@@ -44,7 +48,8 @@ public sealed class ClusterPlanTests
     private static List<Fault> FaultsOf(ulong seed, PlanSettings settings)
     {
         var possible = FaultCatalogue.All.Where(fault => !fault.OnlyByName && fault.ObstacleWith(settings) is null);
-        var plan = PlanGenerator.Generate(seed, settings with { Faults = [.. possible.Select(fault => fault.Name)] }, FaultCatalogue.All);
+        var plan = PlanGenerator.Generate(
+            seed, settings with { Faults = [.. possible.Select(fault => fault.Name)] }, FaultCatalogue.All);
         return [.. plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault)];
     }
 }

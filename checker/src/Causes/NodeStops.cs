@@ -14,7 +14,14 @@ internal static partial class NodeStops
 
     /// <summary>The reasons of starts that must be refused.</summary>
     public static ImmutableArray<string> TamperedStarts { get; } =
-        [StartReason.WipedSidecar, StartReason.OlderSidecar, StartReason.ForgedSidecar, StartReason.WrongKek, StartReason.DroppedFlags, StartReason.NoKeyService];
+    [
+        StartReason.WipedSidecar,
+        StartReason.OlderSidecar,
+        StartReason.ForgedSidecar,
+        StartReason.WrongKek,
+        StartReason.DroppedFlags,
+        StartReason.NoKeyService,
+    ];
 
     public static ImmutableArray<NodeStop> Of(RunRecord run)
     {

@@ -43,7 +43,9 @@ public sealed record RunRecord
     /// <summary>Whether there is any means to unwrap data keys.</summary>
     internal bool CanUnwrap => Kek.Length == KeyWrap.KeySize || !ServiceKeys.IsEmpty;
 
-    /// <summary>A data key that is wrapped under either KEK or by the key service; null when nothing opens it.</summary>
+    /// <summary>
+    /// A data key that is wrapped under either KEK or by the key service; null when nothing opens it.
+    /// </summary>
     internal byte[]? Unwrap(ReadOnlySpan<byte> wrapped) =>
         KeyWrap.Unwrap(Kek.Span, wrapped)
         ?? KeyWrap.Unwrap(NextKek.Span, wrapped)

@@ -18,7 +18,9 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
 
     public string Name => Title;
 
-    /// <summary>Steps that the node is known to refuse in this cluster. They are listed, and leave the verdict alone.</summary>
+    /// <summary>
+    /// Steps that the node is known to refuse in this cluster. They are listed, and leave the verdict alone.
+    /// </summary>
     public ImmutableArray<string> MayBeRefused { get; init; } = [];
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -36,7 +38,9 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         var violations = IncompleteRewraps(run, ends[Rewrap].FirstOrDefault(end => Is(end, RolloutResult.Done))).ToList();
 
         // Released versions did not owe a step that the node lacks, and their runs keep their verdicts.
-        var doubts = PlanBegan.Find(run) is null ? missing : [.. missing, .. unsupported.Except(MayBeRefused, StringComparer.Ordinal).Select(action => Unsupported(action, Why(ends[action])))];
+        var doubts = PlanBegan.Find(run) is null
+            ? missing
+            : [.. missing, .. unsupported.Except(MayBeRefused, StringComparer.Ordinal).Select(action => Unsupported(action, Why(ends[action])))];
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("steps", actions.Length)
             .Add("done", actions.Distinct().Sum(action => ends[action].Count(end => Is(end, RolloutResult.Done))))

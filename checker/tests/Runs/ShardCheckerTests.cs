@@ -16,7 +16,8 @@ public sealed class ShardCheckerTests
         Check(RunEvent.Of(1, RunEventKind.Note, "scatter-leaders", ["n1"], new GroupsProbed([.. refused], servedTogether))).Verdict;
 
     [Test]
-    public void A_run_without_a_probe_says_so() => Assert.That(Check().NotTested.Select(gap => gap.Name), Is.EqualTo(["shards"]));
+    public void A_run_without_a_probe_says_so() =>
+        Assert.That(Check().NotTested.Select(gap => gap.Name), Is.EqualTo(["shards"]));
 
     private static CheckResult Check(params RunEvent[] timeline) =>
         new ShardChecker().Check(new RunRecord { History = new History([]), Timeline = [.. timeline] }, default);

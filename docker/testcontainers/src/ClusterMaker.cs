@@ -14,7 +14,7 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
 
     private const int PortsPerNode = 10;
 
-    
+
     private const int RemovalTries = 20;
     private static readonly TimeSpan RemovalPause = TimeSpan.FromMilliseconds(100);
 
@@ -141,8 +141,11 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
             return _ports.Aggregate(joined, (all, port) => all.WithPortBinding(port, port));
         joined = joined.WithCreateParameterModifier(_published.Restrict);
         if (cluster.BasePort is { } first)
-            return _ports.Aggregate(joined, (all, port) => all.WithPortBinding(first + index * PortsPerNode + _ports.IndexOf(port), port));
-        return network.IsReachable ? joined : _ports.Aggregate(joined, (all, port) => all.WithPortBinding(port, assignRandomHostPort: true));
+            return _ports.Aggregate(
+                joined, (all, port) => all.WithPortBinding(first + index * PortsPerNode + _ports.IndexOf(port), port));
+        return network.IsReachable
+            ? joined
+            : _ports.Aggregate(joined, (all, port) => all.WithPortBinding(port, assignRandomHostPort: true));
     }
 
     private IPEndPoint Endpoint(NodePlace node, ClusterNetwork network, NodeContainer container, int port)

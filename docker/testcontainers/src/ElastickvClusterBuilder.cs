@@ -42,7 +42,8 @@ public sealed class ElastickvClusterBuilder
     public ElastickvClusterBuilder WithGroups(int count) =>
         count is >= 1 and <= MaxGroups
             ? new(_configuration with { Groups = count })
-            : throw new ArgumentOutOfRangeException(nameof(count), count, $"a cluster has 1 to {MaxGroups} Raft groups");
+            : throw new ArgumentOutOfRangeException(
+                nameof(count), count, $"a cluster has 1 to {MaxGroups} Raft groups");
 
     /// <summary>Lets the nodes seal what they store, with a key-encryption key of 32 random bytes unless <see cref="WithKek"/> gives one.</summary>
     public ElastickvClusterBuilder WithEncryption() => new(_configuration with { IsEncrypted = true });

@@ -47,7 +47,9 @@ public sealed class ElastickvNode
     /// <summary>Where its gRPC services answer. Known once it runs.</summary>
     public IPEndPoint Grpc => _endpoint(GrpcPort);
 
-    /// <summary>The gRPC port of each Raft group, the default group first. RaftAdmin speaks for the port's group.</summary>
+    /// <summary>
+    /// The gRPC port of each Raft group, the default group first. RaftAdmin speaks for the port's group.
+    /// </summary>
     public IReadOnlyList<IPEndPoint> GroupEndpoints => [.. Enumerable.Range(GrpcPort, Groups).Select(_endpoint)];
 
     /// <summary>For StackExchange.Redis. Write with <c>ExecuteAsync("SET", …)</c>: a follower answers <c>OK</c> in a form that <c>StringSetAsync</c> does not take.</summary>

@@ -42,7 +42,9 @@ public interface ICluster : IAsyncDisposable
     /// <summary>A new random data key, wrapped as the nodes expect it.</summary>
     DataKey CreateKey(uint id) => DataKey.Create(id, Kek.Span);
 
-    /// <summary>Stores what the checkers need to unwrap the keys in the nodes' sidecars. A KEK file needs nothing.</summary>
+    /// <summary>
+    /// Stores what the checkers need to unwrap the keys in the nodes' sidecars. A KEK file needs nothing.
+    /// </summary>
     Task RecordKeysAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>Starts every node and waits until each answers on its ports or has exited.</summary>

@@ -28,7 +28,9 @@ public interface INode
     /// <summary>Where the suite speaks gRPC to it (EncryptionAdmin, RaftAdmin).</summary>
     IPEndPoint Admin { get; }
 
-    /// <summary>The gRPC port of each Raft group, the default group first. RaftAdmin speaks for the port's group.</summary>
+    /// <summary>
+    /// The gRPC port of each Raft group, the default group first. RaftAdmin speaks for the port's group.
+    /// </summary>
     IReadOnlyList<IPEndPoint> GroupAdmins => [Admin];
 
     /// <summary>Whether it runs, or will be started as, the build that an upgrade replaces.</summary>

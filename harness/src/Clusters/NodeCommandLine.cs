@@ -78,7 +78,8 @@ public sealed class NodeCommandLine
         if (tuning.KekUri?.StartsWith(GcpKmsClient.Scheme, StringComparison.Ordinal) == true
             && !_help.Contains(GcpKmsClient.EndpointVariable, StringComparison.Ordinal))
         {
-            throw new ClusterException($"{program} cannot be pointed at a local Cloud KMS: use --kek-service vault or aws");
+            throw new ClusterException(
+                $"{program} cannot be pointed at a local Cloud KMS: use --kek-service vault or aws");
         }
     }
 

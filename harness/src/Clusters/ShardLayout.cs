@@ -20,11 +20,13 @@ public static class ShardLayout
     public static string Ranges(int groups)
     {
         var starts = Starts(groups).ToList();
-        return string.Join(',', starts.Select((range, at) => $"{range.Key}:{starts.ElementAtOrDefault(at + 1).Key}={range.Value}"));
+        return string.Join(
+            ',', starts.Select((range, at) => $"{range.Key}:{starts.ElementAtOrDefault(at + 1).Key}={range.Value}"));
     }
 
     /// <summary>The group, counted from 1, of a Redis or RawKV key.</summary>
-    public static int GroupOf(string key, int groups) => Starts(groups).Last(range => string.CompareOrdinal(range.Key, key) <= 0).Value;
+    public static int GroupOf(string key, int groups) =>
+        Starts(groups).Last(range => string.CompareOrdinal(range.Key, key) <= 0).Value;
 
     /// <summary>A key in a group that no workload uses.</summary>
     public static string ProbeKey(int group) => $"~{group}";
@@ -36,10 +38,16 @@ public static class ShardLayout
     {
         // The node's other internal keys, such as the catalogue of routes, stay in the default group.
         var starts = new SortedDictionary<string, int>(StringComparer.Ordinal) { [""] = 1, ["!de"] = 1 };
+        
+        // Plans wait for entries in the default group's log. Dealing from b on gives it the busiest workloads.
         for (var letter = 'a'; letter <= 'z'; letter++)
-            starts[$"{letter}"] = 1 + ((letter - 'a') % groups);
-        foreach (var (letter, number) in Interleaved.SelectMany(kind => Enumerable.Range(0, kind.Keys), (kind, number) => (kind.Letter, number)))
-            starts[$"{letter}{number}"] = 1 + (number % groups);
+            starts[$"{letter}"] = 1 + ((letter - 'b' + groups) % groups);
+        foreach (var (letter, keys) in Interleaved)
+        {
+            for (var number = 0; number < keys; number++)
+                starts[$"{letter}{number}"] = 1 + (number % groups);
+        }
+
         foreach (var group in Enumerable.Range(1, groups))
         {
             starts[ProbeKey(group)] = group;

@@ -43,7 +43,9 @@ public sealed record StartChange
     /// <summary>Whether it runs the build that an upgrade replaces; null for the same build as before.</summary>
     public bool? OnPreviousBuild { get; init; }
 
-    /// <summary>Whether it is to rotate the data keys once it leads. Only where <see cref="NodeAbilities.RotatesOnStartup"/>.</summary>
+    /// <summary>
+    /// Whether it is to rotate the data keys once it leads. Only where <see cref="NodeAbilities.RotatesOnStartup"/>.
+    /// </summary>
     public bool RotatesOnStartup { get; init; }
 
     /// <summary>Whether the KEK file is not one of the cluster's.</summary>

@@ -52,7 +52,10 @@ public sealed record PlanSettings
     /// <summary>The defect planted in the nodes; null for none.</summary>
     public string? Defect { get; init; }
 
-    /// <summary>Entries between two snapshots of a node (<c>ELASTICKV_RAFT_SNAPSHOT_COUNT</c>).</summary>
+    /// <summary>
+    /// Entries between two snapshots of a node (<c>ELASTICKV_RAFT_SNAPSHOT_COUNT</c>). Several Raft groups share the
+    /// writes, so it is divided by their number.
+    /// </summary>
     public required int SnapshotCount { get; init; }
 
     /// <summary>Entries that stay in a node's log behind a snapshot; null for the node's default.</summary>
@@ -95,7 +98,7 @@ public sealed record PlanSettings
     [JsonIgnore]
     public NodeTuning Tuning => new()
     {
-        SnapshotCount = SnapshotCount,
+        SnapshotCount = Math.Max(1, SnapshotCount / GroupCount),
         CatchUpEntries = CatchUpEntries,
         ElectionTimeout = ElectionTimeout,
         Unencrypted = Unencrypted,

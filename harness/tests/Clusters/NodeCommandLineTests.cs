@@ -58,14 +58,16 @@ public sealed class NodeCommandLineTests
 
     [Test]
     public void A_key_service_takes_the_place_of_the_kek_file() => Assert.That(
-        string.Join(' ', new NodeCommandLine("", resyncs: false).Start(Settings with { KekUri = "vault-transit://a/b" })),
+        string.Join(
+            ' ', new NodeCommandLine("", resyncs: false).Start(Settings with { KekUri = "vault-transit://a/b" })),
         Does.Contain("--kekUri vault-transit://a/b").And.Not.Contain("--kekFile"));
 
     [TestCase("", 3, null, "leave out --groups")]
     [TestCase("", 1, "vault-transit://a/b", "leave out --kek-service")]
     [TestCase("  -kekUri string\n", 1, "gcp-kms://a", "cannot be pointed at a local Cloud KMS")]
     public void A_build_without_the_flags_for_a_cluster_is_refused(string help, int groups, string? uri, string reason) => Assert.That(
-        () => new NodeCommandLine(help, resyncs: false).Require(NodeTuning.Default with { Groups = groups, KekUri = uri }, "node"),
+        () => new NodeCommandLine(help, resyncs: false)
+            .Require(NodeTuning.Default with { Groups = groups, KekUri = uri }, "node"),
         Throws.TypeOf<ClusterException>().With.Message.Contains(reason));
 
     [Test]

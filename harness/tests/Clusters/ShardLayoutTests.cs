@@ -9,8 +9,10 @@ public sealed class ShardLayoutTests
     {
         var ranges = ShardLayout.Ranges(groups).Split(',').Select(range => range.Split(':', '=')).ToList();
 
-        Assert.That(ranges.Select(range => range[0]), Is.EqualTo(ranges.Select(range => range[1]).SkipLast(1).Prepend("")));
-        Assert.That(ranges.Select(range => range[0]), Is.Unique.And.Ordered.Using((IComparer<string>)StringComparer.Ordinal));
+        Assert.That(
+            ranges.Select(range => range[0]), Is.EqualTo(ranges.Select(range => range[1]).SkipLast(1).Prepend("")));
+        Assert.That(
+            ranges.Select(range => range[0]), Is.Unique.And.Ordered.Using((IComparer<string>)StringComparer.Ordinal));
         Assert.That(ranges[^1][1], Is.Empty);
     }
 

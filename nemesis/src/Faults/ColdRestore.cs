@@ -56,7 +56,12 @@ public sealed record ColdRestore : Fault
             await node.RestoreAsync(copy, CancellationToken.None);
             await node.DiscardCaptureAsync(label, CancellationToken.None);
             EffectWitness.Record(scene, this, node.Id, Effect.Restored, copy.Files.Length);
-            await scene.Keeper.TryStartAsync(node, StartReason.WrongKek, "no file", new StartChange { KekPlace = KekPlace.Empty }, cancellationToken);
+            await scene.Keeper.TryStartAsync(
+                node,
+                StartReason.WrongKek,
+                "no file",
+                new StartChange { KekPlace = KekPlace.Empty },
+                cancellationToken);
         }
 
         return null;
@@ -65,7 +70,8 @@ public sealed record ColdRestore : Fault
     public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         var timeout = scene.Profile.ElectionTimeout(StartTimeout);
-        var run = await Task.WhenAll(Nodes.Select(node => scene.Keeper.BringBackAsync(scene.Node(node), timeout, cancellationToken)));
+        var run = await Task.WhenAll(
+            Nodes.Select(node => scene.Keeper.BringBackAsync(scene.Node(node), timeout, cancellationToken)));
         return run.Contains(false) ? "not every node is running yet" : null;
     }
 }

@@ -25,7 +25,8 @@ public sealed record KeyServiceOutage : Fault
     public override string Group => "keys";
 
     public override string Summary =>
-        "With --kek-service, makes the service unreachable, slow or denying, during a start or a rotation. No node may fall back to cleartext.";
+        "With --kek-service, makes the service unreachable, slow or denying, during a start or a rotation. "
+        + "No node may fall back to cleartext.";
 
     public override bool InEveryPlan => true;
 
@@ -51,7 +52,8 @@ public sealed record KeyServiceOutage : Fault
         {
             Targets = [chance.AnyNode()],
             Restarts = true,
-            State = chance.Random.Pick<KeyServiceState>([KeyServiceState.Down, KeyServiceState.Slow, KeyServiceState.Denied]),
+            State = chance.Random.Pick<KeyServiceState>(
+                [KeyServiceState.Down, KeyServiceState.Slow, KeyServiceState.Denied]),
         },
         chance.Seconds(0.5, 1),
         TimeSpan.FromSeconds(4));
@@ -72,7 +74,8 @@ public sealed record KeyServiceOutage : Fault
         if (State == KeyServiceState.Slow)
             await scene.Keeper.BringBackAsync(victim, StartTimeout, cancellationToken);
         else
-            await scene.Keeper.TryStartAsync(victim, StartReason.NoKeyService, how, new StartChange(), cancellationToken);
+            await scene.Keeper.TryStartAsync(
+                victim, StartReason.NoKeyService, how, new StartChange(), cancellationToken);
         return how;
     }
 
@@ -83,7 +86,8 @@ public sealed record KeyServiceOutage : Fault
             _ => Task.FromResult(service.Affected > 0), Pause, scene.Profile.ElectionTimeout(CallTimeout), scene.Time, cancellationToken);
         EffectWitness.Record(scene, this, Nodes[0], Effect.KeyServiceCalled, service.Affected);
         service.State = KeyServiceState.Up;
-        var run = await Task.WhenAll(scene.Cluster.Nodes.Select(node => scene.Keeper.BringBackAsync(node, StartTimeout, cancellationToken)));
+        var run = await Task.WhenAll(
+            scene.Cluster.Nodes.Select(node => scene.Keeper.BringBackAsync(node, StartTimeout, cancellationToken)));
         return run.Contains(false) ? "not every node is running yet" : null;
     }
 }

@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Runs the previous build on a disk that the build under test has written, and upgrades the node again.</summary>
+/// <summary>
+/// Runs the previous build on a disk that the build under test has written, and upgrades the node again.
+/// </summary>
 public sealed record RollbackNode : BuildFault
 {
     public override string Name => "rollback-node";
@@ -12,9 +14,13 @@ public sealed record RollbackNode : BuildFault
         "With --upgrade-from, takes an upgraded node back to the previous build for a while. That build must start and serve.";
 
     public override Episode PlanEpisode(Chance chance) =>
-        Episode.Of(this with { Targets = Targets.IsEmpty ? [chance.AnyNode()] : Targets }, chance.Seconds(1.5, 2.5), RestartTime);
+        Episode.Of(
+            this with { Targets = Targets.IsEmpty ? [chance.AnyNode()] : Targets },
+            chance.Seconds(1.5, 2.5),
+            RestartTime);
 
-    protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
+    protected override async Task<string?> HurtAsync(
+        FaultScene scene, string node, CancellationToken cancellationToken) =>
         await ChangeAsync(scene, node, toPrevious: false, cancellationToken)
         ?? await ChangeAsync(scene, node, toPrevious: true, cancellationToken);
 

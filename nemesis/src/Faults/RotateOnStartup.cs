@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>A node is started with <c>--encryption-rotate-on-startup</c> and made the leader; at the end it is started without.</summary>
+/// <summary>
+/// A node is started with <c>--encryption-rotate-on-startup</c> and made the leader; at the end it is started without.
+/// </summary>
 public sealed record RotateOnStartup : NodeFault
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
@@ -19,7 +21,8 @@ public sealed record RotateOnStartup : NodeFault
 
     public override string Group => "keys";
 
-    public override string Summary => "Restarts a node with --encryption-rotate-on-startup and makes it the leader. It must rotate both data keys.";
+    public override string Summary =>
+        "Restarts a node with --encryption-rotate-on-startup and makes it the leader. It must rotate both data keys.";
 
     public override bool OnlyByName => true;
 
@@ -30,10 +33,13 @@ public sealed record RotateOnStartup : NodeFault
     /// <summary>The node takes the next key ids, which the rollout would use.</summary>
     public override string? After => RolloutAction.RotateRaft;
 
-    public override ImmutableArray<Witness> Witnesses() => [EffectWitness.Of(Effect.KeysRotated, "the active keys did not change")];
+    public override ImmutableArray<Witness> Witnesses() =>
+        [EffectWitness.Of(Effect.KeysRotated, "the active keys did not change")];
 
     public override Obstacle? ObstacleIn(NodeAbilities node) =>
-        node.RotatesOnStartup ? null : new Obstacle("the node has no --encryption-rotate-on-startup", "test a newer build");
+        node.RotatesOnStartup
+            ? null
+            : new Obstacle("the node has no --encryption-rotate-on-startup", "test a newer build");
 
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [chance.Follower()] }, chance.Seconds(1, 2), RestartTime * 2);
@@ -46,7 +52,8 @@ public sealed record RotateOnStartup : NodeFault
             return trouble;
         await Leadership.LeadAsync(scene, victim, cancellationToken);
         var after = await Repeat.UntilAsync(
-            stop => ActiveKeysAsync(scene, victim, stop), AreNew, Pause, scene.Profile.ScaleTimeout(Timeout), scene.Time, cancellationToken);
+            stop => ActiveKeysAsync(scene, victim, stop), AreNew, Pause, scene.Profile.ScaleTimeout(Timeout),
+            scene.Time, cancellationToken);
         EffectWitness.Record(scene, this, node, Effect.KeysRotated, AreNew(after) ? after.Length : 0);
         return $"active keys: {string.Join(" and ", after)}";
 

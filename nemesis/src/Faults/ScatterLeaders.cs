@@ -21,7 +21,8 @@ public sealed record ScatterLeaders : NodeFault
 
     public override string Name => "scatter-leaders";
 
-    public override string Summary => "With several Raft groups, gives them different leaders. Every node must still accept writes to every group.";
+    public override string Summary =>
+        "With several Raft groups, gives them different leaders. Every node must still accept writes to every group.";
 
     public override bool TransfersLeadership => true;
 
@@ -29,11 +30,13 @@ public sealed record ScatterLeaders : NodeFault
 
     public override bool InEveryPlan => true;
 
-    public override ImmutableArray<Witness> Witnesses() => [EffectWitness.Of(Effect.LeadersApart, "the leaders did not stay apart")];
+    public override ImmutableArray<Witness> Witnesses() =>
+        [EffectWitness.Of(Effect.LeadersApart, "the leaders did not stay apart")];
 
     public override Obstacle? ObstacleWith(PlanSettings settings) => SeveralGroups.Require(settings);
 
-    public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, TimeSpan.Zero);
+    public override Episode PlanEpisode(Chance chance) =>
+        Episode.Of(this with { Targets = [FaultTarget.Leader] }, TimeSpan.Zero);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
@@ -48,7 +51,8 @@ public sealed record ScatterLeaders : NodeFault
 
         bool? servedTogether = refused.IsEmpty || !await RepeatAsync(scene, groups.TryGatherAsync, cancellationToken)
             ? null
-            : (await FindRefusingAsync(scene, cancellationToken)).IsEmpty && await RefusesAgainAsync(scene, groups, cancellationToken);
+            : (await FindRefusingAsync(scene, cancellationToken)).IsEmpty
+                && await RefusesAgainAsync(scene, groups, cancellationToken);
         scene.Evidence.Observed(Name, scene.Node(node), new GroupsProbed(refused, servedTogether));
         EffectWitness.Record(scene, this, node, Effect.LeadersApart, refused.IsEmpty || servedTogether == true ? 1 : 0);
         return null;
@@ -58,21 +62,25 @@ public sealed record ScatterLeaders : NodeFault
         Task.FromResult<string?>(null);
 
     /// <summary>The writes may have failed for a reason that has passed meanwhile, such as another fault.</summary>
-    private static async Task<bool> RefusesAgainAsync(FaultScene scene, GroupLeaders groups, CancellationToken cancellationToken)
+    private static async Task<bool> RefusesAgainAsync(
+        FaultScene scene, GroupLeaders groups, CancellationToken cancellationToken)
     {
         var refuses = await RepeatAsync(scene, groups.TryScatterAsync, cancellationToken)
             && !(await FindRefusingAsync(scene, cancellationToken)).IsEmpty;
         return await RepeatAsync(scene, groups.TryGatherAsync, cancellationToken) && refuses;
     }
 
-    private static async Task<ImmutableArray<int>> FindRefusingAsync(FaultScene scene, CancellationToken cancellationToken)
+    private static async Task<ImmutableArray<int>> FindRefusingAsync(
+        FaultScene scene, CancellationToken cancellationToken)
     {
         var groups = Enumerable.Range(1, scene.Cluster.Groups).ToList();
-        var served = await Task.WhenAll(groups.Select(group => Task.WhenAll(scene.Cluster.Nodes.Select(node => RepeatAsync(
+        var served =
+            await Task.WhenAll(groups.Select(group => Task.WhenAll(scene.Cluster.Nodes.Select(node => RepeatAsync(
             scene, stop => scene.Control.TryWriteAsync(node, group, scene.Profile.ScaleTimeout(WriteTimeout), stop), cancellationToken)))));
         return [.. groups.Where(group => served[group - 1].Contains(false))];
     }
 
-    private static Task<bool> RepeatAsync(FaultScene scene, Func<CancellationToken, Task<bool>> attempt, CancellationToken cancellationToken) =>
+    private static Task<bool> RepeatAsync(
+        FaultScene scene, Func<CancellationToken, Task<bool>> attempt, CancellationToken cancellationToken) =>
         Repeat.UntilAsync(attempt, Pause, scene.Profile.ScaleTimeout(Timeout), scene.Time, cancellationToken);
 }

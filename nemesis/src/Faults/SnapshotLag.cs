@@ -14,8 +14,8 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 public sealed record SnapshotLag : PartitionFault
 {
-    /// <summary>More than nodes keep that snapshot every 500 entries and hold 100 behind them, as the suite's do.</summary>
-    private const int Compacted = 700;
+    /// <summary>The entries between two snapshots of the suite's nodes, in all Raft groups together.</summary>
+    private const int SnapshotCount = 500;
 
     /// <summary>What such nodes hold behind a snapshot.</summary>
     private const ulong Held = 100;
@@ -41,8 +41,11 @@ public sealed record SnapshotLag : PartitionFault
 
     public override bool IsSporadic => false;
 
-    public override Episode PlanEpisode(Chance chance) =>
-        new([new EpisodePart(this with { Targets = [FaultTarget.Follower(1)] }, TimeSpan.Zero, chance.Seconds(4, 5)) { Entries = Compacted }], TimeSpan.FromSeconds(1));
+    public override Episode PlanEpisode(Chance chance)
+    {
+        var part = new EpisodePart(this with { Targets = [FaultTarget.Follower(1)] }, TimeSpan.Zero, chance.Seconds(4, 5));
+        return new([part with { Entries = (SnapshotCount / chance.Groups) + (2 * (int)Held) }], TimeSpan.FromSeconds(1));
+    }
 
     public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
     {

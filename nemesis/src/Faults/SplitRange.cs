@@ -17,14 +17,16 @@ public sealed record SplitRange : NodeFault
 
     public override string Name => "split-range";
 
-    public override string Summary => "With several Raft groups, splits a range of keys under load. No value may be lost or become stale.";
+    public override string Summary =>
+        "With several Raft groups, splits a range of keys under load. No value may be lost or become stale.";
 
     public override bool InEveryPlan => true;
 
     /// <summary>Where the new range begins. If one begins there already, zeros are appended.</summary>
     public string Key { get; init; } = "r15";
 
-    public override ImmutableArray<Witness> Witnesses() => [EffectWitness.Of(Effect.RangeSplit, "no split was acknowledged")];
+    public override ImmutableArray<Witness> Witnesses() =>
+        [EffectWitness.Of(Effect.RangeSplit, "no split was acknowledged")];
 
     public override Obstacle? ObstacleWith(PlanSettings settings) => SeveralGroups.Require(settings);
 

@@ -25,7 +25,8 @@ public abstract record BuildFault : NodeFault
             {
                 ObserveAsync = async (trace, stop) => await changed.ObserveAsync(trace, stop) with
                 {
-                    Caveat = trace.Scene.Cluster.HasOtherBuild ? null : "both builds were the same one: give --upgrade-from",
+                    Caveat =
+                        trace.Scene.Cluster.HasOtherBuild ? null : "both builds were the same one: give --upgrade-from",
                 },
             },
         ];
@@ -34,11 +35,13 @@ public abstract record BuildFault : NodeFault
     public override Obstacle? ObstacleWith(PlanSettings settings) =>
         settings.Upgrades ? null : new Obstacle("it needs two builds", "add --upgrade-from");
 
-    private protected async Task<string?> ChangeAsync(FaultScene scene, string node, bool toPrevious, CancellationToken cancellationToken)
+    private protected async Task<string?> ChangeAsync(
+        FaultScene scene, string node, bool toPrevious, CancellationToken cancellationToken)
     {
         if (scene.Node(node).IsOnPreviousBuild == toPrevious)
             return null;
-        var trouble = await ChangedStart.RestartAsync(scene, scene.Node(node), new StartChange { OnPreviousBuild = toPrevious }, cancellationToken);
+        var trouble = await ChangedStart.RestartAsync(
+            scene, scene.Node(node), new StartChange { OnPreviousBuild = toPrevious }, cancellationToken);
         EffectWitness.Record(scene, this, node, Effect.BuildChanged);
         return trouble;
     }

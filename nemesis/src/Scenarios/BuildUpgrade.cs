@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Two builds share a cluster while the rollout goes on. Without <c>--upgrade-from</c> both are the build under test.</summary>
+/// <summary>
+/// Two builds share a cluster while the rollout goes on. Without <c>--upgrade-from</c> both are the build under test.
+/// </summary>
 public sealed class BuildUpgrade : Scenario
 {
     public override string Name => "build-upgrade";
@@ -20,7 +22,9 @@ public sealed class BuildUpgrade : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Each build starts on what the other has written, and both serve together.", ["refusals", "live", "linearizable", "durable"]),
+        new(
+            "Each build starts on what the other has written, and both serve together.",
+            ["refusals", "live", "linearizable", "durable"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) =>

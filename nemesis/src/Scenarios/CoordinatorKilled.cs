@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The leader coordinates transactions over several groups. Under load, a kill finds some of them between their phases.</summary>
+/// <summary>
+/// The leader coordinates transactions over several groups. Under load, a kill finds some of them between their phases.
+/// </summary>
 public sealed class CoordinatorKilled : Scenario
 {
     private const int Kills = 10;
@@ -24,7 +26,9 @@ public sealed class CoordinatorKilled : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A transaction over several groups takes effect in all of them or in none.", ["bank", "list-append", "dynamodb"]),
+        new(
+            "A transaction over several groups takes effect in all of them or in none.",
+            ["bank", "list-append", "dynamodb"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) =>

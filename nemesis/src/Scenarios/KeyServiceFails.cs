@@ -9,13 +9,16 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The leader checks a new key before it proposes it, so it takes a late follower to meet an outage while applying one.</summary>
+/// <summary>
+/// The leader checks a new key before it proposes it, so it takes a late follower to meet an outage while applying one.
+/// </summary>
 public sealed class KeyServiceFails : Scenario
 {
     public override string Name => "key-service-fails";
 
     public override string Summary =>
-        "Keeps the KEK in a key service (Vault, unless --kek-service names another), which is down, slow or denying during starts and rotations.";
+        "Keeps the KEK in a key service (Vault, unless --kek-service names another), "
+        + "which is down, slow or denying during starts and rotations.";
 
     public override ImmutableArray<string> Ids => ["D-95", "D-96"];
 

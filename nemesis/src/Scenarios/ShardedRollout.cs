@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>All groups of a node share its keys and its nonce counter, but only the default group holds the cutover.</summary>
+/// <summary>
+/// All groups of a node share its keys and its nonce counter, but only the default group holds the cutover.
+/// </summary>
 public sealed class ShardedRollout : Scenario
 {
     public override string Name => "sharded-rollout";
@@ -20,11 +22,13 @@ public sealed class ShardedRollout : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("Every group encrypts after the cutover, and no two groups share a nonce.", ["canary-scan", "envelopes", "nonces"]),
+        new(
+            "Every group encrypts after the cutover, and no two groups share a nonce.",
+            ["canary-scan", "envelopes", "nonces"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) =>
-        usual with { Groups = usual.Groups ?? 3, Workload = "registers,bank", SnapshotCount = 100, CatchUpEntries = 20 };
+        usual with { Groups = usual.Groups ?? 3, Workload = "registers,bank", SnapshotCount = 300, CatchUpEntries = 20 };
 
     public override void Write(Script script)
     {

@@ -28,11 +28,13 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
     /// <summary>Makes the table, unless it is there.</summary>
     public async Task<ItemAnswer> CreateAsync(CancellationToken cancellationToken)
     {
-        var answers = await Task.WhenAll(Enumerable.Range(1, Groups).Select(group => CreateAsync(ShardLayout.Table(group), cancellationToken)));
+        var answers = await Task.WhenAll(
+            Enumerable.Range(1, Groups).Select(group => CreateAsync(ShardLayout.Table(group), cancellationToken)));
         return answers.FirstOrDefault(answer => answer.Error is not null, answers[0]);
     }
 
-    private Task<ItemAnswer> CreateAsync(string table, CancellationToken cancellationToken) => AskAsync(isRead: false, async stop =>
+    private Task<ItemAnswer> CreateAsync(string table, CancellationToken cancellationToken) =>
+        AskAsync(isRead: false, async stop =>
     {
         try
         {
@@ -57,7 +59,13 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
     public Task<ItemAnswer> AppendAsync(ImmutableArray<KeyValuePair<string, string>> values, CancellationToken cancellationToken) => AskAsync(isRead: false, async stop =>
     {
         if (values is [var (key, value)])
-            await _client.UpdateItemAsync(new UpdateItemRequest { TableName = TableOf(key), Key = KeyOf(key), UpdateExpression = Append, ExpressionAttributeValues = Values(value) }, stop);
+            await _client.UpdateItemAsync(new UpdateItemRequest
+            {
+                TableName = TableOf(key),
+                Key = KeyOf(key),
+                UpdateExpression = Append,
+                ExpressionAttributeValues = Values(value),
+            }, stop);
         else
             await _client.TransactWriteItemsAsync(new TransactWriteItemsRequest { TransactItems = [.. values.Select(one => new TransactWriteItem { Update = Update(one.Key, one.Value) })] }, stop);
         return [];
@@ -67,7 +75,11 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
     {
         if (keys is [var key])
             return [ListIn((await _client.GetItemAsync(new GetItemRequest { TableName = TableOf(key), Key = KeyOf(key), ConsistentRead = true }, stop)).Item)];
-        var request = new TransactGetItemsRequest { TransactItems = [.. keys.Select(one => new TransactGetItem { Get = new Get { TableName = TableOf(one), Key = KeyOf(one) } })] };
+        var request = new TransactGetItemsRequest
+        {
+            TransactItems = [.. keys.Select(
+            one => new TransactGetItem { Get = new Get { TableName = TableOf(one), Key = KeyOf(one) } })]
+        };
         return [.. (await _client.TransactGetItemsAsync(request, stop)).Responses.Select(response => ListIn(response.Item))];
     }, cancellationToken);
 
@@ -79,7 +91,13 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
 
     private string TableOf(string key) => ShardLayout.Table(Groups == 1 ? 1 : 1 + (KeySpace.Number(key) % Groups));
 
-    private Update Update(string key, string value) => new() { TableName = TableOf(key), Key = KeyOf(key), UpdateExpression = Append, ExpressionAttributeValues = Values(value) };
+    private Update Update(string key, string value) => new()
+    {
+        TableName = TableOf(key),
+        Key = KeyOf(key),
+        UpdateExpression = Append,
+        ExpressionAttributeValues = Values(value),
+    };
 
     private static Dictionary<string, AttributeValue> KeyOf(string key) => new(StringComparer.Ordinal) { [Key] = new AttributeValue(key) };
 

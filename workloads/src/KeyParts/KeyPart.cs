@@ -19,5 +19,6 @@ internal sealed record KeyPart(string Name, string Command)
         [KeyName, SetMember, SortedSetMember, HashField, ItemKey, ObjectName, DeduplicationId];
 
     public static KeyPart Named(string? name) =>
-        All.FirstOrDefault(part => part.Name == name) ?? throw new ArgumentException($"there is no key part {name}", nameof(name));
+        All.FirstOrDefault(part => part.Name == name)
+            ?? throw new ArgumentException($"there is no key part {name}", nameof(name));
 }

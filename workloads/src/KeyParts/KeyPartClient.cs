@@ -65,7 +65,8 @@ internal sealed class KeyPartClient(INode node, TimeSpan limit, string? queueUrl
             await _bucket.Value.DisposeAsync();
     }
 
-    private static Task<ServiceAnswer> SendAsync(JsonEndpoint endpoint, string operation, string body, CancellationToken cancellationToken) =>
+    private static Task<ServiceAnswer> SendAsync(
+        JsonEndpoint endpoint, string operation, string body, CancellationToken cancellationToken) =>
         endpoint.AskAsync(
             new ServiceRequest(operation, JsonNode.Parse(body)!.AsObject()),
             isRead: false,

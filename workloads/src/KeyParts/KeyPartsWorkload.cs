@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Workloads.Mixes;
 
 namespace Elastickv.Jepsen.Workloads.KeyParts;
 
-/// <summary>Writes markers where a node keeps user data in row keys, for <see cref="ReadableKeysChecker"/> to search for.</summary>
+/// <summary>
+/// Writes markers where a node keeps user data in row keys, for <see cref="ReadableKeysChecker"/> to search for.
+/// </summary>
 public sealed class KeyPartsWorkload(WorkloadTools tools) : SeparateWorkload
 {
     public static readonly WorkloadKind Kind = new(
@@ -28,9 +30,11 @@ public sealed class KeyPartsWorkload(WorkloadTools tools) : SeparateWorkload
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ReadableKeysChecker()];
 
-    public override ImmutableArray<Witness> Witnesses { get; } = [.. KeyPart.All.Select(part => Witness.Succeeded(part.Command))];
+    public override ImmutableArray<Witness> Witnesses { get; } =
+        [.. KeyPart.All.Select(part => Witness.Succeeded(part.Command))];
 
-    public override ImmutableArray<string> CommandsOf(Invocation invocation) => [KeyPart.Named(invocation.Value[0].Text).Command];
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) =>
+        [KeyPart.Named(invocation.Value[0].Text).Command];
 
     public override Invocation Next(OperationSlot slot) => Write(slot, tools.Random.Pick(KeyPart.All));
 

@@ -15,7 +15,8 @@ public abstract class SeparateWorkload : MixedWorkload
     internal virtual string? Protocol => null;
 
     /// <summary>The node's answer that it lacks the protocol; null if it gave no such answer.</summary>
-    internal virtual Task<string?> FindUnsupportedAsync(INode node, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
+    internal virtual Task<string?> FindUnsupportedAsync(INode node, CancellationToken cancellationToken) =>
+        Task.FromResult<string?>(null);
 
     /// <summary>Makes what the workload needs on a node that serves. The mix calls it again until its setup times out.</summary>
     /// <returns>The error, which does not show that the node lacks the protocol; null on success.</returns>

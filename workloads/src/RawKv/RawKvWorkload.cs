@@ -14,7 +14,8 @@ namespace Elastickv.Jepsen.Workloads.RawKv;
 public sealed class RawKvWorkload(WorkloadTools tools) : SeparateWorkload
 {
     public static readonly WorkloadKind Kind = new(
-        "raw-kv", 'w', "gRPC RawKV: registers that all clients read, write and delete.", tools => new RawKvWorkload(tools))
+        "raw-kv", 'w', "gRPC RawKV: registers that all clients read, write and delete.", tools =>
+            new RawKvWorkload(tools))
     {
         Stores = CanaryType.Conditional,
         IsUsual = false,
@@ -34,7 +35,8 @@ public sealed class RawKvWorkload(WorkloadTools tools) : SeparateWorkload
 
     public override Invocation Next(OperationSlot slot) =>
         tools.Random.NextBoolean() ? Read(_keys.Next())
-        : tools.Random.Next(WritesForOneDeletion) == 0 ? new(FunctionName.Write, tools.Keys.Name(_keys.Next()), OperationValue.Nil)
+        : tools.Random.Next(WritesForOneDeletion) == 0 ? new(
+            FunctionName.Write, tools.Keys.Name(_keys.Next()), OperationValue.Nil)
         : Probe(slot);
 
     public override Invocation Probe(OperationSlot slot)
@@ -51,7 +53,8 @@ public sealed class RawKvWorkload(WorkloadTools tools) : SeparateWorkload
 
     public override ImmutableArray<Invocation> ReadEverything() => [.. Enumerable.Range(0, _keys.Count).Select(Read)];
 
-    public override Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
+    public override Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken) =>
+        Task.FromResult<string?>(null);
 
     public override IClient Open(INode node, TimeSpan limit) => new RawKvClient(node.Admin, limit);
 
@@ -64,7 +67,9 @@ public sealed class RawKvWorkload(WorkloadTools tools) : SeparateWorkload
         }
         catch (GrpcException exception)
         {
-            return exception.Status == GrpcStatus.Unimplemented ? "the node returns gRPC Unimplemented for RawGet" : null;
+            return exception.Status == GrpcStatus.Unimplemented
+                ? "the node returns gRPC Unimplemented for RawGet"
+                : null;
         }
     }
 

@@ -16,7 +16,8 @@ public sealed class RawKvClientTests
         port.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         if (listens)
             port.Listen();
-        await using var client = new RawKvClient((IPEndPoint)port.LocalEndPoint!, TimeSpan.FromSeconds(listens ? 0.3 : 30));
+        await using var client =
+            new RawKvClient((IPEndPoint)port.LocalEndPoint!, TimeSpan.FromSeconds(listens ? 0.3 : 30));
 
         return (await client.InvokeAsync(new Invocation(FunctionName.Write, "w0", OperationValue.Of("1")), default)).Type;
     }

@@ -17,7 +17,8 @@ internal sealed class MemoryRawKv(IRedisClient connection) : IClient
             : RespCommand.Of("DEL", invocation.Key!);
         if (await connection.ExchangeAsync(command, TimeSpan.Zero, cancellationToken) is not RespExchange.Answered { Reply: var reply })
             return new Completion(OperationType.Info, invocation.Value, "cut");
-        return new Completion(OperationType.Ok, isRead && !reply.IsNil ? OperationValue.Of(reply.Text!) : invocation.Value);
+        return new Completion(
+            OperationType.Ok, isRead && !reply.IsNil ? OperationValue.Of(reply.Text!) : invocation.Value);
     }
 
     public ValueTask DisposeAsync() => connection.DisposeAsync();

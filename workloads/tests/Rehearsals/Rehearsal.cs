@@ -54,7 +54,10 @@ internal sealed class Rehearsal
         _mix = new Mix(kinds, seed, _ => throw new NotSupportedException(), form);
     }
 
-    /// <summary>The workloads that are judged by their history. That of <c>key-parts</c> only says what to look for on the disks.</summary>
+    /// <summary>
+    /// The workloads that are judged by their history. That of <c>key-parts</c> only says what to look for on the
+    /// disks.
+    /// </summary>
     public static IEnumerable<WorkloadKind> Kinds => WorkloadCatalogue.All.Where(kind => kind != KeyPartsWorkload.Kind);
 
     public static Task<RehearsalResult> RunAsync(MemoryRedis server, ulong seed, params ImmutableArray<WorkloadKind> kinds) => RunAsync(server, seed, form: null, kinds);

@@ -18,7 +18,9 @@ public sealed class ReadableKeysChecker : IChecker
 
     public string Name => Title;
 
-    /// <summary>The places that <see cref="CheckResult.Looked"/> counts, by <see cref="CanaryScanChecker.FoundName"/>.</summary>
+    /// <summary>
+    /// The places that <see cref="CheckResult.Looked"/> counts, by <see cref="CanaryScanChecker.FoundName"/>.
+    /// </summary>
     public static ImmutableArray<Place> Columns { get; } = [Place.Store, Place.Snapshots, Place.RaftLog];
 
     /// <summary>What follows a part's name where <see cref="CheckResult.Looked"/> counts its markers.</summary>
@@ -27,10 +29,12 @@ public sealed class ReadableKeysChecker : IChecker
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var looked = ImmutableSortedDictionary.CreateBuilder<string, long>(StringComparer.Ordinal);
-        var sealedAt = run.Timeline.LastOrDefault(happened => happened is { Kind: RunEventKind.Phase, Name: Phase.Phase1 or Phase.Phase2 });
+        var sealedAt = run.Timeline.LastOrDefault(
+            happened => happened is { Kind: RunEventKind.Phase, Name: Phase.Phase1 or Phase.Phase2 });
         if (sealedAt is null)
         {
-            var untested = new Untested(UntestedReason.NotApplicable, Name, "no envelope was enabled, so everything is readable");
+            var untested =
+                new Untested(UntestedReason.NotApplicable, Name, "no envelope was enabled, so everything is readable");
             return new CheckResult(Name, Verdict.Valid, [], looked.ToImmutable()) { NotTested = [untested] };
         }
 
@@ -40,11 +44,15 @@ public sealed class ReadableKeysChecker : IChecker
         var disks = run.Disks.Where(disk => disk.Label == run.Disks[^1].Label).ToImmutableArray();
         if (parts.IsEmpty || disks.IsEmpty)
         {
-            var doubt = new Finding("control-dark", "no marker was written after the last cutover, or no disk was captured") { IsDoubt = true };
+            var doubt = new Finding("control-dark", "no marker was written after the last cutover, or no disk was captured")
+            {
+                IsDoubt = true,
+            };
             return new CheckResult(Name, Verdict.Unknown, [doubt], looked.ToImmutable());
         }
 
-        var scan = new CanaryScan(new RunRecord { History = new History([]), Disks = disks, Canaries = markers, PhasesReached = parts });
+        var scan = new CanaryScan(
+            new RunRecord { History = new History([]), Disks = disks, Canaries = markers, PhasesReached = parts });
         scan.Run(disks, cancellationToken);
         foreach (var part in parts)
         {
@@ -58,9 +66,11 @@ public sealed class ReadableKeysChecker : IChecker
             .. from part in parts.Order(StringComparer.Ordinal)
             let places = Columns.Where(place => scan.Tally.Count(place, part) > 0).Select(Places.Describe).ToList()
             where run.KeysAreInScope && places.Count > 0
-            select new Finding("key-part-readable", $"{part} are in cleartext in {string.Join(" and ", places)} after the cutover"),
+            select new Finding(
+                "key-part-readable", $"{part} are in cleartext in {string.Join(" and ", places)} after the cutover"),
         ];
-        return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked.ToImmutable());
+        return new CheckResult(
+            Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked.ToImmutable());
     }
 
     /// <summary>The acknowledged markers whose write began after a moment.</summary>
@@ -73,7 +83,11 @@ public sealed class ReadableKeysChecker : IChecker
         [
             .. from operation in history
             where operation.Type == OperationType.Ok && late.Contains(operation.Value[1].Text)
-            select new Canary(operation.Value[0].Text!, operation.Key!, Encoding.ASCII.GetBytes(operation.Value[1].Text!), Acked: true),
+            select new Canary(
+                operation.Value[0].Text!,
+                operation.Key!,
+                Encoding.ASCII.GetBytes(operation.Value[1].Text!),
+                Acked: true),
         ];
     }
 }

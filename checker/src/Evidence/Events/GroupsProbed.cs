@@ -9,5 +9,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 public sealed record GroupsProbed(ImmutableArray<int> Refused, bool? ServedTogether) : EventData
 {
     public override string Describe() =>
-        Refused.IsEmpty ? "every group took writes through every node" : $"groups that refused writes: {string.Join(", ", Refused)}";
+        Refused.IsEmpty
+            ? "every group took writes through every node"
+            : $"groups that refused writes: {string.Join(", ", Refused)}";
 }

@@ -10,7 +10,9 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 public sealed class ReadableKeysCheckerTests
 {
-    private const string Early = "CNRYq7Lw0sXbT4mZ9cKdV2hJ", Member = "CNRYa81GfPzR5nWy3uEoB6tS", Field = "CNRYm4Hx9DvQ1kCj7YrN0pLe";
+    private const string Early = "CNRYq7Lw0sXbT4mZ9cKdV2hJ";
+    private const string Member = "CNRYa81GfPzR5nWy3uEoB6tS";
+    private const string Field = "CNRYm4Hx9DvQ1kCj7YrN0pLe";
 
     [Test]
     public void Only_markers_written_after_the_cutover_are_counted()
@@ -29,18 +31,23 @@ public sealed class ReadableKeysCheckerTests
         var result = Check(cutover: 15, inScope: true);
 
         Assert.That(result.Verdict, Is.EqualTo(Verdict.Invalid));
-        Assert.That(result.Findings.Select(finding => finding.Message), Has.One.Items.And.All.StartsWith("members are in cleartext"));
+        Assert.That(
+            result.Findings.Select(finding => finding.Message),
+            Has.One.Items.And.All.StartsWith("members are in cleartext"));
     }
 
     [Test]
     public void Without_a_marker_after_the_cutover_it_is_inconclusive() =>
         Assert.That(Check(cutover: 100, inScope: true).Verdict, Is.EqualTo(Verdict.Unknown));
 
-    /// <summary>The three markers are written at the times 10, 20 and 30. The store has both members in row keys.</summary>
+    /// <summary>
+    /// The three markers are written at the times 10, 20 and 30. The store has both members in row keys.
+    /// </summary>
     private static CheckResult Check(long cutover, bool inScope)
     {
         (string Part, string Marker)[] writes = [("members", Early), ("members", Member), ("fields", Field)];
-        var history = writes.SelectMany(_ => new[] { OperationType.Invoke, OperationType.Ok }, (write, type) => (write, type))
+        var history =
+            writes.SelectMany(_ => new[] { OperationType.Invoke, OperationType.Ok }, (write, type) => (write, type))
             .Select((line, index) => new Operation
             {
                 Index = index,
@@ -51,7 +58,8 @@ public sealed class ReadableKeysCheckerTests
                 Key = "n0",
                 Value = OperationValue.Of(OperationValue.Of(line.write.Part), OperationValue.Of(line.write.Marker)),
             });
-        var rows = new[] { Early, Member }.Select(marker => Sealer.Clear($"!st|mem|n0|{marker}", Sketch.Version(1), [1]));
+        var rows =
+            new[] { Early, Member }.Select(marker => Sealer.Clear($"!st|mem|n0|{marker}", Sketch.Version(1), [1]));
         var run = new RunRecord
         {
             History = new History([.. history]),

@@ -18,7 +18,7 @@ internal static class NodeFlags
         "adminAllowInsecureDevCookie", "adminAllowPlaintextNonLoopback", "adminEnabled", "adminInsecureNoAuth", "s3PathStyleOnly", "tsoEnabled",
     ];
 
-    
+
 
     /// <param name="extras">Whether flags that upstream does not have are known.</param>
     public static GoFlags Create(bool extras = true)
@@ -66,14 +66,14 @@ internal static class NodeFlags
             flags.AddString(name, "", "accepted and ignored");
         foreach (var name in IgnoredBools)
             flags.AddBool(name, "accepted and ignored");
-        
+
         return flags;
     }
 
     /// <exception cref="RefusalException">A flag is set that this node does not support.</exception>
     public static void RefuseUnsupported(GoFlags flags)
     {
-        
+
         if (flags.String("raftEngine") is var engine && engine != "etcd")
             throw new RefusalException($"unsupported raft engine \"{engine}\"");
     }

@@ -94,7 +94,9 @@ public sealed record NodeOptions
     /// <summary>The options of each group, the default group first.</summary>
     internal IEnumerable<NodeOptions> PerGroup => Groups.Skip(1).Select(For).Prepend(this);
 
-    /// <summary><c>&lt;raftDataDir&gt;/&lt;raftId&gt;</c>, and <c>group-N</c> in it if there are several groups.</summary>
+    /// <summary>
+    /// <c>&lt;raftDataDir&gt;/&lt;raftId&gt;</c>, and <c>group-N</c> in it if there are several groups.
+    /// </summary>
     public string DataDirectory =>
         Path.Combine(RaftDataDir, RaftId, Groups.Length > 1 ? FormattableString.Invariant($"group-{GroupId}") : "");
 

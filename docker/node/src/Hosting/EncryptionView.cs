@@ -6,7 +6,6 @@ using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.Hosting.Jobs;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.StateMachine.Writers;
-using Elastickv.Node.Storage.Rows;
 using Elastickv.Proto;
 
 namespace Elastickv.Node.Hosting;
@@ -24,7 +23,8 @@ internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, IR
 
     public Sidecar? ReadSidecar() => HasSidecarPath ? new SidecarFile(options.SidecarPath).Read() : null;
 
-    public WriterRow? FindWriter(uint dekId, ushort nodeId16) => WriterRegistry.Find(groups[0].Engine.Rows, dekId, nodeId16);
+    public WriterRow? FindWriter(uint dekId, ushort nodeId16) =>
+        WriterRegistry.Find(groups[0].Engine.Rows, dekId, nodeId16);
 
     public int Groups => groups.Count;
 
@@ -50,5 +50,6 @@ internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, IR
         .Select(group => group.Rewrite?.Start(rowsPerSecond ?? RewriteJob.DefaultRate)
             ?? throw new InvalidOperationException("this node takes no part in encryption"))
         .Aggregate((all, one) => new RewriteProgress(
-            all.IsFinished && one.IsFinished, all.Examined + one.Examined, all.Rewritten + one.Rewritten, all.Error ?? one.Error));
+            all.IsFinished
+                && one.IsFinished, all.Examined + one.Examined, all.Rewritten + one.Rewritten, all.Error ?? one.Error));
 }

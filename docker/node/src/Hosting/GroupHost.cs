@@ -3,16 +3,12 @@ using Elastickv.Node.Consensus;
 using Elastickv.Node.Consensus.Membership;
 using Elastickv.Node.Hosting.Jobs;
 using Elastickv.Node.Hosting.Startup;
-using Elastickv.Node.Logging;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Protocol;
-using Elastickv.Node.Seams;
 using Elastickv.Node.Shards;
-using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.Transport;
 using Elastickv.Node.Transport.Peers;
-using Elastickv.Node.Transport.Rpc;
 
 namespace Elastickv.Node.Hosting;
 

@@ -20,7 +20,6 @@ using Elastickv.Node.Shards;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.Storage.Rows;
 using Elastickv.Node.Transport;
-using Elastickv.Node.Transport.Peers;
 using Elastickv.Node.Transport.Rpc;
 
 namespace Elastickv.Node.Hosting;
@@ -81,7 +80,17 @@ public sealed class NodeHost : IAsyncDisposable
         };
         var metrics = new RedisMetrics(time);
         var clients = seams.Clients(Consensus);
-        _redis = new RedisServer(redis, clients, seams.Readers(clients), seams.Forwarded(clients), seams.AfterLostForward, seams.Reads(_groups[0].Engine.Store), parts.Clock, metrics, time, log.Write);
+        _redis = new RedisServer(
+            redis,
+            clients,
+            seams.Readers(clients),
+            seams.Forwarded(clients),
+            seams.AfterLostForward,
+            seams.Reads(_groups[0].Engine.Store),
+            parts.Clock,
+            metrics,
+            time,
+            log.Write);
         _frontEnds.AddRange(FrontEnds.Create(options, _redis.Router));
         var raw = new RawStore(_redis.Router);
         foreach (var endpoint in _groups.Select(group => group.Endpoint))
@@ -91,7 +100,10 @@ public sealed class NodeHost : IAsyncDisposable
         }
 
         if (options.MetricsAddress.Length > 0)
-            _metrics = MetricsServer.At(options.MetricsAddress, options.MetricsToken, new NodeMetrics(Consensus, _groups[0].Counters, view, metrics));
+            _metrics = MetricsServer.At(
+                options.MetricsAddress,
+                options.MetricsToken,
+                new NodeMetrics(Consensus, _groups[0].Counters, view, metrics));
     }
 
     /// <summary>The raw rows.</summary>
@@ -190,7 +202,9 @@ public sealed class NodeHost : IAsyncDisposable
         parts.Clock,
         parts.Time);
 
-    /// <summary>RaftAdmin speaks for the port's group, and EncryptionAdmin for the default group on every port.</summary>
+    /// <summary>
+    /// RaftAdmin speaks for the port's group, and EncryptionAdmin for the default group on every port.
+    /// </summary>
     private void MapAdminServices(GroupHost group, EncryptionView view, TimeProvider time)
     {
         var gate = _encryptionAdmin.Membership;

@@ -7,16 +7,20 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.RawKv;
 
-/// <summary>The catalogue of routes, which is one replicated value. As upstream, both halves of a split stay in their group.</summary>
+/// <summary>
+/// The catalogue of routes, which is one replicated value. As upstream, both halves of a split stay in their group.
+/// </summary>
 internal sealed class DistributionCalls(RawStore store, IConsensus group, ImmutableArray<ShardRange> ranges)
     : Distribution.DistributionBase
 {
     private static readonly byte[] Key = [.. "!dist|catalog"u8];
 
-    public override async Task<ListRoutesResponse> ListRoutes(ListRoutesRequest request, Grpc.Core.ServerCallContext context) =>
+    public override async Task<ListRoutesResponse> ListRoutes(
+        ListRoutesRequest request, Grpc.Core.ServerCallContext context) =>
         Parse(await ReadAsync());
 
-    public override async Task<SplitRangeResponse> SplitRange(SplitRangeRequest request, Grpc.Core.ServerCallContext context)
+    public override async Task<SplitRangeResponse> SplitRange(
+        SplitRangeRequest request, Grpc.Core.ServerCallContext context)
     {
         if (!group.Status.IsLeader)
             throw new RpcException(RpcCode.FailedPrecondition, "not leader for distribution catalog");

@@ -16,13 +16,16 @@ internal static class RawCommands
         reply.Bulk("1"u8);
     });
 
-    public static CommandSpec Delete { get; } = new("!raw|delete", 2, (WriteView view, Arguments words, RespWriter reply) =>
+    public static CommandSpec Delete { get; } =
+        new("!raw|delete", 2, (WriteView view, Arguments words, RespWriter reply) =>
     {
         view.Delete(Row(words));
         reply.Bulk("1"u8);
     });
 
-    /// <summary>Key, expected value (empty for none), new value. Answers with nothing if the value is another.</summary>
+    /// <summary>
+    /// Key, expected value (empty for none), new value. Answers with nothing if the value is another.
+    /// </summary>
     public static CommandSpec Swap { get; } = new("!raw|swap", 4, (WriteView view, Arguments words, RespWriter reply) =>
     {
         var isExpected = words[2].SequenceEqual(view.Read.Get(Row(words)));

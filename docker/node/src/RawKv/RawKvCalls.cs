@@ -11,7 +11,8 @@ namespace Elastickv.Node.RawKv;
 /// protocols share.
 /// </summary>
 /// <param name="forwarded">Turns the call to the leader into the answer for the client.</param>
-internal sealed class RawKvCalls(RawStore store, IConsensus group, RpcClient rpc, Func<Task<bool>, Task<bool>> forwarded)
+internal sealed class RawKvCalls(
+    RawStore store, IConsensus group, RpcClient rpc, Func<Task<bool>, Task<bool>> forwarded)
     : RawKV.RawKVBase
 {
     private static readonly TimeSpan ForwardTimeout = TimeSpan.FromSeconds(5);
@@ -29,13 +30,14 @@ internal sealed class RawKvCalls(RawStore store, IConsensus group, RpcClient rpc
             context),
     };
 
-    public override async Task<RawDeleteResponse> RawDelete(RawDeleteRequest request, ServerCallContext context) => new()
-    {
-        Success = await WriteAsync(
+    public override async Task<RawDeleteResponse> RawDelete(RawDeleteRequest request, ServerCallContext context) =>
+        new()
+        {
+            Success = await WriteAsync(
             () => store.RunAsync(RawCommands.Delete, request.Key.Memory),
             (leader, options) => leader.RawDeleteAsync(request, options),
             context),
-    };
+        };
 
     private async Task<bool> WriteAsync<T>(
         Func<Task> write, Func<RawKV.RawKVClient, CallOptions, AsyncUnaryCall<T>> forward, ServerCallContext context)
@@ -53,8 +55,10 @@ internal sealed class RawKvCalls(RawStore store, IConsensus group, RpcClient rpc
 
         async Task<bool> ForwardAsync()
         {
-            var leader = status.LeaderAddress ?? throw new Transport.Rpc.RpcException(RpcCode.Unknown, "leader not found");
-            await rpc.CallAsync(leader, (calls, options) => forward(new(calls), options), ForwardTimeout, context.CancellationToken);
+            var leader =
+                status.LeaderAddress ?? throw new Transport.Rpc.RpcException(RpcCode.Unknown, "leader not found");
+            await rpc.CallAsync(
+                leader, (calls, options) => forward(new(calls), options), ForwardTimeout, context.CancellationToken);
             return true;
         }
     }

@@ -7,7 +7,9 @@ using Elastickv.Node.Transport.Rpc;
 
 namespace Elastickv.Node.RawKv;
 
-/// <summary>Runs the <see cref="RawCommands"/>. Like upstream, it reports every failure with the status Unknown.</summary>
+/// <summary>
+/// Runs the <see cref="RawCommands"/>. Like upstream, it reports every failure with the status Unknown.
+/// </summary>
 internal sealed class RawStore(CommandRouter router)
 {
     public async Task<ReadOnlyMemory<byte>> RunAsync(CommandSpec command, params ReadOnlyMemory<byte>[] arguments)

@@ -60,14 +60,16 @@ internal sealed class Coordinator(
         }
     }
 
-    private static bool Writes(SortedDictionary<ulong, ShardPart> parts) => parts.Values.Any(part => part.Writes.Count > 0);
+    private static bool Writes(SortedDictionary<ulong, ShardPart> parts) =>
+        parts.Values.Any(part => part.Writes.Count > 0);
 
     private async Task RecoverAsync(IShard shard, CancellationToken cancellationToken)
     {
         foreach (var part in ShardRules.Prepared(shard.Store).Parts.Where(part => !_queue.Holds(part.Transaction)))
         {
             var resolve = Step(ShardStep.Types.Kind.Resolve, new ShardPart { Transaction = part.Transaction });
-            await UnlockAsync(shard, part, await shards[part.Primary].ProposeAsync(resolve, cancellationToken), cancellationToken);
+            await UnlockAsync(
+                shard, part, await shards[part.Primary].ProposeAsync(resolve, cancellationToken), cancellationToken);
         }
     }
 
@@ -104,20 +106,24 @@ internal sealed class Coordinator(
             return false;
         var (primary, others) = (parts.First(), parts.Skip(1).ToList());
         var isCommitted = await PrepareAsync(others, cancellationToken)
-            && await shards[primary.Key].ProposeAsync(Step(ShardStep.Types.Kind.Commit, primary.Value), cancellationToken);
+            && await shards[primary.Key].ProposeAsync(
+                Step(ShardStep.Types.Kind.Commit, primary.Value), cancellationToken);
 
         // The outcome is decided. What cannot be unlocked now is left to the recovery.
-        var unlocking = others.Select(other => UnlockAsync(shards[other.Key], other.Value, isCommitted, cancellationToken));
+        var unlocking =
+            others.Select(other => UnlockAsync(shards[other.Key], other.Value, isCommitted, cancellationToken));
         await Task.WhenAll(unlocking).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return isCommitted;
     }
 
-    private async Task<bool> PrepareAsync(List<KeyValuePair<ulong, ShardPart>> parts, CancellationToken cancellationToken)
+    private async Task<bool> PrepareAsync(
+        List<KeyValuePair<ulong, ShardPart>> parts, CancellationToken cancellationToken)
     {
         try
         {
             var prepared = await Task.WhenAll(parts.Select(
-                part => shards[part.Key].ProposeAsync(Step(ShardStep.Types.Kind.Prepare, part.Value), cancellationToken)));
+                part =>
+                    shards[part.Key].ProposeAsync(Step(ShardStep.Types.Kind.Prepare, part.Value), cancellationToken)));
             return !prepared.Contains(false);
         }
         catch (NotLeaderException e)
@@ -139,5 +145,6 @@ internal sealed class Coordinator(
         return ShardRules.IsValid(part.Value, view, view.Rows);
     });
 
-    private ShardStep Step(ShardStep.Types.Kind kind, ShardPart part) => new() { Kind = kind, Part = part, EncryptionIndex = keys.Index };
+    private ShardStep Step(ShardStep.Types.Kind kind, ShardPart part) =>
+        new() { Kind = kind, Part = part, EncryptionIndex = keys.Index };
 }

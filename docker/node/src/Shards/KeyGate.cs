@@ -34,7 +34,8 @@ internal sealed class KeyGate(NodeCipher? cipher, RpcClient rpc)
             return false;
         try
         {
-            var state = await new EncryptionAdminClient(rpc, leader, AskTimeout).GetSidecarStateAsync(cancellationToken);
+            var state =
+                await new EncryptionAdminClient(rpc, leader, AskTimeout).GetSidecarStateAsync(cancellationToken);
             return state.LatestAppliedIndex <= Index;
         }
         catch (RpcException e)

@@ -56,7 +56,8 @@ internal sealed class Shard(ulong id, MvccStore store, IConsensus group, ShardLe
         // A read that fails tells the client more than a write that fails.
         if (_lastCallFailed)
             await FenceAsync(cancellationToken);
-        var reply = await CallAsync((leader, options) => leader.ProposeAsync(step, options), writes: true, cancellationToken);
+        var reply =
+            await CallAsync((leader, options) => leader.ProposeAsync(step, options), writes: true, cancellationToken);
         await CatchUpAsync(reply.Index, cancellationToken);
         return reply.Succeeded;
     }
@@ -66,7 +67,8 @@ internal sealed class Shard(ulong id, MvccStore store, IConsensus group, ShardLe
         bool writes,
         CancellationToken cancellationToken)
     {
-        var leader = group.Status.LeaderAddress ?? throw new NotLeaderException("leader not found", mayHaveHappened: false);
+        var leader =
+            group.Status.LeaderAddress ?? throw new NotLeaderException("leader not found", mayHaveHappened: false);
         try
         {
             var reply = await rpc.CallAsync(

@@ -28,7 +28,9 @@ internal sealed class ShardLeaderCalls(IConsensus group, ITimestampSource clock,
         return new ShardReply { Index = applied.Index, Succeeded = StepExecutor.Succeeded(applied.Reply) };
     }
 
-    /// <summary>Always asks a quorum: the published applied index may be behind a write that was just acknowledged.</summary>
+    /// <summary>
+    /// Always asks a quorum: the published applied index may be behind a write that was just acknowledged.
+    /// </summary>
     public async Task<ShardReply> FenceAsync(CancellationToken cancellationToken) =>
         new() { Index = await group.ReadFenceAsync(cancellationToken) };
 

@@ -65,7 +65,8 @@ internal sealed class ShardMap(ImmutableArray<ShardRange> ranges)
             ? rest.Slice(sizeof(uint), (int)length).ToArray()
             : null;
 
-    private static byte[] TableRoute(ReadOnlySpan<byte> table) => [.. "!ddb|route|table|"u8, .. Base64Url.EncodeToUtf8(table)];
+    private static byte[] TableRoute(ReadOnlySpan<byte> table) =>
+        [.. "!ddb|route|table|"u8, .. Base64Url.EncodeToUtf8(table)];
 
     private static byte[][] Encode(params string[] families) => [.. families.Select(Encoding.ASCII.GetBytes)];
 

@@ -24,7 +24,8 @@ internal static class ShardRules
     };
 
     /// <summary>The parts whose rows are locked.</summary>
-    public static PreparedParts Prepared(IStoreReader store) => PreparedParts.Parser.ParseFrom(store.Get(PreparedKey, 0) ?? []);
+    public static PreparedParts Prepared(IStoreReader store) =>
+        PreparedParts.Parser.ParseFrom(store.Get(PreparedKey, 0) ?? []);
 
     /// <summary>Whether nothing that a part has read has changed, and none of its rows is locked.</summary>
     public static bool IsValid(ShardPart part, IStoreReader store, IRowReader rows) =>

@@ -32,7 +32,9 @@ internal sealed class TransactionQueue
 
         public IReadOnlyDictionary<ulong, ShardPart> Parts { get; private set; } = new Dictionary<ulong, ShardPart>();
 
-        /// <summary>Claims the rows of these parts. Returns the end of an earlier conflicting transaction, if any.</summary>
+        /// <summary>
+        /// Claims the rows of these parts. Returns the end of an earlier conflicting transaction, if any.
+        /// </summary>
         public Task? Claim(IReadOnlyDictionary<ulong, ShardPart> parts)
         {
             lock (queue._lock)
@@ -50,6 +52,7 @@ internal sealed class TransactionQueue
         }
 
         private bool Conflicts(Ticket other) =>
-            Parts.Any(own => other.Parts.TryGetValue(own.Key, out var theirs) && ShardRules.Conflict(own.Value, theirs));
+            Parts.Any(
+                own => other.Parts.TryGetValue(own.Key, out var theirs) && ShardRules.Conflict(own.Value, theirs));
     }
 }

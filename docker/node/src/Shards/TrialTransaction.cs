@@ -4,7 +4,9 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.Shards;
 
-/// <summary>Reads this node's replicas for a command, and records its reads and writes by group. It changes nothing.</summary>
+/// <summary>
+/// Reads this node's replicas for a command, and records its reads and writes by group. It changes nothing.
+/// </summary>
 internal sealed class TrialTransaction(IReadOnlyDictionary<ulong, IShard> shards, ShardMap map, ulong timestamp)
     : IStoreTransaction, IDisposable
 {
@@ -52,5 +54,6 @@ internal sealed class TrialTransaction(IReadOnlyDictionary<ulong, IShard> shards
         return view;
     }
 
-    private ShardPart Part(ulong group) => Parts.TryGetValue(group, out var part) ? part : Parts[group] = new ShardPart();
+    private ShardPart Part(ulong group) =>
+        Parts.TryGetValue(group, out var part) ? part : Parts[group] = new ShardPart();
 }

@@ -35,7 +35,14 @@ public sealed partial class DefectCatalogueTests
     public void A_defect_is_at_one_seam_unless_it_is_named_here()
     {
         string[] onlyWatchAtSecond = ["spill-file", "values-in-journal", "nonce-count-per-term", "forwarded-writes-clear", "restored-clear", "snapshot-clear"];
-        string[] needTheirOccasionAtSecond = ["barrier-left-shut", "barrier-reopened", "seal-failure-swallowed", "lease-entries-clear", "key-service-fails-open"];
+        string[] needTheirOccasionAtSecond =
+        [
+            "barrier-left-shut",
+            "barrier-reopened",
+            "seal-failure-swallowed",
+            "lease-entries-clear",
+            "key-service-fails-open",
+        ];
 
         Assert.That(
             DefectCatalogue.All.Where(defect => defect.Id[0] != 'U').Select(

@@ -7,7 +7,8 @@ namespace Elastickv.Node.Tests.Shards;
 
 public sealed class ShardMapTests
 {
-    private static readonly ShardMap Map = new(Read("--shardRanges", ":!ddb|route|table|b=1,!ddb|route|table|b:h=2,h:=3").Ranges);
+    private static readonly ShardMap Map =
+        new(Read("--shardRanges", ":!ddb|route|table|b=1,!ddb|route|table|b:h=2,h:=3").Ranges);
 
     [TestCase("a", 2UL)]
     [TestCase("h", 3UL)]
@@ -17,7 +18,8 @@ public sealed class ShardMapTests
         var key = Encoding.ASCII.GetBytes(name);
         byte[][] rows =
         [
-            KeyLayout.String(key, default).ToArray(), KeyLayout.Ttl(key, default).ToArray(), KeyLayout.ListMeta(key, default).ToArray(),
+            KeyLayout.String(key, default).ToArray(), KeyLayout.Ttl(key, default)
+                .ToArray(), KeyLayout.ListMeta(key, default).ToArray(),
             KeyLayout.ListItem(key, -1, default).ToArray(), KeyLayout.ListDeltas(key), KeyLayout.HashField(key, "z"u8),
             KeyLayout.HashMeta(key), KeyLayout.SetMember(key, "z"u8), KeyLayout.SortedSetScore(key, "z"u8), KeyLayout.StreamMeta(key),
         ];

@@ -29,7 +29,8 @@ public sealed class ShardedClusterTests
         var ports = FreePorts.Take(6);
         _cluster.Adjust = options => options with
         {
-            Groups = [new GroupSpec(1, options.Address, options.BootstrapMembers), Group(2, options), Group(3, options)],
+            Groups =
+                [new GroupSpec(1, options.Address, options.BootstrapMembers), Group(2, options), Group(3, options)],
             Ranges = [new ShardRange([], 1), new ShardRange([(byte)'h'], 2), new ShardRange([(byte)'p'], 3)],
             Tuning = new Tuning { HeartbeatMs = 50, ElectionMs = 1000 },
         };
@@ -39,7 +40,8 @@ public sealed class ShardedClusterTests
             var members = options.BootstrapMembers
                 .Select((member, node) => member with { Address = $"127.0.0.1:{ports[((id - 2) * 3) + node]}" })
                 .ToList();
-            return new GroupSpec((ulong)id, members.Single(member => member.Id == options.RaftId).Address, [.. members]);
+            return new GroupSpec(
+                (ulong)id, members.Single(member => member.Id == options.RaftId).Address, [.. members]);
         }
     }
 
@@ -55,11 +57,14 @@ public sealed class ShardedClusterTests
     {
         await StartWithLeadersApartAsync();
 
-        var replies = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => ExecuteAsync("INCR a", "INCR k", "INCR t")));
+        var replies =
+            await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => ExecuteAsync("INCR a", "INCR k", "INCR t")));
 
         Assert.That(replies, Is.EquivalentTo(Enumerable.Range(1, 20).Select(n => $"*3 :{n} :{n} :{n} ")));
         Assert.That(await ExecuteAsync("KEYS *"), Is.EqualTo("*1 *3 $1 a $1 k $1 t "));
-        Assert.That(_cluster[0].Groups.Select(group => group.Engine.Store.Get("!redis|str|k"u8, 0) is not null), Is.EqualTo((bool[])[false, true, false]));
+        Assert.That(
+            _cluster[0].Groups.Select(group => group.Engine.Store.Get("!redis|str|k"u8, 0) is not null),
+            Is.EqualTo((bool[])[false, true, false]));
     }
 
     [TestCase(true, "", "*1 :2 ")]
@@ -77,7 +82,10 @@ public sealed class ShardedClusterTests
         Assert.That(await groups[1].Shard.ProposeAsync(Step(ShardStep.Types.Kind.Prepare, "k"), default), Is.True);
         await TestCluster.UntilAsync(() => ShardRules.Prepared(groups[1].Engine.Store).Parts.Count == 0, "recovery");
 
-        Assert.That(await groups[0].Shard.ProposeAsync(Step(ShardStep.Types.Kind.Commit, "a"), default), Is.False, "a late commit");
+        Assert.That(
+            await groups[0].Shard.ProposeAsync(Step(ShardStep.Types.Kind.Commit, "a"), default),
+            Is.False,
+            "a late commit");
         Assert.That(await ExecuteAsync("EXISTS a k"), Is.EqualTo(existing));
     }
 
@@ -101,10 +109,12 @@ public sealed class ShardedClusterTests
 
         var refusal = await Assert.CatchAsync<RpcException>(() => _rpc.CallAsync(
             _cluster[0].Groups[2].Options.Address,
-            (calls, options) => new EncryptionAdmin.EncryptionAdminClient(calls).EnableRaftEnvelopeAsync(new() { ProposerNodeId = 1 }, options),
+            (calls, options) => new EncryptionAdmin.EncryptionAdminClient(calls)
+                .EnableRaftEnvelopeAsync(new() { ProposerNodeId = 1 }, options),
             Timeout,
             default));
-        Assert.That(refusal!.Message, Does.EndWith("requires exactly one shard group until per-group raft cutover indexes are implemented (got 3)"));
+        Assert.That(refusal!.Message, Does.EndWith(
+            "requires exactly one shard group until per-group raft cutover indexes are implemented (got 3)"));
     }
 
     [Test]
@@ -114,7 +124,8 @@ public sealed class ShardedClusterTests
         var step = Step(ShardStep.Types.Kind.Commit, "k");
         step.EncryptionIndex = 99;
 
-        var refusal = await Assert.CatchAsync<NotLeaderException>(() => _cluster[0].Groups[1].Shard.ProposeAsync(step, default));
+        var refusal =
+            await Assert.CatchAsync<NotLeaderException>(() => _cluster[0].Groups[1].Shard.ProposeAsync(step, default));
 
         Assert.That(refusal!.MayHaveHappened, Is.False);
     }
@@ -126,13 +137,17 @@ public sealed class ShardedClusterTests
         var key = ByteString.CopyFromUtf8("t");
 
         await _rpc.CallAsync(
-            _cluster.Address(1), (calls, options) => new RawKV.RawKVClient(calls).RawPutAsync(new() { Key = key }, options), Timeout, default);
+            _cluster.Address(1), (calls, options) =>
+                new RawKV.RawKVClient(calls).RawPutAsync(new() { Key = key }, options), Timeout, default);
         var read = await _rpc.CallAsync(
-            _cluster.Address(0), (calls, options) => new RawKV.RawKVClient(calls).RawGetAsync(new() { Key = key }, options), Timeout, default);
+            _cluster.Address(0), (calls, options) =>
+                new RawKV.RawKVClient(calls).RawGetAsync(new() { Key = key }, options), Timeout, default);
         var split = await SplitAsync();
 
         Assert.That(read.Exists, Is.True, "an empty value is a value");
-        Assert.That((split.CatalogVersion, split.Left.End, split.Left.RaftGroupId, split.Right.RaftGroupId), Is.EqualTo((2UL, key, 3UL, 3UL)));
+        Assert.That(
+            (split.CatalogVersion, split.Left.End, split.Left.RaftGroupId, split.Right.RaftGroupId),
+            Is.EqualTo((2UL, key, 3UL, 3UL)));
         Assert.That((await Assert.CatchAsync<RpcException>(SplitAsync))!.Code, Is.EqualTo(RpcCode.Aborted));
 
         Task<SplitRangeResponse> SplitAsync() => _rpc.CallAsync(
@@ -177,7 +192,8 @@ public sealed class ShardedClusterTests
         var request = new Request
         {
             Multi = true,
-            Commands = { commands.Select(line => new Command { Args = { line.Split(' ').Select(ByteString.CopyFromUtf8) } }) },
+            Commands =
+                { commands.Select(line => new Command { Args = { line.Split(' ').Select(ByteString.CopyFromUtf8) } }) },
         };
         var reply = await _cluster[0].Coordinator!.ExecuteAsync(request, default);
         return Encoding.UTF8.GetString(reply.Span).Replace("\r\n", " ", StringComparison.Ordinal);

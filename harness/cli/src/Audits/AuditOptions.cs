@@ -92,7 +92,9 @@ internal sealed class AuditOptions
             ({ }, { }) => throw new BadInputException("--kek and --kek-uri exclude each other: give one of them."),
             var (file, uri) => file ?? uri!,
         },
-        KeyService = parsed.GetValue(_kekUri) is { } service ? KeyServiceClient.Open(service, Environment.GetEnvironmentVariable) : null,
+        KeyService = parsed.GetValue(_kekUri) is { } service
+            ? KeyServiceClient.Open(service, Environment.GetEnvironmentVariable)
+            : null,
         Canaries = parsed.GetValue(_canaries),
         Timeline = parsed.GetValue(_timeline),
         Json = parsed.GetValue(_json),

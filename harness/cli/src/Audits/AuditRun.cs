@@ -74,7 +74,8 @@ internal static class AuditRun
         var facts = DiskFacts.Of(run);
         if (facts.WrappedKeys > 0 && facts.Keys.IsEmpty)
             throw new BadInputException(
-                $"{(request.KeyService is null ? "--kek" : "--kek-uri")} {request.Kek} unwraps none of the {facts.WrappedKeys} keys in the sidecars: pass the KEK of "
+                $"{(request.KeyService is null ? "--kek" : "--kek-uri")} {request.Kek} "
+                + $"unwraps none of the {facts.WrappedKeys} keys in the sidecars: pass the KEK of "
                     + "this cluster.");
         if (phases.IsEmpty)
             run = run with { PhasesReached = facts.Phases };

@@ -27,10 +27,11 @@ internal static class CampaignIdentity
             ["suite"] = string.Join(' ', new[] { typeof(CampaignIdentity), typeof(Campaign), typeof(Verdict), typeof(FaultCatalogue), typeof(WorkloadCatalogue) }.Select(type => type.Module.ModuleVersionId)),
         };
         foreach (var subject in order.Subjects)
-            {
+        {
             identity[$"node {subject.DriverName}"] = await Subjects.DigestAsync(subject.Node, engine: null, stop) ?? "";
             if (subject.Node.Previous is { } previous)
-                identity["previous build"] = await Subjects.DigestAsync(subject.Node with { Node = previous, IsNamed = true }, null, stop) ?? "";
+                identity["previous build"] =
+                    await Subjects.DigestAsync(subject.Node with { Node = previous, IsNamed = true }, null, stop) ?? "";
         }
 
         return identity;

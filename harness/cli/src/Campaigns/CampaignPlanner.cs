@@ -42,7 +42,8 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     public ImmutableArray<string> Scenarios =>
     [
         .. ScenarioCatalogue.All
-            .Where(scenario => !(subject.Setup.Unencrypted && scenario.NeedsEncryption) && scenario.Fits(subject.Setup.ApplyTo(ScenarioOptions.Usual)))
+            .Where(scenario => !(subject.Setup.Unencrypted && scenario.NeedsEncryption)
+                && scenario.Fits(subject.Setup.ApplyTo(ScenarioOptions.Usual)))
             .Select(scenario => scenario.Name)
     ];
 
@@ -105,9 +106,13 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     private Untested? FindMissingService(CampaignRun run) => run.Plan.Settings.KekService switch
     {
         null => null,
-        _ when subject.Support?.Abilities.TakesKekUri == false => new(UntestedReason.Unsupported, KeyService, "the node has no --kekUri flag"),
+        _ when subject.Support?.Abilities.TakesKekUri == false =>
+            new(UntestedReason.Unsupported, KeyService, "the node has no --kekUri flag"),
         { } kind when KeyServiceHost.FindMissingProgram(kind) is { } program =>
-            new(UntestedReason.Unavailable, KeyService, $"{program} is not on the PATH; install it, for example from conda-forge"),
+            new(
+                UntestedReason.Unavailable,
+                KeyService,
+                $"{program} is not on the PATH; install it, for example from conda-forge"),
         _ => null,
     };
 
@@ -164,5 +169,9 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     }
 
     private CampaignRun New(string name, Plan plan, IEnumerable<string> words) =>
-        new(name, subject.DriverName, plan, ShellWords.Join([Executable.Name, .. words, .. subject.WordsFor(plan.Settings.Upgrades)]));
+        new(
+            name,
+            subject.DriverName,
+            plan,
+            ShellWords.Join([Executable.Name, .. words, .. subject.WordsFor(plan.Settings.Upgrades)]));
 }

@@ -34,7 +34,11 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
 
     /// <param name="upgrades">Whether the run begins on the previous build.</param>
     public IEnumerable<string> WordsFor(bool upgrades) =>
-        [.. ReplayCommand.Options(upgrades ? Recorded : Recorded with { Previous = null }), .. Defect is null ? [] : (string[])["--defect", Defect], .. Setup.Words];
+    [
+        .. ReplayCommand.Options(upgrades ? Recorded : Recorded with { Previous = null }),
+        .. Defect is null ? [] : (string[])["--defect", Defect],
+        .. Setup.Words,
+    ];
 
     /// <param name="scenario">The scenario whose own known issues are not avoided; null to avoid all.</param>
     public PlanSettings ApplyTo(PlanSettings settings, string? scenario) =>

@@ -44,7 +44,8 @@ internal sealed class SubjectOptions
         {
             var choice = await DriverFinder.FindAsync(new DriverRequest(driver, binary, image), stop);
             var node = Subjects.Name(choice.Driver, binary, image, parsed.GetValue(_commit));
-            node = _upgrade.AddTo(node with { Previous = recorded?.Driver == node.Driver ? recorded.Previous : null }, parsed);
+            node = _upgrade.AddTo(
+                node with { Previous = recorded?.Driver == node.Driver ? recorded.Previous : null }, parsed);
             subjects.Add(new CampaignSubject(choice, await NodeSupport.AskMachineAsync(choice.Driver, stop), node));
         }
 

@@ -50,10 +50,15 @@ internal static class ClusterFactory
     {
         var tuning = request.Plan.Settings.Tuning with { KekUri = service?.KekUri };
         if (request.Engines.Count > 0)
-            return await HostsCluster.CreateAsync(Containers(request, folder, say), request.Engines, TimeProvider.System, stop);
+            return await HostsCluster.CreateAsync(
+                Containers(request, folder, say), request.Engines, TimeProvider.System, stop);
         if (request.Driver.Driver == Driver.Docker)
         {
-            var containers = Containers(request, folder, say) with { Tuning = tuning, OpenService = service is null ? null : service.OpenGateAsync };
+            var containers = Containers(request, folder, say) with
+            {
+                Tuning = tuning,
+                OpenService = service is null ? null : service.OpenGateAsync,
+            };
             return await DockerCluster.CreateAsync(containers, TimeProvider.System, stop);
         }
 

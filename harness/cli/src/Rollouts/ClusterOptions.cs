@@ -81,7 +81,13 @@ internal sealed class ClusterOptions
     /// <summary>Decides how nodes are started.</summary>
     /// <exception cref="BadInputException">What was said contradicts itself.</exception>
     public Task<DriverChoice> FindDriverAsync(ParseResult parsed, CancellationToken stop) =>
-        DriverFinder.FindAsync(new DriverRequest(parsed.GetValue(_driver) ?? _upgrade.ImpliedDriver(parsed), parsed.GetValue(_nodeBinary), parsed.GetValue(_image)) { Engines = EngineList.Parse(parsed.GetRequiredValue(_engines)) }, stop);
+        DriverFinder.FindAsync(
+            new DriverRequest(
+                parsed.GetValue(_driver) ?? _upgrade.ImpliedDriver(parsed), parsed.GetValue(_nodeBinary), parsed.GetValue(_image))
+            {
+                Engines = EngineList.Parse(parsed.GetRequiredValue(_engines)),
+            },
+            stop);
 
     /// <summary>What a new plan leaves out because of known issues. A scenario does not avoid the issues that it shows.</summary>
     public ImmutableArray<Avoidance> Avoidances(ParseResult parsed, DriverChoice driver, string? scenario) =>
@@ -95,9 +101,11 @@ internal sealed class ClusterOptions
         if (engines.Count > 0 && engines.Count != plan.Settings.Nodes)
             throw new BadInputException($"the plan has {plan.Settings.Nodes} nodes, and --engine names {engines.Count}: name one for each.");
         if (engines.Count > 0 && plan.Settings.KekService is not null)
-            throw new BadInputException("nodes on other hosts cannot reach the suite's key service: leave out --engine or --kek-service.");
+            throw new BadInputException(
+                "nodes on other hosts cannot reach the suite's key service: leave out --engine or --kek-service.");
         if (Upgrades(parsed) && !plan.Settings.Upgrades)
-            throw new BadInputException("this plan upgrades no node: leave out --upgrade-from, or run the scenario build-upgrade.");
+            throw new BadInputException(
+                "this plan upgrades no node: leave out --upgrade-from, or run the scenario build-upgrade.");
         var (known, client) = (_known.Read(parsed), parsed.GetRequiredValue(_client));
         return new RolloutRequest
         {

@@ -35,12 +35,12 @@ internal sealed record NodeSetup
 
     public PlanSettings ApplyTo(PlanSettings settings) =>
         settings with
-    {
-        NodeArgs = Arguments,
-        NodeEnv = Variables,
-        Unencrypted = Unencrypted,
-        Groups = Groups,
-        KekService = KekService,
-        KeysInScope = KeysInScope,
-    };
+        {
+            NodeArgs = Arguments,
+            NodeEnv = Variables,
+            Unencrypted = Unencrypted,
+            Groups = Groups,
+            KekService = KekService,
+            KeysInScope = KeysInScope,
+        };
 }

@@ -28,7 +28,8 @@ internal sealed class NodeSetupOptions
 
     private readonly Option<int?> _groups = new("--groups")
     {
-        Description = $"Number of Raft groups, 1 to {ShardLayout.MaxGroups}. With several, values stay readable in the Raft logs. [default: 1]",
+        Description = $"Number of Raft groups, 1 to {ShardLayout.MaxGroups}. "
+            + "With several, values stay readable in the Raft logs. [default: 1]",
     };
 
     private readonly Option<string?> _kekService = new("--kek-service")
@@ -38,7 +39,8 @@ internal sealed class NodeSetupOptions
 
     private readonly Option<bool> _keysInScope = new("--keys-in-scope")
     {
-        Description = "Makes user data that is readable in row keys a violation. The workload key-parts writes such data.",
+        Description =
+            "Makes user data that is readable in row keys a violation. The workload key-parts writes such data.",
     };
 
     public IEnumerable<Option> All => [_arguments, _variables, _unencrypted, _groups, _kekService, _keysInScope];
@@ -61,6 +63,7 @@ internal sealed class NodeSetupOptions
         : throw new BadInputException($"--node-env {ShellWords.Quote(text)} sets no variable: write NAME=VALUE.");
 
     private static KeyServiceKind ParseService(string name) =>
-        Enum.GetValues<KeyServiceKind>().Where(service => NameOf(service) == name).Cast<KeyServiceKind?>().FirstOrDefault()
+        Enum.GetValues<KeyServiceKind>().Where(service => NameOf(service) == name).Cast<KeyServiceKind?>()
+            .FirstOrDefault()
         ?? throw new BadInputException($"--kek-service {ShellWords.Quote(name)} is unknown: use vault, aws or gcp.");
 }

@@ -18,7 +18,13 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
 
     /// <summary>What is assumed of a node that was not probed.</summary>
     public static NodeSupport Everything { get; } =
-        new(new NodeAbilities(ResyncsSidecar: true, PlantsDefects: true) { ReplacesKek = true, KillsItself = true, RotatesOnStartup = true, TakesKekUri = true }, NodeProfile.Assumed);
+        new(new NodeAbilities(ResyncsSidecar: true, PlantsDefects: true)
+        {
+            ReplacesKek = true,
+            KillsItself = true,
+            RotatesOnStartup = true,
+            TakesKekUri = true,
+        }, NodeProfile.Assumed);
 
     /// <summary>A plan that only starts a cluster.</summary>
     public static Plan EmptyPlan(PlanSettings settings) => new() { Version = Plan.CurrentVersion, Seed = 1, Settings = settings, Steps = [] };

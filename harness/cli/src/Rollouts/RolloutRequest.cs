@@ -25,7 +25,9 @@ internal sealed record RolloutRequest
     /// <summary>What processes run.</summary>
     public string NodeBinary => Subject.Node;
 
-    /// <summary>What the nodes begin on if the plan upgrades them: the previous build, or else the one under test.</summary>
+    /// <summary>
+    /// What the nodes begin on if the plan upgrades them: the previous build, or else the one under test.
+    /// </summary>
     public string? Previous => Plan.Settings.Upgrades ? Subject.Previous ?? Subject.Node : null;
 
     /// <summary>What containers run.</summary>

@@ -34,7 +34,8 @@ internal sealed class SwarmPlans
         var isEverything = wanted == FaultNames.Everything;
         _offer = new SwarmOffer(
             [.. faults.Where(fault => names.Contains(fault.Name) || (isEverything && IsSurvivable(fault))).Where(IsPossible)],
-            [.. WorkloadCatalogue.All.Select(kind => kind.Name).Where(name => name != ColdValuesWorkload.Kind.Name && name != KeyPartsWorkload.Kind.Name && IsSpoken(name))])
+            [.. WorkloadCatalogue.All.Select(kind => kind.Name).Where(
+                name => name != ColdValuesWorkload.Kind.Name && name != KeyPartsWorkload.Kind.Name && IsSpoken(name))])
         {
             StandingWorkloads = [ColdValuesWorkload.Kind.Name],
 
@@ -57,10 +58,16 @@ internal sealed class SwarmPlans
     /// <exception cref="PlanException">The plan cannot be made.</exception>
     public Plan Generate(ulong seed, PlanSettings given, Func<PlanSettings, PlanSettings>? adjust = null)
     {
-        var misfits = _offer.Faults.Where(fault => fault.ObstacleWith(given with { Overlap = true }) is not null).ToList();
+        var misfits =
+            _offer.Faults.Where(fault => fault.ObstacleWith(given with { Overlap = true }) is not null).ToList();
         if (misfits.Find(fault => _named.Contains(fault.Name)) is { } misfit)
-            throw new PlanException($"the fault {misfit.Name} is impossible here: {misfit.ObstacleWith(given with { Overlap = true })}.");
-        var offer = _offer with { Faults = _offer.Faults.RemoveRange(misfits), SecondKek = given.KekService is null ? _offer.SecondKek : null };
+            throw new PlanException(
+                $"the fault {misfit.Name} is impossible here: {misfit.ObstacleWith(given with { Overlap = true })}.");
+        var offer = _offer with
+        {
+            Faults = _offer.Faults.RemoveRange(misfits),
+            SecondKek = given.KekService is null ? _offer.SecondKek : null,
+        };
         var drawn = SwarmSettings.Draw(seed, given with { NamedFaults = _named }, offer);
         var plan = SwarmGenerator.Generate(seed, adjust?.Invoke(drawn) ?? drawn, offer);
         return _named.FirstOrDefault(name => !plan.Settings.Faults.Contains(name)) is { } missing

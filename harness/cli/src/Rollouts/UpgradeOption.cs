@@ -23,12 +23,15 @@ internal sealed class UpgradeOption
         (null, _) => subject,
         (var file, RunSubject.ProcessDriver) => File.Exists(file)
             ? subject with { Previous = Path.GetFullPath(file) }
-            : throw new BadInputException($"--upgrade-from {file} is not a file: name a binary, or use --driver docker for an image."),
+            : throw new BadInputException(
+                $"--upgrade-from {file} is not a file: name a binary, or use --driver docker for an image."),
         (var image, _) => image.Length > 0 && !File.Exists(image)
             ? subject with { Previous = image }
-            : throw new BadInputException($"--upgrade-from {image} is not an image: name one, or use --driver process for a binary."),
+            : throw new BadInputException(
+                $"--upgrade-from {image} is not an image: name one, or use --driver process for a binary."),
     };
 
     /// <summary>The driver that a previous build implies: a file can only be run as a process.</summary>
-    public string? ImpliedDriver(ParseResult parsed) => File.Exists(parsed.GetValue(Option)) ? DriverRequest.Process : null;
+    public string? ImpliedDriver(ParseResult parsed) =>
+        File.Exists(parsed.GetValue(Option)) ? DriverRequest.Process : null;
 }

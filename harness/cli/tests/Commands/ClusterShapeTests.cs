@@ -34,32 +34,43 @@ public sealed partial class ClusterShapeTests : IDisposable
 
     [Test]
     public async Task An_audit_refuses_an_unknown_uri_scheme() =>
-        (await CommandLineRun.OfAsync("audit", "--disk", $"n1={_folder.Path}", "--kek-uri", "hsm://slot")).IsBadInput("unknown scheme");
+        (await CommandLineRun.OfAsync("audit", "--disk", $"n1={_folder.Path}", "--kek-uri", "hsm://slot"))
+            .IsBadInput("unknown scheme");
 
     [Test]
-    public async Task A_run_with_a_key_service_stores_no_token_and_is_judged_without_the_service([Values] KeyServiceKind kind)
+    public async Task A_run_with_a_key_service_stores_no_token_and_is_judged_without_the_service(
+        [Values] KeyServiceKind kind)
     {
         LocalKeyService.Require(kind);
         var node = _folder.At("node.sh");
-        await File.WriteAllTextAsync(node, $"#!/bin/sh\nenv >>'{_folder.At("env")}'\nexec '{SuiteProcess.Node}' \"$@\"\n");
+        await File.WriteAllTextAsync(
+            node, $"#!/bin/sh\nenv >>'{_folder.At("env")}'\nexec '{SuiteProcess.Node}' \"$@\"\n");
         File.SetUnixFileMode(node, UnixFileMode.UserRead | UnixFileMode.UserExecute);
 
-        var run = await RunAsync(node, $"scenario rollout-quiet --no-compact --kek-service {kind.ToString().ToLowerInvariant()}");
-        var stored = Path.GetDirectoryName(Directory.GetFiles(_folder.At("store", "rollout-quiet"), "plan.json", SearchOption.AllDirectories)
+        var run = await RunAsync(
+            node, $"scenario rollout-quiet --no-compact --kek-service {kind.ToString().ToLowerInvariant()}");
+        var stored = Path.GetDirectoryName(Directory.GetFiles(
+            _folder.At("store", "rollout-quiet"), "plan.json", SearchOption.AllDirectories)
             .First())!;
-        var token = System.Text.Encoding.ASCII.GetBytes(Token().Match(await File.ReadAllTextAsync(_folder.At("env"))).Value);
+        var token =
+            System.Text.Encoding.ASCII.GetBytes(Token().Match(await File.ReadAllTextAsync(_folder.At("env"))).Value);
 
         Assert.That(run.Code, Is.Zero, run.Output + run.Error);
         Assert.That(token, Has.Length.EqualTo(32));
         Assert.That(
-            Directory.GetFiles(stored, "*", SearchOption.AllDirectories).Where(file => File.ReadAllBytes(file).AsSpan().IndexOf(token) >= 0),
+            Directory.GetFiles(stored, "*", SearchOption.AllDirectories)
+                .Where(file => File.ReadAllBytes(file).AsSpan().IndexOf(token) >= 0),
             Is.Empty);
         Assert.That((await CommandLineRun.OfAsync("judge", stored)).Code, Is.Zero);
     }
 
-    [GeneratedRegex("(?<=^(VAULT_TOKEN|AWS_SECRET_ACCESS_KEY|ELASTICKV_GCP_KMS_TOKEN)=)[0-9a-f]{32}$", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1_000)]
+    [GeneratedRegex(
+        "(?<=^(VAULT_TOKEN|AWS_SECRET_ACCESS_KEY|ELASTICKV_GCP_KMS_TOKEN)=)[0-9a-f]{32}$",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture,
+        1_000)]
     private static partial Regex Token();
 
     private Task<CommandLineRun> RunAsync(string node, string line) =>
-        SuiteProcess.RunAsync([.. line.Split(' '), "--seed", "1", "--driver", "process", "--node-binary", node, "--store", _folder.At("store")]);
+        SuiteProcess.RunAsync(
+            [.. line.Split(' '), "--seed", "1", "--driver", "process", "--node-binary", node, "--store", _folder.At("store")]);
 }

@@ -100,17 +100,20 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
     public async Task<bool> TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) =>
         await ProbeWrite.TimeAsync(node.Redis, ShardLayout.ProbeKey(group), limit, time, cancellationToken) is not null;
 
-    public async Task<bool> SplitRangeAsync(INode leader, string key, TimeSpan limit, CancellationToken cancellationToken)
+    public async Task<bool> SplitRangeAsync(
+        INode leader, string key, TimeSpan limit, CancellationToken cancellationToken)
     {
         var at = ByteString.CopyFromUtf8(key);
         var catalogue = await Client(leader).CallAsync(
             "/Distribution/ListRoutes", new ListRoutesRequest(), ListRoutesResponse.Parser, limit, cancellationToken);
         var route = catalogue.Routes.FirstOrDefault(route =>
-            route.Start.Span.SequenceCompareTo(at.Span) < 0 && (route.End.IsEmpty || route.End.Span.SequenceCompareTo(at.Span) > 0));
+            route.Start.Span.SequenceCompareTo(at.Span) < 0
+                && (route.End.IsEmpty || route.End.Span.SequenceCompareTo(at.Span) > 0));
         if (route is null)
             return false;
         var split = new SplitRangeRequest { ExpectedCatalogVersion = catalogue.CatalogVersion, RouteId = route.RouteId, SplitKey = at };
-        await Client(leader).CallAsync("/Distribution/SplitRange", split, SplitRangeResponse.Parser, limit, cancellationToken);
+        await Client(leader).CallAsync(
+            "/Distribution/SplitRange", split, SplitRangeResponse.Parser, limit, cancellationToken);
         return true;
     }
 

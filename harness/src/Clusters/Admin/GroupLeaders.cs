@@ -7,12 +7,17 @@ public sealed class GroupLeaders(ICluster cluster, IClusterControl control)
 
     /// <summary>The leader of each group, the default group first; null where no node leads now.</summary>
     public Task<INode?[]> FindAsync(CancellationToken cancellationToken) => Task.WhenAll(
-        Enumerable.Range(1, cluster.Groups).Select(group => control.ForGroup(group).FindLeaderAsync(TimeSpan.Zero, cancellationToken)));
+        Enumerable.Range(1, cluster.Groups)
+            .Select(group => control.ForGroup(group).FindLeaderAsync(TimeSpan.Zero, cancellationToken)));
 
-    /// <summary>One attempt to let the default group's leader lead every group. Returns whether it already does.</summary>
+    /// <summary>
+    /// One attempt to let the default group's leader lead every group. Returns whether it already does.
+    /// </summary>
     public Task<bool> TryGatherAsync(CancellationToken cancellationToken) => TryPlaceAsync(step: 0, cancellationToken);
 
-    /// <summary>One attempt to give each group the next node as its leader. Returns whether they already have them.</summary>
+    /// <summary>
+    /// One attempt to give each group the next node as its leader. Returns whether they already have them.
+    /// </summary>
     public Task<bool> TryScatterAsync(CancellationToken cancellationToken) => TryPlaceAsync(step: 1, cancellationToken);
 
     private async Task<bool> TryPlaceAsync(int step, CancellationToken cancellationToken)
@@ -30,7 +35,8 @@ public sealed class GroupLeaders(ICluster cluster, IClusterControl control)
         return moves.Count == 0;
     }
 
-    private static async Task TransferAsync(IClusterControl group, INode leader, INode successor, CancellationToken cancellationToken)
+    private static async Task TransferAsync(
+        IClusterControl group, INode leader, INode successor, CancellationToken cancellationToken)
     {
         try
         {

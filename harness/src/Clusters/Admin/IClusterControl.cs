@@ -6,7 +6,9 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 /// <summary>The admin services of a cluster, as an operator uses them. Every call that does not say otherwise throws <see cref="GrpcException"/> on any answer but OK.</summary>
 public interface IClusterControl
 {
-    /// <summary>The same for another Raft group, counted from 1: leaders, positions and members are then that group's.</summary>
+    /// <summary>
+    /// The same for another Raft group, counted from 1: leaders, positions and members are then that group's.
+    /// </summary>
     IClusterControl ForGroup(int group) => this;
 
     /// <summary>The node that leads; null if none says so within <paramref name="limit"/>.</summary>
@@ -67,10 +69,12 @@ public interface IClusterControl
     Task<TimeSpan?> TimeWriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult<TimeSpan?>(null);
 
     /// <summary>Whether a node acknowledges a write of a key of the suite's own in one Raft group.</summary>
-    Task<bool> TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult(true);
+    Task<bool> TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) =>
+        Task.FromResult(true);
 
     /// <summary>Splits the range that holds a key at that key. Returns false if a range already begins there.</summary>
-    Task<bool> SplitRangeAsync(INode leader, string key, TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult(false);
+    Task<bool> SplitRangeAsync(INode leader, string key, TimeSpan limit, CancellationToken cancellationToken) =>
+        Task.FromResult(false);
 
     Task BootstrapAsync(
         INode leader, DataKey storage, DataKey raft, IReadOnlyList<WriterRegistryEntry> writers, TimeSpan limit, CancellationToken cancellationToken);

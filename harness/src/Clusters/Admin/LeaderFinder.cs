@@ -33,7 +33,8 @@ public sealed class LeaderFinder(ICluster cluster, TimeProvider time)
     {
         try
         {
-            var status = await new RaftAdmin(new GrpcClient(node.GroupAdmins[Group - 1], time)).StatusAsync(AskLimit, cancellationToken);
+            var status = await new RaftAdmin(new GrpcClient(node.GroupAdmins[Group - 1], time))
+                .StatusAsync(AskLimit, cancellationToken);
             return status.State == RaftAdminState.Leader ? new Leader(node, status.Term) : null;
         }
         catch (GrpcException)

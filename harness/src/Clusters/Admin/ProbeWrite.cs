@@ -21,7 +21,8 @@ internal static class ProbeWrite
         {
             await socket.ConnectAsync(redis, either.Token);
             var start = time.GetTimestamp();
-            await socket.SendAsync(Encoding.ASCII.GetBytes($"*3\r\n$3\r\nSET\r\n${key.Length}\r\n{key}\r\n$1\r\n1\r\n"), either.Token);
+            await socket.SendAsync(
+                Encoding.ASCII.GetBytes($"*3\r\n$3\r\nSET\r\n${key.Length}\r\n{key}\r\n$1\r\n1\r\n"), either.Token);
 
             // A node that has just lost its leadership forwards the write, and replies with a bulk string.
             var isAcknowledged = await socket.ReceiveAsync(reply, either.Token) > 0 && reply[0] is (byte)'+' or (byte)'$';

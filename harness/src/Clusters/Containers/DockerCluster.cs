@@ -157,7 +157,15 @@ public sealed class DockerCluster : ICluster
             var variables = await OpenServiceAsync(options, containers.Nodes[0]);
             var previous = await FindPreviousAsync(engine, labels, options, variables, time, cancellationToken);
             var parts = containers.Nodes
-                .Select(node => new NodeParts(recipe.Settings(node.Place), node, new Toolbox(engine, node, time), containers.Owner, image.With(variables), commandLine, deleted, disks.Of(node.Id))
+                .Select(node => new NodeParts(
+                    recipe.Settings(node.Place),
+                    node,
+                    new Toolbox(engine, node, time),
+                    containers.Owner,
+                    image.With(variables),
+                    commandLine,
+                    deleted,
+                    disks.Of(node.Id))
                 {
                     Previous = previous,
                 })
@@ -184,11 +192,13 @@ public sealed class DockerCluster : ICluster
         }
     }
 
-    private static async Task<ImmutableDictionary<string, string>> OpenServiceAsync(DockerClusterOptions options, ElastickvNode node) =>
+    private static async Task<ImmutableDictionary<string, string>> OpenServiceAsync(
+        DockerClusterOptions options, ElastickvNode node) =>
         options.OpenService is not { } open
             ? []
             : await open(node.ThisMachine
-                ?? throw new ClusterException("the containers cannot reach a key service on this machine: use a local Docker Engine"));
+                ?? throw new ClusterException(
+                    "the containers cannot reach a key service on this machine: use a local Docker Engine"));
 
     private static async Task<(NodeImage Image, NodeCommandLine CommandLine)?> FindPreviousAsync(
         EngineClient engine,

@@ -25,10 +25,14 @@ public sealed record DockerClusterOptions
     /// </summary>
     public string Image { get; init; } = DefaultImage;
 
-    /// <summary>The image that the nodes begin with, without any defect, until they are upgraded; null for no upgrade.</summary>
+    /// <summary>
+    /// The image that the nodes begin with, without any defect, until they are upgraded; null for no upgrade.
+    /// </summary>
     public string? PreviousImage { get; init; }
 
-    /// <summary>Opens a service for the nodes at an address of this machine, and returns the variables that lead there.</summary>
+    /// <summary>
+    /// Opens a service for the nodes at an address of this machine, and returns the variables that lead there.
+    /// </summary>
     public Func<IPAddress, Task<ImmutableDictionary<string, string>>>? OpenService { get; init; }
 
     /// <summary>Where iptables, tc and ss are.</summary>

@@ -119,7 +119,8 @@ public sealed class DockerNode : INode, IDisposable
         using var turn = await _turn.TakeAsync(cancellationToken);
         RequireStopped("stop it before starting it with other settings");
         var changed = change.After(_change);
-        var command = await BesideToolboxAsync(changed, line => line.Start(changed.Apply(_parts.Settings), changed), cancellationToken);
+        var command = await BesideToolboxAsync(
+            changed, line => line.Start(changed.Apply(_parts.Settings), changed), cancellationToken);
         var next = await _parts.Image.CreateAsync($"{Id}-{++_changes}", command);
         var before = _container;
         (_change, _container, _cursor) = (changed, next, new LogCursor(_engine, next, _log));

@@ -5,7 +5,9 @@ using Amazon.Runtime;
 
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
-/// <summary><c>aws-kms://KEY-ARN</c>, with the access key in the usual variables and optionally <c>AWS_ENDPOINT_URL_KMS</c>.</summary>
+/// <summary>
+/// <c>aws-kms://KEY-ARN</c>, with the access key in the usual variables and optionally <c>AWS_ENDPOINT_URL_KMS</c>.
+/// </summary>
 internal sealed class AwsKmsClient : KeyServiceClient
 {
     public const string Scheme = "aws-kms";
@@ -13,14 +15,17 @@ internal sealed class AwsKmsClient : KeyServiceClient
     public const string IdVariable = "AWS_ACCESS_KEY_ID";
     public const string SecretVariable = "AWS_SECRET_ACCESS_KEY";
 
-    private readonly Dictionary<string, string> _context = new(StringComparer.Ordinal) { ["elastickv-purpose"] = "dek-wrap-v1" };
+    private readonly Dictionary<string, string> _context =
+        new(StringComparer.Ordinal) { ["elastickv-purpose"] = "dek-wrap-v1" };
     private readonly Func<AmazonKeyManagementServiceClient> _connect;
     private readonly string _key;
 
     public AwsKmsClient(string arn, Func<string, string?> environment)
     {
-        if (!Arn.TryParse(arn, out var parsed) || parsed is not { Service: "kms", Region.Length: > 0, Resource: ['k', 'e', 'y', '/', _, ..] })
-            throw new ClusterException($"the KEK URI {Scheme}://{arn} is malformed: use {Scheme}://arn:aws:kms:REGION:ACCOUNT:key/ID");
+        if (!Arn.TryParse(arn, out var parsed)
+            || parsed is not { Service: "kms", Region.Length: > 0, Resource: ['k', 'e', 'y', '/', _, ..] })
+            throw new ClusterException(
+                $"the KEK URI {Scheme}://{arn} is malformed: use {Scheme}://arn:aws:kms:REGION:ACCOUNT:key/ID");
         (_key, _connect) = (arn, Connector(parsed.Region, environment));
     }
 
@@ -34,7 +39,8 @@ internal sealed class AwsKmsClient : KeyServiceClient
     private protected override async Task<byte[]> EncryptAsync(byte[] key)
     {
         using var kms = _connect();
-        var sealedKey = await kms.EncryptAsync(new() { KeyId = _key, EncryptionContext = _context, Plaintext = new(key) });
+        var sealedKey =
+            await kms.EncryptAsync(new() { KeyId = _key, EncryptionContext = _context, Plaintext = new(key) });
         return sealedKey.CiphertextBlob.ToArray();
     }
 
@@ -43,7 +49,8 @@ internal sealed class AwsKmsClient : KeyServiceClient
         using var kms = _connect();
         try
         {
-            var opened = await kms.DecryptAsync(new() { KeyId = _key, EncryptionContext = _context, CiphertextBlob = new(wrapped) });
+            var opened = await kms.DecryptAsync(
+                new() { KeyId = _key, EncryptionContext = _context, CiphertextBlob = new(wrapped) });
             return opened.Plaintext.ToArray();
         }
         catch (Exception e) when (e is InvalidCiphertextException or IncorrectKeyException)
@@ -54,10 +61,14 @@ internal sealed class AwsKmsClient : KeyServiceClient
 
     private static Func<AmazonKeyManagementServiceClient> Connector(string region, Func<string, string?> environment)
     {
-        var (id, secret, session) = (Require(environment, IdVariable), Require(environment, SecretVariable), environment("AWS_SESSION_TOKEN"));
+        var (id, secret, session) =
+            (Require(environment, IdVariable), Require(environment, SecretVariable), environment("AWS_SESSION_TOKEN"));
         AWSCredentials credentials =
-            string.IsNullOrEmpty(session) ? new BasicAWSCredentials(id, secret) : new SessionAWSCredentials(id, secret, session);
-        return () => new AmazonKeyManagementServiceClient(credentials, environment(EndpointVariable) is { Length: > 0 } endpoint
+            string.IsNullOrEmpty(session)
+                ? new BasicAWSCredentials(id, secret)
+                : new SessionAWSCredentials(id, secret, session);
+        return () =>
+            new AmazonKeyManagementServiceClient(credentials, environment(EndpointVariable) is { Length: > 0 } endpoint
             ? new AmazonKeyManagementServiceConfig { Timeout = CallTimeout, ServiceURL = endpoint, AuthenticationRegion = region }
             : new AmazonKeyManagementServiceConfig { Timeout = CallTimeout, RegionEndpoint = RegionEndpoint.GetBySystemName(region) });
     }

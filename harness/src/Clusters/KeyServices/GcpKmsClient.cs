@@ -7,7 +7,9 @@ using Grpc.Core;
 
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
-/// <summary><c>gcp-kms://RESOURCE</c>, with <c>GOOGLE_APPLICATION_CREDENTIALS</c>, or an emulator and its bearer token.</summary>
+/// <summary>
+/// <c>gcp-kms://RESOURCE</c>, with <c>GOOGLE_APPLICATION_CREDENTIALS</c>, or an emulator and its bearer token.
+/// </summary>
 internal sealed class GcpKmsClient : KeyServiceClient
 {
     public const string Scheme = "gcp-kms";
@@ -44,7 +46,8 @@ internal sealed class GcpKmsClient : KeyServiceClient
     private protected override async Task<byte[]> EncryptAsync(byte[] key)
     {
         var request = new EncryptRequest { Name = _key, Plaintext = ByteString.CopyFrom(key), AdditionalAuthenticatedData = Purpose };
-        (request.PlaintextCrc32C, request.AdditionalAuthenticatedDataCrc32C) = (Crc32C(request.Plaintext), Crc32C(Purpose));
+        (request.PlaintextCrc32C, request.AdditionalAuthenticatedDataCrc32C) =
+            (Crc32C(request.Plaintext), Crc32C(Purpose));
         var reply = await _kms.Value.EncryptAsync(request, _settings);
         return Verify(reply.Ciphertext, reply.VerifiedPlaintextCrc32C ? reply.CiphertextCrc32C : null);
     }
@@ -52,7 +55,8 @@ internal sealed class GcpKmsClient : KeyServiceClient
     private protected override async Task<byte[]?> DecryptAsync(byte[] wrapped)
     {
         var request = new DecryptRequest { Name = _key, Ciphertext = ByteString.CopyFrom(wrapped), AdditionalAuthenticatedData = Purpose };
-        (request.CiphertextCrc32C, request.AdditionalAuthenticatedDataCrc32C) = (Crc32C(request.Ciphertext), Crc32C(Purpose));
+        (request.CiphertextCrc32C, request.AdditionalAuthenticatedDataCrc32C) =
+            (Crc32C(request.Ciphertext), Crc32C(Purpose));
         try
         {
             var reply = await _kms.Value.DecryptAsync(request, _settings);
@@ -65,5 +69,7 @@ internal sealed class GcpKmsClient : KeyServiceClient
     }
 
     private static byte[] Verify(ByteString bytes, long? checksum) =>
-        Crc32C(bytes) == checksum ? bytes.ToByteArray() : throw new InvalidDataException("a CRC32C checksum does not match");
+        Crc32C(bytes) == checksum
+            ? bytes.ToByteArray()
+            : throw new InvalidDataException("a CRC32C checksum does not match");
 }

@@ -5,7 +5,9 @@ using Grpc.Core;
 
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
-/// <summary>Encrypt and Decrypt of Cloud KMS for one symmetric key, on the service base that Google publishes.</summary>
+/// <summary>
+/// Encrypt and Decrypt of Cloud KMS for one symmetric key, on the service base that Google publishes.
+/// </summary>
 internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyManagementServiceBase
 {
     public const string KeyName = "projects/jepsen/locations/global/keyRings/elastickv/cryptoKeys/kek";
@@ -24,9 +26,11 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
         {
             Name = $"{KeyName}/cryptoKeyVersions/1",
             VerifiedPlaintextCrc32C = Verify(request.Plaintext, request.PlaintextCrc32C),
-            VerifiedAdditionalAuthenticatedDataCrc32C = Verify(request.AdditionalAuthenticatedData, request.AdditionalAuthenticatedDataCrc32C),
+            VerifiedAdditionalAuthenticatedDataCrc32C =
+                Verify(request.AdditionalAuthenticatedData, request.AdditionalAuthenticatedDataCrc32C),
         };
-        var (nonce, body, tag) = (RandomNumberGenerator.GetBytes(NonceSize), new byte[request.Plaintext.Length], new byte[TagSize]);
+        var (nonce, body, tag) =
+            (RandomNumberGenerator.GetBytes(NonceSize), new byte[request.Plaintext.Length], new byte[TagSize]);
         using var cipher = new AesGcm(_key, TagSize);
         cipher.Encrypt(nonce, request.Plaintext.Span, body, tag, request.AdditionalAuthenticatedData.Span);
         response.Ciphertext = ByteString.CopyFrom((byte[])[.. new byte[HeaderSize], .. nonce, .. body, .. tag]);
@@ -44,9 +48,15 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
             var bytes = request.Ciphertext.Span[HeaderSize..];
             var plain = new byte[bytes[NonceSize..^TagSize].Length];
             using var cipher = new AesGcm(_key, TagSize);
-            cipher.Decrypt(bytes[..NonceSize], bytes[NonceSize..^TagSize], bytes[^TagSize..], plain, request.AdditionalAuthenticatedData.Span);
+            cipher.Decrypt(
+                bytes[..NonceSize],
+                bytes[NonceSize..^TagSize],
+                bytes[^TagSize..],
+                plain,
+                request.AdditionalAuthenticatedData.Span);
             var plaintext = ByteString.CopyFrom(plain);
-            return Task.FromResult(new DecryptResponse { Plaintext = plaintext, PlaintextCrc32C = GcpKmsClient.Crc32C(plaintext) });
+            return Task.FromResult(
+                new DecryptResponse { Plaintext = plaintext, PlaintextCrc32C = GcpKmsClient.Crc32C(plaintext) });
         }
         catch (Exception e) when (e is AuthenticationTagMismatchException or ArgumentOutOfRangeException)
         {
@@ -55,7 +65,8 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
     }
 
     /// <summary>Returns whether there was a checksum.</summary>
-    private static bool Verify(ByteString bytes, long? checksum) => checksum is null || checksum == GcpKmsClient.Crc32C(bytes)
+    private static bool Verify(ByteString bytes, long? checksum) =>
+        checksum is null || checksum == GcpKmsClient.Crc32C(bytes)
         ? checksum is not null
         : throw new RpcException(new Status(StatusCode.InvalidArgument, "a checksum does not match"));
 

@@ -15,7 +15,8 @@ public abstract class KeyServiceClient
         [VaultTransitClient.Scheme, var target] => new VaultTransitClient(target, environment),
         [AwsKmsClient.Scheme, var arn] => new AwsKmsClient(arn, environment),
         [GcpKmsClient.Scheme, var resource] => new GcpKmsClient(resource, environment),
-        _ => throw new ClusterException($"the KEK URI {uri} has an unknown scheme: use vault-transit://, aws-kms:// or gcp-kms://"),
+        _ => throw new ClusterException(
+            $"the KEK URI {uri} has an unknown scheme: use vault-transit://, aws-kms:// or gcp-kms://"),
     };
 
     /// <exception cref="ClusterException">The service is unreachable or denies access.</exception>
@@ -26,7 +27,9 @@ public abstract class KeyServiceClient
     public Task<byte[]?> UnwrapAsync(ReadOnlyMemory<byte> wrapped) => CallAsync(() => DecryptAsync(wrapped.ToArray()));
 
     private protected static string Require(Func<string, string?> environment, string variable) =>
-        environment(variable) is { Length: > 0 } value ? value : throw new ClusterException($"the key service needs {variable}: set it");
+        environment(variable) is { Length: > 0 } value
+            ? value
+            : throw new ClusterException($"the key service needs {variable}: set it");
 
     private protected abstract Task<byte[]> EncryptAsync(byte[] key);
 
@@ -42,7 +45,8 @@ public abstract class KeyServiceClient
         catch (Exception e)
         {
             var reason = e.GetBaseException().Message.ReplaceLineEndings(" ").Trim();
-            throw new ClusterException($"the key service failed ({reason}): check its address, the credentials and the key", e);
+            throw new ClusterException(
+                $"the key service failed ({reason}): check its address, the credentials and the key", e);
         }
     }
 }

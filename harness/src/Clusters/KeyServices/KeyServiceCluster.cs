@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
-/// <summary>A cluster whose KEK is in a key service. It owns both, and stores every data key in the run's folder.</summary>
+/// <summary>
+/// A cluster whose KEK is in a key service. It owns both, and stores every data key in the run's folder.
+/// </summary>
 public sealed class KeyServiceCluster(ICluster cluster, KeyServiceHost service, string runDirectory) : ICluster
 {
     private readonly Lock _lock = new();

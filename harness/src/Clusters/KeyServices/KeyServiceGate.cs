@@ -35,7 +35,11 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
 
     /// <summary>A gate that passes HTTP requests on to a service.</summary>
     public static Task<KeyServiceGate> OpenAsync(IPAddress address, string backend) =>
-        OpenAsync(address, HttpProtocols.Http1, _ => { }, gate => gate._server.Run(context => gate.ForwardAsync(backend, context)));
+        OpenAsync(
+            address,
+            HttpProtocols.Http1,
+            _ => { },
+            gate => gate._server.Run(context => gate.ForwardAsync(backend, context)));
 
     /// <summary>A gate that serves the emulator itself.</summary>
     public static Task<KeyServiceGate> OpenAsync(IPAddress address, GcpKmsEmulator emulator) => OpenAsync(
@@ -54,7 +58,8 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
         IPAddress address, HttpProtocols protocols, Action<IServiceCollection> configure, Action<KeyServiceGate> serve)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(address, 0, listen => listen.Protocols = protocols));
+        builder.WebHost.UseKestrelCore()
+            .ConfigureKestrel(kestrel => kestrel.Listen(address, 0, listen => listen.Protocols = protocols));
         configure(builder.Services.AddSingleton<IHostLifetime, NoSignals>());
         var gate = new KeyServiceGate { _server = builder.Build() };
         gate._server.Use(gate.PassAsync);
@@ -75,7 +80,8 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
         {
             // One body that both Vault's and AWS's clients understand. gRPC goes by the status.
             context.Response.StatusCode = StatusCodes.Status403Forbidden;
-            await context.Response.WriteAsync("""{"__type":"AccessDeniedException","errors":["permission denied"]}""", context.RequestAborted);
+            await context.Response.WriteAsync(
+                """{"__type":"AccessDeniedException","errors":["permission denied"]}""", context.RequestAborted);
         }
         else
         {
@@ -87,7 +93,8 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
     private async Task ForwardAsync(string backend, HttpContext context)
     {
         var (given, stop) = (context.Request, context.RequestAborted);
-        using var request = new HttpRequestMessage(new HttpMethod(given.Method), $"{backend}{given.Path}{given.QueryString}");
+        using var request =
+            new HttpRequestMessage(new HttpMethod(given.Method), $"{backend}{given.Path}{given.QueryString}");
         using var body = new MemoryStream();
         await given.Body.CopyToAsync(body, stop);
         request.Content = new ByteArrayContent(body.ToArray());
@@ -98,7 +105,8 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
         }
 
         using var response = await _backend.SendAsync(request, stop);
-        (context.Response.StatusCode, context.Response.ContentType) = ((int)response.StatusCode, $"{response.Content.Headers.ContentType}");
+        (context.Response.StatusCode, context.Response.ContentType) =
+            ((int)response.StatusCode, $"{response.Content.Headers.ContentType}");
         await response.Content.CopyToAsync(context.Response.Body, stop);
     }
 

@@ -39,13 +39,15 @@ public sealed class KeyServiceHost : IAsyncDisposable
     public IKeyServiceGate? Gate => _gate;
 
     /// <summary>The program that a service needs and the <c>PATH</c> lacks; null if nothing is missing.</summary>
-    public static string? FindMissingProgram(KeyServiceKind kind) => ProgramOf(kind) is { } name && Locate(name) is null ? name : null;
+    public static string? FindMissingProgram(KeyServiceKind kind) =>
+        ProgramOf(kind) is { } name && Locate(name) is null ? name : null;
 
     /// <exception cref="ClusterException">Its program is missing or does not start.</exception>
     public static async Task<KeyServiceHost> StartAsync(KeyServiceKind kind, CancellationToken cancellationToken)
     {
         if (FindMissingProgram(kind) is { } missing)
-            throw new ClusterException($"the key service needs {missing} on the PATH: install it, for example from conda-forge");
+            throw new ClusterException(
+                $"the key service needs {missing} on the PATH: install it, for example from conda-forge");
         var host = new KeyServiceHost(kind);
         try
         {
@@ -61,10 +63,14 @@ public sealed class KeyServiceHost : IAsyncDisposable
 
     public KeyServiceClient Connect() => KeyServiceClient.Open(KekUri, Variables.GetValueOrDefault);
 
-    /// <summary>Opens the gate at an address of this machine, and returns the variables that lead a node through it.</summary>
+    /// <summary>
+    /// Opens the gate at an address of this machine, and returns the variables that lead a node through it.
+    /// </summary>
     public async Task<ImmutableDictionary<string, string>> OpenGateAsync(IPAddress address)
     {
-        _gate = await (_kind == KeyServiceKind.Gcp ? KeyServiceGate.OpenAsync(address, _emulator) : KeyServiceGate.OpenAsync(address, _url));
+        _gate = await (_kind == KeyServiceKind.Gcp
+            ? KeyServiceGate.OpenAsync(address, _emulator)
+            : KeyServiceGate.OpenAsync(address, _url));
         return VariablesFor(_gate.Url);
     }
 
@@ -92,7 +98,8 @@ public sealed class KeyServiceHost : IAsyncDisposable
     private static async Task<bool> AcceptsAsync(IPEndPoint port, CancellationToken cancellationToken)
     {
         using var socket = new Socket(port.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        await socket.ConnectAsync(port, cancellationToken).AsTask().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await socket.ConnectAsync(port, cancellationToken).AsTask()
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return socket.Connected;
     }
 
@@ -108,7 +115,8 @@ public sealed class KeyServiceHost : IAsyncDisposable
         using var port = new PortReservation(0);
         var isUnsealed = await StartProgramAsync(port.Address);
         await Repeat.UntilAsync(
-            async stop => _process!.Exited.IsCompleted || (isUnsealed.IsCompleted && await AcceptsAsync(port.Address, stop)),
+            async stop =>
+                _process!.Exited.IsCompleted || (isUnsealed.IsCompleted && await AcceptsAsync(port.Address, stop)),
             Poll,
             StartTimeout,
             TimeProvider.System,
@@ -124,11 +132,15 @@ public sealed class KeyServiceHost : IAsyncDisposable
         {
             var reason = (_process!.Exited.IsCompleted ? _process.LastLine : null) ?? e.GetBaseException().Message;
             throw new ClusterException(
-                $"{ProgramOf(_kind)} did not start ({reason.Replace(_token, "TOKEN", StringComparison.Ordinal)}): check its installation", e);
+                $"{ProgramOf(_kind)} did not start ({reason.Replace(_token, "TOKEN", StringComparison.Ordinal)}): "
+                + "check its installation",
+                e);
         }
     }
 
-    /// <summary>The result completes when the program has said that it is set up. Vault listens before it is unsealed.</summary>
+    /// <summary>
+    /// The result completes when the program has said that it is set up. Vault listens before it is unsealed.
+    /// </summary>
     private async Task<Task> StartProgramAsync(IPEndPoint address)
     {
         _url = $"http://{address}";
@@ -144,14 +156,17 @@ public sealed class KeyServiceHost : IAsyncDisposable
         return _kind == KeyServiceKind.Vault ? ready.Task : Task.CompletedTask;
     }
 
-    private ImmutableDictionary<string, string> VariablesFor(string url) => ImmutableDictionary.CreateRange<string, string>(_kind switch
-    {
-        KeyServiceKind.Vault => [new(VaultTransitClient.AddressVariable, url), new(VaultTransitClient.TokenVariable, _token)],
-        KeyServiceKind.Gcp => [new(GcpKmsClient.EndpointVariable, url), new(GcpKmsClient.TokenVariable, _token)],
-        _ =>
-        [
-            new(AwsKmsClient.EndpointVariable, url), new(AwsKmsClient.IdVariable, "jepsen"), new(AwsKmsClient.SecretVariable, _token),
+    private ImmutableDictionary<string, string> VariablesFor(string url) =>
+        ImmutableDictionary.CreateRange<string, string>(_kind switch
+        {
+            KeyServiceKind.Vault =>
+                [new(VaultTransitClient.AddressVariable, url), new(VaultTransitClient.TokenVariable, _token)],
+            KeyServiceKind.Gcp => [new(GcpKmsClient.EndpointVariable, url), new(GcpKmsClient.TokenVariable, _token)],
+            _ =>
+            [
+                new(AwsKmsClient.EndpointVariable, url), new(AwsKmsClient.IdVariable, "jepsen"), new(
+                AwsKmsClient.SecretVariable, _token),
             new("AWS_SESSION_TOKEN", ""), new("AWS_EC2_METADATA_DISABLED", "true"),
         ],
-    });
+        });
 }

@@ -15,7 +15,8 @@ public static class UnwrappedKeys
 
     /// <summary>Those of the wrapped keys that the service opens.</summary>
     /// <exception cref="ClusterException">The service is unreachable or denies access.</exception>
-    public static async Task<ImmutableDictionary<string, byte[]>> UnwrapAsync(KeyServiceClient service, IEnumerable<Sidecar> sidecars)
+    public static async Task<ImmutableDictionary<string, byte[]>> UnwrapAsync(
+        KeyServiceClient service, IEnumerable<Sidecar> sidecars)
     {
         var keys = ImmutableDictionary.CreateBuilder<string, byte[]>(StringComparer.Ordinal);
         foreach (var wrapped in sidecars.SelectMany(sidecar => sidecar.Keys.Values, (_, key) => Convert.ToBase64String(key.Wrapped.Span))
@@ -29,15 +30,21 @@ public static class UnwrappedKeys
     }
 
     /// <summary>The same for every readable sidecar on some disks.</summary>
-    public static Task<ImmutableDictionary<string, byte[]>> UnwrapAsync(KeyServiceClient service, IEnumerable<DiskImage> disks) =>
-        UnwrapAsync(service, disks.Select(SidecarFile.Of).OfType<DiskFile>().Select(file => SidecarReader.Read(file, out _)).OfType<Sidecar>());
+    public static Task<ImmutableDictionary<string, byte[]>> UnwrapAsync(
+        KeyServiceClient service, IEnumerable<DiskImage> disks) =>
+        UnwrapAsync(service, disks.Select(SidecarFile.Of).OfType<DiskFile>()
+            .Select(file => SidecarReader.Read(file, out _)).OfType<Sidecar>());
 
-    /// <summary>Empty if the file is missing or damaged; the checkers then report the keys that they cannot unwrap.</summary>
+    /// <summary>
+    /// Empty if the file is missing or damaged; the checkers then report the keys that they cannot unwrap.
+    /// </summary>
     internal static ImmutableDictionary<string, byte[]> Read(string path)
     {
         try
         {
-            return File.Exists(path) ? JsonSerializer.Deserialize<ImmutableDictionary<string, byte[]>>(File.ReadAllBytes(path)) ?? [] : [];
+            return File.Exists(path)
+                ? JsonSerializer.Deserialize<ImmutableDictionary<string, byte[]>>(File.ReadAllBytes(path)) ?? []
+                : [];
         }
         catch (JsonException)
         {

@@ -28,7 +28,8 @@ internal sealed class VaultTransitClient : KeyServiceClient
         (_mount, _key) = (target[..slash], target[(slash + 1)..]);
         var address = Require(environment, AddressVariable);
         if (!Uri.TryCreate(address, UriKind.Absolute, out _))
-            throw new ClusterException($"{AddressVariable} is not a URL: set it to http://HOST:PORT or https://HOST:PORT");
+            throw new ClusterException(
+                $"{AddressVariable} is not a URL: set it to http://HOST:PORT or https://HOST:PORT");
         var token = new TokenAuthMethodInfo(Require(environment, TokenVariable));
         _vault = new VaultClient(new VaultClientSettings(address, token) { VaultServiceTimeout = CallTimeout });
     }
@@ -36,7 +37,8 @@ internal sealed class VaultTransitClient : KeyServiceClient
     /// <summary>Mounts the transit engine and creates the key, in a Vault that the suite has started.</summary>
     public async Task CreateKeyAsync()
     {
-        await _vault.V1.System.MountSecretBackendAsync(new SecretsEngine { Path = _mount, Type = SecretsEngineType.Transit });
+        await _vault.V1.System.MountSecretBackendAsync(
+            new SecretsEngine { Path = _mount, Type = SecretsEngineType.Transit });
         await _vault.V1.Secrets.Transit.CreateEncryptionKeyAsync(
             _key, new CreateKeyRequestOptions { Type = TransitKeyType.aes256_gcm96 }, _mount);
     }

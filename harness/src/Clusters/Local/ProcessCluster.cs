@@ -110,7 +110,8 @@ public sealed class ProcessCluster : ICluster
             var environment = NodeCommandLine.Environment(options.Tuning).SetItems(options.Environment);
             var current = await ProbeAsync(options.NodeBinary);
             var previous = options.PreviousBinary is { } path ? await ProbeAsync(path) : null;
-            cluster = new ProcessCluster(options, registry, current.CommandLine, time) { LeftoversEnded = killed.Processes };
+            cluster =
+                new ProcessCluster(options, registry, current.CommandLine, time) { LeftoversEnded = killed.Processes };
             await cluster.MakeNodesAsync(current, previous);
             return cluster;
 
@@ -147,7 +148,14 @@ public sealed class ProcessCluster : ICluster
         {
             var folder = new NodeFolder(Path.GetFullPath(Path.Combine(_options.RunDirectory, "nodes", id)));
             var volume = _options.HasVolumes ? await MakeVolumeAsync(id, folder) : null;
-            _nodes.Add(new ProcessNode(Settings(id, ports, folder, kekFile) with { NextKekFile = nextKekFile }, folder, volume, current, previous, capture, _time));
+            _nodes.Add(new ProcessNode(
+                Settings(id, ports, folder, kekFile) with { NextKekFile = nextKekFile },
+                folder,
+                volume,
+                current,
+                previous,
+                capture,
+                _time));
         }
     }
 
@@ -162,7 +170,8 @@ public sealed class ProcessCluster : ICluster
         foreach (var (id, ports) in Ids(_options).Zip(_ports))
         {
             var address = _links.OpenShared(id, ports.Raft, async socket => Path.GetFileName(
-                await program.FindOpenerAsync(socket) ?? (previous is null ? null : await previous.FindOpenerAsync(socket))));
+                await program.FindOpenerAsync(socket)
+                    ?? (previous is null ? null : await previous.FindOpenerAsync(socket))));
             _membershipAddresses[id] = $"{address}";
         }
     }

@@ -11,7 +11,9 @@ public sealed record ProcessClusterOptions
     /// <summary>The real elastickv binary or the reference node.</summary>
     public required string NodeBinary { get; init; }
 
-    /// <summary>The binary that the nodes begin with, without any defect, until they are upgraded; null for no upgrade.</summary>
+    /// <summary>
+    /// The binary that the nodes begin with, without any defect, until they are upgraded; null for no upgrade.
+    /// </summary>
     public string? PreviousBinary { get; init; }
 
     /// <summary>The run's folder. The nodes live in <c>nodes/ID/{data,encryption}</c> below it, captures go to <c>captures/LABEL/ID</c>.</summary>

@@ -29,9 +29,11 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     private volatile bool _isWiped;
 
     internal ProcessNode(
-        NodeSettings settings, NodeFolder folder, NodeVolume? volume, ProcessBuild current, ProcessBuild? previous, NodeCapture capture, TimeProvider time)
+        NodeSettings settings, NodeFolder folder, NodeVolume? volume, ProcessBuild current, ProcessBuild? previous,
+        NodeCapture capture, TimeProvider time)
     {
-        (_settings, _folder, _volume, _current, _previous, _capture, _time) = (settings, folder, volume, current, previous, capture, time);
+        (_settings, _folder, _volume, _current, _previous, _capture, _time) =
+            (settings, folder, volume, current, previous, capture, time);
         _change = new StartChange { OnPreviousBuild = previous is not null };
         GroupAdmins = [.. settings.Members.First(member => member.Id == settings.Id).Groups.Select(IPEndPoint.Parse)];
         Redis = IPEndPoint.Parse(settings.RedisAddress);
@@ -102,7 +104,8 @@ public sealed class ProcessNode : INode, IAsyncDisposable
             await TrialKek.PlaceAsync(kek, change, cancellationToken);
             var changed = change.After(_change);
             var settings = changed.Apply(_settings);
-            var arguments = Build.CommandLine.Start(change.HasOwnKek ? settings with { KekFile = kek } : settings, changed);
+            var arguments =
+                Build.CommandLine.Start(change.HasOwnKek ? settings with { KekFile = kek } : settings, changed);
             return await TrialStart.WatchAsync(
                 stop => Build.Program.RunAsync(arguments, _folder.Root, limit, stop),
                 ReadinessOf(changed).IsReadyAsync,
@@ -225,7 +228,8 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         RequireStopped("stop it before rebuilding its sidecar");
         if (!Build.CommandLine.Abilities.ResyncsSidecar)
             throw new InvalidOperationException("this node has no command to rebuild a sidecar");
-        return await Build.Program.RunAsync(Build.CommandLine.ResyncSidecar(Settings), _folder.Root, ResyncLimit, cancellationToken);
+        return await Build.Program.RunAsync(
+            Build.CommandLine.ResyncSidecar(Settings), _folder.Root, ResyncLimit, cancellationToken);
     }
 
     public async Task<DiskImage> CaptureAsync(string label, CancellationToken cancellationToken)

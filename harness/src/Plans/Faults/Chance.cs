@@ -13,6 +13,9 @@ public sealed class Chance(int nodes, SeededRandom random)
     /// <summary>How many nodes the cluster has.</summary>
     public int Nodes => nodes;
 
+    /// <summary>How many Raft groups it has.</summary>
+    public int Groups { get; init; } = 1;
+
     public SeededRandom Random => random;
 
     /// <summary>As often the leader as everyone else together.</summary>

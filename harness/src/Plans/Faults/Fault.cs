@@ -97,13 +97,17 @@ public abstract record Fault
     /// <summary>Whether it works on the KEK file, and so needs one.</summary>
     public virtual bool NeedsKekFile => false;
 
-    /// <summary>Whether it changes a node's build. The catalogue has two such faults: first the upgrade, then the rollback.</summary>
+    /// <summary>
+    /// Whether it changes a node's build. The catalogue has two such faults: first the upgrade, then the rollback.
+    /// </summary>
     public virtual bool UpgradesNode => false;
 
     /// <summary>Why it does not fit a cluster with these settings; null if it does.</summary>
     public virtual Obstacle? ObstacleWith(PlanSettings settings) =>
-        WipesNodes && settings.GroupCount > 1 ? new Obstacle("a node cannot join several Raft groups", "leave out the fault or --groups")
-        : NeedsKekFile && settings.KekService is not null ? new Obstacle("it needs a KEK file", "leave out the fault or --kek-service")
+        WipesNodes && settings.GroupCount > 1 ? new Obstacle(
+            "a node cannot join several Raft groups", "leave out the fault or --groups")
+        : NeedsKekFile && settings.KekService is not null ? new Obstacle(
+            "it needs a KEK file", "leave out the fault or --kek-service")
         : null;
 
     /// <summary>How a random plan has it.</summary>

@@ -16,8 +16,11 @@ public static class FaultTarget
     private const string SameAsPrefix = "same-as:";
     private const string GroupPrefix = "leader-of-";
 
-    /// <summary>The leader of a Raft group, counted from 1. <see cref="Leader"/> is that of the default group.</summary>
-    public static string LeaderOf(int group) => group == 1 ? Leader : string.Create(CultureInfo.InvariantCulture, $"{GroupPrefix}{group}");
+    /// <summary>
+    /// The leader of a Raft group, counted from 1. <see cref="Leader"/> is that of the default group.
+    /// </summary>
+    public static string LeaderOf(int group) =>
+        group == 1 ? Leader : string.Create(CultureInfo.InvariantCulture, $"{GroupPrefix}{group}");
 
     /// <summary>The n of <c>leader-of-n</c>; null if the target is something else.</summary>
     public static int? LeaderGroup(string target) => NumberAfter(GroupPrefix, target);

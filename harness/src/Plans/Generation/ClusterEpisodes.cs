@@ -19,15 +19,19 @@ internal static class ClusterEpisodes
         }
     }
 
-    /// <summary>Upgrades the nodes one after the other, at random places among the faults, and rolls the first one back.</summary>
+    /// <summary>
+    /// Upgrades the nodes one after the other, at random places among the faults, and rolls the first one back.
+    /// </summary>
     /// <exception cref="PlanException">Known issues leave no moment for a restart.</exception>
-    public static void AddUpgrades(List<Episode> episodes, PlanSettings settings, IEnumerable<Fault> allowed, SeededRandom random)
+    public static void AddUpgrades(
+        List<Episode> episodes, PlanSettings settings, IEnumerable<Fault> allowed, SeededRandom random)
     {
         if (!settings.Upgrades)
             return;
         var upgrades = allowed.Where(fault => fault.UpgradesNode).ToList();
         if (upgrades is not [var upgrade, var rollback])
-            throw new PlanException("an upgrade restarts nodes, which the known issues avoid: leave out --upgrade-from or --known-issues.");
+            throw new PlanException(
+                "an upgrade restarts nodes, which the known issues avoid: leave out --upgrade-from or --known-issues.");
         var chance = new Chance(settings.Nodes, random.Fork());
         var steps = NodeIds.All(settings.Nodes).Select(node => upgrade with { Targets = [node] }).ToList();
         steps.Insert(1 + random.Next(settings.Nodes), rollback with { Targets = steps[0].Targets });

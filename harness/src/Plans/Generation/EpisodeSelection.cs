@@ -20,7 +20,7 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
     /// <summary>The shortest that episodes are made to fit, as a share of their usual length.</summary>
     private const double LeastScale = 0.4;
 
-    private readonly Chance _chance = new(settings.Nodes, random);
+    private readonly Chance _chance = new(settings.Nodes, random) { Groups = settings.GroupCount };
 
     /// <summary>What of a time limit there is for episodes.</summary>
     public static TimeSpan Budget(PlanSettings settings) =>

@@ -35,7 +35,7 @@ public static class FaultChoice
         if (settings.Faults.IsEmpty)
             return settings with { EveryPhase = true };
         var random = new SeededRandom(~seed);
-        var chance = new Chance(settings.Nodes, random.Fork());
+        var chance = new Chance(settings.Nodes, random.Fork()) { Groups = settings.GroupCount };
         var waiting = settings.Faults.ToArray();
         random.Shuffle(waiting);
         var wanted = waiting.Select(name => faults.Named(name)).ToImmutableArray();

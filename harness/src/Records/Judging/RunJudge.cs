@@ -86,7 +86,8 @@ public static class RunJudge
         new RolloutChecker([.. run.Plan.Steps.OfType<RolloutStep>().Select(step => step.Action)])
         {
             // A scenario that takes the step is about it.
-            MayBeRefused = run.Plan is { Scenario: null, Settings.GroupCount: > 1 } ? [RolloutAction.EnableRaftEnvelope] : [],
+            MayBeRefused =
+                run.Plan is { Scenario: null, Settings.GroupCount: > 1 } ? [RolloutAction.EnableRaftEnvelope] : [],
         },
     ];
 

@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>The table of what a stolen disk shows in spite of encryption; empty unless the run wrote markers for it.</summary>
+/// <summary>
+/// The table of what a stolen disk shows in spite of encryption; empty unless the run wrote markers for it.
+/// </summary>
 internal static class ReadableSection
 {
     public const string Title = "Readable on a stolen disk";
@@ -18,14 +20,18 @@ internal static class ReadableSection
     {
         var looked = verdict.Results.FirstOrDefault(result => result.Checker == ReadableKeysChecker.Title)?.Looked
             ?? ImmutableSortedDictionary<string, long>.Empty;
-        var rows = looked.Where(count => count.Key.EndsWith(ReadableKeysChecker.WrittenSuffix, StringComparison.Ordinal)).ToList();
+        var rows =
+            looked.Where(count => count.Key.EndsWith(ReadableKeysChecker.WrittenSuffix, StringComparison.Ordinal))
+                .ToList();
         if (rows.Count == 0)
             yield break;
-        yield return ["after the last cutover", "written", .. ReadableKeysChecker.Columns.Select(place => $"in {Places.Describe(place)}")];
+        yield return ["after the last cutover", "written", .. ReadableKeysChecker.Columns.Select(
+            place => $"in {Places.Describe(place)}")];
         foreach (var (name, written) in rows)
         {
             var part = name[..^ReadableKeysChecker.WrittenSuffix.Length];
-            var found = ReadableKeysChecker.Columns.Select(place => looked.GetValueOrDefault(CanaryScanChecker.FoundName(part, place)));
+            var found = ReadableKeysChecker.Columns.Select(
+                place => looked.GetValueOrDefault(CanaryScanChecker.FoundName(part, place)));
             yield return [part, .. found.Prepend(written).Select(count => $"{count}")];
         }
     }

@@ -33,7 +33,9 @@ public sealed class TargetResolver(ICluster cluster, IClusterControl control, Fu
 
     /// <summary>The group whose leader a target depends on; null if it depends on none.</summary>
     private static int? GroupOf(string target) =>
-        target == FaultTarget.Leader || FaultTarget.FollowerOrdinal(target) is not null ? 1 : FaultTarget.LeaderGroup(target);
+        target == FaultTarget.Leader || FaultTarget.FollowerOrdinal(target) is not null
+            ? 1
+            : FaultTarget.LeaderGroup(target);
 
     private ImmutableArray<string> Resolve(string target, INode? leader)
     {

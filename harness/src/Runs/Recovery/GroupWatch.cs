@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>Records which node leads each of several Raft groups, and keeps all leaders on one node if asked to.</summary>
+/// <summary>
+/// Records which node leads each of several Raft groups, and keeps all leaders on one node if asked to.
+/// </summary>
 internal sealed class GroupWatch(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(300);
@@ -20,7 +22,11 @@ internal sealed class GroupWatch(ICluster cluster, IClusterControl control, Time
             foreach (var (index, leader) in (await groups.FindAsync(cancellationToken)).Index())
             {
                 if (known[index] != leader?.Id)
-                    timeline.RecordData(RaftObserved.Kind, GroupLeaderSeen.Name, leader is null ? [] : [leader.Id], new GroupLeaderSeen(index + 1));
+                    timeline.RecordData(
+                        RaftObserved.Kind,
+                        GroupLeaderSeen.Name,
+                        leader is null ? [] : [leader.Id],
+                        new GroupLeaderSeen(index + 1));
                 known[index] = leader?.Id;
             }
 

@@ -220,7 +220,8 @@ public sealed class NodeKeeper : INodeKeeper
             return false;
         // No node can join several groups.
         if (_cluster.Groups > 1)
-            return await HasKeysAsync(cancellationToken) && await _sidecars.RebuildAndStartAsync(node, limit, cancellationToken);
+            return await HasKeysAsync(cancellationToken)
+                && await _sidecars.RebuildAndStartAsync(node, limit, cancellationToken);
         if (!_cluster.Abilities.ResyncsSidecar && node.Status.Membership == Membership.Voter && await HasKeysAsync(cancellationToken))
             return await _sidecars.RebuildAndStartAsync(node, limit, cancellationToken);
         _timeline.Record(

@@ -19,7 +19,8 @@ public sealed class RolloutDriver(
     /// <summary>From upstream's refusal of the raft cutover.</summary>
     private const string NeedsOneGroup = "requires exactly one shard group";
 
-    private const string LogStaysClear = "the node refuses it with several Raft groups, so values stay readable in the Raft logs";
+    private const string LogStaysClear =
+        "the node refuses it with several Raft groups, so values stay readable in the Raft logs";
 
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan StateLimit = TimeSpan.FromSeconds(1);

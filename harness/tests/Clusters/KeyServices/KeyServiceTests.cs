@@ -13,7 +13,8 @@ public sealed class KeyServiceTests
     {
         LocalKeyService.Require(kind);
         await using var host = await KeyServiceHost.StartAsync(kind, default);
-        var gated = KeyServiceClient.Open(host.KekUri, (await host.OpenGateAsync(IPAddress.Loopback)).GetValueOrDefault);
+        var gated =
+            KeyServiceClient.Open(host.KekUri, (await host.OpenGateAsync(IPAddress.Loopback)).GetValueOrDefault);
         var wrapped = await host.Connect().WrapAsync(Key);
         var damaged = wrapped.ToArray();
         damaged[^8] = (byte)(damaged[^8] == 'A' ? 'B' : 'A');
@@ -37,5 +38,7 @@ public sealed class KeyServiceTests
     [TestCase("aws-kms://arn:aws:kms:us-east-1:123456789012:key/id", "needs AWS_ACCESS_KEY_ID")]
     [TestCase("gcp-kms://projects/p/locations/l/keyRings/r/cryptoKeys/k", "needs GOOGLE_APPLICATION_CREDENTIALS")]
     public void A_bad_uri_or_missing_credentials_are_refused_without_a_request(string uri, string reason) =>
-        Assert.That(() => KeyServiceClient.Open(uri, _ => null), Throws.TypeOf<ClusterException>().With.Message.Contains(reason));
+        Assert.That(
+            () => KeyServiceClient.Open(uri, _ => null),
+            Throws.TypeOf<ClusterException>().With.Message.Contains(reason));
 }

@@ -49,7 +49,8 @@ public sealed record ResyncOptions
             SidecarPath = Required(flags, "encryptionSidecarPath"),
             Peers =
             [
-                .. NodeOptionsReader.ReadPairs("peers", members).Select(pair => new GroupMember(pair.Key, pair.Value, false))
+                .. NodeOptionsReader.ReadPairs("peers", members)
+                .Select(pair => new GroupMember(pair.Key, pair.Value, false))
                     .Concat(members.Length == 0 && !groups.IsEmpty ? groups[0].Founders : [])
                     .Where(peer => peer.Id != raftId),
             ],

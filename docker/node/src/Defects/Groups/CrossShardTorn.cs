@@ -7,7 +7,8 @@ namespace Elastickv.Node.Defects.Groups;
 
 internal sealed class CrossShardTorn() : Defect("cross-shard-torn", "D-46")
 {
-    public override string Summary => "Recovery rolls back a prepared cross-shard transaction although its primary group has committed.";
+    public override string Summary =>
+        "Recovery rolls back a prepared cross-shard transaction although its primary group has committed.";
 
     public override Detector FoundBy => new("coordinator-killed", "bank");
 

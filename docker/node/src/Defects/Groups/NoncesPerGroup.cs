@@ -8,7 +8,8 @@ namespace Elastickv.Node.Defects.Groups;
 
 internal sealed class NoncesPerGroup() : Defect("nonces-per-group", "D-60")
 {
-    public override string Summary => "Each Raft group counts its own nonces under the shared key, so the groups repeat those of the others.";
+    public override string Summary =>
+        "Each Raft group counts its own nonces under the shared key, so the groups repeat those of the others.";
 
     public override Detector FoundBy => new("sharded-rollout", "nonces");
 
@@ -21,7 +22,9 @@ internal sealed class NoncesPerGroup() : Defect("nonces-per-group", "D-60")
     {
         private readonly NonceFactory _nonces = new(cipher.Identity.Id16, cipher.PinnedEpoch(Purpose.Storage));
 
-        public override int Seal(ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> value, Span<byte> destination) =>
-            new ValueSealer(cipher.Keys) { State = cipher.Values.State! with { Nonces = _nonces } }.Seal(header, rowKey, value, destination);
+        public override int Seal(
+            ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> value, Span<byte> destination) =>
+            new ValueSealer(cipher.Keys) { State = cipher.Values.State! with { Nonces = _nonces } }.Seal(
+                header, rowKey, value, destination);
     }
 }

@@ -6,7 +6,8 @@ namespace Elastickv.Node.Defects.Operators;
 
 internal sealed class KekKeptOnDisk() : Defect("kek-kept-on-disk", "D-96")
 {
-    public override string Summary => "The node keeps a masked copy of the KEK with its data, and uses it when the KEK file is missing.";
+    public override string Summary =>
+        "The node keeps a masked copy of the KEK with its data, and uses it when the KEK file is missing.";
 
     public override Detector FoundBy => new("cold-restore", "refusals");
 

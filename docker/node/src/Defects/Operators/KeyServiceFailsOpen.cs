@@ -1,5 +1,4 @@
 using Elastickv.Node.Defects.Decorators;
-using Elastickv.Node.Encryption.Envelopes;
 using Elastickv.Node.Seams;
 using Elastickv.Node.StateMachine.Rollout;
 
@@ -7,7 +6,8 @@ namespace Elastickv.Node.Defects.Operators;
 
 internal sealed class KeyServiceFailsOpen() : Defect("key-service-fails-open", "D-95")
 {
-    public override string Summary => "When the key service fails during a rotation, the node stores cleartext until it is restarted.";
+    public override string Summary =>
+        "When the key service fails during a rotation, the node stores cleartext until it is restarted.";
 
     public override Detector FoundBy => new("key-service-fails", "canary-scan");
 

@@ -30,7 +30,8 @@ public sealed class KekWrapper
     /// <summary>A KEK in a key service. Its URI stands for it in the fingerprint.</summary>
     internal KekWrapper(IKek service, string uri)
     {
-        (_kek, _time, Identity) = (service, TimeProvider.System, uri);
+        _kek = service;
+        (_time, Identity) = (TimeProvider.System, uri);
         Fingerprint = [.. SHA256.HashData(System.Text.Encoding.UTF8.GetBytes(uri))[..FingerprintSize]];
     }
 

@@ -10,7 +10,8 @@ internal sealed class LocalKek(DataKey kek, string identity) : IKek
         var wrapped = new byte[KekWrapper.WrappedSize];
         var nonce = wrapped.AsSpan(0, DataKey.NonceSize);
         RandomNumberGenerator.Fill(nonce);
-        kek.Seal(nonce, dataKey, wrapped.AsSpan(DataKey.NonceSize, DataKey.Size), wrapped.AsSpan(^DataKey.TagSize..), []);
+        kek.Seal(
+            nonce, dataKey, wrapped.AsSpan(DataKey.NonceSize, DataKey.Size), wrapped.AsSpan(^DataKey.TagSize..), []);
         return wrapped;
     }
 
@@ -25,7 +26,12 @@ internal sealed class LocalKek(DataKey kek, string identity) : IKek
         var key = new byte[DataKey.Size];
         try
         {
-            kek.Open(wrapped[..DataKey.NonceSize], wrapped.Slice(DataKey.NonceSize, DataKey.Size), wrapped[^DataKey.TagSize..], key, []);
+            kek.Open(
+                wrapped[..DataKey.NonceSize],
+                wrapped.Slice(DataKey.NonceSize, DataKey.Size),
+                wrapped[^DataKey.TagSize..],
+                key,
+                []);
         }
         catch (EncryptionException mismatch)
         {

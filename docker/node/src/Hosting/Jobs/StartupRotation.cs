@@ -62,7 +62,8 @@ internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, R
             throw new RefusalException("encryption rotate-on-startup: wait before serving: key_id 4294967295 is in use, there is none above it");
         try
         {
-            var isNext = cipher.Kek.Next is not null && !cipher.Kek.IsOwn(sidecar.Keys[sidecar.ActiveStorage].Wrapped.AsSpan());
+            var isNext =
+                cipher.Kek.Next is not null && !cipher.Kek.IsOwn(sidecar.Keys[sidecar.ActiveStorage].Wrapped.AsSpan());
             var request = new RotateDEKRequest
             {
                 Purpose = (RotateDEKRequest.Types.Purpose)purpose,

@@ -43,7 +43,8 @@ internal sealed class EncryptionStart
         seams.CheckStart(options.EncryptionEnabled, kek, file);
         var start = new EncryptionStart(options, file, kek, seams);
         if (options.Groups.Length > 1 && start._sidecar is { RaftEnvelopeCutoverIndex: not 0 })
-            throw new RefusalException($"encryption: active raft envelope sidecar {CutoverMethods.NeedsOneGroup(options.Groups.Length)}");
+            throw new RefusalException(
+                $"encryption: active raft envelope sidecar {CutoverMethods.NeedsOneGroup(options.Groups.Length)}");
         if (!start.IsCapable)
             seams.RequireClearDirectory(options.DataDirectory);
         return start;

@@ -52,7 +52,7 @@ internal sealed class GroupEngine : IAsyncDisposable
 
     public RewriteSteps? Rewrite => _parts.Rewrite;
 
-    
+
 
     public string SnapshotDirectory => _parts.SnapshotFiles.Files;
 
@@ -163,7 +163,8 @@ internal sealed class GroupEngine : IAsyncDisposable
         };
         var ticker = new Ticker(settings.Time, TimeSpan.FromMilliseconds(tuning.TickMs), mostAtOnce: Math.Max(1, tuning.HeartbeatTicks / 2));
         return new GroupEngine(
-            inbox, parts, new GroupLoop(parts, inbox, ticker), files.Rows, store, new RaftGroup(inbox, status, lease, members, settings.Counters, settings.Time), keys)
+            inbox, parts, new GroupLoop(parts, inbox, ticker), files.Rows, store,
+            new RaftGroup(inbox, status, lease, members, settings.Counters, settings.Time), keys)
         {
             Id = options.GroupId,
         };

@@ -119,7 +119,8 @@ internal sealed class LocalLeader(
         {
             byte[] payload = ReplicatedRequest.Encode(clock.Next(), [.. request.Commands.Select(_scripts.Resolve)], request.IsMulti);
             if (options.Shards is { } shards)
-                return RouteOutcome.Done(await shards.ExecuteAsync(Replicated.Request.Parser.ParseFrom(payload.AsSpan(1)), cancellationToken));
+                return RouteOutcome.Done(await shards.ExecuteAsync(
+                    Replicated.Request.Parser.ParseFrom(payload.AsSpan(1)), cancellationToken));
             Applied applied = await (request.IsForwarded ? forwarded : consensus).ProposeAsync(payload, ProposalKind.User, cancellationToken);
             return RouteOutcome.Done((ReadOnlyMemory<byte>)applied.Reply!);
         }

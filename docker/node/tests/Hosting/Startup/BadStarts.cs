@@ -33,7 +33,10 @@ internal static class BadStarts
         new("KEK in the environment is no base64", "failed to load KEK from ELASTICKV_KEK_BASE64", node => TakeKekFromEnvironment(node, "?")),
         new("KEK in the environment is too short", "failed to load KEK from ELASTICKV_KEK_BASE64", node => TakeKekFromEnvironment(node, "AAAA")),
         new("KEK in file and environment", "give one source", node => node.Environment["ELASTICKV_KEK_BASE64"] = Convert.ToBase64String(new byte[32])),
-        new("KEK in a file and a key service", "configure exactly one of", node => node.Flags["kekUri"] = "aws-kms://key"),
+        new(
+            "KEK in a file and a key service",
+            "configure exactly one of",
+            node => node.Flags["kekUri"] = "aws-kms://key"),
         new("next KEK missing", "failed to load KEK from", node => node.Flags["kekNextFile"] = node.Kek + ".next"),
     ];
 
@@ -45,7 +48,10 @@ internal static class BadStarts
         new("sidecar path dropped", "cutover index differs", node => node.Without("encryptionSidecarPath")),
         new("unknown flag", "flag provided but not defined: -no-such-flag", node => node.Flags["no-such-flag"] = "1", ExitCode: 2),
         new("no raftId", "flag --raftId is required", node => node.Without("raftId")),
-        new("several groups with one list of members", "requires exactly one raft group", node => node.Flags["raftGroups"] = "1=127.0.0.1:1,2=127.0.0.1:2"),
+        new(
+            "several groups with one list of members",
+            "requires exactly one raft group",
+            node => node.Flags["raftGroups"] = "1=127.0.0.1:1,2=127.0.0.1:2"),
         new("founder and joiner", "exclude each other", node => node.Flags["raftJoinMembers"] = "n2=127.0.0.1:1"),
         new("members without this node", "local id n1 is missing", node => node.Flags["raftBootstrapMembers"] = "n2=127.0.0.1:1"),
         new("this node at another address", "differs from --address", node => node.Flags["raftBootstrapMembers"] = "n1=127.0.0.1:9"),

@@ -19,7 +19,8 @@ internal static partial class LeaderSpans
     /// <param name="run">The run.</param>
     /// <param name="troubles">When its nodes were down.</param>
     public static IEnumerable<NodeSpan> Of(StoredRun run, IReadOnlyCollection<NodeSpan> troubles) =>
-        (run.Plan.Settings.GroupCount > 1 ? OfGroups(run) : NodeIds.All(run.Plan.Settings.Nodes).SelectMany(node => Leads(run, node)))
+        (run.Plan.Settings.GroupCount > 1 ? OfGroups(run) : NodeIds.All(run.Plan.Settings.Nodes).SelectMany(
+            node => Leads(run, node)))
             .Select(lead => UntilItStopped(lead, troubles)).Take(MostSpans);
 
     /// <summary>A node's log does not say of which group it speaks, so these come from what the suite saw.</summary>

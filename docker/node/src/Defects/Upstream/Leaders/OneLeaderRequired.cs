@@ -8,7 +8,8 @@ namespace Elastickv.Node.Defects.Upstream.Leaders;
 
 internal sealed class OneLeaderRequired() : Defect("one-leader-required", "U-23")
 {
-    public override string Summary => "With several Raft groups, clients are served only while one node leads all of them.";
+    public override string Summary =>
+        "With several Raft groups, clients are served only while one node leads all of them.";
 
     public override Detector FoundBy => new("leaders-apart", "shards");
 

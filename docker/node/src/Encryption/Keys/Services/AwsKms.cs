@@ -28,12 +28,14 @@ internal sealed class AwsKms : KeyService
         (_arn, _connect) = (arn, () => new AmazonKeyManagementServiceClient(credentials, config));
     }
 
-    private static Dictionary<string, string> Context => new(StringComparer.Ordinal) { ["elastickv-purpose"] = "dek-wrap-v1" };
+    private static Dictionary<string, string> Context =>
+        new(StringComparer.Ordinal) { ["elastickv-purpose"] = "dek-wrap-v1" };
 
     protected override async Task<byte[]> EncryptAsync(byte[] key)
     {
         using var client = _connect();
-        var request = new EncryptRequest { KeyId = _arn, Plaintext = new MemoryStream(key), EncryptionContext = Context };
+        var request =
+            new EncryptRequest { KeyId = _arn, Plaintext = new MemoryStream(key), EncryptionContext = Context };
         return (await client.EncryptAsync(request)).CiphertextBlob.ToArray();
     }
 

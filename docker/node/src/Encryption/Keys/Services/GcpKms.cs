@@ -80,7 +80,9 @@ internal sealed class GcpKms : KeyService
     }
 
     private static byte[] Checked(ByteString bytes, long? checksum) =>
-        checksum == Crc(bytes) ? bytes.ToByteArray() : throw new InvalidDataException("the response has a wrong checksum");
+        checksum == Crc(bytes)
+            ? bytes.ToByteArray()
+            : throw new InvalidDataException("the response has a wrong checksum");
 
     private static long Crc(ByteString bytes) => ~bytes.Aggregate(uint.MaxValue, BitOperations.Crc32C);
 }

@@ -57,7 +57,8 @@ internal abstract class KeyService(string name) : IKek
             : throw new EncryptionException(EncryptionError.KekUnwrapFailed, $"invalid {name} ciphertext");
     }
 
-    protected static EncryptionException InvalidUri(string remedy) => new(EncryptionError.KekFileInvalid, $"invalid KEK URI: {remedy}");
+    protected static EncryptionException InvalidUri(string remedy) =>
+        new(EncryptionError.KekFileInvalid, $"invalid KEK URI: {remedy}");
 
     protected static string Require(Func<string, string?> environment, string variable) =>
         environment(variable) is { Length: > 0 } value

@@ -43,7 +43,8 @@ internal sealed class VaultTransit : KeyService
         try
         {
             var request = new BoundDecrypt { CipherText = Encoding.ASCII.GetString(wrapped) };
-            return Convert.FromBase64String((await _transit.DecryptAsync(_key, request, _mount)).Data.Base64EncodedPlainText);
+            return Convert.FromBase64String(
+                (await _transit.DecryptAsync(_key, request, _mount)).Data.Base64EncodedPlainText);
         }
         catch (VaultApiException e) when (e.HttpStatusCode == HttpStatusCode.BadRequest)
         {
