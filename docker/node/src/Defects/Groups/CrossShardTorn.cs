@@ -10,7 +10,7 @@ internal sealed class CrossShardTorn() : Defect("cross-shard-torn", "D-46")
     public override string Summary =>
         "Recovery rolls back a prepared cross-shard transaction although its primary group has committed.";
 
-    public override Detector FoundBy => new("coordinator-killed", "bank");
+    public override Detector FoundBy => new("coordinator-killed", "list-append");
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { Shard = shard => new AssumesAbort(shard) };
 
