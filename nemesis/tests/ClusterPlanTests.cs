@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests;
 public sealed class ClusterPlanTests
 {
     private static readonly PlanSettings Usual =
-        PlanSample.Settings with { TimeLimit = TimeSpan.FromSeconds(120), EveryPhase = true };
+        PlanSample.Settings with { TimeLimit = TimeSpan.FromSeconds(120) };
 
     [Test]
     public void A_plan_for_several_groups_splits_a_range_and_scatters_the_leaders([Range(1ul, 10ul)] ulong seed) =>
@@ -47,9 +47,9 @@ public sealed class ClusterPlanTests
 
     private static List<Fault> FaultsOf(ulong seed, PlanSettings settings)
     {
-        var possible = FaultCatalogue.All.Where(fault => !fault.OnlyByName && fault.ObstacleWith(settings) is null);
-        var plan = PlanGenerator.Generate(
-            seed, settings with { Faults = [.. possible.Select(fault => fault.Name)] }, FaultCatalogue.All);
+        var usual = FaultCatalogue.All.Where(fault => !fault.OnlyByName).Select(fault => fault.Name);
+        var chosen = FaultChoice.Choose(seed, settings with { Faults = [.. usual] }, FaultCatalogue.All);
+        var plan = PlanGenerator.Generate(seed, chosen, FaultCatalogue.All);
         return [.. plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault)];
     }
 }

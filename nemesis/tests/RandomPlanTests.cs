@@ -259,7 +259,9 @@ public class RandomPlanTests
             seen.UnionWith(plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name));
         }
 
-        Assert.That(everything.Faults.Except(seen), Is.Empty);
+        Assert.That(
+            everything.Faults.Except(seen),
+            Is.EquivalentTo(everything.Faults.Where(name => FaultCatalogue.All.Named(name).ObstacleWith(Settings) is not null)));
     }
 
     /// <summary>Two leaders with clients of their own are what shows stale reads and lost writes best: no seed goes without.</summary>

@@ -141,8 +141,8 @@ public sealed class NodeCommandLine
 
     private static string[] MemberFlags(NodeSettings node)
     {
-        var own = node.Members.First(member => member.Id == node.Id).Groups;
-        return own.Length == 1
+        var own = node.Members.FirstOrDefault(member => member.Id == node.Id)?.Groups ?? [];
+        return own.Length <= 1
             ? ["--raftBootstrapMembers", Join(node.Members, member => $"{member.Id}={member.Raft}")]
             :
             [

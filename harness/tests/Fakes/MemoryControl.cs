@@ -177,4 +177,10 @@ internal sealed class MemoryControl(MemoryCluster cluster) : IClusterControl
             cluster.Apply(change);
         return hasTrouble ? throw trouble.Error : Task.CompletedTask;
     }
+
+    Task<bool> IClusterControl.TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) =>
+        Task.FromResult(node.State == NodeState.Running);
+
+    Task<bool> IClusterControl.SplitRangeAsync(INode leader, string key, TimeSpan limit, CancellationToken cancellationToken) =>
+        Task.FromResult(true);
 }

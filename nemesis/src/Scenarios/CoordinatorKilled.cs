@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// </summary>
 public sealed class CoordinatorKilled : Scenario
 {
-    private const int Kills = 10;
+    private const int Kills = 12;
 
     public override string Name => "coordinator-killed";
 
@@ -32,7 +32,13 @@ public sealed class CoordinatorKilled : Scenario
     ];
 
     public override PlanSettings Settle(PlanSettings usual) =>
-        usual with { Groups = usual.Groups ?? 3, Workload = "bank,list-append,dynamodb", Rate = 600 };
+        usual with
+        {
+            Groups = usual.Groups ?? 3,
+            Workload = "bank,list-append,dynamodb",
+            Rate = 900,
+            Concurrency = 12 * usual.Nodes,
+        };
 
     public override void Write(Script script)
     {

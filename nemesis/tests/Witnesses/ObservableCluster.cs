@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Witnesses;
@@ -24,13 +25,15 @@ internal sealed class ObservableCluster : IDisposable
     {
         _time = time;
         _redis.Start();
-        Memory.Abilities = Memory.Abilities with { KillsItself = true, ReplacesKek = true };
+        Memory.Abilities = Memory.Abilities with { KillsItself = true, ReplacesKek = true, RotatesOnStartup = true };
+        var service = new Gate();
         var nodes = Memory.MemoryNodes.Select(Observe).ToList();
         var network = Intercepted.Of(Memory.Network, OnNetwork);
         Cluster = Intercepted.Of<ICluster>(Memory, (member, _) => member switch
         {
             "get_Nodes" => nodes,
             "get_Network" => network,
+            "get_KeyService" => service,
             _ => null,
         });
     }
@@ -42,12 +45,14 @@ internal sealed class ObservableCluster : IDisposable
     /// <summary>Whether everything that would harm a node or a link silently does nothing.</summary>
     public bool IsInert { get; set; }
 
+    public bool BeginsOnPreviousBuild { get; set; }
+
     public void Dispose() => _redis.Dispose();
 
     private INode Observe(MemoryNode node)
     {
         node.Files = [File("wal/0.wal", Log), File("fsm.db/rows", SealedRow)];
-        var (offset, isFull) = (TimeSpan.Zero, false);
+        var (offset, isFull, isOld) = (TimeSpan.Zero, false, (bool?)null);
         return Intercepted.Of<INode>(node, (member, arguments) =>
         {
             switch (member)
@@ -65,9 +70,16 @@ internal sealed class ObservableCluster : IDisposable
                 case nameof(INode.SetDiskFullAsync):
                     isFull = (bool)arguments[0]!;
                     return null;
+                case nameof(INode.ChangeStartAsync):
+                    var change = (StartChange)arguments[0]!;
+                    isOld = change.OnPreviousBuild ?? isOld;
+                    if (change.RotatesOnStartup)
+                        Memory.Apply(sidecar => sidecar with { Storage = 3, Raft = 4 });
+                    return null;
                 default:
                     return member switch
                     {
+                        "get_IsOnPreviousBuild" => isOld ?? BeginsOnPreviousBuild,
                         "get_Redis" => _redis.LocalEndpoint,
                         nameof(INode.ReadClockOffsetAsync) => Task.FromResult<TimeSpan?>(offset),
                         nameof(INode.ReadFreeSpaceAsync) => Task.FromResult<long?>(isFull ? 0 : int.MaxValue),
@@ -107,5 +119,13 @@ internal sealed class ObservableCluster : IDisposable
         };
 
         int Calls(string call) => _linkCalls.GetValueOrDefault((call, from, to));
+    }
+
+    /// <summary>A node is always calling the service.</summary>
+    private sealed class Gate : IKeyServiceGate
+    {
+        public KeyServiceState State { get; set; }
+
+        public long Affected => State == KeyServiceState.Up ? 0 : 1;
     }
 }

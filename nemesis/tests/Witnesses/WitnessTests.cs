@@ -153,6 +153,7 @@ public sealed class WitnessTests : IDisposable
     private async Task PrepareAsync(Fault fault)
     {
         var memory = _cluster.Memory;
+        _cluster.BeginsOnPreviousBuild = fault is UpgradeNode;
         await memory.StartAsync(default);
         if (fault is FlaglessFault)
             return;

@@ -21,7 +21,7 @@ public sealed class RawKvWorkload(WorkloadTools tools) : SeparateWorkload
         IsUsual = false,
     };
 
-    private const int WritesForOneDeletion = 8;
+    private const int WritesForOneDeletion = 4;
 
     private readonly HotKeys _keys = new(tools.Random.Fork());
 

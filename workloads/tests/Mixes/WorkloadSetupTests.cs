@@ -108,6 +108,7 @@ public sealed class WorkloadSetupTests
     {
         public IPEndPoint? Address { get; set; }
 
-        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) => Address;
+        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) =>
+            targetMethod?.ReturnType == typeof(IPEndPoint) ? Address : new[] { Address };
     }
 }

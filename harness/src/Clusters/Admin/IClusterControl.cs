@@ -70,7 +70,7 @@ public interface IClusterControl
 
     /// <summary>Whether a node acknowledges a write of a key of the suite's own in one Raft group.</summary>
     Task<bool> TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) =>
-        Task.FromResult(true);
+        Task.FromResult(false);
 
     /// <summary>Splits the range that holds a key at that key. Returns false if a range already begins there.</summary>
     Task<bool> SplitRangeAsync(INode leader, string key, TimeSpan limit, CancellationToken cancellationToken) =>
