@@ -45,7 +45,7 @@ public class WorkloadRehearsals
         new(ColdValuesWorkload.Kind, "a write is forgotten", "SET", (_, _) => RespReply.SimpleString("OK"u8)),
         new(ColdValuesWorkload.Kind, "a value is missing", "GET", (_, _) => RespReply.Nil(RespKind.Bulk)),
         new(RawKvWorkload.Kind, "a write is forgotten", "SET", (_, _) => RespReply.SimpleString("OK"u8)),
-        new(RawKvWorkload.Kind, "a deletion is forgotten", "DEL", (_, _) => RespReply.Number(1)),
+        new(RawKvWorkload.Kind, "deletions do nothing", () => new NoDeletions()),
         new(ListAppendWorkload.Kind, "an item is lost", "RPUSH", (_, _) => RespReply.Number(1)),
         new(ListAppendWorkload.Kind, "an item is appended twice", "RPUSH", Twice),
         new(ListAppendWorkload.Kind, "a transaction is not atomic", () => new HalfTransactions()),
