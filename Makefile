@@ -27,7 +27,7 @@ node_env = $(if $(filter command line,$(origin NODE_ENV))$(findstring =,$(value 
 # What is tested, and where its runs are kept.
 subject = $(call option,--defect,DEFECT) $(call option,--node-binary,NODE_BINARY) $(call option,--driver,DRIVER) $(call option,--image,IMAGE) \
   $(call option,--commit,COMMIT) $(call each,--node-arg,$(value NODE_ARG)) $(call each,--node-env,$(node_env)) $(call switch,--no-encryption,NO_ENCRYPTION) \
-  $(call option,--groups,RAFT_GROUPS) $(call option,--kek-service,KEK_SERVICE) $(call option,--upgrade-from,UPGRADE_FROM) $(call switch,--keys-in-scope,KEYS_IN_SCOPE) \
+  $(call option,--groups,GROUPS) $(call option,--kek-service,KEK_SERVICE) $(call option,--upgrade-from,UPGRADE_FROM) $(call switch,--keys-in-scope,KEYS_IN_SCOPE) \
   $(call option,--known-issues,KNOWN_ISSUES) $(call switch,--accept-known,ACCEPT_KNOWN) $(call option,--store,STORE) $(call option,--archive,ARCHIVE)
 
 # Options of a single run.

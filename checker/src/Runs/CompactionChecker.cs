@@ -32,10 +32,14 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
         var replicas = run.Timeline.Where(happened => happened.Data is ReplicaObserved).ToList();
         var images = run.Disks.Where(new RestingCaptures(run).Contains).ToList();
         ImmutableArray<Finding> findings =
-            [.. replicas.Select(FindMissingSnapshot).Concat(images.Select(FindObsoleteSegments)).OfType<Finding>()];
+            [.. replicas.Select(FindMissingSnapshot).Concat(images.SelectMany(ByGroup).Select(FindObsoleteSegments)).OfType<Finding>()];
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("replicas", replicas.Count).Add("images", images.Count);
         return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
     }
+
+    /// <summary>Each Raft group has its own indexes.</summary>
+    private static IEnumerable<DiskImage> ByGroup(DiskImage image) =>
+        image.Files.GroupBy(file => Places.GroupOf(file.Path)).Select(files => image with { Files = [.. files] });
 
     /// <summary>The index in the name of a segment (<c>SEQUENCE-INDEX.wal</c>) or a snapshot (<c>INDEX.fsm</c>).</summary>
     private static List<(DiskFile File, ulong Index)> Indexed(DiskImage image, Place place, string extension) =>
@@ -55,7 +59,7 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
         if (replica.Applied <= replica.Snapshot + (snapshotCount * LateIntervals) + LateEntries)
             return null;
         var newest = replica.Snapshot == 0 ? "it has no snapshot" : $"its newest snapshot is of entry {replica.Snapshot}";
-        var message = $"{happened.Nodes[0]} has applied entry {replica.Applied}, but {newest}, "
+        var message = $"{happened.Nodes[0]} has applied entry {replica.Applied}{replica.InGroup}, but {newest}, "
             + $"although it was told to take one every {snapshotCount} entries.";
         return new Finding(MechanismCatalogue.LogNotTruncated, message)
         {

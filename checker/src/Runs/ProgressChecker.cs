@@ -30,11 +30,13 @@ public sealed class ProgressChecker : IChecker
                where replica.Applied < replica.Committed && replica.IdleSeconds >= StalledSeconds
                where !NodeStops.HasSpoiltDisk(run, happened.Nodes[0], happened.Time)
                select Explain(happened, replica),
-            .. replicas.GroupBy(happened => ((ReplicaObserved)happened.Data!).Committed).SelectMany(CompareMembers),
+            .. replicas.GroupBy(happened => PlaceOf((ReplicaObserved)happened.Data!)).SelectMany(CompareMembers),
         ];
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("replicas", replicas.Count);
         return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
     }
+
+    private static (int? Group, ulong Committed) PlaceOf(ReplicaObserved replica) => (replica.Group, replica.Committed);
 
     /// <summary>Blames those of the replicas, all observed at one commit index, that differ from the most common list.</summary>
     private static IEnumerable<Finding> CompareMembers(IEnumerable<RunEvent> replicas)
@@ -46,7 +48,7 @@ public sealed class ProgressChecker : IChecker
         return from odd in lists.Skip(1)
                from happened in odd
                let message = $"{happened.Nodes[0]} lists the members {odd.Key}, but {lists[0].First().Nodes[0]} lists {lists[0].Key}, "
-                   + "although both have applied the whole log."
+                   + $"although both have applied the whole log{((ReplicaObserved)happened.Data!).InGroup}."
                select new Finding(MechanismCatalogue.MembersDiffer, message) { Node = happened.Nodes[0], Time = happened.Time };
     }
 
@@ -55,7 +57,7 @@ public sealed class ProgressChecker : IChecker
         var message = string.Create(
             CultureInfo.InvariantCulture,
             $"{happened.Nodes[0]} stayed at entry {replica.Applied} for {replica.IdleSeconds:0} s after all faults were healed, "
-            + $"while its leader had committed entry {replica.Committed}.");
+            + $"while its leader had committed entry {replica.Committed}{replica.InGroup}.");
         return new Finding(MechanismCatalogue.ReplicaStalled, message) { Node = happened.Nodes[0], Time = happened.Time };
     }
 }

@@ -34,4 +34,15 @@ public sealed class CompactionCheckerTests
 
         Assert.That(Checker.Check(new RunRecord { History = new History([]), Disks = [image] }, default).Verdict, Is.EqualTo(verdict));
     }
+
+    [Test]
+    public void The_segments_of_a_group_are_compared_with_its_own_snapshots()
+    {
+        var files = Enumerable.Range(0, 22).Select(number => $"group-1/wal/{number:x16}-{number * 100:x16}.wal")
+            .Concat([$"group-1/fsm-snap/{2_000:x16}.fsm", $"group-2/fsm-snap/{1:x16}.fsm"])
+            .Select(path => new DiskFile($"data/n1/{path}", 0, () => Stream.Null));
+        var run = new RunRecord { History = new History([]), Disks = [new DiskImage("n1", CaptureLabel.Final, [.. files])] };
+
+        Assert.That(Checker.Check(run, default).Findings.Select(finding => finding.File), Has.One.Items.And.All.Contains("group-1"));
+    }
 }

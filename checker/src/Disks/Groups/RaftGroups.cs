@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -17,8 +16,6 @@ namespace Elastickv.Jepsen.Checker.Disks.Groups;
 /// </summary>
 internal sealed class RaftGroups
 {
-    private const string FolderPrefix = "group-";
-
     public RaftGroups(RunRecord run)
     {
         var views = run.Disks.SelectMany(image => image.Files)
@@ -85,19 +82,7 @@ internal sealed class RaftGroups
         return isFound;
     }
 
-    private static ulong? GroupOf(DiskFile file)
-    {
-        var parts = file.Path.Split('/');
-        for (var i = parts.Length - 2; i >= 0; i--)
-        {
-            if (parts[i].StartsWith(FolderPrefix, StringComparison.Ordinal)
-                && ulong.TryParse(
-                    parts[i].AsSpan(FolderPrefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var id))
-                return id;
-        }
-
-        return null;
-    }
+    private static ulong? GroupOf(DiskFile file) => Places.GroupOf(file.Path);
 
     private static RunRecord Reduce(RunRecord run, Func<DiskFile, bool> isKept) =>
         run with { Disks = [.. run.Disks.Select(image => Reduce(image, isKept))] };

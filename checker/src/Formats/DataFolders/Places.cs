@@ -1,3 +1,4 @@
+using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
@@ -91,4 +92,20 @@ public static class Places
         Place.FileName => "a file name",
         _ => "another file",
     };
+
+    /// <summary>The id of the Raft group in whose folder a file lies; null outside such a folder.</summary>
+    internal static ulong? GroupOf(string path)
+    {
+        const string FolderPrefix = "group-";
+        var parts = path.Split('/');
+        for (var i = parts.Length - 2; i >= 0; i--)
+        {
+            if (parts[i].StartsWith(FolderPrefix, StringComparison.Ordinal)
+                && ulong.TryParse(
+                    parts[i].AsSpan(FolderPrefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var id))
+                return id;
+        }
+
+        return null;
+    }
 }

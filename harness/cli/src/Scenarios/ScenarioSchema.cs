@@ -35,7 +35,10 @@ internal static class ScenarioSchema
         foreach (var setting in ScenarioNames.Settings.Where(setting => Nullable.GetUnderlyingType(setting.PropertyType) is not null))
         {
             var schema = settings["properties"]![setting.Name]!;
-            schema["type"] = List([$"{schema["type"]}", "null"]);
+            if (schema["enum"] is JsonArray choices)
+                choices.Add(null);
+            else
+                schema["type"] = List([$"{schema["type"]}", "null"]);
         }
 
         return settings;
@@ -48,7 +51,7 @@ internal static class ScenarioSchema
         fields["fault"] = OneOf(FaultCatalogue.All.Select(fault => fault.Name));
         fields["rollout"] = OneOf(ScenarioNames.Actions);
         fields["rollout-to"] = OneOf(RolloutAction.InOrder);
-        fields["targets"]!["items"]!["pattern"] = "^(all|leader|observed|follower-[1-8]|n[1-9]|same-as:.+)$";
+        fields["targets"]!["items"]!["pattern"] = "^(all|leader|leader-of-[1-5]|observed|follower-[1-8]|n[1-9]|same-as:.+)$";
         step["oneOf"] = new JsonArray(
         [
             .. ScenarioStep.Kinds.Select(kind =>

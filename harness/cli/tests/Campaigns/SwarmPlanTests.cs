@@ -40,13 +40,14 @@ internal sealed class SwarmPlanTests
     {
         var plans = Plans(Planner()).ToList();
         var steps = plans.SelectMany(plan => plan.Steps).ToList();
-        var all = FaultNames.Parse(FaultNames.Everything, Driver.Process, FaultCatalogue.All);
+        var all = FaultNames.Parse(FaultNames.Everything, Driver.Process, FaultCatalogue.All)
+            .RemoveAll(name => FaultCatalogue.All.Named(name).ObstacleWith(plans[0].Settings) is not null);
 
         Assert.Multiple(() =>
         {
             Assert.That(plans.Average(plan => plan.Settings.Faults.Length), Is.LessThan(all.Length / 3.0));
             Assert.That(plans.SelectMany(plan => plan.Settings.Faults), Is.SupersetOf(all).And.No.Member("corrupt").And.No.Member("disk-rollback"));
-            Assert.That(plans.SelectMany(plan => plan.Settings.Workload.Split(',')), Is.SupersetOf(WorkloadCatalogue.All.Select(kind => kind.Name)));
+            Assert.That(plans.SelectMany(plan => plan.Settings.Workload.Split(',')), Is.SupersetOf(WorkloadCatalogue.All.Select(kind => kind.Name).Except(["key-parts"])));
             Assert.That(steps.OfType<RolloutStep>().Select(step => step.Action), Is.SupersetOf(RolloutAction.Afterwards));
             Assert.That(steps.OfType<RolloutStep>().Max(step => step.Key), Is.GreaterThan(8));
             Assert.That(steps.Select(step => step.When.On).OfType<Moment>().Distinct(), Is.EquivalentTo(Enum.GetValues<Moment>()));

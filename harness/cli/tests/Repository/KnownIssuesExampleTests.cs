@@ -26,7 +26,7 @@ internal sealed class KnownIssuesExampleTests
         var issues = KnownIssueFile.ReadShipped();
         var bugs = issues.RemoveAll(issue => issue.Id.StartsWith("C-", StringComparison.Ordinal));
 
-        Assert.That(bugs.Select(bug => bug.Id), Is.EqualTo(Enumerable.Range(1, 22).Select(number => $"U-{number:00}")));
+        Assert.That(bugs.Select(bug => bug.Id), Is.EqualTo(Enumerable.Range(1, 23).Select(number => $"U-{number:00}")));
         Assert.That(bugs.Where(bug => bug.Scenario is null), Is.Empty);
         Assert.That(issues.Where(issue => issue.Signature.IsEmpty), Is.Empty);
         Assert.That(issues.SelectMany(issue => issue.Signature), Is.Unique);
