@@ -45,6 +45,10 @@ public sealed class ClusterPlanTests
         Assert.That(faults.Where(fault => fault.NeedsKekFile), Is.Empty);
     }
 
+    [Test]
+    public void A_single_node_has_a_default_plan([Range(1ul, 20ul)] ulong seed) => Assert.That(
+        FaultsOf(seed, Usual with { Nodes = 1 }).Select(fault => fault.Name), Does.Contain("kill").And.No.Member("snapshot-lag"));
+
     private static List<Fault> FaultsOf(ulong seed, PlanSettings settings)
     {
         var usual = FaultCatalogue.All.Where(fault => !fault.OnlyByName).Select(fault => fault.Name);

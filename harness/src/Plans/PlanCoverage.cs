@@ -45,7 +45,7 @@ public static class PlanCoverage
     internal static Avoidance? FindAvoidance(PlanSettings settings, Fault fault) => settings.Avoid.FirstOrDefault(avoidance =>
         avoidance.Faults.Any(rule => rule is { From: null, Until: null } && rule.Selects(fault))
         || (avoidance.LeadersApart && fault.ScattersLeaders)
-            || (fault.OptionalCall is { } call && avoidance.Commands.Contains(call, StringComparer.OrdinalIgnoreCase)));
+        || (fault.OptionalCall is { } call && avoidance.Commands.Contains(call, StringComparer.OrdinalIgnoreCase)));
 
     /// <summary>Everything that the settings avoid.</summary>
     internal static IEnumerable<AvoidedSubject> ListAvoided(PlanSettings settings) =>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
 using Elastickv.Jepsen.Nemesis.Witnesses;
@@ -40,6 +41,9 @@ public sealed record SnapshotLag : PartitionFault
     public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Cut, RaftWitness.SnapshotInstalled];
 
     public override bool IsSporadic => false;
+
+    public override Obstacle? ObstacleWith(PlanSettings settings) =>
+        settings.Nodes > 1 ? null : new Obstacle("it needs a follower", "use more --nodes");
 
     public override Episode PlanEpisode(Chance chance)
     {

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// </summary>
 public sealed class CoordinatorKilled : Scenario
 {
-    private const int Kills = 12;
+    private const int Kills = 15;
 
     public override string Name => "coordinator-killed";
 

@@ -70,6 +70,7 @@ public sealed class ShardedClusterTests
     [TestCase(true, "", "*1 :2 ")]
     [TestCase(false, "", "*1 :0 ")]
     [TestCase(true, "cross-shard-torn", "*1 :1 ")]
+    [TestCase(false, "cross-shard-torn", "*1 :1 ")]
     public async Task Recovery_follows_the_decision_of_the_primary(bool commits, string defect, string existing)
     {
         _cluster.Seams = DefectCatalogue.Plant(defect.Length > 0 ? [defect] : []);
