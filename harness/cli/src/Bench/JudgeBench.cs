@@ -21,8 +21,11 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
     private const ulong Seed = 1;
     private const double Megabyte = 1 << 20;
 
-    /// <summary>The larger run has five times the rate for twice the time, which a small machine can still carry.</summary>
-    private const int RateFactor = 5, TimeFactor = 2;
+    /// <summary>The larger run is longer, since a small machine cannot carry a much higher rate.</summary>
+    private const int TimeFactor = 10;
+
+    /// <summary>Makes up for the operations after the time limit, whose number does not grow with it.</summary>
+    private const double RateFactor = 1.1;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
@@ -34,7 +37,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
         using var store = TemporaryFolder.Create("bench");
         var usual = RandomPlans.Defaults with { TimeLimit = timeLimit };
         var small = await MeasureAsync("default run", usual, store.Path, cancellationToken);
-        var larger = usual with { TimeLimit = timeLimit * TimeFactor, Rate = usual.Rate * RateFactor, Concurrency = usual.Concurrency * TimeFactor };
+        var larger = usual with { TimeLimit = timeLimit * TimeFactor, Rate = (int)(usual.Rate * RateFactor) };
         var large = await MeasureAsync("larger run", larger, store.Path, cancellationToken);
         await output.WriteLineAsync(string.Create(
             CultureInfo.InvariantCulture,
