@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
@@ -52,6 +53,26 @@ internal sealed class SwarmPlanTests
             Assert.That(steps.OfType<RolloutStep>().Max(step => step.Key), Is.GreaterThan(8));
             Assert.That(steps.Select(step => step.When.On).OfType<Moment>().Distinct(), Is.EquivalentTo(Enum.GetValues<Moment>()));
         });
+    }
+
+    [Test]
+    public void A_node_with_a_wrong_clock_a_slow_disk_or_a_slow_link_is_sometimes_paused_or_partitioned()
+    {
+        var pairs = Plans(Planner()).SelectMany(ListStacked).Select(pair => $"{pair.Below.Name} {pair.Above.Name}");
+
+        Assert.That(
+            pairs.Distinct(),
+            Is.SupersetOf(new[]
+            {
+                "clock-jump pause", "clock-jump partition-leader", "slow-disk pause", "slow-link partition-leader",
+                "pause partition-leader", "partition-leader pause", "partition-leader reset",
+            }));
+
+        static IEnumerable<(Fault Below, Fault Above)> ListStacked(Plan plan) =>
+            from below in plan.Steps.OfType<FaultBeginStep>()
+            from above in plan.Steps.OfType<FaultBeginStep>()
+            where above.When.At is null && above.Fault.Targets.Contains(FaultTarget.SameAs(below.Id))
+            select (below.Fault, above.Fault);
     }
 
     [Test]

@@ -33,6 +33,9 @@ internal sealed class Draft(PlanSettings settings, SeededRandom random)
 
     public List<(TimeSpan At, RolloutStep Step)> KeySteps { get; } = [];
 
+    /// <summary>That of the plan, or else elastickv's default.</summary>
+    public TimeSpan ElectionTimeout => settings.ElectionTimeout ?? TimeSpan.FromSeconds(2);
+
     /// <summary>No stream begins anything later.</summary>
     public TimeSpan End => Round(settings.TimeLimit * EpisodeSelection.PlannedShare);
 
@@ -80,7 +83,11 @@ internal sealed class Draft(PlanSettings settings, SeededRandom random)
     {
         var part = episode.Parts[0];
         var fault = new DraftFault(string.Create(CultureInfo.InvariantCulture, $"f{Faults.Count + 1}"), part.Fault, at, at + episode.Length);
-        var end = new Trigger { After = [fault.Id], Entries = part.Entries, Delay = part.Entries > 0 ? TimeSpan.Zero : Round(part.Lasts) };
+
+        // Of a pause and a partition that wait for the same entries, the pause ends first: the node wakes up cut off.
+        var linger = part.Fault.StopsNodes || part.Fault.ForcesSnapshot ? TimeSpan.Zero : ElectionTimeout;
+        var delay = Round(part.Entries > 0 ? linger : part.Lasts);
+        var end = new Trigger { After = [fault.Id], Entries = part.Entries, Delay = delay };
         Add(at, new FaultBeginStep { Id = fault.Id, When = when, Fault = part.Fault, MayCostQuorum = mayCostQuorum });
         Add(at, new FaultEndStep { Id = fault.EndId, When = end, Fault = fault.Id });
         Faults.Add(fault);

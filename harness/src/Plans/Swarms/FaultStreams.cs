@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 /// Writes the streams of faults. Each has its own pace and injects one fault at a time. They wait for each other only
 /// where more nodes would be disabled than the cluster can spare; now and then one more is, for a moment.
 /// </summary>
-internal sealed class FaultStreams(Draft draft, AimedFaults aimed)
+internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults stacked)
 {
     /// <summary>The longest pauses of a stream, in seconds.</summary>
     private static readonly double[] Paces = [2, 4, 8];
@@ -56,7 +56,7 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed)
             return;
         }
 
-        var rivals = draft.Faults.FindAll(other => fault.DisablesNodes && other.Fault.DisablesNodes && other.From < at + episode.Length && at < other.To);
+        var rivals = fault.DisablesNodes ? ListDisabling(at, episode.Length) : [];
         if (Place(fault, rivals, at) is not var (targets, mayCostQuorum))
         {
             stream.Clock = rivals.Min(other => other.To) + draft.Chance.Seconds(0.3, 1.5);
@@ -71,11 +71,18 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed)
             After = [.. stream.Last.Union(awaited, StringComparer.Ordinal)],
             Delay = LeastPause,
         };
-        var added = draft.AddFault(at, episode with { Parts = [episode.Parts[0] with { Fault = fault with { Targets = targets } }] }, when, mayCostQuorum);
+        episode = episode with { Parts = [episode.Parts[0] with { Fault = fault with { Targets = targets } }] };
+        if (stacked.Extend(episode, stepsDone) is var stack && ListDisabling(at, stack.Length).Count == 0)
+            episode = stack;
+        var added = draft.AddFault(at, episode, when, mayCostQuorum);
+        stream.Last = [added.EndId, .. stacked.Add(episode, added)];
         aimed.Follow(added);
-        stream.Last = [added.EndId];
         Rest(stream, added.To);
     }
+
+    /// <summary>The faults that are expected to disable a node during some of that time.</summary>
+    private List<DraftFault> ListDisabling(TimeSpan at, TimeSpan length) =>
+        draft.Faults.FindAll(other => other.Fault.DisablesNodes && other.From < at + length && at < other.To);
 
     /// <summary>Whom a fault hits beside the others that disable nodes; null if it must wait for them.</summary>
     private (ImmutableArray<string> Targets, bool MayCostQuorum)? Place(Fault fault, List<DraftFault> rivals, TimeSpan at)

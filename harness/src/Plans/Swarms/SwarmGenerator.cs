@@ -16,7 +16,7 @@ public static class SwarmGenerator
     /// <summary>What such plans are called in a store and in a campaign.</summary>
     public const string Name = "swarm";
 
-    private static readonly TimeSpan QuietInterval = TimeSpan.FromSeconds(7);
+    private static readonly TimeSpan QuietInterval = TimeSpan.FromSeconds(5);
 
     /// <param name="seed">What chance comes from.</param>
     /// <param name="settings">As <see cref="SwarmSettings.Draw"/> gives them, or changed.</param>
@@ -33,7 +33,8 @@ public static class SwarmGenerator
         keys.Write([.. faults[true]]);
         var aimed = new AimedFaults(draft, faults[false].Append(offer.Kill).OfType<Fault>().Distinct());
         aimed.MeetKeySteps();
-        var streams = new FaultStreams(draft, aimed).Write(faults[false]).ToList();
+        var stacked = new StackedFaults(draft, offer);
+        var streams = new FaultStreams(draft, aimed, stacked).Write(faults[false]).ToList();
 
         var quiet = AddQuietPeriods(draft);
 

@@ -23,6 +23,9 @@ public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<str
     /// <summary>The fault that only pauses a node, if it is on offer.</summary>
     internal Fault? Pause => Faults.FirstOrDefault(fault => fault is { StopsNodes: true, RestartsNodes: false });
 
+    /// <summary>The fault that only breaks a node's connections, if it is on offer.</summary>
+    internal Fault? Reset => Faults.FirstOrDefault(fault => fault.Name == "reset");
+
     /// <summary>The fault that only kills a node, if it is on offer.</summary>
     internal Fault? Kill => Faults.FirstOrDefault(fault => fault is { IsEssential: true, RestartsNodes: true });
 }

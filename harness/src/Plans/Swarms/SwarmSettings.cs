@@ -15,10 +15,15 @@ public static class SwarmSettings
     /// <summary>Larger values come at a lower rate, so that snapshots and captures stay small.</summary>
     private static readonly (int Rate, int ValueSize)[] Loads = [(250, 0), (150, 0), (150, 0), (150, 300), (100, 1_000), (40, 5_000)];
 
-    /// <summary>With the last one no log is compacted, so that the disks keep all evidence.</summary>
-    private static readonly (int SnapshotCount, int CatchUp)[] Logs = [(64, 16), (64, 16), (100, 16), (200, 50), (500, 100), (100_000, 100)];
+    /// <summary>
+    /// With a short log, a node that was away gets a snapshot, which replaces whatever it had got wrong. With the last
+    /// two no log is compacted: the node must repair its own log, and the disks keep all evidence.
+    /// </summary>
+    private static readonly (int SnapshotCount, int CatchUp)[] Logs =
+        [(64, 16), (64, 16), (100, 16), (200, 50), (500, 100), (100_000, 100), (100_000, 100)];
 
-    private static readonly double[] ElectionSeconds = [0.3, 0.3, 0.5];
+    /// <summary>A lease is somewhat shorter than the election timeout, so the first may leave a leader none.</summary>
+    private static readonly double[] ElectionSeconds = [0.3, 0.5, 0.7];
     private static readonly double[] StreamShares = [0.3, 0.5, 0.7];
 
     private static readonly ValueShape[] Shapes =

@@ -1,0 +1,90 @@
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+
+namespace Elastickv.Jepsen.Harness.Plans.Swarms;
+
+/// <summary>
+/// Pauses or partitions a node that already suffers from a fault of another stream. Independent streams seldom choose
+/// one node at one time, and a wrong clock or a slow disk often does no harm while the node still hears from its peers.
+/// </summary>
+/// <param name="draft">The plan.</param>
+/// <param name="offer">What may be stacked.</param>
+internal sealed class StackedFaults(Draft draft, SwarmOffer offer)
+{
+    /// <summary>
+    /// The other nodes commit so many entries before the node is back. A fault that ends by the clock is often over
+    /// before any client has reached the new leader, and then the node has missed nothing.
+    /// </summary>
+    private const int Entries = 20;
+
+    /// <summary>How often a stack has each of the streams that its first fault is not of.</summary>
+    private const double StreamShare = 0.75;
+
+    /// <summary>How often a partition loses the messages that it held back, which TCP would deliver late.</summary>
+    private const double ResetShare = 0.75;
+
+    /// <summary>About how long clients wait for a request that was forwarded to a lost leader.</summary>
+    private static readonly TimeSpan ClientTimeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>How many of the faults that can carry others do so.</summary>
+    private static readonly double[] Shares = [0, 0.5, 1, 1];
+
+    private readonly ILookup<string, Fault> _kinds =
+        offer.Faults.Where(Isolates).ToLookup(fault => fault.Stream, StringComparer.Ordinal);
+
+    private readonly double _share = draft.Random.Pick(Shares);
+
+    /// <summary>May add parts to an episode of one fault, which is then long enough for them.</summary>
+    public Episode Extend(Episode episode, int stepsDone)
+    {
+        var first = episode.Parts[0];
+        if (!CanCarry(first) || !draft.Draw(_share))
+            return episode;
+        var begins = draft.Chance.Seconds(0.05, 0.3);
+        var lasts = (draft.ElectionTimeout * 2) + ClientTimeout + draft.TimeOfEntries(Entries);
+        var parts = _kinds.Where(stream => stream.Key != first.Fault.Stream && draft.Draw(StreamShare))
+            .Select(stream => draft.PlanEpisode(draft.Random.Pick(stream.ToList())))
+            .Where(added => draft.Moments.AllowsAfter(added, stepsDone))
+            .Select(added => new EpisodePart(added.Parts[0].Fault, begins, lasts) { Entries = Entries })
+            .ToList();
+        if (parts.Count == 0 && !Isolates(first.Fault))
+            return episode;
+
+        // A fault that isolates ends like the stacked ones. Any other is to be still in force when the node is back.
+        first = Isolates(first.Fault)
+            ? first with { Lasts = lasts, Entries = Entries }
+            : first with { Lasts = begins + lasts + draft.ElectionTimeout };
+        var isPartitioned = parts.Append(first).Any(part => part.Fault is { DisablesNodes: true, StopsNodes: false });
+        if (isPartitioned && offer.Reset is { } reset && draft.Draw(ResetShare)
+            && draft.Moments.AllowsAfter(Episode.Of(reset, TimeSpan.Zero), stepsDone))
+        {
+            parts.Add(new EpisodePart(reset, begins, TimeSpan.Zero));
+        }
+
+        return episode with { Parts = [first, .. parts] };
+    }
+
+    /// <summary>Adds the parts that <see cref="Extend"/> gave an episode, on the node of its first fault.</summary>
+    /// <returns>Their ends.</returns>
+    public List<string> Add(Episode episode, DraftFault first) =>
+        [.. episode.Parts.Skip(1).Select(part => Add(part, first).EndId)];
+
+    /// <summary>Whether a fault takes a node out of the group and leaves it its memory.</summary>
+    private static bool Isolates(Fault fault) =>
+        fault is { DisablesNodes: true, RestartsNodes: false, ForcesSnapshot: false, NeedsEncryption: false };
+
+    /// <summary>Whether a fault is a lasting state of one node's process, clock, disk or links.</summary>
+    private static bool CanCarry(EpisodePart part) =>
+        part.Lasts > TimeSpan.Zero && part.Fault.Targets.Length == 1
+        && (Isolates(part.Fault) || part.Fault is { DisablesNodes: false, Group: "clock" or "disk" or "network" });
+
+    private DraftFault Add(EpisodePart part, DraftFault first)
+    {
+        // A reset comes halfway through, when the other nodes have a leader that has sent something.
+        var entries = Isolates(part.Fault) ? 0 : Entries / 2;
+        var when = new Trigger { After = [first.Id], Entries = entries, Delay = Draft.Round(part.Begins) };
+        var aimed = part with { Fault = part.Fault with { Targets = [FaultTarget.SameAs(first.Id)] } };
+        var episode = new Episode([aimed with { Begins = TimeSpan.Zero }], TimeSpan.Zero);
+        return draft.AddFault(first.From + part.Begins, episode, when);
+    }
+}
