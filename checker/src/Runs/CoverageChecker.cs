@@ -15,7 +15,11 @@ public sealed class CoverageChecker : IChecker
 {
     public const string Title = "coverage";
 
-    private static readonly ImmutableArray<string> Counted = [RunNote.SnapshotInstalled, RunNote.WorkloadSkipped, RunNote.SidecarPutBack, RunNote.CaptureSkipped, RunNote.CaptureGivenUp, RunNote.CaptureIncomplete];
+    private static readonly ImmutableArray<string> Counted =
+    [
+        RunNote.SnapshotInstalled, RunNote.WorkloadSkipped, RunNote.SidecarPutBack, RunNote.CaptureSkipped,
+        RunNote.CaptureGivenUp, RunNote.CaptureIncomplete, QuietPeriodSkipped.Name,
+    ];
 
     public string Name => Title;
 

@@ -31,6 +31,7 @@ internal sealed class FaultCoverage
             Add(fault.Key, [.. fault]);
         foreach (var wait in run.Timeline.Select(happened => happened.Data).OfType<WaitExpired>().Take(1))
             Add(new Untested(UntestedReason.NotReached, Waits, $"step {wait.Describe()}"), WaitExpired.Name, plan.IsScenario);
+        AddQuietPeriods([.. run.Timeline.Select(happened => happened.Data).OfType<QuietPeriodSkipped>()]);
         _notTested.AddRange(plan.Avoided.Select(avoided => new Untested(UntestedReason.Avoided, avoided.Name, avoided.Reason)));
     }
 
@@ -75,6 +76,16 @@ internal sealed class FaultCoverage
                     Add(new Untested(UntestedReason.NotReached, name, why), "fault-not-reached", isRequired);
                     break;
             }
+        }
+    }
+
+    private void AddQuietPeriods(List<QuietPeriodSkipped> skipped)
+    {
+        foreach (var same in skipped.GroupBy(period => period.Reason, period => period.Step, StringComparer.Ordinal))
+        {
+            var why = $"{same.Key} (skipped: {string.Join(", ", same)})";
+            var untested = new Untested(UntestedReason.NotReached, QuietPeriodSkipped.Subject, why);
+            Add(untested, QuietPeriodSkipped.Name, _plan.IsScenario);
         }
     }
 

@@ -53,6 +53,13 @@ public class FaultCoverageTests
     public void An_expired_wait_is_a_gap(bool isScenario, string expected) =>
         Assert.That(Check(Plan(isScenario), new WaitExpired("f1", "a snapshot")), Is.EqualTo(expected));
 
+    [TestCase(true, "Unknown | quiet-period-skipped quiet-periods | NotReached quiet-periods")]
+    [TestCase(false, "Valid | | NotReached quiet-periods")]
+    public void Quiet_periods_that_were_skipped_for_one_reason_are_one_gap(bool isScenario, string expected) =>
+        Assert.That(
+            Check(Plan(isScenario), new QuietPeriodSkipped("f1-quiet", "why"), new QuietPeriodSkipped("calm", "why")),
+            Is.EqualTo(expected));
+
     [Test]
     public void A_stuck_plan_has_one_finding_that_no_waiver_lifts() => Assert.That(
         Check(Plan(isScenario: true, Kill, Pause), new PlanStuck(21, [])),

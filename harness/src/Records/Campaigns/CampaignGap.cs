@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 
@@ -13,6 +14,8 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
     public static ImmutableArray<CampaignGap> Of(Campaign campaign, IReadOnlyCollection<CampaignOutcome> outcomes)
     {
         var tested = outcomes.SelectMany(Tested).ToHashSet(StringComparer.Ordinal);
+        if (outcomes.Any(HadQuietPeriod))
+            tested.Add(QuietPeriodSkipped.Subject);
         var reported = outcomes.SelectMany(outcome => outcome.NotTested)
             .Where(item => item.Reason != UntestedReason.NotReached || !tested.Contains(item.Name));
         return
@@ -26,6 +29,10 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
 
         bool IsAccepted(Untested item) => campaign.AcceptsKnown && item.Reason == UntestedReason.Avoided;
     }
+
+    private static bool HadQuietPeriod(CampaignOutcome outcome) =>
+        outcome.Judgement?.Results.Sum(result => result.Looked.GetValueOrDefault(QuietPeriodSkipped.Name))
+        < outcome.Run.Plan.Steps.Count(step => step is WaitStep { Quiet: true });
 
     /// <summary>The faults and workloads that a run planned and does not report as untested.</summary>
     private static IEnumerable<string> Tested(CampaignOutcome outcome)

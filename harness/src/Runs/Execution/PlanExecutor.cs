@@ -112,6 +112,9 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
                 case WaitStep { Quiet: true } when isDue:
                     await BeQuietAsync(step, run);
                     break;
+                case WaitStep { Quiet: true } when !stop.IsCancellationRequested:
+                    new QuietPeriod(step.Id, faults, _waits).Skip(ExplainNotDue(step));
+                    break;
                 case RolloutStep action:
                     await rolloutBefore;
                     stop.ThrowIfCancellationRequested();
@@ -135,11 +138,14 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     private async Task BeQuietAsync(Step step, Context run)
     {
         _awaited[step.Id] = "the cluster to recover in a quiet period";
-        if (await new QuietPeriod(faults, _waits).PassAsync(run.Interruption.Stop))
+        if (await new QuietPeriod(step.Id, faults, _waits).PassAsync(run.Interruption.Stop))
             return;
         _stuck.TrySetResult();
         await Task.Delay(Timeout.InfiniteTimeSpan, run.Interruption.Stop);
     }
+
+    private string ExplainNotDue(Step step) =>
+        Optional.LacksCause(step) ? "the fault that it was to follow was left out" : "the time limit was reached";
 
     private async Task InjectAsync(FaultBeginStep step, bool isDue, Context run)
     {
@@ -147,7 +153,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         if (admission is null)
         {
             if (!run.Interruption.Stop.IsCancellationRequested)
-                faults.Drop(step, Optional.LacksCause(step) ? "the fault that it was to follow was left out" : "the time limit was reached");
+                faults.Drop(step, ExplainNotDue(step));
         }
         else if (admission.AvoidedBecause is { } reason)
         {

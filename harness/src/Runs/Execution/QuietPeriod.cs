@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Runs.Recovery;
@@ -8,26 +11,45 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 /// Gives the cluster a moment without faults, in which it must recover. A stuck leader or follower is often cured by the
 /// next election or restart, so a check at the end of the run alone would miss it.
 /// </summary>
-internal sealed class QuietPeriod(FaultDriver faults, ClusterWaits waits)
+internal sealed class QuietPeriod(string step, FaultDriver faults, ClusterWaits waits)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Returns false if the cluster did not recover. If faults or lost nodes leave no such moment, nothing is checked.</summary>
+    /// <summary>Longer than a replica may stand still, and shorter than the log may.</summary>
+    private static readonly TimeSpan LongestHold = TimeSpan.FromSeconds(16);
+
+    /// <summary>
+    /// Returns false if the cluster did not recover. If faults or lost nodes leave no such moment, the period is
+    /// recorded as skipped.
+    /// </summary>
     public async Task<bool> PassAsync(CancellationToken cancellationToken)
     {
         var budget = faults.Budget;
         if (budget is not null && !await UntilAsync(budget.TryBeginQuiet, cancellationToken))
+        {
+            Skip("another quiet period, or a fault that is slow to heal, did not end in time");
             return true;
+        }
+
         try
         {
-            return !await UntilAsync(IsHealed, cancellationToken) || await IsAnyOutsideAsync(cancellationToken)
-                || await RecoversAsync(cancellationToken);
+            if (!await UntilAsync(IsHealed, cancellationToken))
+                Skip("a fault stayed active, or a node stayed down");
+            else if (await IsAnyOutsideAsync(cancellationToken))
+                Skip("the leader did not list every node as a member");
+            else
+                return await RecoversAsync(cancellationToken);
+            return true;
         }
         finally
         {
             budget?.EndQuiet();
         }
     }
+
+    /// <summary>Records that the period does not take place.</summary>
+    public void Skip(string reason) => faults.Timeline.RecordData(
+        RunEventKind.Note, QuietPeriodSkipped.Name, [], new QuietPeriodSkipped(step, reason));
 
     private bool IsHealed() =>
         (faults.Budget?.IsEmpty ?? (!faults.IsBusy && !faults.Active.Any()))
@@ -50,11 +72,21 @@ internal sealed class QuietPeriod(FaultDriver faults, ClusterWaits waits)
         }
     }
 
-    private async Task<bool> RecoversAsync(CancellationToken cancellationToken)
+    private async Task<bool> RecoversAsync(CancellationToken cancellationToken) =>
+        await waits.ForEntriesAsync((int)waits.Progress, _ => { }, cancellationToken)
+        && await CatchUpAsync(cancellationToken);
+
+    /// <summary>Clients wait meanwhile: their writes would cause a snapshot, which cures a stuck follower.</summary>
+    private async Task<bool> CatchUpAsync(CancellationToken cancellationToken)
     {
         var scene = faults.Scene;
-        return await waits.ForEntriesAsync((int)waits.Progress, _ => { }, cancellationToken)
-            && (await new CatchUp(scene.Cluster, scene.Control, faults.Timeline, scene.Time).WaitAsync(_ => false, cancellationToken)).IsEmpty;
+        ImmutableArray<string> nodes = [.. scene.Cluster.Nodes.Select(node => node.Id)];
+        scene.Clients.Hold(nodes);
+        var behind = new CatchUp(scene.Cluster, scene.Control, faults.Timeline, scene.Time)
+            .WaitAsync(_ => false, cancellationToken);
+        await Task.WhenAny(behind, Task.Delay(LongestHold, scene.Time, cancellationToken));
+        scene.Clients.Release(nodes);
+        return (await behind).IsEmpty;
     }
 
     private Task<bool> UntilAsync(Func<bool> holds, CancellationToken cancellationToken) =>

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Xml.Linq;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -104,6 +106,24 @@ public class CampaignGapTests
             [Lacking(Quiet, UntestedReason.NotReached), CampaignSample.Outcome(Other, Verdict.Valid)]);
 
         Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
+    }
+
+    [TestCase(1, Verdict.Valid)]
+    [TestCase(2, Verdict.Unknown)]
+    public void Skipped_quiet_periods_are_a_gap_only_if_none_took_place(int skipped, Verdict expected)
+    {
+        var period = new WaitStep { Id = "first", When = new Trigger(), Quiet = true };
+        var run = Quiet with { Plan = Quiet.Plan with { Steps = [period, period with { Id = "second" }] } };
+        var looked = ImmutableSortedDictionary<string, long>.Empty.Add(QuietPeriodSkipped.Name, skipped);
+        var coverage = new CheckResult("coverage", Verdict.Valid, [], looked)
+        {
+            NotTested = [new Untested(UntestedReason.NotReached, QuietPeriodSkipped.Subject, "why")],
+        };
+        var outcome = CampaignSample.Outcome(run, Verdict.Valid) with { Judgement = new RunVerdict([coverage]) };
+
+        var result = new CampaignResult(new Campaign("gate", IsComplete: true, [run]), [outcome]);
+
+        Assert.That(result.Verdict, Is.EqualTo(expected));
     }
 
     [TestCase(UntestedReason.NotReached, true)]

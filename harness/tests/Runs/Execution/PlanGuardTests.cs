@@ -29,6 +29,7 @@ public sealed class PlanGuardTests
 
     private readonly EventList _events = new(new FastTime(40));
     private readonly MemoryCluster _cluster = new();
+    private readonly ClientGate _clients = new();
     private readonly MemoryControl _control;
     private bool _overlap;
 
@@ -304,6 +305,51 @@ public sealed class PlanGuardTests
         return Order + string.Concat(Data<PlanStuck>().Select(_ => "stuck"));
     }
 
+    [Test]
+    public async Task Clients_wait_while_replicas_catch_up_so_that_no_snapshot_cures_a_stuck_follower()
+    {
+        _overlap = true;
+        var committed = 100L;
+        _control.Position = node =>
+        {
+            var isWriting = _clients.PassAsync("n1", CancellationToken.None).IsCompleted;
+            var now = (ulong)Interlocked.Add(ref committed, isWriting ? 5 : 0);
+            var isStuck = node.Id == "n3" && now < 400;
+            return new LogPosition(now, isStuck ? 40 : now) { Follows = true };
+        };
+
+        await RunAsync(null, new WaitStep { Id = "calm", When = new Trigger(), Quiet = true });
+
+        Assert.That(Data<PlanStuck>(), Is.Not.Empty);
+        Assert.That(_clients.PassAsync("n1", CancellationToken.None).IsCompleted, "the clients are released");
+    }
+
+    [TestCase("nothing", ExpectedResult = 0)]
+    [TestCase("an active fault", ExpectedResult = 1)]
+    [TestCase("a missing member", ExpectedResult = 1)]
+    [TestCase("a fault that was left out", ExpectedResult = 1)]
+    public async Task<long> A_skipped_quiet_period_is_listed_as_not_tested(string obstacle)
+    {
+        _overlap = true;
+        var committed = 0L;
+        _control.Position = _ => new LogPosition((ulong)Interlocked.Add(ref committed, 20), 0);
+        if (obstacle == "a missing member")
+            _control.Members.RemoveAll(member => member.Id == "n3");
+        var target = obstacle == "a fault that was left out" ? FaultTarget.SameAs("none") : "n2";
+        var quiet = new WaitStep { Id = "calm", When = After("f1-end"), Quiet = true };
+        Step[] steps = obstacle == "an active fault"
+            ? [quiet with { When = After("f1") }, PlanSample.End("f1") with { When = After("calm") }]
+            : [PlanSample.End("f1"), quiet];
+
+        await RunAsync(null, [PlanSample.Kill("f1", target), .. steps]);
+
+        var run = new RunRecord { History = new History([]), Timeline = [.. _events.All] };
+        var result = new CoverageChecker().Check(run, CancellationToken.None);
+        var listed = result.NotTested.Count(untested => untested.Name == QuietPeriodSkipped.Subject);
+        Assert.That(result.Looked.GetValueOrDefault(QuietPeriodSkipped.Name), Is.EqualTo(listed));
+        return listed;
+    }
+
     private async Task RunAsync(AvoidedFault? rule, params Step[] steps)
     {
         var (time, timeline) = (_events.Clock.Time, _events.Timeline);
@@ -314,7 +360,7 @@ public sealed class PlanGuardTests
             new SidecarArchive(_control, _events.Clock),
             _control,
             new RolloutCaller(_cluster, _control, calls),
-            new ClientGate(),
+            _clients,
             new FaultEvidence(timeline),
             time);
         var faults = new FaultDriver(scene, timeline);
