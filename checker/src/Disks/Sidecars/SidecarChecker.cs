@@ -98,13 +98,14 @@ public sealed class SidecarChecker : IChecker
                 difference.Path)));
 
     /// <summary>
-    /// A sidecar that is rebuilt by hand gets its leader's applied index, which is above the last change of keys. The
-    /// timeline tells of it; without one, every such index is accepted.
+    /// A sidecar that is rebuilt by hand gets its leader's applied index, which is above the last change of keys. When
+    /// its node leads, others take that index with its snapshots. The timeline tells of it; without one, every such
+    /// index is accepted.
     /// </summary>
     private static bool HasRebuiltIndex(RunRecord run, ExpectedSidecar expected, FoundSidecar found) => run.Timeline.IsEmpty
         ? expected.IsAfterLastChange(found.Sidecar.RaftAppliedIndex)
         : NotedSidecar.In(run.Timeline, RunNote.SidecarRebuilt)
-            .Any(rebuilt => rebuilt.Happened.Nodes.Contains(found.Image.Node) && rebuilt.Applied == found.Sidecar.RaftAppliedIndex);
+            .Any(rebuilt => rebuilt.Applied == found.Sidecar.RaftAppliedIndex);
 
     private static IEnumerable<FoundSidecar> Earlier(List<FoundSidecar> read, FoundSidecar last) =>
         read.TakeWhile(found => found != last).Where(found => found.Image.Node == last.Image.Node);
