@@ -59,7 +59,7 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         if ((!isBeforeCutover && !(until <= brought?.Index)) || MayBeReplayed(row))
             return;
         _catchingUp ??= CatchingUp.Of(run, writes, Since, MayBeReplayed);
-        if (_catchingUp.Explains(source, row.CommitTimestamp, until, Since(row)))
+        if (_catchingUp.Explains(source, row, until, Since(row)))
             return;
         if (isBeforeCutover)
             rows.Found(source, row, "sealed-too-early",

@@ -44,6 +44,24 @@ public sealed class CatchingUpTests
             hasOtherSnapshot: true).Select(found => found.Node).Distinct(),
         Does.Contain("n2"));
 
+    [Test]
+    public void Rows_that_a_snapshot_copied_from_a_node_that_was_behind_are_no_violation() => Assert.That(
+        Violations(
+            cluster =>
+            {
+                Seal(cluster, cluster["n3"], Behind, LastClear);
+                for (var index = Behind; index <= LastClear; index++)
+                {
+                    var key = ForgedCluster.KeyAt(index);
+                    cluster["n1"].Row(key).Value = cluster["n2"].Row(key).Value = cluster["n3"].Row(key).Value;
+                }
+
+                cluster["n1"].Snapshots.Remove(ForgedCluster.FirstSnapshot);
+                cluster["n3"].Snapshots.Remove(ForgedCluster.FirstSnapshot);
+            },
+            hasOtherSnapshot: true),
+        Is.Empty);
+
     /// <summary>It applied again what its store had lost: in a later epoch than the one in which it got the key. Epoch 0 is nobody's.</summary>
     [TestCase(2, false)]
     [TestCase(0, true)]
