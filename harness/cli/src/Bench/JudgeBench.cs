@@ -22,10 +22,10 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
     private const double Megabyte = 1 << 20;
 
     /// <summary>The larger run is longer, since a small machine cannot carry a much higher rate.</summary>
-    private const int TimeFactor = 10;
+    private const int TimeFactor = 7;
 
-    /// <summary>Makes up for the operations after the time limit, whose number does not grow with it.</summary>
-    private const double RateFactor = 1.1;
+    /// <summary>Together they aim above ten times the operations, since faults and load cost some.</summary>
+    private const int RateFactor = 2;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
@@ -37,7 +37,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
         using var store = TemporaryFolder.Create("bench");
         var usual = RandomPlans.Defaults with { TimeLimit = timeLimit };
         var small = await MeasureAsync("default run", usual, store.Path, cancellationToken);
-        var larger = usual with { TimeLimit = timeLimit * TimeFactor, Rate = (int)(usual.Rate * RateFactor) };
+        var larger = usual with { TimeLimit = timeLimit * TimeFactor, Rate = usual.Rate * RateFactor };
         var large = await MeasureAsync("larger run", larger, store.Path, cancellationToken);
         await output.WriteLineAsync(string.Create(
             CultureInfo.InvariantCulture,
