@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -59,6 +60,11 @@ public sealed class EnvelopeChecker : IChecker
 
     private static long LiveRows(AuditNotes notes) => notes.Counted("clear-rows") + notes.Counted("sealed-rows");
 
+    /// <summary>A member that has replaced another may be captured during the run before it has got any data.</summary>
+    private static bool MayBeEmpty(RunRecord run, RestingCaptures resting, DiskImage image) =>
+        !resting.IsOfRest(image) && run.Timeline.Any(happened =>
+            happened is { Kind: RunEventKind.NodeStart, Name: StartReason.Newcomer } && happened.Nodes.Contains(image.Node));
+
     /// <summary>Checks the rows, snapshots and log entries of one group, and returns the rotations in its log.</summary>
     private static Rotations JudgeGroup(
         RunRecord run,
@@ -106,7 +112,7 @@ public sealed class EnvelopeChecker : IChecker
                 new WriteOrderRules(keys, rows).Judge(image);
             DiskWalk.Guard(image, notes, "snap", () => snapshots.JudgeTokens(image));
             DiskWalk.Guard(image, notes, "data", () => missing.Judge(image, entries.Judge(image), applied, snapshotted));
-            if (notes.Counted("rows") + notes.Counted("wal-entries") == before)
+            if (notes.Counted("rows") + notes.Counted("wal-entries") == before && !MayBeEmpty(run, resting, image))
                 notes.Doubt(new Finding("nothing-read", $"the disk of {image.Node} has no store rows and no Raft log entries, so nothing was checked on it") { Node = image.Node, Capture = image.Label });
         }
 

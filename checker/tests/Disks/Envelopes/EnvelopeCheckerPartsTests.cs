@@ -16,6 +16,22 @@ public sealed class EnvelopeCheckerPartsTests
         Assert.That(result.Findings.Select(found => (result.Checker, found.Kind, found.Node)), Is.EqualTo([("envelopes", "nothing-read", "n2")]));
     }
 
+    [TestCase("n2", ExpectedResult = new[] { "final" })]
+    [TestCase("n1", ExpectedResult = new[] { "f1-kill", "final" })]
+    public string?[] Only_a_newcomer_may_be_empty_and_only_during_the_run(string newcomer)
+    {
+        var run = Sketch.RunOf(Sketch.Node("n2").Image("f1-kill"), Sketch.Node("n2").Image("final")) with
+        {
+            Timeline =
+            [
+                new RunEvent(1, RunEventKind.NodeStart, StartReason.Newcomer, [newcomer], null),
+                new RunEvent(2, RunEventKind.Healed, "healed", ["n2"], null),
+            ],
+        };
+
+        return [.. Check(run).Findings.Where(found => found.Kind == "nothing-read").Select(found => found.Capture)];
+    }
+
     [TestCase(true, true, CanaryType.Text, CanaryType.ListItem)]
     [TestCase(true, false, CanaryType.ListItem)]
     [TestCase(false, false, CanaryType.Text)]

@@ -22,10 +22,10 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
     private const double Megabyte = 1 << 20;
 
     /// <summary>The larger run is longer, since a small machine cannot carry a much higher rate.</summary>
-    private const int TimeFactor = 7;
+    private const int TimeFactor = 4;
 
-    /// <summary>Together they aim above ten times the operations, since faults and load cost some.</summary>
-    private const int RateFactor = 2;
+    /// <summary>Together they aim above ten times the operations, since load costs some.</summary>
+    private const int RateFactor = 3;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
@@ -36,9 +36,11 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
         await output.WriteLineAsync($"{MachineLoad.Now()}; timings are reliable only on an idle machine");
         using var store = TemporaryFolder.Create("bench");
         var usual = RandomPlans.Defaults with { TimeLimit = timeLimit };
-        var small = await MeasureAsync("default run", usual, store.Path, cancellationToken);
+        var small = await MeasureAsync("default run", usual, FaultNames.Everything, store.Path, cancellationToken);
         var larger = usual with { TimeLimit = timeLimit * TimeFactor, Rate = usual.Rate * RateFactor };
-        var large = await MeasureAsync("larger run", larger, store.Path, cancellationToken);
+
+        // Faults keep clients waiting: with them, a run needs thirteen times the length for ten times the operations.
+        var large = await MeasureAsync("larger run", larger, "none", store.Path, cancellationToken);
         await output.WriteLineAsync(string.Create(
             CultureInfo.InvariantCulture,
             $"checking takes {small.Check / small.Run:0.00} of the default run's length (target: 0.20); at "
@@ -66,9 +68,10 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
         }
     }
 
-    private async Task<Result> MeasureAsync(string name, PlanSettings settings, string store, CancellationToken cancellationToken)
+    private async Task<Result> MeasureAsync(
+        string name, PlanSettings settings, string faults, string store, CancellationToken cancellationToken)
     {
-        var plan = RandomPlans.Generate(Seed, settings, FaultNames.Everything, Driver.Process, FaultCatalogue.All);
+        var plan = RandomPlans.Generate(Seed, settings, faults, Driver.Process, FaultCatalogue.All);
         await output.WriteLineAsync($"{name}: {PlanText.Of(plan)}");
         var subject = new CampaignSubject(
             new DriverChoice(Driver.Process, "benchmark"), MachineAbilities.OfProcesses, Subjects.Name(Driver.Process, nodeBinary, image: null, commit: null));

@@ -10,7 +10,7 @@ internal sealed class CrossShardTorn() : Defect("cross-shard-torn", "D-46")
     public override string Summary =>
         "Recovery does the opposite of what the primary group decided for a prepared cross-shard transaction.";
 
-    public override Detector FoundBy => new("coordinator-killed", "list-append");
+    public override Detector FoundBy => new("coordinator-killed", "dynamodb");
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { Shard = shard => new InvertsDecision(shard) };
 
