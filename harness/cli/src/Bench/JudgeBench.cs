@@ -22,7 +22,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
     private const double Megabyte = 1 << 20;
 
     /// <summary>The larger run is longer, since a small machine cannot carry a much higher rate.</summary>
-    private const int TimeFactor = 4;
+    private const int TimeFactor = 8;
 
     /// <summary>Together they aim above ten times the operations, since load costs some.</summary>
     private const int RateFactor = 3;
@@ -39,7 +39,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
         var small = await MeasureAsync("default run", usual, FaultNames.Everything, store.Path, cancellationToken);
         var larger = usual with { TimeLimit = timeLimit * TimeFactor, Rate = usual.Rate * RateFactor };
 
-        // Faults keep clients waiting: with them, a run needs thirteen times the length for ten times the operations.
+        // Faults keep clients waiting: with them, ten times the operations would take twice as long.
         var large = await MeasureAsync("larger run", larger, "none", store.Path, cancellationToken);
         await output.WriteLineAsync(string.Create(
             CultureInfo.InvariantCulture,
