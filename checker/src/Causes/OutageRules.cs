@@ -10,7 +10,8 @@ internal static class OutageRules
         var down = run.Nodes.Select(node => FindLastStop(run, clues, node)).OfType<Clue>().ToList();
         var keyless = clues.FindAll(clue =>
             !clue.IsConsequence
-            && (clue.Signature.StartsWith(MechanismCatalogue.KeysMissed, StringComparison.Ordinal) || clue.Signature == "rebuilt-without-key"));
+            && (clue.Signature.StartsWith(MechanismCatalogue.KeysMissed, StringComparison.Ordinal)
+                || clue.Signature == "rebuilt-without-key"));
         var useless = down.Concat(keyless).Select(clue => clue.Node).Distinct(StringComparer.Ordinal).Count();
         var quorumLoss = useless * 2 >= run.Nodes.Length ? down.MinBy(clue => clue.Time) ?? keyless.FirstOrDefault() : null;
         var stalled = clues.FindAll(clue => clue.Finding.Kind == MechanismCatalogue.ReplicaStalled);

@@ -40,7 +40,8 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         // Released versions did not owe a step that the node lacks, and their runs keep their verdicts.
         var doubts = PlanBegan.Find(run) is null
             ? missing
-            : [.. missing, .. unsupported.Except(MayBeRefused, StringComparer.Ordinal).Select(action => Unsupported(action, Why(ends[action])))];
+            : [.. missing, .. unsupported.Except(MayBeRefused, StringComparer.Ordinal)
+                .Select(action => Unsupported(action, Why(ends[action])))];
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("steps", actions.Length)
             .Add("done", actions.Distinct().Sum(action => ends[action].Count(end => Is(end, RolloutResult.Done))))

@@ -74,7 +74,8 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
     public Task<ItemAnswer> ReadAsync(ImmutableArray<string> keys, CancellationToken cancellationToken) => AskAsync(isRead: true, async stop =>
     {
         if (keys is [var key])
-            return [ListIn((await _client.GetItemAsync(new GetItemRequest { TableName = TableOf(key), Key = KeyOf(key), ConsistentRead = true }, stop)).Item)];
+            return [ListIn((await _client.GetItemAsync(
+                new GetItemRequest { TableName = TableOf(key), Key = KeyOf(key), ConsistentRead = true }, stop)).Item)];
         var request = new TransactGetItemsRequest
         {
             TransactItems = [.. keys.Select(

@@ -48,7 +48,9 @@ internal sealed class SwarmPlanTests
         {
             Assert.That(plans.Average(plan => plan.Settings.Faults.Length), Is.LessThan(all.Length / 3.0));
             Assert.That(plans.SelectMany(plan => plan.Settings.Faults), Is.SupersetOf(all).And.No.Member("corrupt").And.No.Member("disk-rollback"));
-            Assert.That(plans.SelectMany(plan => plan.Settings.Workload.Split(',')), Is.SupersetOf(WorkloadCatalogue.All.Select(kind => kind.Name).Except(["key-parts"])));
+            Assert.That(
+                plans.SelectMany(plan => plan.Settings.Workload.Split(',')),
+                Is.SupersetOf(WorkloadCatalogue.All.Select(kind => kind.Name).Except(["key-parts"])));
             Assert.That(steps.OfType<RolloutStep>().Select(step => step.Action), Is.SupersetOf(RolloutAction.Afterwards));
             Assert.That(steps.OfType<RolloutStep>().Max(step => step.Key), Is.GreaterThan(8));
             Assert.That(steps.Select(step => step.When.On).OfType<Moment>().Distinct(), Is.EquivalentTo(Enum.GetValues<Moment>()));

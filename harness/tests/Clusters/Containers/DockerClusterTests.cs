@@ -56,7 +56,10 @@ public sealed class DockerClusterTests
     }
 
     [Test]
-    public void The_reference_node_shows_its_extras() => Assert.That(_cluster.Abilities, Is.EqualTo(new NodeAbilities(ResyncsSidecar: true, PlantsDefects: true) { ReplacesKek = true, KillsItself = true, RotatesOnStartup = true, TakesKekUri = true }));
+    public void The_reference_node_shows_its_extras() => Assert.That(
+        _cluster.Abilities,
+        Is.EqualTo(new NodeAbilities(ResyncsSidecar: true, PlantsDefects: true)
+        { ReplacesKek = true, KillsItself = true, RotatesOnStartup = true, TakesKekUri = true }));
 
     [Test]
     public async Task A_killed_node_says_so_and_comes_back_at_the_same_address()

@@ -86,7 +86,10 @@ public sealed class ReferenceNodeTests
     [Test]
     public async Task A_wiped_sidecar_stops_the_node_until_its_own_command_has_rebuilt_it()
     {
-        Assert.That(_cluster.Abilities, Is.EqualTo(new NodeAbilities(ResyncsSidecar: true, PlantsDefects: true) { ReplacesKek = true, KillsItself = true, RotatesOnStartup = true, TakesKekUri = true }));
+        Assert.That(
+            _cluster.Abilities,
+            Is.EqualTo(new NodeAbilities(ResyncsSidecar: true, PlantsDefects: true)
+            { ReplacesKek = true, KillsItself = true, RotatesOnStartup = true, TakesKekUri = true }));
         var victim = await BootstrappedFollowerAsync();
         await victim.KillAsync(default);
         await victim.WriteSidecarAsync(null, default);

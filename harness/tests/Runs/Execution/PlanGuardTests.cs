@@ -367,7 +367,8 @@ public sealed class PlanGuardTests
         using var captures = new CaptureDriver(faults, _cluster, timeline, time);
         var plan = PlanSample.Of(steps) with
         {
-            Settings = PlanSample.Settings with { Overlap = _overlap, EveryPhase = _overlap, Avoid = rule is null ? [] : [new Avoidance { Faults = [rule] }] },
+            Settings = PlanSample.Settings with
+            { Overlap = _overlap, EveryPhase = _overlap, Avoid = rule is null ? [] : [new Avoidance { Faults = [rule] }] },
         };
         var rollout = new RolloutDriver(_control, calls, timeline, new PhaseLog(timeline), time) { Lifecycle = new LifecycleCalls(_cluster, _control) };
         await new PlanExecutor(plan, faults, captures, rollout, new EventWatch(_cluster, _control, time), time)
