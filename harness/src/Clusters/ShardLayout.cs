@@ -38,7 +38,7 @@ public static class ShardLayout
     {
         // The node's other internal keys, such as the catalogue of routes, stay in the default group.
         var starts = new SortedDictionary<string, int>(StringComparer.Ordinal) { [""] = 1, ["!de"] = 1 };
-        
+
         // Plans wait for entries in the default group's log. Dealing from b on gives it the busiest workloads.
         for (var letter = 'a'; letter <= 'z'; letter++)
             starts[$"{letter}"] = 1 + ((letter - 'b' + groups) % groups);
