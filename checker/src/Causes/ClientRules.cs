@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Causes;
@@ -17,6 +18,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     public void Apply()
     {
         FollowForeignReplies();
+        FindTornTransactions();
         FindLostAppends();
         NameWorkloads();
         FollowStrongestOfKey(strongest => strongest.Mechanism.Name is MechanismCatalogue.WriteTwice or MechanismCatalogue.WriteLost);
@@ -57,6 +59,23 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         var differences = clues.Where(clue => clue.Mechanism.Name.EndsWith("-incompatible", StringComparison.Ordinal));
         foreach (var clue in Open().Concat(differences))
             clue.Follow(root);
+    }
+
+    /// <summary>
+    /// A transaction that commits in only some Raft groups loses its other writes, or repeats those when it is retried.
+    /// </summary>
+    private void FindTornTransactions()
+    {
+        if (!run.Timeline.Any(happened => happened.Data is GroupLeaderSeen) || Open().Find(IsNotAtomic) is not { } root)
+            return;
+        var keys = TornTransactions.FindKeys(run.History);
+        if (keys.Count == 0)
+            return;
+        foreach (var clue in Open().Where(clue => IsNotAtomic(clue) || keys.Contains(clue.Finding.Key ?? "")))
+            clue.Follow(root);
+        root.Title = "transactions took effect in part";
+
+        static bool IsNotAtomic(Clue clue) => clue.Mechanism.Name == MechanismCatalogue.NotAtomic;
     }
 
     /// <summary>An acknowledged append that no later read has is a lost write, whatever cycle proves it.</summary>

@@ -47,7 +47,7 @@ internal static class ImplicationRules
         new(MechanismCatalogue.WriteLost, Anywhere, MechanismCatalogue.StaleRead),
 
         // A transaction that loses one of its writes is seen in part.
-        new(MechanismCatalogue.WriteLost, SameKeyOrFamily, "not-atomic"),
+        new(MechanismCatalogue.WriteLost, SameKeyOrFamily, MechanismCatalogue.NotAtomic),
     ];
 
     /// <summary>Applies to what the disks prove, before the anomalies that clients saw are grouped.</summary>

@@ -42,7 +42,8 @@ internal static class LostAppends
     /// <summary>The keys that a transaction touches.</summary>
     public static IEnumerable<string> KeysOf(Operation operation) => Steps(operation).Select(step => $"{step[1]}");
 
-    private static IEnumerable<OperationValue> Steps(Operation operation) => (operation.Value.Items ?? []).Where(step => step.Count == 3);
+    public static IEnumerable<OperationValue> Steps(Operation operation) =>
+        (operation.Value.Items ?? []).Where(step => step.Count == 3);
 
     private static Finding Describe(Operation append, string key, Operation read) =>
         new("lost-write", $"key {key}: the append acknowledged in #{append.Index} is lost: the last read, #{read.Index}, lacks it.")

@@ -9,6 +9,7 @@ internal static class MechanismCatalogue
     public const string StaleRead = "stale-read";
     public const string WriteTwice = "write-twice";
     public const string WriteLost = "write-lost";
+    public const string NotAtomic = "not-atomic";
     public const string Cleartext = "cleartext";
     public const string NotLinearizable = "not-linearizable";
     public const string StartedInSpite = "started-in-spite";
@@ -66,7 +67,7 @@ internal static class MechanismCatalogue
             MechanismScope.Key,
             "stale-read", "stale-value", "stale", "went-back"),
         new(
-            "not-atomic",
+            NotAtomic,
             "transactions are not strictly serializable",
             "a transaction takes effect atomically, and after every transaction that completed before it began",
             MechanismScope.Key,

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Causes;
@@ -71,6 +72,23 @@ public sealed class ClientCauseTests
             .Single();
 
         Assert.That((cause.Signature, cause.Findings, cause.Consequences.Length), Is.EqualTo((signature, 2, 0)));
+    }
+
+    [TestCase(true, "[1 1]", "[2]", new[] { "not-atomic" })]
+    [TestCase(true, "[1 1]", "[2 2]", new[] { "not-atomic: bank", "write-twice" })]
+    [TestCase(false, "[1 1]", "[2]", new[] { "not-atomic: bank", "write-twice" })]
+    public void A_transaction_that_is_repeated_in_one_of_its_Raft_groups_is_one_cause(
+        bool hasGroups, string first, string second, string[] signatures)
+    {
+        var run = new RunSketch();
+        if (hasGroups)
+            run.Event(0, RaftObserved.Kind, GroupLeaderSeen.Name, "n1", new GroupLeaderSeen(2));
+        var write = run.Call(1, "n1", "txn", null, value: "[[:append 7 1] [:append 8 2]]");
+        run.Call(2, "n2", "txn", null, value: $"[[:r 7 {first}] [:r 8 {second}]]");
+        run.Found("envelopes", new Finding("value-twice", "") { Key = "7", Capture = "final", Operations = [write] });
+        run.Found("bank", Read(run, "wrong-total", 9, "n2", "b"));
+
+        Assert.That(run.Signatures(), Is.EquivalentTo(signatures));
     }
 
     [TestCase("n2", 1)]
