@@ -36,6 +36,12 @@ public sealed class CanaryScanChecker : IChecker
         return new CheckResult(Name, verdict, [.. leaks, .. doubts], Looked(run, scan));
     }
 
+    internal static bool MayRewrite(RunEvent happened) => happened is
+    {
+        Name: "rewrite-values" or "retire-storage-key",
+        Data: RolloutEnded { Result: not RolloutResult.Unsupported },
+    };
+
     /// <summary>One finding for each named sighting of a file, and one for the rest, which may be all: the verdict hangs on these.</summary>
     private static IEnumerable<Finding> Leaks(FileLeaks file, CanaryScan scan, WrittenValues writers)
     {
@@ -135,9 +141,6 @@ public sealed class CanaryScanChecker : IChecker
 
         var hasControl = run.CanUnwrap && SidecarFile.Of(image) is not null;
         return hasControl && !scan.Tally.HasControl(image) ? "none of the wrapped keys of its own sidecar" : null;
-
-        static bool MayRewrite(RunEvent happened) =>
-            happened is { Name: "rewrite-values" or "retire-storage-key", Data: RolloutEnded { Result: not RolloutResult.Unsupported } };
     }
 
     /// <summary>A member that joins with an empty disk after the storage cutover encrypts the old entries as it applies them, and its snapshots spread that.</summary>

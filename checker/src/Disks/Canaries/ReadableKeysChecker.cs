@@ -16,6 +16,9 @@ public sealed class ReadableKeysChecker : IChecker
 {
     public const string Title = "readable-keys";
 
+    /// <summary>The early markers, which show that the scan can find any.</summary>
+    private const string Control = "control";
+
     public string Name => Title;
 
     /// <summary>
@@ -40,20 +43,20 @@ public sealed class ReadableKeysChecker : IChecker
 
         // The scan counts what it finds by phase, so each part stands in for one.
         var markers = Markers(run.History, sealedAt.Time);
-        ImmutableArray<string> parts = [.. markers.Select(marker => marker.Phase).Distinct(StringComparer.Ordinal)];
+        ImmutableArray<string> phases = [.. markers.Select(marker => marker.Phase).Distinct(StringComparer.Ordinal)];
+        var parts = phases.Remove(Control);
         var disks = run.Disks.Where(disk => disk.Label == run.Disks[^1].Label).ToImmutableArray();
         if (parts.IsEmpty || disks.IsEmpty)
-        {
-            var doubt = new Finding("control-dark", "no marker was written after the last cutover, or no disk was captured")
-            {
-                IsDoubt = true,
-            };
-            return new CheckResult(Name, Verdict.Unknown, [doubt], looked.ToImmutable());
-        }
+            return Inconclusive("no marker was written after the last cutover, or no disk was captured");
 
         var scan = new CanaryScan(
-            new RunRecord { History = new History([]), Disks = disks, Canaries = markers, PhasesReached = parts });
+            new RunRecord { History = new History([]), Disks = disks, Canaries = markers, PhasesReached = phases });
         scan.Run(disks, cancellationToken);
+
+        // A rewrite may encrypt the early markers too. The search for cleartext then has the control.
+        var isAnyFound = disks.Any(disk => phases.Any(phase => scan.Tally.Count(disk, phase) > 0));
+        if (!isAnyFound && !run.Timeline.Any(CanaryScanChecker.MayRewrite))
+            return Inconclusive("positive control not found: no marker is on a disk, not even from before the cutover");
         foreach (var part in parts)
         {
             looked[part + WrittenSuffix] = markers.Count(marker => marker.Phase == part);
@@ -73,7 +76,13 @@ public sealed class ReadableKeysChecker : IChecker
             Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked.ToImmutable());
     }
 
-    /// <summary>The acknowledged markers whose write began after a moment.</summary>
+    private static CheckResult Inconclusive(string reason) => new(
+        Title,
+        Verdict.Unknown,
+        [new Finding("control-dark", reason) { IsDoubt = true }],
+        ImmutableSortedDictionary<string, long>.Empty);
+
+    /// <summary>The acknowledged markers. Those whose write began by a moment are the <see cref="Control"/>.</summary>
     private static ImmutableArray<Canary> Markers(History history, long since)
     {
         var late = history.Where(operation => operation.Type == OperationType.Invoke && operation.Time > since)
@@ -82,9 +91,9 @@ public sealed class ReadableKeysChecker : IChecker
         return
         [
             .. from operation in history
-            where operation.Type == OperationType.Ok && late.Contains(operation.Value[1].Text)
+            where operation.Type == OperationType.Ok
             select new Canary(
-                operation.Value[0].Text!,
+                late.Contains(operation.Value[1].Text) ? operation.Value[0].Text! : Control,
                 operation.Key!,
                 Encoding.ASCII.GetBytes(operation.Value[1].Text!),
                 Acked: true),

@@ -40,14 +40,17 @@ public sealed class ReadableKeysCheckerTests
     public void Without_a_marker_after_the_cutover_it_is_inconclusive() =>
         Assert.That(Check(cutover: 100, inScope: true).Verdict, Is.EqualTo(Verdict.Unknown));
 
-    /// <summary>
-    /// The three markers are written at the times 10, 20 and 30. The store has both members in row keys.
-    /// </summary>
-    private static CheckResult Check(long cutover, bool inScope)
+    [TestCase(1, Verdict.Valid)]
+    [TestCase(0, Verdict.Unknown)]
+    public void Hidden_keys_count_only_if_a_marker_from_before_the_cutover_is_found(int stored, Verdict verdict) =>
+        Assert.That(Check(cutover: 15, inScope: true, stored).Verdict, Is.EqualTo(verdict));
+
+    /// <summary>Markers are written at the times 10, 20 and 30. Row keys hold the earliest ones.</summary>
+    private static CheckResult Check(long cutover, bool inScope, int stored = 2)
     {
         (string Part, string Marker)[] writes = [("members", Early), ("members", Member), ("fields", Field)];
-        var history =
-            writes.SelectMany(_ => new[] { OperationType.Invoke, OperationType.Ok }, (write, type) => (write, type))
+        var history = writes
+            .SelectMany(_ => new[] { OperationType.Invoke, OperationType.Ok }, (write, type) => (write, type))
             .Select((line, index) => new Operation
             {
                 Index = index,
@@ -58,8 +61,8 @@ public sealed class ReadableKeysCheckerTests
                 Key = "n0",
                 Value = OperationValue.Of(OperationValue.Of(line.write.Part), OperationValue.Of(line.write.Marker)),
             });
-        var rows =
-            new[] { Early, Member }.Select(marker => Sealer.Clear($"!st|mem|n0|{marker}", Sketch.Version(1), [1]));
+        var rows = writes.Take(stored).Select(write => write.Marker).Append("other")
+            .Select(member => Sealer.Clear($"!st|mem|n0|{member}", Sketch.Version(1), [1]));
         var run = new RunRecord
         {
             History = new History([.. history]),

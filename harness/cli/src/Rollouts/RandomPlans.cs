@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Generation;
 using Elastickv.Jepsen.Workloads;
+using Elastickv.Jepsen.Workloads.KeyParts;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
 
@@ -30,9 +31,15 @@ internal static class RandomPlans
     /// <exception cref="PlanException">The plan cannot be made.</exception>
     public static Plan Generate(ulong seed, PlanSettings settings, string wanted, Driver driver, ImmutableArray<Fault> faults)
     {
-        settings = settings with { Faults = FaultNames.Parse(wanted, driver, faults) };
+        settings = AddKeyParts(settings) with { Faults = FaultNames.Parse(wanted, driver, faults) };
         if (FaultNames.LeavesChoice(wanted, faults))
             settings = FaultChoice.Choose(seed, settings with { NamedFaults = FaultNames.NamedIn(wanted, settings.Faults) }, faults);
         return PlanGenerator.Generate(seed, settings, faults);
     }
+
+    /// <summary>With keys in scope, a plan needs the workload that writes markers into keys.</summary>
+    public static PlanSettings AddKeyParts(PlanSettings settings) =>
+        settings.KeysInScope && !WorkloadCatalogue.Find(settings.Workload).Contains(KeyPartsWorkload.Kind)
+            ? settings with { Workload = $"{settings.Workload},{KeyPartsWorkload.Kind.Name}" }
+            : settings;
 }

@@ -7,8 +7,6 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Store;
-using Elastickv.Jepsen.Workloads;
-using Elastickv.Jepsen.Workloads.KeyParts;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
 
@@ -128,8 +126,6 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
             Upgrades = _cluster.Upgrades(parsed),
             Avoid = _cluster.Avoidances(parsed, driver, scenario: null),
         });
-        if (settings.KeysInScope && !WorkloadCatalogue.Find(settings.Workload).Contains(KeyPartsWorkload.Kind))
-            settings = settings with { Workload = $"{settings.Workload},{KeyPartsWorkload.Kind.Name}" };
         var seed = parsed.GetValue(_seed) ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
         var wanted = parsed.GetRequiredValue(_faults);
         if (_generator.Read(parsed) == Generator.Classic)

@@ -69,7 +69,7 @@ internal sealed class SwarmPlans
             SecondKek = given.KekService is null ? _offer.SecondKek : null,
         };
         var drawn = SwarmSettings.Draw(seed, given with { NamedFaults = _named }, offer);
-        var plan = SwarmGenerator.Generate(seed, adjust?.Invoke(drawn) ?? drawn, offer);
+        var plan = SwarmGenerator.Generate(seed, RandomPlans.AddKeyParts(adjust?.Invoke(drawn) ?? drawn), offer);
         return _named.FirstOrDefault(name => !plan.Settings.Faults.Contains(name)) is { } missing
             ? throw new PlanException($"the plan of seed {seed} has no room for {missing}: use another seed, a longer --time-limit or fewer --faults.")
             : plan;

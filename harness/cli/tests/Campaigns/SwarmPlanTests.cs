@@ -115,6 +115,18 @@ internal sealed class SwarmPlanTests
     }
 
     [Test]
+    public void With_keys_in_scope_swarm_and_classic_plans_write_key_parts()
+    {
+        var (all, given) = (FaultNames.Everything, RandomPlans.Defaults with { KeysInScope = true });
+
+        var swarm = new SwarmPlans(all, Driver.Process, Able, NodeSupport.Everything, FaultCatalogue.All)
+            .Generate(1, given);
+        var classic = RandomPlans.Generate(1, given, all, Driver.Process, FaultCatalogue.All);
+
+        Assert.That(new[] { swarm.Settings.Workload, classic.Settings.Workload }, Has.All.EndsWith(",key-parts"));
+    }
+
+    [Test]
     public void A_plan_with_SQS_queues_has_no_clock_fault()
     {
         var plans = Plans(Planner()).Where(plan => plan.Settings.Workload.Contains("sqs", StringComparison.Ordinal)).ToList();
