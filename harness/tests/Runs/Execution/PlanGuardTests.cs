@@ -27,10 +27,10 @@ public sealed class PlanGuardTests
     private static readonly AvoidedFault AfterBootstrap =
         new(AvoidedFault.Restarts) { From = RolloutAction.Bootstrap, Until = RolloutAction.Bootstrap };
 
-    private readonly EventList _events = new(new FastTime(40));
     private readonly MemoryCluster _cluster = new();
     private readonly ClientGate _clients = new();
     private readonly MemoryControl _control;
+    private EventList _events = new(new FastTime(40));
     private bool _overlap;
 
     public PlanGuardTests() => _control = new MemoryControl(_cluster);
@@ -231,6 +231,8 @@ public sealed class PlanGuardTests
     [Test]
     public async Task A_fault_that_is_aimed_at_a_new_leader_hits_the_node_that_was_seen_to_win()
     {
+        // The watch must see the first leader before the kill, even on a busy machine.
+        _events = new(new FastTime(3));
         _control.Position = node => new LogPosition(1, 1) { Leads = node == _cluster.Leader, Term = _cluster.Leader?.Id == "n1" ? 1UL : 2UL };
         var aimed = PlanSample.Begin("f2", new FakeDelay(), FaultTarget.Observed, new Trigger { On = Moment.NewLeader });
 
