@@ -94,7 +94,7 @@ public sealed class NodeCommandLine
             "--metricsAddress", node.MetricsAddress,
             "--raftDataDir", node.DataDirectory,
             "--raftRedisMap", LeaderMap(node, member => member.Redis),
-            };
+        };
         arguments.AddRange([.. MemberFlags(node), "--raftBootstrap"]);
         string[] kek = node.KekUri is { } uri ? [$"--{KekUriFlag}", uri] : ["--kekFile", node.KekFile];
         if (!node.Unencrypted)

@@ -74,10 +74,12 @@ public sealed record ScatterLeaders : NodeFault
         FaultScene scene, CancellationToken cancellationToken)
     {
         var groups = Enumerable.Range(1, scene.Cluster.Groups).ToList();
-        var served =
-            await Task.WhenAll(groups.Select(group => Task.WhenAll(scene.Cluster.Nodes.Select(node => RepeatAsync(
-            scene, stop => scene.Control.TryWriteAsync(node, group, scene.Profile.ScaleTimeout(WriteTimeout), stop), cancellationToken)))));
+        var timeout = scene.Profile.ScaleTimeout(WriteTimeout);
+        var served = await Task.WhenAll(groups.Select(WriteThroughAllAsync));
         return [.. groups.Where(group => served[group - 1].Contains(false))];
+
+        Task<bool[]> WriteThroughAllAsync(int group) => Task.WhenAll(scene.Cluster.Nodes.Select(node =>
+            RepeatAsync(scene, stop => scene.Control.TryWriteAsync(node, group, timeout, stop), cancellationToken)));
     }
 
     private static Task<bool> RepeatAsync(

@@ -76,11 +76,8 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
         if (keys is [var key])
             return [ListIn((await _client.GetItemAsync(
                 new GetItemRequest { TableName = TableOf(key), Key = KeyOf(key), ConsistentRead = true }, stop)).Item)];
-        var request = new TransactGetItemsRequest
-        {
-            TransactItems = [.. keys.Select(
-            one => new TransactGetItem { Get = new Get { TableName = TableOf(one), Key = KeyOf(one) } })]
-        };
+        var gets = keys.Select(it => new TransactGetItem { Get = new() { TableName = TableOf(it), Key = KeyOf(it) } });
+        var request = new TransactGetItemsRequest { TransactItems = [.. gets] };
         return [.. (await _client.TransactGetItemsAsync(request, stop)).Responses.Select(response => ListIn(response.Item))];
     }, cancellationToken);
 

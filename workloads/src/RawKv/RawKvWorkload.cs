@@ -14,8 +14,10 @@ namespace Elastickv.Jepsen.Workloads.RawKv;
 public sealed class RawKvWorkload(WorkloadTools tools) : SeparateWorkload
 {
     public static readonly WorkloadKind Kind = new(
-        "raw-kv", 'w', "gRPC RawKV: registers that all clients read, write and delete.", tools =>
-            new RawKvWorkload(tools))
+        "raw-kv",
+        'w',
+        "gRPC RawKV: registers that all clients read, write and delete.",
+        tools => new RawKvWorkload(tools))
     {
         Stores = CanaryType.Conditional,
         IsUsual = false,
@@ -35,8 +37,8 @@ public sealed class RawKvWorkload(WorkloadTools tools) : SeparateWorkload
 
     public override Invocation Next(OperationSlot slot) =>
         tools.Random.NextBoolean() ? Read(_keys.Next())
-        : tools.Random.Next(WritesForOneDeletion) == 0 ? new(
-            FunctionName.Write, tools.Keys.Name(_keys.Next()), OperationValue.Nil)
+        : tools.Random.Next(WritesForOneDeletion) == 0
+            ? new(FunctionName.Write, tools.Keys.Name(_keys.Next()), OperationValue.Nil)
         : Probe(slot);
 
     public override Invocation Probe(OperationSlot slot)

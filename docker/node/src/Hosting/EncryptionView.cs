@@ -50,6 +50,8 @@ internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, IR
         .Select(group => group.Rewrite?.Start(rowsPerSecond ?? RewriteJob.DefaultRate)
             ?? throw new InvalidOperationException("this node takes no part in encryption"))
         .Aggregate((all, one) => new RewriteProgress(
-            all.IsFinished
-                && one.IsFinished, all.Examined + one.Examined, all.Rewritten + one.Rewritten, all.Error ?? one.Error));
+            all.IsFinished && one.IsFinished,
+            all.Examined + one.Examined,
+            all.Rewritten + one.Rewritten,
+            all.Error ?? one.Error));
 }

@@ -34,9 +34,9 @@ internal sealed class RawKvCalls(
         new()
         {
             Success = await WriteAsync(
-            () => store.RunAsync(RawCommands.Delete, request.Key.Memory),
-            (leader, options) => leader.RawDeleteAsync(request, options),
-            context),
+                () => store.RunAsync(RawCommands.Delete, request.Key.Memory),
+                (leader, options) => leader.RawDeleteAsync(request, options),
+                context),
         };
 
     private async Task<bool> WriteAsync<T>(

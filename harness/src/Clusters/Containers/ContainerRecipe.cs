@@ -53,9 +53,12 @@ internal sealed class ContainerRecipe(
         SidecarPath = NodePaths.Sidecar,
         Members = [.. place.Members.Select(member => new NodePeer(member.Id, $"{member.Address}:{ElastickvNode.GrpcPort}", $"{member.Address}:{ElastickvNode.RedisPort}")
         {
-            OtherGroups = [.. Enumerable.Range(ElastickvNode.GrpcPort + 1, options.Tuning.Groups - 1).Select(
-                port => $"{member.Address}:{port}")],
-                Dynamo = $"{member.Address}:{ElastickvNode.DynamoPort}",
+            OtherGroups =
+            [
+                .. Enumerable.Range(ElastickvNode.GrpcPort + 1, options.Tuning.Groups - 1)
+                    .Select(port => $"{member.Address}:{port}"),
+            ],
+            Dynamo = $"{member.Address}:{ElastickvNode.DynamoPort}",
             S3 = $"{member.Address}:{ElastickvNode.S3Port}",
             Sqs = $"{member.Address}:{ElastickvNode.SqsPort}",
         })],

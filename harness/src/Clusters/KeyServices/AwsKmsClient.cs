@@ -63,13 +63,14 @@ internal sealed class AwsKmsClient : KeyServiceClient
     {
         var (id, secret, session) =
             (Require(environment, IdVariable), Require(environment, SecretVariable), environment("AWS_SESSION_TOKEN"));
-        AWSCredentials credentials =
-            string.IsNullOrEmpty(session)
-                ? new BasicAWSCredentials(id, secret)
-                : new SessionAWSCredentials(id, secret, session);
-        return () =>
-            new AmazonKeyManagementServiceClient(credentials, environment(EndpointVariable) is { Length: > 0 } endpoint
-            ? new AmazonKeyManagementServiceConfig { Timeout = CallTimeout, ServiceURL = endpoint, AuthenticationRegion = region }
-            : new AmazonKeyManagementServiceConfig { Timeout = CallTimeout, RegionEndpoint = RegionEndpoint.GetBySystemName(region) });
+        AWSCredentials credentials = string.IsNullOrEmpty(session)
+            ? new BasicAWSCredentials(id, secret)
+            : new SessionAWSCredentials(id, secret, session);
+        var config = new AmazonKeyManagementServiceConfig { Timeout = CallTimeout };
+        if (environment(EndpointVariable) is { Length: > 0 } endpoint)
+            (config.ServiceURL, config.AuthenticationRegion) = (endpoint, region);
+        else
+            config.RegionEndpoint = RegionEndpoint.GetBySystemName(region);
+        return () => new AmazonKeyManagementServiceClient(credentials, config);
     }
 }

@@ -164,9 +164,11 @@ public sealed class KeyServiceHost : IAsyncDisposable
             KeyServiceKind.Gcp => [new(GcpKmsClient.EndpointVariable, url), new(GcpKmsClient.TokenVariable, _token)],
             _ =>
             [
-                new(AwsKmsClient.EndpointVariable, url), new(AwsKmsClient.IdVariable, "jepsen"), new(
-                AwsKmsClient.SecretVariable, _token),
-            new("AWS_SESSION_TOKEN", ""), new("AWS_EC2_METADATA_DISABLED", "true"),
-        ],
+                new(AwsKmsClient.EndpointVariable, url),
+                new(AwsKmsClient.IdVariable, "jepsen"),
+                new(AwsKmsClient.SecretVariable, _token),
+                new("AWS_SESSION_TOKEN", ""),
+                new("AWS_EC2_METADATA_DISABLED", "true"),
+            ],
         });
 }

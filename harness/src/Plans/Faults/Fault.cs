@@ -104,10 +104,10 @@ public abstract record Fault
 
     /// <summary>Why it does not fit a cluster with these settings; null if it does.</summary>
     public virtual Obstacle? ObstacleWith(PlanSettings settings) =>
-        WipesNodes && settings.GroupCount > 1 ? new Obstacle(
-            "a node cannot join several Raft groups", "leave out the fault or --groups")
-        : NeedsKekFile && settings.KekService is not null ? new Obstacle(
-            "it needs a KEK file", "leave out the fault or --kek-service")
+        WipesNodes && settings.GroupCount > 1
+            ? new Obstacle("a node cannot join several Raft groups", "leave out the fault or --groups")
+        : NeedsKekFile && settings.KekService is not null
+            ? new Obstacle("it needs a KEK file", "leave out the fault or --kek-service")
         : null;
 
     /// <summary>How a random plan has it.</summary>

@@ -20,13 +20,13 @@ internal static class ReadableSection
     {
         var looked = verdict.Results.FirstOrDefault(result => result.Checker == ReadableKeysChecker.Title)?.Looked
             ?? ImmutableSortedDictionary<string, long>.Empty;
-        var rows =
-            looked.Where(count => count.Key.EndsWith(ReadableKeysChecker.WrittenSuffix, StringComparison.Ordinal))
-                .ToList();
+        var rows = looked
+            .Where(count => count.Key.EndsWith(ReadableKeysChecker.WrittenSuffix, StringComparison.Ordinal))
+            .ToList();
         if (rows.Count == 0)
             yield break;
-        yield return ["after the last cutover", "written", .. ReadableKeysChecker.Columns.Select(
-            place => $"in {Places.Describe(place)}")];
+        var columns = ReadableKeysChecker.Columns.Select(place => $"in {Places.Describe(place)}");
+        yield return ["after the last cutover", "written", .. columns];
         foreach (var (name, written) in rows)
         {
             var part = name[..^ReadableKeysChecker.WrittenSuffix.Length];

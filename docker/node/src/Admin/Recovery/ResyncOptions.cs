@@ -50,7 +50,7 @@ public sealed record ResyncOptions
             Peers =
             [
                 .. NodeOptionsReader.ReadPairs("peers", members)
-                .Select(pair => new GroupMember(pair.Key, pair.Value, false))
+                    .Select(pair => new GroupMember(pair.Key, pair.Value, false))
                     .Concat(members.Length == 0 && !groups.IsEmpty ? groups[0].Founders : [])
                     .Where(peer => peer.Id != raftId),
             ],

@@ -19,9 +19,12 @@ internal static partial class LeaderSpans
     /// <param name="run">The run.</param>
     /// <param name="troubles">When its nodes were down.</param>
     public static IEnumerable<NodeSpan> Of(StoredRun run, IReadOnlyCollection<NodeSpan> troubles) =>
-        (run.Plan.Settings.GroupCount > 1 ? OfGroups(run) : NodeIds.All(run.Plan.Settings.Nodes).SelectMany(
-            node => Leads(run, node)))
-            .Select(lead => UntilItStopped(lead, troubles)).Take(MostSpans);
+        (run.Plan.Settings.GroupCount > 1 ? OfGroups(run) : OfLogs(run))
+            .Select(lead => UntilItStopped(lead, troubles))
+            .Take(MostSpans);
+
+    private static IEnumerable<NodeSpan> OfLogs(StoredRun run) =>
+        NodeIds.All(run.Plan.Settings.Nodes).SelectMany(node => Leads(run, node));
 
     /// <summary>A node's log does not say of which group it speaks, so these come from what the suite saw.</summary>
     private static IEnumerable<NodeSpan> OfGroups(StoredRun run) =>
