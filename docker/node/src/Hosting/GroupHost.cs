@@ -6,7 +6,6 @@ using Elastickv.Node.Hosting.Startup;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.Shards;
-using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.Transport;
 using Elastickv.Node.Transport.Peers;
 
@@ -19,9 +18,9 @@ internal sealed class GroupHost : IAsyncDisposable
     private readonly PeerTransport _transport;
     private readonly Shard? _shard;
 
-    /// <param name="shared">The keys that the default group has opened; null for the default group itself.</param>
+    /// <param name="first">The default group, which has opened the keys; null for that group itself.</param>
     /// <param name="settled">Called on the loop's thread whenever it has done all there was to do.</param>
-    public GroupHost(NodeOptions options, NodeParts node, NodeCipher? shared, Action settled)
+    public GroupHost(NodeOptions options, NodeParts node, GroupHost? first, Action settled)
     {
         Options = options;
         GroupEngine.RequireOrigin(options);
@@ -41,12 +40,12 @@ internal sealed class GroupHost : IAsyncDisposable
             Random = new Random(node.Random.Next()),
             Settled = settled + (() => _shard?.Settled()),
         };
-        Engine = GroupEngine.Open(settings, node.Encryption, shared);
+        Engine = GroupEngine.Open(settings, node.Encryption, first?.Engine.Cipher);
         Consensus = node.Seams.Group(Engine.Group);
         MemberList.Save(options, members);
         Rewrite = Engine.Rewrite is { } steps ? new RewriteJob(Engine.Group, steps, node.Log, node.Time) : null;
 
-        var keys = new KeyGate(Engine.Cipher, node.Rpc);
+        var keys = new KeyGate(Engine.Cipher, (first ?? this).Consensus, node.Rpc);
         var leader = new ShardLeaderCalls(Consensus, node.Clock, keys);
         _shard = new Shard(options.GroupId, Engine.Store, Consensus, leader, node.Rpc);
         Endpoint = new KestrelEndpoint(options.Address);

@@ -53,7 +53,7 @@ public sealed class NodeHost : IAsyncDisposable
         var parts = new NodeParts(EncryptionStart.Check(options, seams), seams, log, time, random, _rpc);
         _groups.Add(new GroupHost(options, parts, null, seams.RegistersAtOnce ? () => _registrar?.Poke() : () => { }));
         foreach (var other in options.PerGroup.Skip(1))
-            _groups.Add(new GroupHost(other, parts, Cipher, () => { }));
+            _groups.Add(new GroupHost(other, parts, _groups[0], () => { }));
         Consensus = _groups[0].Consensus;
         Ended = _stopped = Task.WhenAny(_groups.Select(group => group.Engine.Ended)).Unwrap();
         _registrar = Cipher is { } cipher ? new WriterRegistrar(cipher, Consensus, _rpc, log) : null;
@@ -198,7 +198,7 @@ public sealed class NodeHost : IAsyncDisposable
         _groups.Select(group => parts.Seams.Shard(group.Shard)).ToDictionary(shard => shard.Id),
         new ShardMap(options.Ranges),
         parts.Seams.Commands(_executor),
-        new KeyGate(Cipher, _rpc),
+        new KeyGate(Cipher, Consensus, _rpc),
         parts.Clock,
         parts.Time);
 

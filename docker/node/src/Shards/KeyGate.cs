@@ -14,14 +14,14 @@ namespace Elastickv.Node.Shards;
 /// again what was dropped.
 /// </summary>
 /// <param name="cipher">Null on a node that takes no part in encryption.</param>
-internal sealed class KeyGate(NodeCipher? cipher, RpcClient rpc)
+internal sealed class KeyGate(NodeCipher? cipher, IConsensus defaultGroup, RpcClient rpc)
 {
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>The last entry of the default group that changed this node's keys.</summary>
     public ulong Index => cipher?.Sidecar.RaftAppliedIndex ?? 0;
 
-    public bool Admits(ShardStep step) => step.EncryptionIndex <= Index;
+    public bool Admits(ShardStep step) => HasKeysOf(step.EncryptionIndex);
 
     /// <summary>Whether a snapshot that this leader has sent may be installed.</summary>
     public async Task<bool> AdmitsSnapshotAsync(string leader, CancellationToken cancellationToken)
@@ -36,7 +36,7 @@ internal sealed class KeyGate(NodeCipher? cipher, RpcClient rpc)
         {
             var state =
                 await new EncryptionAdminClient(rpc, leader, AskTimeout).GetSidecarStateAsync(cancellationToken);
-            return state.LatestAppliedIndex <= Index;
+            return HasKeysOf(state.LatestAppliedIndex);
         }
         catch (RpcException e)
         {
@@ -46,6 +46,9 @@ internal sealed class KeyGate(NodeCipher? cipher, RpcClient rpc)
     }
 
     public IPeerReceiver Guard(IPeerReceiver group) => new GuardedReceiver(group, this);
+
+    /// <summary>A sidecar that was rebuilt by hand has an index at which no key changed.</summary>
+    private bool HasKeysOf(ulong index) => index <= Math.Max(Index, defaultGroup.Status.AppliedIndex);
 
     private bool Admits(Entry entry) =>
         entry.Type != EntryType.Normal

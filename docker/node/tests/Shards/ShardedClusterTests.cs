@@ -132,6 +132,17 @@ public sealed class ShardedClusterTests
     }
 
     [Test]
+    public async Task A_group_takes_a_step_whose_index_changed_no_key_as_after_a_rebuilt_sidecar()
+    {
+        await StartWithLeadersApartAsync();
+        var step = Step(ShardStep.Types.Kind.Commit, "k");
+        step.EncryptionIndex = _cluster.Running.Min(node => _cluster[node].Consensus.Status.AppliedIndex);
+
+        Assert.That(step.EncryptionIndex, Is.Positive);
+        Assert.That(await _cluster[0].Groups[1].Shard.ProposeAsync(step, default), Is.True);
+    }
+
+    [Test]
     public async Task A_follower_forwards_raw_writes_and_a_split_keeps_both_halves_in_their_group()
     {
         await StartWithLeadersApartAsync();
