@@ -16,6 +16,16 @@ public sealed class ShardCheckerTests
         Check(RunEvent.Of(1, RunEventKind.Note, "scatter-leaders", ["n1"], new GroupsProbed([.. refused], servedTogether))).Verdict;
 
     [Test]
+    public void A_group_that_takes_no_write_after_healing_is_a_violation()
+    {
+        var outage = new GroupsUnavailable([2], Seconds: 20);
+
+        var result = Check(RunEvent.Of(1, RunEventKind.Note, "group-probe", [], outage));
+
+        Assert.That((result.Verdict, result.Findings.Single().Kind), Is.EqualTo((Verdict.Invalid, "not-live")));
+    }
+
+    [Test]
     public void A_run_without_a_probe_says_so() =>
         Assert.That(Check().NotTested.Select(gap => gap.Name), Is.EqualTo(["shards"]));
 

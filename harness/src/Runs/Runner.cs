@@ -223,6 +223,12 @@ public sealed class Runner
         bool isServing;
         using (_timeline.Waits.Begin("a write through every node"))
             isServing = await _clients.ProbeAsync(abandon);
+        if (isServing)
+        {
+            using var wait = _timeline.Waits.Begin("a write to every Raft group");
+            await new GroupProbe(cluster, control, _timeline, time).RunAsync(abandon);
+        }
+
         Begin(RunStage.FinalReads);
         await _clients.ReadEverythingAsync(isServing, _keeper.IsOutside, abandon);
 

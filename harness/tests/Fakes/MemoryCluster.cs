@@ -17,6 +17,8 @@ internal sealed class MemoryCluster : ICluster
 
     public IReadOnlyList<INode> Nodes => MemoryNodes;
 
+    public int Groups { get; init; } = 1;
+
     public MemoryNetwork MemoryNetwork { get; } = new();
 
     public INetwork Network => MemoryNetwork;

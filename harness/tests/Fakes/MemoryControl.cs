@@ -24,6 +24,12 @@ internal sealed class MemoryControl(MemoryCluster cluster) : IClusterControl
     /// <summary>How far a node says it is.</summary>
     public Func<INode, LogPosition> Position { get; set; } = _ => new LogPosition(Math.Max(1, cluster.Sidecar.Index), Math.Max(1, cluster.Sidecar.Index));
 
+    /// <summary>The Raft groups that acknowledge no write.</summary>
+    public HashSet<int> StuckGroups { get; } = [];
+
+    public Task<bool> TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) =>
+        Task.FromResult(!StuckGroups.Contains(group));
+
     public Task<INode?> FindLeaderAsync(TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult<INode?>(cluster.Leader);
 
     public async Task<LogPosition> GetPositionAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
