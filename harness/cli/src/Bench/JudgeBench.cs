@@ -22,7 +22,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
     private const double Megabyte = 1 << 20;
 
     /// <summary>The larger run is longer, since a small machine cannot carry a much higher rate.</summary>
-    private const int TimeFactor = 8;
+    private const int TimeFactor = 11;
 
     /// <summary>Together they aim above ten times the operations, since load costs some.</summary>
     private const int RateFactor = 3;
