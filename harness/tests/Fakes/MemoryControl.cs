@@ -27,9 +27,6 @@ internal sealed class MemoryControl(MemoryCluster cluster) : IClusterControl
     /// <summary>The Raft groups that acknowledge no write.</summary>
     public HashSet<int> StuckGroups { get; } = [];
 
-    public Task<bool> TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) =>
-        Task.FromResult(!StuckGroups.Contains(group));
-
     public Task<INode?> FindLeaderAsync(TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult<INode?>(cluster.Leader);
 
     public async Task<LogPosition> GetPositionAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
@@ -185,7 +182,7 @@ internal sealed class MemoryControl(MemoryCluster cluster) : IClusterControl
     }
 
     Task<bool> IClusterControl.TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) =>
-        Task.FromResult(node.State == NodeState.Running);
+        Task.FromResult(node.State == NodeState.Running && !StuckGroups.Contains(group));
 
     Task<bool> IClusterControl.SplitRangeAsync(INode leader, string key, TimeSpan limit, CancellationToken cancellationToken) =>
         Task.FromResult(true);

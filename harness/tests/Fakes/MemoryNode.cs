@@ -28,8 +28,6 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
 
     public IPEndPoint Admin { get; } = new(IPAddress.Loopback, 2);
 
-    public IReadOnlyList<IPEndPoint> GroupAdmins => [.. Enumerable.Repeat(Admin, cluster.Groups)];
-
     public NodeState State { get; private set; }
 
     public NodeExit? LastExit { get; private set; }
