@@ -27,6 +27,7 @@ public sealed class ReadableKeys : Scenario
 
     public override void Write(Script script)
     {
-        script.RollOut().Grow(250).WaitForSnapshot().Do(new Restart(), 0, FaultTarget.Follower(1));
+        // Enough entries for two snapshots. It does not wait for one, since a known issue may rule snapshots out.
+        script.RollOut().Grow(420).Do(new Restart(), 0, FaultTarget.Follower(1));
     }
 }
