@@ -10,9 +10,6 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// </summary>
 internal sealed class FaultCoverage
 {
-    /// <summary>The name under which expired waits are listed, and can be waived.</summary>
-    private const string Waits = "waits";
-
     private readonly PlanBegan _plan;
     private readonly ILookup<string, (PlannedFault Planned, FaultWitnessed Result)> _faults;
     private readonly List<Finding> _findings = [];
@@ -30,7 +27,7 @@ internal sealed class FaultCoverage
         foreach (var fault in _faults)
             Add(fault.Key, [.. fault]);
         foreach (var wait in run.Timeline.Select(happened => happened.Data).OfType<WaitExpired>().Take(1))
-            Add(new Untested(UntestedReason.NotReached, Waits, $"step {wait.Describe()}"), WaitExpired.Name, plan.IsScenario);
+            Add(new Untested(UntestedReason.NotReached, WaitExpired.Subject, $"step {wait.Describe()}"), WaitExpired.Name, plan.IsScenario);
         AddQuietPeriods([.. run.Timeline.Select(happened => happened.Data).OfType<QuietPeriodSkipped>()]);
         _notTested.AddRange(plan.Avoided.Select(avoided => new Untested(UntestedReason.Avoided, avoided.Name, avoided.Reason)));
     }

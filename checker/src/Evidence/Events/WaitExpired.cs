@@ -8,5 +8,8 @@ public sealed record WaitExpired(string Step, string Awaited) : EventData
 {
     public const string Name = "wait-expired";
 
+    /// <summary>The name under which expired waits are listed as not tested, and can be waived.</summary>
+    public const string Subject = "waits";
+
     public override string Describe() => $"{Step} timed out waiting for {Awaited}";
 }

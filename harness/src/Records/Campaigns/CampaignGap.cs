@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -16,8 +18,8 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         var tested = outcomes.SelectMany(Tested).ToHashSet(StringComparer.Ordinal);
         if (outcomes.Any(HadQuietPeriod))
             tested.Add(QuietPeriodSkipped.Subject);
-        var reported = outcomes.SelectMany(outcome => outcome.NotTested)
-            .Where(item => item.Reason != UntestedReason.NotReached || !tested.Contains(item.Name));
+        var reported = outcomes.SelectMany(
+            outcome => outcome.NotTested.Where(item => !IsCovered(item, outcome.Run.Plan, tested)));
         return
         [
             .. campaign.Skipped.Select(skipped => skipped.Reason).Concat(campaign.Unsupported).Concat(reported)
@@ -30,17 +32,31 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         bool IsAccepted(Untested item) => campaign.AcceptsKnown && item.Reason == UntestedReason.Avoided;
     }
 
+    /// <summary>Whether what one run lacks is no gap of the campaign.</summary>
+    private static bool IsCovered(Untested item, Plan plan, HashSet<string> tested) => item switch
+    {
+        // A generated plan is not about its waits; the faults and steps that it misses are listed by themselves.
+        { Reason: UntestedReason.NotReached, Name: WaitExpired.Subject } => plan.Scenario is null,
+        { Reason: UntestedReason.NotReached } => tested.Contains(item.Name),
+
+        // No node has the raft envelope with several groups. A waiver would also hide its absence with one.
+        { Reason: UntestedReason.Unsupported, Name: RolloutAction.EnableRaftEnvelope or "raft-envelope" } =>
+            plan.Settings.GroupCount > 1 && tested.Contains(RolloutAction.EnableRaftEnvelope),
+        _ => false,
+    };
+
     private static bool HadQuietPeriod(CampaignOutcome outcome) =>
         outcome.Judgement?.Results.Sum(result => result.Looked.GetValueOrDefault(QuietPeriodSkipped.Name))
         < outcome.Run.Plan.Steps.Count(step => step is WaitStep { Quiet: true });
 
-    /// <summary>The faults and workloads that a run planned and does not report as untested.</summary>
+    /// <summary>The faults, rollout steps and workloads that a run planned and does not report as untested.</summary>
     private static IEnumerable<string> Tested(CampaignOutcome outcome)
     {
         if (outcome.Judgement is not { } judgement)
             return [];
         var plan = outcome.Run.Plan;
         return plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name)
+            .Concat(plan.Steps.OfType<RolloutStep>().Select(step => step.Action))
             .Concat(plan.Settings.Workload.Split(','))
             .Except(
                 judgement.NotTested

@@ -188,6 +188,31 @@ public class CampaignGapTests
         Assert.That((problem?.Name.LocalName, (string?)problem?.Attribute("message")), Is.EqualTo((element, message)));
     }
 
+    [TestCase(UntestedReason.Unsupported, "raft-envelope", 3, true, ExpectedResult = false)]
+    [TestCase(UntestedReason.Unsupported, "enable-raft-envelope", 3, true, ExpectedResult = false)]
+    [TestCase(UntestedReason.Unsupported, "enable-raft-envelope", 3, false, ExpectedResult = true)]
+    [TestCase(UntestedReason.Unsupported, "enable-raft-envelope", 1, true, ExpectedResult = true)]
+    [TestCase(UntestedReason.NotReached, "enable-raft-envelope", 1, true, ExpectedResult = false)]
+    [TestCase(UntestedReason.NotReached, "enable-raft-envelope", 1, false, ExpectedResult = true)]
+    [TestCase(UntestedReason.NotReached, "waits", 1, false, ExpectedResult = false)]
+    public bool What_a_generated_plan_lacks_is_a_gap_unless_another_run_covers_it(
+        UntestedReason reason, string name, int groups, bool otherTakesStep)
+    {
+        var settings = Quiet.Plan.Settings with { Groups = groups };
+        var lacking = Quiet with { Plan = Quiet.Plan with { Scenario = null, Settings = settings } };
+        var step = new RolloutStep { Id = "s", Action = "enable-raft-envelope", When = new Trigger() };
+        var other = Other with { Plan = Other.Plan with { Steps = otherTakesStep ? [step] : [] } };
+
+        var gaps = CampaignGap.Of(
+            new Campaign("gate", IsComplete: true, [lacking, other]),
+            [Valid(lacking, new Untested(reason, name, "why")), Valid(other)]);
+
+        return gaps.Any(gap => gap.Item.Name == name);
+
+        static CampaignOutcome Valid(CampaignRun run, params ImmutableArray<Untested> untested) =>
+            CampaignSample.Outcome(run, Verdict.Valid) with { Judgement = Judgement(Verdict.Valid, untested, []) };
+    }
+
     private static CampaignOutcome Lacking(CampaignRun run, UntestedReason reason) =>
         CampaignSample.Outcome(run, Verdict.Valid) with
         {
