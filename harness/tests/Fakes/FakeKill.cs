@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Tests.Fakes;
@@ -13,12 +14,22 @@ internal sealed record FakeKill : Fault
 
     public override bool StopsNodes => true;
 
+    internal bool WipesSidecar { get; init; }
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(1, 2), TimeSpan.FromSeconds(1));
 
     public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         foreach (var node in Nodes)
+        {
             await scene.Node(node).KillAsync(cancellationToken);
+            if (WipesSidecar && await scene.Node(node).ReadSidecarAsync(cancellationToken) is { } sidecar)
+            {
+                var tampering = new Tampering(StartReason.WipedSidecar, sidecar);
+                await scene.Keeper.TamperAsync(scene.Node(node), tampering, null, cancellationToken);
+            }
+        }
+
         return null;
     }
 

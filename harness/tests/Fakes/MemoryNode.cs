@@ -52,6 +52,8 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
     /// <summary>Called when it is started in a way that it must refuse.</summary>
     public Action Tried { get; set; } = () => { };
 
+    public Func<bool> ResyncFails { get; set; } = () => false;
+
     /// <summary>Everything that was asked of it.</summary>
     public List<string> Calls { get; } = [];
 
@@ -177,7 +179,7 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
     public Task<CommandResult> ResyncSidecarAsync(CancellationToken cancellationToken)
     {
         Calls.Add("resync");
-        if (cluster.Leader is null)
+        if (cluster.Leader is null || ResyncFails())
             return Task.FromResult(new CommandResult(1, "no leader\n"));
         _applied = _sidecar = cluster.Sidecar.ToBytes();
         return Task.FromResult(new CommandResult(0, "rebuilt\n"));

@@ -12,9 +12,27 @@ internal sealed class MissingNodes
     /// <summary>For a node that was waited for in vain before.</summary>
     private static readonly TimeSpan RetryTimeout = TimeSpan.FromSeconds(1);
 
+    private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private ImmutableHashSet<string> _known = [];
+
+    /// <summary>Keeps trying to bring them back during a rollout step, which may need every member.</summary>
+    public static async Task RecoverUntilAsync(Task step, FaultScene scene, CancellationToken cancellationToken)
+    {
+        try
+        {
+            while (!step.IsCompleted && !cancellationToken.IsCancellationRequested)
+            {
+                await scene.Keeper.RecoverMissingAsync(RetryTimeout, cancellationToken);
+                await Task.WhenAny(step, Task.Delay(RetryPause, scene.Time, cancellationToken));
+            }
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // The caller still waits for the step.
+        }
+    }
 
     /// <summary>Gives them some time to come back, and returns those that did not. Does not wait if all are there.</summary>
     /// <param name="scene">The cluster.</param>

@@ -239,6 +239,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
             var taking = take();
             await Task.WhenAny(taking, Task.Delay(StepOverdue, time, stop));
             budget.SetStep(isRunning: true, isOverdue: !taking.IsCompleted);
+            await MissingNodes.RecoverUntilAsync(taking, faults.Scene, stop);
             return await taking;
         }
         finally

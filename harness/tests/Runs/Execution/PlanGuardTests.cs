@@ -243,6 +243,23 @@ public sealed class PlanGuardTests
     }
 
     [Test]
+    public async Task A_node_whose_repair_failed_is_repaired_again_while_a_step_needs_it()
+    {
+        (_events, _overlap) = (new(new FastTime(10)), true);
+        _cluster.Apply(sidecar => sidecar with { Storage = 1, Raft = 2 });
+        _cluster.MemoryNodes[1].ResyncFails = () => !_events.Names(RunEventKind.RolloutBegin).Any();
+
+        await RunAsync(
+            null,
+            PlanSample.Begin("f1", new FakeKill { WipesSidecar = true }, "n2"),
+            PlanSample.End("f1"),
+            PlanSample.Rollout(RolloutAction.ConfirmCapability, After("f1-end")));
+
+        Assert.That(Data<RolloutEnded>().Single().Result, Is.EqualTo(RolloutResult.Done));
+        Assert.That(Data<RolloutEnded>().Single().Attempts, Is.GreaterThan(1));
+    }
+
+    [Test]
     public async Task A_follower_that_will_get_a_snapshot_is_paused_for_its_capture_and_resumed()
     {
         await RunAsync(null, PlanSample.Begin("f1", new FakeDelay { Lags = true }, "n3"), PlanSample.Capture("f1", "behind"), PlanSample.End("f1"));
