@@ -61,6 +61,9 @@ internal sealed partial class ScenarioFile
             NodeArgs = [.. own.NodeArgs, .. given.NodeArgs],
             NodeEnv = own.NodeEnv.SetItems(given.NodeEnv),
             Unencrypted = own.Unencrypted || given.Unencrypted,
+            Groups = given.Groups ?? own.Groups,
+            KekService = given.KekService ?? own.KekService,
+            KeysInScope = own.KeysInScope || given.KeysInScope,
             Avoid = _document.Settings?["avoid"] is null ? given.Avoid : own.Avoid,
         };
         var common = Expectation.Always.RemoveAll(expectation => settings.Unencrypted && expectation.Checkers is [RolloutChecker.Title]);

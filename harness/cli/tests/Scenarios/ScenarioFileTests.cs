@@ -3,6 +3,7 @@ using System.Text.Json;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Tests.Repository;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Steps;
@@ -65,6 +66,18 @@ public sealed class ScenarioFileTests : IDisposable
         var expected = random.Settings with { Defect = null, Captures = 0, Faults = plan.Settings.Faults };
         Assert.That(MatchesSchema(text));
         Assert.That(Describe(plan), Is.EqualTo(Describe(random with { Settings = expected })));
+    }
+
+    [Test]
+    public void The_command_line_gives_a_file_its_groups_key_service_and_scope()
+    {
+        var file = ScenarioFile.Read(Write("""{"version": 1, "steps": [{"rollout-to": "bootstrap"}]}"""));
+        var given = ScenarioOptions.Usual with { Groups = 3, KekService = KeyServiceKind.Gcp, KeysInScope = true };
+
+        var settings = file.PlanOf(1, given).Settings;
+
+        Assert.That((settings.GroupCount, settings.KeysInScope), Is.EqualTo((3, true)));
+        Assert.That(settings.KekService, Is.EqualTo(KeyServiceKind.Gcp));
     }
 
     [Test]
