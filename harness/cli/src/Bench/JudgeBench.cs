@@ -22,7 +22,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
     private const double Megabyte = 1 << 20;
 
     /// <summary>The larger run is longer, since a small machine cannot carry a much higher rate.</summary>
-    private const int TimeFactor = 11;
+    private const int TimeFactor = 9;
 
     /// <summary>Together they aim above ten times the operations, since load costs some.</summary>
     private const int RateFactor = 3;
@@ -37,7 +37,14 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
         using var store = TemporaryFolder.Create("bench");
         var usual = RandomPlans.Defaults with { TimeLimit = timeLimit };
         var small = await MeasureAsync("default run", usual, FaultNames.Everything, store.Path, cancellationToken);
-        var larger = usual with { TimeLimit = timeLimit * TimeFactor, Rate = usual.Rate * RateFactor };
+
+        // A snapshot copies the whole store, so at the usual interval the nodes would get ever slower.
+        var larger = usual with
+        {
+            TimeLimit = timeLimit * TimeFactor,
+            Rate = usual.Rate * RateFactor,
+            SnapshotCount = usual.SnapshotCount * TimeFactor * RateFactor,
+        };
 
         // Faults keep clients waiting: with them, ten times the operations would take twice as long.
         var large = await MeasureAsync("larger run", larger, "none", store.Path, cancellationToken);
