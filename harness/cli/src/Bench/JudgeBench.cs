@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Nemesis;
+using Elastickv.Jepsen.Workloads.Scans;
 
 namespace Elastickv.Jepsen.Cli.Bench;
 
@@ -22,7 +23,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
     private const double Megabyte = 1 << 20;
 
     /// <summary>The larger run is longer, since a small machine cannot carry a much higher rate.</summary>
-    private const int TimeFactor = 9;
+    private const int TimeFactor = 7;
 
     /// <summary>Together they aim above ten times the operations, since load costs some.</summary>
     private const int RateFactor = 3;
@@ -38,11 +39,12 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
         var usual = RandomPlans.Defaults with { TimeLimit = timeLimit };
         var small = await MeasureAsync("default run", usual, FaultNames.Everything, store.Path, cancellationToken);
 
-        // A snapshot copies the whole store, so at the usual interval the nodes would get ever slower.
+        // Scans and snapshots read the whole store, so they would slow the nodes more and more.
         var larger = usual with
         {
             TimeLimit = timeLimit * TimeFactor,
             Rate = usual.Rate * RateFactor,
+            Workload = string.Join(',', usual.Workload.Split(',').Where(name => name != ScansWorkload.Kind.Name)),
             SnapshotCount = usual.SnapshotCount * TimeFactor * RateFactor,
         };
 
