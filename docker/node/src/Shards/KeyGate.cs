@@ -17,11 +17,27 @@ namespace Elastickv.Node.Shards;
 internal sealed class KeyGate(NodeCipher? cipher, IConsensus defaultGroup, RpcClient rpc)
 {
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(5);
 
     /// <summary>The last entry of the default group that changed this node's keys.</summary>
     public ulong Index => cipher?.Sidecar.RaftAppliedIndex ?? 0;
 
-    public bool Admits(ShardStep step) => HasKeysOf(step.EncryptionIndex);
+    /// <summary>
+    /// Whether a step may be proposed here. It waits a little, since a follower of the default group applies a key
+    /// change only after that was acknowledged.
+    /// </summary>
+    public async Task<bool> AdmitsAsync(ShardStep step, CancellationToken cancellationToken)
+    {
+        for (var waited = TimeSpan.Zero; !HasKeysOf(step.EncryptionIndex); waited += Poll)
+        {
+            if (waited >= CatchUpTimeout)
+                return false;
+            await Task.Delay(Poll, cancellationToken);
+        }
+
+        return true;
+    }
 
     /// <summary>Whether a snapshot that this leader has sent may be installed.</summary>
     public async Task<bool> AdmitsSnapshotAsync(string leader, CancellationToken cancellationToken)
@@ -55,7 +71,7 @@ internal sealed class KeyGate(NodeCipher? cipher, IConsensus defaultGroup, RpcCl
         || !ProposalFraming.IsFramed(entry.Data.Span)
         || entry.Data.Span[ProposalFraming.HeaderSize] != (byte)Opcode.Single
         || Request.Parser.ParseFrom(entry.Data.Span[(ProposalFraming.HeaderSize + 1)..]).Step is not { } step
-        || Admits(step);
+        || HasKeysOf(step.EncryptionIndex);
 
     private sealed class GuardedReceiver(IPeerReceiver group, KeyGate gate) : IPeerReceiver
     {

@@ -21,7 +21,7 @@ internal sealed class ShardLeaderCalls(IConsensus group, ITimestampSource clock,
 
     public async Task<ShardReply> ProposeAsync(ShardStep step, CancellationToken cancellationToken)
     {
-        if (!keys.Admits(step))
+        if (!await keys.AdmitsAsync(step, cancellationToken))
             throw new NotLeaderException("the group's leader has not learned the newest keys", mayHaveHappened: false);
         byte[] payload = [(byte)Opcode.Single, .. new Request { Timestamp = clock.Next(), Step = step }.ToByteArray()];
         var applied = await group.ProposeAsync(payload, ProposalKind.User, cancellationToken);

@@ -132,6 +132,20 @@ public sealed class ShardedClusterTests
     }
 
     [Test]
+    public async Task A_group_waits_for_keys_that_are_on_their_way()
+    {
+        await StartWithLeadersApartAsync();
+        await ExecuteAsync("SET a 1");
+        var step = Step(ShardStep.Types.Kind.Commit, "k");
+        step.EncryptionIndex = _cluster[0].Consensus.Status.AppliedIndex + 1;
+
+        var proposing = _cluster[1].Groups[1].Shard.ProposeAsync(step, default);
+        await ExecuteAsync("SET b 1", "SET c 1");
+
+        Assert.That(await proposing, Is.True);
+    }
+
+    [Test]
     public async Task A_group_takes_a_step_whose_index_changed_no_key_as_after_a_rebuilt_sidecar()
     {
         await StartWithLeadersApartAsync();
