@@ -19,21 +19,24 @@ jobs:
       name: reference-node
       source: ""
       known-issues: ""
-  # Every planted defect must be found, over five seeds.
-  sensitivity:
+  checks:
     runs-on: ubuntu-latest
     timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [trouble, upstream-like, defects, signals]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json
-      - run: make build
-      - run: sudo --preserve-env=CI,DOTNET_ROOT env "PATH=$PATH" .ci/sensitivity nightly
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq debootstrap
+      - run: sudo --preserve-env=CI,DOTNET_ROOT env "PATH=$PATH" .ci/nightly ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: sensitivity
+          name: ${{ matrix.part }}
           path: |
             store/**/plan.json
             store/**/summary.txt
