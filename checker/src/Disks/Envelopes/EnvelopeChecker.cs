@@ -20,6 +20,9 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 /// </summary>
 public sealed class EnvelopeChecker : IChecker
 {
+    /// <summary>The name under which Raft logs without the envelope are listed as not tested, and can be waived.</summary>
+    public const string RaftEnvelopeSubject = "raft-envelope";
+
     public string Name => "envelopes";
 
     /// <summary>Under which name <see cref="CheckResult.Looked"/> counts the rows that were opened under a key.</summary>
@@ -124,7 +127,7 @@ public sealed class EnvelopeChecker : IChecker
     {
         if (groups.All.Length > 1 && !keys.HasRaftEnvelope)
             notes.Unsupported(
-                "raft-envelope",
+                RaftEnvelopeSubject,
                 "elastickv refuses the raft envelope with several Raft groups, so values stay readable in the Raft "
                     + "logs: anyone with a disk can read every value that its logs still hold");
         if (keys.HasStorageEnvelope && groups.All.Any(group => !group.IsDefault))

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Envelopes;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
@@ -40,7 +41,10 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         { Reason: UntestedReason.NotReached } => tested.Contains(item.Name),
 
         // No node has the raft envelope with several groups. A waiver would also hide its absence with one.
-        { Reason: UntestedReason.Unsupported, Name: RolloutAction.EnableRaftEnvelope or "raft-envelope" } =>
+        {
+            Reason: UntestedReason.Unsupported,
+            Name: RolloutAction.EnableRaftEnvelope or EnvelopeChecker.RaftEnvelopeSubject,
+        } =>
             plan.Settings.GroupCount > 1 && tested.Contains(RolloutAction.EnableRaftEnvelope),
         _ => false,
     };
