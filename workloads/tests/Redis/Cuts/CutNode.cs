@@ -25,13 +25,16 @@ internal sealed class CutNode(Write write, bool isFollower, Cut cut) : IDisposab
     /// <summary>Opens the port. The task ends with the connection.</summary>
     public (IPEndPoint Address, Task Served) Start()
     {
+        if (cut.Place == CutPlace.Refused)
+        {
+            // A port that is not kept could be given to another node, whose only connection this client would take.
+            _listener.Server.Bind(_listener.LocalEndpoint);
+            return ((IPEndPoint)_listener.Server.LocalEndPoint!, Task.CompletedTask);
+        }
+
         _listener.Server.ReceiveBufferSize = 16 * 1024;
         _listener.Start();
-        var address = (IPEndPoint)_listener.LocalEndpoint;
-        if (cut.Place != CutPlace.Refused)
-            return (address, ServeAsync());
-        _listener.Stop();
-        return (address, Task.CompletedTask);
+        return ((IPEndPoint)_listener.LocalEndpoint, ServeAsync());
     }
 
     public void Dispose() => _listener.Dispose();
