@@ -65,7 +65,7 @@ public static class WorkloadCatalogue
     /// <exception cref="PlanException">There is no such workload, or one is named twice.</exception>
     public static IWorkload Create(Plan plan, TimeProvider time, ClientKind client = ClientKind.Strict) =>
         new Mix(
-            Find(plan.Settings.Workload),
+            KindsToRun(plan.Settings.Workload),
             plan.Seed,
             node => RedisClients.Create(client, node.Redis, time),
             new ValueForm(plan.Settings.ValueSize, plan.Settings.ValueShape))
@@ -81,6 +81,13 @@ public static class WorkloadCatalogue
         return kinds.GroupBy(kind => kind.Name).FirstOrDefault(group => group.Count() > 1) is { } twice
             ? throw new PlanException($"the workload {twice.Key} is named twice in {names}.")
             : kinds;
+    }
+
+    /// <summary><c>key-parts</c> never reads, so by itself it would leave every run inconclusive.</summary>
+    internal static ImmutableArray<WorkloadKind> KindsToRun(string names)
+    {
+        var kinds = Find(names);
+        return kinds is [var only] && only == KeyPartsWorkload.Kind ? [only, RegistersWorkload.Kind] : kinds;
     }
 
     private static WorkloadKind FindOne(string name) =>

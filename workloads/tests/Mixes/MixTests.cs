@@ -54,6 +54,20 @@ public class MixTests
     }
 
     [Test]
+    public void A_workload_that_is_named_alone_both_reads_and_writes()
+    {
+        foreach (var name in WorkloadCatalogue.All.Select(kind => kind.Name))
+        {
+            using var mix = Mix([.. WorkloadCatalogue.KindsToRun(name)]);
+
+            var drawn = Enumerable.Range(0, 1000).Select(index => mix.Next(new(index, 0, 0))).ToList();
+
+            Assert.That(drawn.Exists(call => ReadingCalls.Shows(call.Function, call.Value)), $"{name} reads");
+            Assert.That(drawn.Exists(call => !ReadingCalls.OnlyReads(call.Function, call.Value)), $"{name} writes");
+        }
+    }
+
+    [Test]
     public void Every_letter_and_name_is_taken_once()
     {
         Assert.That(WorkloadCatalogue.All.Append(SpareWorkload.Kind).Select(kind => kind.Letter), Is.Unique);
