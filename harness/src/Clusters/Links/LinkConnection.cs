@@ -9,6 +9,10 @@ namespace Elastickv.Jepsen.Harness.Clusters.Links;
 /// </summary>
 internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forward, Link back) : IDisposable
 {
+    /// <summary>Linux's TCP_INFO, whose first byte is the state of a connection.</summary>
+    private const int TcpInfo = 11;
+    private const byte Established = 1;
+
     private readonly CancellationTokenSource _end = new();
     private volatile bool _reset;
 
@@ -22,11 +26,13 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
         using var accepter = new Socket(target.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            await WaitForHandshakeAsync(either.Token);
-            await accepter.ConnectAsync(target, either.Token);
-            await Task.WhenAll(
-                PumpAsync(new LinkPump(opener, accepter, forward), either.Token),
-                PumpAsync(new LinkPump(accepter, opener, back), either.Token));
+            if (await WaitForHandshakeAsync(either.Token))
+            {
+                await accepter.ConnectAsync(target, either.Token);
+                await Task.WhenAll(
+                    PumpAsync(new LinkPump(opener, accepter, forward), either.Token),
+                    PumpAsync(new LinkPump(accepter, opener, back), either.Token));
+            }
         }
         catch (SocketException)
         {
@@ -60,10 +66,14 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
 
     public void Dispose() => _end.Dispose();
 
-    /// <summary>A handshake needs packets in both directions.</summary>
-    private async Task WaitForHandshakeAsync(CancellationToken cancellationToken)
+    /// <summary>
+    /// A handshake needs packets in both directions. Returns false if the opener gave up during a cut: a real network
+    /// would never have opened that connection, so its bytes must not reach whichever process listens by now.
+    /// </summary>
+    private async Task<bool> WaitForHandshakeAsync(CancellationToken cancellationToken)
     {
-        if (forward.IsCut || back.IsCut)
+        var isHeld = forward.IsCut || back.IsCut;
+        if (isHeld)
             (forward.IsCut ? forward : back).WasHeld();
         do
         {
@@ -71,6 +81,15 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
             await back.PassAsync(back.Now, 0, cancellationToken);
         }
         while (forward.IsBlocked);
+        return !isHeld || IsOpenerConnected();
+    }
+
+    /// <summary>Reading cannot tell, since the end of the stream comes after the bytes.</summary>
+    private bool IsOpenerConnected()
+    {
+        Span<byte> state = stackalloc byte[1];
+        opener.GetRawSocketOption((int)SocketOptionLevel.Tcp, TcpInfo, state);
+        return state[0] == Established;
     }
 
     private async Task PumpAsync(LinkPump pump, CancellationToken cancellationToken)

@@ -97,6 +97,25 @@ public sealed class LinkNetworkTests
         Assert.That(await ReceiveAsync(await accepting, 5), Is.EqualTo("knock"));
     }
 
+    [TestCase("a", "b")]
+    [TestCase("b", "a")]
+    public async Task A_connection_that_was_opened_and_given_up_during_a_cut_never_arrives(string from, string to)
+    {
+        await _pair.Network.CutAsync(from, to, default);
+        var abandoned = await _pair.DialAsync();
+        await SendAsync(abandoned, "stale");
+        abandoned.Shutdown(SocketShutdown.Send);
+        await Eventually.IsTrue(() => _pair.Network.Traffic.Sum(link => link.Held) == 1, "the connection is held");
+
+        var accepting = _pair.AcceptAsync();
+        var ending = abandoned.ReceiveAsync(new byte[1]);
+        await _pair.Network.HealAsync(from, to, default);
+        await Task.WhenAny(accepting, ending);
+        await SendAsync(await _pair.DialAsync(), "fresh");
+
+        Assert.That(await ReceiveAsync(await accepting, 5), Is.EqualTo("fresh"));
+    }
+
     [Test]
     public async Task The_end_of_a_stream_is_passed_on_and_the_other_direction_stays_open()
     {
