@@ -32,7 +32,9 @@ jobs:
         with:
           global-json-file: global.json
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq debootstrap
-      - run: sudo --preserve-env=CI,DOTNET_ROOT env "PATH=$PATH" .ci/nightly ${{ matrix.part }}
+      - run: sudo --preserve-env=CI,DOTNET_ROOT env "PATH=$PATH" .ci/nightly "$PART"
+        env:
+          PART: ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
