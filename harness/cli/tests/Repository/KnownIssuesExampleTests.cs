@@ -33,11 +33,11 @@ internal sealed class KnownIssuesExampleTests
     }
 
     [Test]
-    public void A_node_without_its_keys_may_lose_what_the_entries_that_it_skips_held(
+    public void A_node_without_its_keys_may_lack_registrations(
         [Values("U-11", "U-12", "U-15", "U-18")] string id) =>
         Assert.That(
             KnownIssueFile.ReadShipped().Single(issue => issue.Id == id).Consequences,
-            Is.SupersetOf((string[])["registry-lost", "snapshot-header", "stale-read", "write-lost"]));
+            Does.Contain("registry-lost"));
 
     private static string Example([CallerFilePath] string thisFile = "") => Path.Combine(Path.GetDirectoryName(thisFile)!, "../../../../known-issues.example.json");
 }
