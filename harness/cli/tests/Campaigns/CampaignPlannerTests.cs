@@ -7,11 +7,13 @@ using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Tests.Clusters.KeyServices;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
 
@@ -25,6 +27,7 @@ internal sealed class CampaignPlannerTests
     [Test]
     public void The_gate_has_every_scenario_workload_and_fault()
     {
+        LocalKeyService.Require(KeyServiceKind.Vault);
         var definition = CampaignCatalogue.GateOf(new CampaignPlanner(Subject(Able), FaultCatalogue.All));
 
         var runs = Plan(definition, out var impossible);
