@@ -37,7 +37,8 @@ run = $(call option,--seed,SEED) $(call each,--engine,$(value ENGINE)) $(call op
 
 options = $(call option,--time-limit,TIME_LIMIT) $(call option,--rate,RATE) $(call option,--concurrency,CONCURRENCY) $(call option,--workload,WORKLOAD) \
   $(call option,--value-size,VALUE_SIZE) $(call option,--value-shape,VALUE_SHAPE) $(call option,--nodes,NODES) $(call option,--faults,FAULTS) \
-  $(call option,--captures,CAPTURES) $(call option,--generator,GENERATOR) $(call option,--plan,PLAN) $(run_name) $(run)
+  $(call option,--captures,CAPTURES) $(call option,--generator,GENERATOR) $(call option,--plan,PLAN) \
+  $(call switch,--optional-faults,OPTIONAL_FAULTS) $(run_name) $(run)
 
 .PHONY: help build install uninstall dist docs images doctor rollout repro defects sensitivity mutants soak test test-one format format-check lint bench clean
 

@@ -1,55 +1,127 @@
+using System.Net;
+
 namespace Testcontainers.Elastickv;
 
-/// <summary>The flags that every elastickv takes, for a node in a container of its own.</summary>
-internal static class NodeFlags
+/// <summary>Writes a node's command line, for this module and for both drivers of the suite.</summary>
+internal sealed record NodeFlags
 {
-    /// <summary>Any port is free inside a node's own network. Metrics off loopback would need a token.</summary>
-    private const string Metrics = "127.0.0.1:9090";
+    public const string KekUriFlag = "kekUri";
+    public const string NextKekFlag = "kekNextFile";
 
-    public static IReadOnlyList<string> Of(NodePlace node, ClusterConfiguration configuration) =>
-    [
-        "--raftId", node.Id,
-        "--address", $"{node.Address}:{ElastickvNode.GrpcPort}",
-        "--redisAddress", $"{node.Address}:{ElastickvNode.RedisPort}",
-        "--dynamoAddress", $"{node.Address}:{ElastickvNode.DynamoPort}",
-        "--s3Address", $"{node.Address}:{ElastickvNode.S3Port}",
-        "--sqsAddress", $"{node.Address}:{ElastickvNode.SqsPort}",
-        "--metricsAddress", Metrics,
-        "--raftDataDir", NodePaths.Data,
-        "--raftRedisMap", LeaderMap(node, configuration.Groups, ElastickvNode.RedisPort),
-        "--raftDynamoMap", LeaderMap(node, configuration.Groups, ElastickvNode.DynamoPort),
-        "--raftS3Map", LeaderMap(node, configuration.Groups, ElastickvNode.S3Port),
-        "--raftSqsMap", LeaderMap(node, configuration.Groups, ElastickvNode.SqsPort),
-        .. MemberFlags(node, configuration.Groups),
-        "--raftBootstrap",
-        .. configuration.IsEncrypted ? ["--encryption-enabled", "--kekFile", NodePaths.Kek, "--encryptionSidecarPath", NodePaths.Sidecar] : (string[])[],
-        .. configuration.Flags,
-    ];
+    /// <summary>Where the node listens.</summary>
+    public required NodeAddresses Own { get; init; }
 
-    /// <summary>Tells a follower where its leader serves a protocol. Without it the follower cannot forward.</summary>
-    private static string LeaderMap(NodePlace node, int groups, int port) => string.Join(
-        ',',
-        from member in node.Members
-        from raft in Enumerable.Range(ElastickvNode.GrpcPort, groups)
-        select $"{member.Address}:{raft}={member.Address}:{port}");
+    /// <summary>All members, this node included, as it reaches them.</summary>
+    public required IReadOnlyList<NodeAddresses> Members { get; init; }
 
-    private static string[] MemberFlags(NodePlace node, int count)
+    public required string MetricsAddress { get; init; }
+
+    public required string DataDirectory { get; init; }
+
+    /// <summary>The value of <c>--shardRanges</c> for a number of groups.</summary>
+    public required Func<int, string> ShardRanges { get; init; }
+
+    /// <summary>Null to start without encryption.</summary>
+    public required string? SidecarPath { get; init; }
+
+    public required string KekFile { get; init; }
+
+    /// <summary>Takes the place of <see cref="KekFile"/>.</summary>
+    public string? KekUri { get; init; }
+
+    public string? NextKekFile { get; init; }
+
+    /// <summary>The command line of a node in a container of its own.</summary>
+    public static IReadOnlyList<string> Of(NodePlace node, ClusterConfiguration configuration)
     {
-        var groups = Enumerable.Range(1, count).ToList();
-        return count == 1
-            ? ["--raftBootstrapMembers", Members(1, '=')]
-            :
-            [
-                "--raftGroups", string.Join(',', groups.Select(group => $"{group}={node.Address}:{Port(group)}")),
-                "--raftGroupPeers", string.Join(';', groups.Select(group => $"{group}={Members(group, '@')}")),
-                "--shardRanges", string.Join(',', groups.Select(group => $"{Start(group)}:{Start(group + 1)}={group}")),
-            ];
+        var flags = new NodeFlags
+        {
+            Own = InContainer(node.Id, node.Address, configuration.Groups),
+            Members = [.. node.Members.Select(member => InContainer(member.Id, member.Address, configuration.Groups))],
+            // Any port is free inside a node's own network. Metrics off loopback would need a token.
+            MetricsAddress = "127.0.0.1:9090",
+            DataDirectory = NodePaths.Data,
+            ShardRanges = SplitAlphabet,
+            SidecarPath = configuration.IsEncrypted ? NodePaths.Sidecar : null,
+            KekFile = NodePaths.Kek,
+        };
+        return [.. flags.ToArguments(_ => true), .. configuration.Flags];
+    }
 
-        static int Port(int group) => ElastickvNode.GrpcPort + group - 1;
+    /// <param name="hasFlag">Whether the build takes a flag that some builds lack.</param>
+    public List<string> ToArguments(Func<string, bool> hasFlag)
+    {
+        List<string> arguments =
+        [
+            "--raftId", Own.Id,
+            "--address", Own.Raft[0],
+            "--redisAddress", Own.Redis,
+            "--metricsAddress", MetricsAddress,
+            "--raftDataDir", DataDirectory,
+            "--raftRedisMap", LeaderMap(member => member.Redis),
+            .. MemberFlags(),
+            "--raftBootstrap",
+        ];
+        if (SidecarPath is not null)
+        {
+            string[] kek = KekUri is null ? ["--kekFile", KekFile] : [$"--{KekUriFlag}", KekUri];
+            arguments.AddRange(["--encryption-enabled", .. kek, "--encryptionSidecarPath", SidecarPath]);
+            AddOptional(NextKekFlag, NextKekFile);
+        }
 
-        string Members(int group, char sign) =>
-            string.Join(',', node.Members.Select(member => $"{member.Id}{sign}{member.Address}:{Port(group)}"));
+        AddOptional("dynamoAddress", Own.Dynamo);
+        AddOptional("raftDynamoMap", LeaderMap(member => member.Dynamo));
+        AddOptional("s3Address", Own.S3);
+        AddOptional("raftS3Map", LeaderMap(member => member.S3));
+        AddOptional("sqsAddress", Own.Sqs);
+        AddOptional("raftSqsMap", LeaderMap(member => member.Sqs));
+        return arguments;
+
+        void AddOptional(string flag, string? value)
+        {
+            if (value is not null && hasFlag(flag))
+                arguments.AddRange([$"--{flag}", value]);
+        }
+    }
+
+    private static NodeAddresses InContainer(string id, IPAddress host, int groups) => new(
+        id,
+        [.. Enumerable.Range(ElastickvNode.GrpcPort, groups).Select(port => $"{host}:{port}")],
+        $"{host}:{ElastickvNode.RedisPort}",
+        $"{host}:{ElastickvNode.DynamoPort}",
+        $"{host}:{ElastickvNode.S3Port}",
+        $"{host}:{ElastickvNode.SqsPort}");
+
+    private static string SplitAlphabet(int count)
+    {
+        var ranges = Enumerable.Range(1, count).Select(group => $"{Start(group)}:{Start(group + 1)}={group}");
+        return string.Join(',', ranges);
 
         string Start(int group) => group == 1 || group > count ? "" : $"{(char)('a' + (26 * (group - 1) / count))}";
+    }
+
+    /// <summary>Tells a follower where to forward to, under every Raft address that its leader may have.</summary>
+    private string LeaderMap(Func<NodeAddresses, string> target) => string.Join(
+        ',',
+        from member in Members
+        where target(member).Length > 0
+        from address in member.Raft.Append(member.RaftAlias)
+        where address is not null
+        select $"{address}={target(member)}");
+
+    private string[] MemberFlags()
+    {
+        var own = (Members.FirstOrDefault(member => member.Id == Own.Id) ?? Own).Raft;
+        return own.Count == 1
+            ? ["--raftBootstrapMembers", Peers(0, '=')]
+            :
+            [
+                "--raftGroups", string.Join(',', own.Select((address, index) => $"{index + 1}={address}")),
+                "--raftGroupPeers", string.Join(';', own.Select((_, index) => $"{index + 1}={Peers(index, '@')}")),
+                "--shardRanges", ShardRanges(own.Count),
+            ];
+
+        string Peers(int index, char sign) =>
+            string.Join(',', Members.Select(member => $"{member.Id}{sign}{member.Raft[index]}"));
     }
 }

@@ -1,18 +1,19 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
+using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
-/// The one place that knows the node's command line (spec §12.1, §12.3; upstream-behaviour "Command line that works") and which extras a binary has.
+/// Which flags a binary has, and the command line that follows from that (spec §12.1, §12.3).
 /// It works for the real node and for the reference node: what they do not share is taken from the binary's own <c>--help</c>.
 /// </summary>
 public sealed class NodeCommandLine
 {
     private const string ResyncCommand = "resync-sidecar";
     private const string DefectFlag = "defect";
-    private const string NextKekFlag = "kekNextFile";
-    private const string KekUriFlag = "kekUri";
+    private const string NextKekFlag = NodeFlags.NextKekFlag;
+    private const string KekUriFlag = NodeFlags.KekUriFlag;
 
     /// <summary>After how many durable steps a node ends itself; see <see cref="StartChange.KillAtStep"/>.</summary>
     internal const string KillFlag = "killAtStep";
@@ -86,28 +87,21 @@ public sealed class NodeCommandLine
     /// <summary>First start and every restart alike.</summary>
     public ImmutableArray<string> Start(NodeSettings node)
     {
-        var arguments = new List<string>
+        var flags = new NodeFlags
         {
-            "--raftId", node.Id,
-            "--address", node.Address,
-            "--redisAddress", node.RedisAddress,
-            "--metricsAddress", node.MetricsAddress,
-            "--raftDataDir", node.DataDirectory,
-            "--raftRedisMap", LeaderMap(node, member => member.Redis),
+            Own = new(node.Id, [node.Address], node.RedisAddress, node.DynamoAddress, node.S3Address, node.SqsAddress),
+            Members = [.. node.Members.Select(AddressesOf)],
+            MetricsAddress = node.MetricsAddress,
+            DataDirectory = node.DataDirectory,
+            ShardRanges = ShardLayout.Ranges,
+            SidecarPath = node.Unencrypted ? null : node.SidecarPath,
+            KekFile = node.KekFile,
+            KekUri = node.KekUri,
+            NextKekFile = node.NextKekFile,
         };
-        arguments.AddRange([.. MemberFlags(node), "--raftBootstrap"]);
-        string[] kek = node.KekUri is { } uri ? [$"--{KekUriFlag}", uri] : ["--kekFile", node.KekFile];
-        if (!node.Unencrypted)
-            arguments.AddRange(["--encryption-enabled", .. kek, "--encryptionSidecarPath", node.SidecarPath]);
-        if (node is { Unencrypted: false, NextKekFile: { } next })
-            AddIfKnown(arguments, NextKekFlag, next);
-        AddIfKnown(arguments, "dynamoAddress", node.DynamoAddress);
-        AddIfKnown(arguments, "raftDynamoMap", LeaderMap(node, member => member.Dynamo));
-        AddIfKnown(arguments, "s3Address", node.S3Address);
-        AddIfKnown(arguments, "raftS3Map", LeaderMap(node, member => member.S3));
-        AddIfKnown(arguments, "sqsAddress", node.SqsAddress);
-        AddIfKnown(arguments, "raftSqsMap", LeaderMap(node, member => member.Sqs));
-        AddIfKnown(arguments, "pprofAddress", "");
+        var arguments = flags.ToArguments(Knows);
+        if (Knows("pprofAddress"))
+            arguments.AddRange("--pprofAddress", "");
         if (node.Defect is { } defect)
             arguments.AddRange([$"--{DefectFlag}", defect]);
         return [.. arguments, .. node.ExtraArguments];
@@ -139,26 +133,8 @@ public sealed class NodeCommandLine
         .Add("ELASTICKV_REDIS_PER_PEER_CONNECTIONS", "4096")
         .SetItems(tuning.Variables());
 
-    private static string[] MemberFlags(NodeSettings node)
-    {
-        var own = node.Members.FirstOrDefault(member => member.Id == node.Id)?.Groups ?? [];
-        return own.Length <= 1
-            ? ["--raftBootstrapMembers", Join(node.Members, member => $"{member.Id}={member.Raft}")]
-            :
-            [
-                "--raftGroups", string.Join(',', own.Select((address, index) => $"{index + 1}={address}")),
-                "--raftGroupPeers", string.Join(';', own.Select((_, index) => $"{index + 1}={Peers(index)}")),
-                "--shardRanges", ShardLayout.Ranges(own.Length),
-            ];
-
-        string Peers(int index) => Join(node.Members, member => $"{member.Id}@{member.Groups[index]}");
-    }
-
-    private void AddIfKnown(List<string> arguments, string flag, string value)
-    {
-        if (Knows(flag))
-            arguments.AddRange([$"--{flag}", value]);
-    }
+    private static NodeAddresses AddressesOf(NodePeer peer) =>
+        new(peer.Id, peer.Groups, peer.Redis, peer.Dynamo, peer.S3, peer.Sqs) { RaftAlias = peer.MembershipAddress };
 
     private bool Knows(string flag) => Flags.Contains(flag);
 
@@ -169,15 +145,4 @@ public sealed class NodeCommandLine
         .Select(line => line.TrimStart('-').Split(' ', '\t', '=', ',')[0])
         .Where(flag => flag.Length > 0)
         .ToImmutableSortedSet(StringComparer.Ordinal);
-
-    /// <summary>Tells a follower where to forward to, under every Raft address by which it may know its leader.</summary>
-    private static string LeaderMap(NodeSettings node, Func<NodePeer, string> target) => string.Join(
-        ',',
-        from member in node.Members
-        where target(member).Length > 0
-        from address in member.Groups.Append(member.MembershipAddress)
-        where address is not null
-        select $"{address}={target(member)}");
-
-    private static string Join(IEnumerable<NodePeer> members, Func<NodePeer, string> entry) => string.Join(',', members.Select(entry));
 }

@@ -26,7 +26,7 @@ public sealed record NodeSettings
     public required string KekFile { get; init; }
 
     /// <summary>The key service that takes the place of <see cref="KekFile"/>; null for none.</summary>
-    public string? KekUri { get; init; }
+    public string? KekUri { get => Tuning.KekUri; init => Tuning = Tuning with { KekUri = value }; }
 
     /// <summary>The KEK that is to replace it; null for none.</summary>
     public string? NextKekFile { get; init; }
@@ -41,8 +41,15 @@ public sealed record NodeSettings
     public string? Defect { get; init; }
 
     /// <summary>Whether the encryption flags are left out.</summary>
-    public bool Unencrypted { get; init; }
+    public bool Unencrypted { get => Tuning.Unencrypted; init => Tuning = Tuning with { Unencrypted = value }; }
 
     /// <summary>Arguments that follow the suite's own, and so override them.</summary>
-    public ImmutableArray<string> ExtraArguments { get; init; } = [];
+    public ImmutableArray<string> ExtraArguments
+    {
+        get => Tuning.ExtraArguments;
+        init => Tuning = Tuning with { ExtraArguments = value };
+    }
+
+    /// <summary>What is the same for all nodes of the cluster.</summary>
+    internal NodeTuning Tuning { get; init; } = NodeTuning.Default;
 }

@@ -22,7 +22,6 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly Option<string?> _budget = new("--budget") { Description = "Time limit, such as 90s, 30m or 1h30m. [default: 1h for nightly, 8m30s for pull-request, otherwise none]" };
     private readonly Option<string> _shard = new("--shard") { Description = "The part that this machine runs: 2/4 is the second of four. The merge command combines the parts.", DefaultValueFactory = _ => $"{Shard.Whole}" };
     private readonly Option<ulong?> _seed = new("--seed") { Description = "The first seed of nightly. [default: derived from the date]" };
-    private readonly Option<string?> _defect = new("--defect") { Description = "Plants a defect in the reference node, to show that it is found." };
     private readonly Option<string> _store = new("--store") { Description = "Folder of all runs and campaigns.", DefaultValueFactory = _ => "store" };
     private readonly Option<string[]> _allowSkip = new("--allow-skip")
     {
@@ -53,7 +52,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
 
     public IEnumerable<Option> All =>
     [
-        _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, _defect, .. _setup.All, _allowSkip,
+        _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, .. _setup.All, _allowSkip,
         .. _known.All, _baseline, _archive, _store,
     ];
 
@@ -68,10 +67,10 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         var jobs = CampaignJobs.Check(parsed.GetValue(_jobs));
         var baseline = _baseline.Read(parsed, faults);
         var known = _known.Read(parsed);
-        var (defect, setup) = (parsed.GetValue(_defect), _setup.Read(parsed));
+        var setup = _setup.Read(parsed);
         var named = await _subject.ReadAsync(parsed, recorded: null, stop);
         ImmutableArray<CampaignSubject> subjects =
-            [.. named.Select(subject => subject with { Defect = defect, Setup = setup, Known = known })];
+            [.. named.Select(subject => subject with { Setup = setup, Known = known })];
         var budget = Budget(parsed);
         var order = PlanFor(jobs);
         if (!source.NeedsProbe)

@@ -24,14 +24,14 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     private static readonly ImmutableArray<string> AllScenarios = [.. ScenarioCatalogue.All.Select(scenario => scenario.Name)];
     private static readonly ImmutableArray<string> Workloads = [.. WorkloadCatalogue.All.Select(workload => workload.Name)];
 
-    private readonly Lazy<SwarmPlans> _swarms = new(() =>
-        new SwarmPlans(FaultNames.Everything, subject.Driver.Driver, subject.Machine, subject.Support ?? NodeSupport.Everything, faults));
+    private readonly RandomPlanOptions _options = new(faults);
+    private readonly PlanSettings _usual = subject.SetupFor(scenario: null).ApplyTo(RandomPlans.Defaults);
 
     /// <summary>Everything that can go wrong here, and does so unless it is left out.</summary>
     public ImmutableArray<string> Faults =>
     [
         .. FaultNames.Parse(FaultNames.Everything, subject.Driver.Driver, faults)
-            .Where(name => !(subject.Setup.Unencrypted && faults.Named(name).NeedsEncryption))
+            .Where(name => !(_usual.Unencrypted && faults.Named(name).NeedsEncryption))
             .Where(name => faults.Named(name).ObstacleWith(subject.Setup.ApplyTo(RandomPlans.Defaults)) is null)
     ];
 
@@ -42,7 +42,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     public ImmutableArray<string> Scenarios =>
     [
         .. ScenarioCatalogue.All
-            .Where(scenario => !(subject.Setup.Unencrypted && scenario.NeedsEncryption)
+            .Where(scenario => !(_usual.Unencrypted && scenario.NeedsEncryption)
                 && scenario.Fits(subject.Setup.ApplyTo(ScenarioOptions.Usual)))
             .Select(scenario => scenario.Name)
     ];
@@ -53,10 +53,8 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     public IEnumerable<CampaignRun> Plan(CampaignPart part) => Runs(part).Where(run => FindObstacle(run) is null);
 
     /// <summary>The run of the swarm plan with this seed.</summary>
-    public CampaignRun PlanSwarm(ulong seed) => New(
-        SwarmGenerator.Name,
-        _swarms.Value.Generate(seed, subject.ApplyTo(RandomPlans.Defaults, scenario: null)),
-        ["rollout", "--generator", SwarmGenerator.Name, "--seed", $"{seed}"]);
+    public CampaignRun PlanSwarm(ulong seed) =>
+        Rollout(SwarmGenerator.Name, ["--generator", SwarmGenerator.Name, "--seed", $"{seed}"], upgrades: false);
 
     /// <summary>The scenarios of a part that need a fault which this machine cannot inject.</summary>
     public IEnumerable<SkippedRun> Skipped(CampaignPart part) =>
@@ -126,46 +124,48 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
 
     private CampaignRun Scenario(string name, ulong seed)
     {
-        var plan = ScenarioCatalogue.All[AllScenarios.IndexOf(name)].PlanOf(seed, subject.ApplyTo(ScenarioOptions.Usual, name));
+        var settings = subject.SetupFor(name).ApplyTo(ScenarioOptions.Usual);
+        var plan = ScenarioCatalogue.All[AllScenarios.IndexOf(name)].PlanOf(seed, settings);
         return New(name, plan, ["scenario", name, "--seed", $"{seed}"]);
     }
 
     private IEnumerable<CampaignRun> FileRuns(string path, CampaignPart part)
     {
         var file = ScenarioFile.Read(path);
-        var settings = subject.ApplyTo(ScenarioOptions.Usual, file.Name);
+        var setup = subject.SetupFor(file.Name);
         var seeds = !part.HasSeeds && file.Seed is { } own ? [own] : part.Seeds;
-        return seeds.Select(seed => New(file.Name, file.PlanOf(seed, settings), ["scenario", path, "--seed", $"{seed}"]));
+        return seeds.Select(seed => New(file.Name, file.PlanOf(seed, setup), ["scenario", path, "--seed", $"{seed}"]));
     }
 
     private CampaignRun RandomRun(CampaignPart part, string? workload, ulong seed)
     {
-        var settings = subject.ApplyTo(RandomPlans.Defaults, scenario: null);
-        var (name, words) = (CampaignPart.Random, new List<string> { "rollout", "--seed", $"{seed}" });
+        var (name, arguments) = (CampaignPart.Random, new List<string> { "--seed", $"{seed}" });
         if (part.TimeLimit is { } seconds)
         {
-            (name, settings) = ($"{name}-{seconds}s", settings with { TimeLimit = TimeSpan.FromSeconds(seconds) });
-            words.AddRange(["--time-limit", $"{seconds}"]);
+            name += $"-{seconds}s";
+            arguments.AddRange("--time-limit", $"{seconds}");
         }
 
-        if (part.Groups is { } groups && settings.Groups is null)
+        if (part.Groups is { } groups && _usual.Groups is null)
         {
-            (name, settings) = ($"{name}-groups", settings with { Groups = groups });
-            words.AddRange(["--groups", $"{groups}"]);
+            name += "-groups";
+            arguments.AddRange("--groups", $"{groups}");
         }
 
-        if (part.Upgrades)
-            (name, settings) = ($"{name}-upgrade", settings with { Upgrades = true });
-        var wanted = part.Faults ?? FaultNames.Everything;
-        words.AddRange(["--faults", wanted]);
+        arguments.AddRange("--faults", part.Faults ?? FaultNames.Everything);
+        if (part.SharesFaults)
+            arguments.Add(RandomPlanOptions.OptionalFaults);
         if (workload is not null)
-        {
-            settings = settings with { Workload = workload };
-            words.AddRange(["--workload", workload]);
-        }
+            arguments.AddRange("--workload", workload);
+        return Rollout(part.Upgrades ? $"{name}-upgrade" : name, arguments, part.Upgrades);
+    }
 
-        var plan = RandomPlans.Generate(seed, settings, wanted, subject.Driver.Driver, faults);
-        return New(name, part.SharesFaults ? plan with { Settings = plan.Settings with { EveryPhase = true } } : plan, words);
+    /// <summary>The plan is made by parsing the arguments that are printed, so the two cannot differ.</summary>
+    private CampaignRun Rollout(string name, List<string> arguments, bool upgrades)
+    {
+        var plan = _options.Parse(arguments, _usual with { Upgrades = upgrades })
+            .Generate(subject.Driver.Driver, subject.Machine, subject.Support ?? NodeSupport.Everything, faults);
+        return New(name, plan, ["rollout", .. arguments]);
     }
 
     private CampaignRun New(string name, Plan plan, IEnumerable<string> words) =>

@@ -13,7 +13,7 @@ internal static class CampaignPreflight
     /// <summary>The subject with what it supports, or as it was if it cannot be started.</summary>
     public static async Task<CampaignSubject> ProbeAsync(CampaignSubject subject, string store, TextWriter output, CancellationToken stop)
     {
-        var plan = NodeSupport.EmptyPlan(subject.ApplyTo(RandomPlans.Defaults, scenario: null));
+        var plan = NodeSupport.EmptyPlan(subject.SetupFor(scenario: null).ApplyTo(RandomPlans.Defaults));
         var request = new CampaignLauncher(store, archive: null, []).Request(subject, plan, NodeSupport.FolderName, folder: null);
         try
         {

@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 
@@ -14,10 +13,8 @@ namespace Elastickv.Jepsen.Cli.Campaigns;
 /// <param name="Node">The binary or image.</param>
 internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Machine, RunSubject Node)
 {
-    /// <summary>What is planted in the reference node; null for nothing.</summary>
-    public string? Defect { get; init; }
-
-    public NodeSetup Setup { get; init; } = NodeSetup.Plain;
+    /// <summary>The options that change how every node is started.</summary>
+    public Overrides Setup { get; init; } = Overrides.None;
 
     public KnownIssueChoice Known { get; init; } = KnownIssueChoice.Nothing;
 
@@ -30,17 +27,13 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
     public RunSubject Recorded => Node with { KnownIssues = Known.Source, AcceptsKnown = Known.Accepts };
 
     /// <summary>The options with which <c>rollout</c> and <c>scenario</c> test the same.</summary>
-    public IEnumerable<string> Words => WordsFor(upgrades: true);
-
     /// <param name="upgrades">Whether the run begins on the previous build.</param>
     public IEnumerable<string> WordsFor(bool upgrades) =>
     [
         .. ReplayCommand.Options(upgrades ? Recorded : Recorded with { Previous = null }),
-        .. Defect is null ? [] : (string[])["--defect", Defect],
-        .. Setup.Words,
+        .. Setup.Arguments,
     ];
 
     /// <param name="scenario">The scenario whose own known issues are not avoided; null to avoid all.</param>
-    public PlanSettings ApplyTo(PlanSettings settings, string? scenario) =>
-        Setup.ApplyTo(settings) with { Defect = Defect, Avoid = KnownCauses.Avoidances(Known.Issues, Node, scenario) };
+    public Overrides SetupFor(string? scenario) => Setup.Avoiding(KnownCauses.Avoidances(Known.Issues, Node, scenario));
 }

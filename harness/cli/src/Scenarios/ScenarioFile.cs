@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Files;
@@ -52,20 +53,11 @@ internal sealed partial class ScenarioFile
     /// <param name="seed">Seeds the clients.</param>
     /// <param name="given">What the command line adds: node options, a defect, and what known issues avoid.</param>
     /// <exception cref="PlanException">The steps need the encryption that was switched off.</exception>
-    public Plan PlanOf(ulong seed, PlanSettings given)
+    public Plan PlanOf(ulong seed, Overrides given)
     {
-        var own = _plan.Settings;
-        var settings = own with
-        {
-            Defect = given.Defect,
-            NodeArgs = [.. own.NodeArgs, .. given.NodeArgs],
-            NodeEnv = own.NodeEnv.SetItems(given.NodeEnv),
-            Unencrypted = own.Unencrypted || given.Unencrypted,
-            Groups = given.Groups ?? own.Groups,
-            KekService = given.KekService ?? own.KekService,
-            KeysInScope = own.KeysInScope || given.KeysInScope,
-            Avoid = _document.Settings?["avoid"] is null ? given.Avoid : own.Avoid,
-        };
+        var settings = given.ApplyTo(_plan.Settings);
+        if (_document.Settings?["avoid"] is not null)
+            settings = settings with { Avoid = _plan.Settings.Avoid };
         var common = Expectation.Always.RemoveAll(expectation => settings.Unencrypted && expectation.Checkers is [RolloutChecker.Title]);
         var card = new ScenarioCard(Name, [.. _document.Covers ?? []], [.. _document.Expect ?? [], .. common]);
         var plan = _plan with { Seed = seed, Settings = settings, Scenario = _document.RandomPlan is null ? card : null };

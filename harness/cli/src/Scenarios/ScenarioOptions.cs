@@ -22,11 +22,10 @@ internal sealed class ScenarioOptions
     private readonly NodeSetupOptions _setup = new();
     private readonly Option<ulong?> _seed = new("--seed") { Description = "Seeds the choices of the clients and the scenario. [default: the file's seed, otherwise random]" };
     private readonly Option<int> _repeat = new("--repeat") { Description = "Number of runs, each with the next seed. The worst verdict counts.", DefaultValueFactory = _ => 1 };
-    private readonly Option<string?> _defect = new("--defect") { Description = "Plants a defect in the reference node, to show that it is found; elastickv-node --help lists them." };
 
     public Argument<string> Argument => _scenario;
 
-    public IEnumerable<Option> All => [_seed, _repeat, _defect, .. _setup.All, .. _cluster.All];
+    public IEnumerable<Option> All => [_seed, _repeat, .. _setup.All, .. _cluster.All];
 
     private static string Names => string.Join(", ", ScenarioCatalogue.All.Select(scenario => scenario.Name));
 
@@ -53,14 +52,10 @@ internal sealed class ScenarioOptions
             throw new BadInputException($"--repeat {repeat} is out of range: give 1 to {MaxRepeats}.");
         var driver = await _cluster.FindDriverAsync(parsed, stop);
         var first = parsed.GetValue(_seed) ?? scenario.Seed ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
-        var settings = _setup.Read(parsed).ApplyTo(Usual) with
-        {
-            Defect = parsed.GetValue(_defect),
-            Avoid = _cluster.Avoidances(parsed, driver, scenario.Name),
-        };
-        if (defect is not null && settings.Defect is null && !_cluster.NamesNode(parsed))
-            settings = defect.PlantIn(settings);
-        return [.. Enumerable.Range(0, repeat).Select(run => _cluster.Read(parsed, driver, scenario.PlanOf(unchecked(first + (ulong)run), settings), scenario.Name))];
+        var setup = _setup.Read(parsed).Avoiding(_cluster.Avoidances(parsed, driver, scenario.Name));
+        if (defect is not null && setup.ApplyTo(Usual).Defect is null && !_cluster.NamesNode(parsed))
+            setup = setup.Then(defect.PlantIn);
+        return [.. Enumerable.Range(0, repeat).Select(run => _cluster.Read(parsed, driver, scenario.PlanOf(unchecked(first + (ulong)run), setup), scenario.Name))];
     }
 
     /// <summary>The scenario of this name, or that of a defect of this name with the defect. A node that the user names has it, or has it not, by itself.</summary>
@@ -82,9 +77,9 @@ internal sealed class ScenarioOptions
 
     private static Source? Find(string name) => ScenarioCatalogue.All
         .Where(scenario => scenario.Name == name)
-        .Select(scenario => new Source(name, Seed: null, scenario.PlanOf))
+        .Select(scenario => new Source(name, Seed: null, (seed, setup) => scenario.PlanOf(seed, setup.ApplyTo(Usual))))
         .FirstOrDefault();
 
     /// <summary>A built-in scenario or a file.</summary>
-    private sealed record Source(string Name, ulong? Seed, Func<ulong, PlanSettings, Plan> PlanOf);
+    private sealed record Source(string Name, ulong? Seed, Func<ulong, Overrides, Plan> PlanOf);
 }

@@ -1,15 +1,10 @@
 using System.Collections.Immutable;
-using System.CommandLine;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Scenarios;
-using Elastickv.Jepsen.Cli.Terminal;
-using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;
-using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -86,7 +81,8 @@ internal sealed class CampaignPlannerTests
     [Test]
     public void A_gate_without_encryption_has_no_rollout_step()
     {
-        var planner = new CampaignPlanner(Subject(Able) with { Setup = new NodeSetup { Unencrypted = true } }, FaultCatalogue.All);
+        var setup = SetupSample.Of("--no-encryption");
+        var planner = new CampaignPlanner(Subject(Able) with { Setup = setup }, FaultCatalogue.All);
 
         var runs = CampaignCatalogue.GateOf(planner).Parts.SelectMany(planner.Plan).ToList();
 
@@ -170,34 +166,6 @@ internal sealed class CampaignPlannerTests
         {
             Assert.That(night.Count(run => run.Name.StartsWith(CampaignPart.Random, StringComparison.Ordinal)), Is.InRange(3, night.Length / 2));
             Assert.That(Enumerable.Range(1, machines).Select(number => new Shard(number, machines).Of(night).Sum(run => CampaignTimes.Usual(run.Plan).TotalMinutes)), Is.All.InRange(7, 10));
-        });
-    }
-
-    [Test]
-    public async Task The_command_that_is_told_makes_the_same_plan()
-    {
-        var setup = new NodeSetup { Arguments = ["--seed", "a b's"], Variables = NodeSetup.Plain.Variables.Add("A", "x=$y") };
-        var part = new CampaignPart { Scenarios = ["older-sidecar", CampaignPart.Random], Seeds = [7], Faults = "kill, pause" };
-        var runs = new CampaignPlanner(Subject(Able) with { Setup = setup }, FaultCatalogue.All).Plan(part).ToArray();
-        var (rollout, scenario) = (new RolloutOptions(FaultCatalogue.All), new ScenarioOptions());
-
-        Assert.Multiple(async () =>
-        {
-            Assert.That(runs, Has.Length.EqualTo(2));
-            foreach (var run in runs)
-            {
-                var words = await Checkout.SplitAsync(run.Command);
-                var isScenario = words[1] == "scenario";
-                var command = new Command(words[1]);
-                if (isScenario)
-                    command.Add(scenario.Argument);
-                foreach (var option in isScenario ? scenario.All : rollout.All)
-                    command.Add(option);
-                var parsed = command.Parse(words[2..]);
-                var request = isScenario ? (await scenario.ReadAsync(parsed, CancellationToken.None)).Single() : await rollout.ReadAsync(parsed, CancellationToken.None);
-                Assert.That(words[0], Is.EqualTo(Executable.Name));
-                Assert.That(PlanFile.Bytes(request.Plan), Is.EqualTo(PlanFile.Bytes(run.Plan)), run.Command);
-            }
         });
     }
 

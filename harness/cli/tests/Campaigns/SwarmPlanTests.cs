@@ -145,7 +145,7 @@ internal sealed class SwarmPlanTests
             {
                 File.WriteAllText(path, ScenarioExport.Format(plan, "saved"));
 
-                var read = ScenarioFile.Read(path).PlanOf(plan.Seed, ScenarioOptions.Usual);
+                var read = ScenarioFile.Read(path).PlanOf(plan.Seed, Overrides.None);
 
                 Assert.That(PlanFile.Bytes(read with { Settings = read.Settings with { Captures = plan.Settings.Captures } }), Is.EqualTo(PlanFile.Bytes(plan)));
             }

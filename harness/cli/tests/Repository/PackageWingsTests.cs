@@ -11,8 +11,11 @@ public sealed class PackageWingsTests
 
     [TestCase("Docker.DotNet")]
     [TestCase("DotNet.Testcontainers")]
-    [TestCase("Testcontainers.Elastickv")]
     public void Docker_s_libraries_are_known_to_the_wing_of_containers_only(string package) => IsKnownOnlyTo(Containers, package);
+
+    [Test]
+    public void Our_module_is_used_for_containers_and_for_the_node_s_command_line_only() =>
+        IsKnownOnlyTo([.. Containers, "harness/src/Clusters/NodeCommandLine.cs"], "Testcontainers.Elastickv");
 
     [Test]
     public void The_client_of_PostgreSQL_is_known_to_the_archive_only() => IsKnownOnlyTo(Archive, "Npgsql");

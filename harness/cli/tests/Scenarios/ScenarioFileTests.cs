@@ -37,7 +37,7 @@ public sealed class ScenarioFileTests : IDisposable
 
         Assert.That(examples, Is.Not.Empty);
         Assert.That(examples.Where(path => !MatchesSchema(File.ReadAllText(path))), Is.Empty);
-        Assert.That(examples.Select(path => ScenarioFile.Read(path).PlanOf(1, ScenarioOptions.Usual).Steps.Length), Is.All.Positive);
+        Assert.That(examples.Select(path => ScenarioFile.Read(path).PlanOf(1, Overrides.None).Steps.Length), Is.All.Positive);
     }
 
     [Test]
@@ -46,7 +46,7 @@ public sealed class ScenarioFileTests : IDisposable
         foreach (var scenario in ScenarioCatalogue.All)
         {
             var text = ScenarioExport.Format(scenario);
-            var plan = ScenarioFile.Read(Write(text, scenario.Name)).PlanOf(1, ScenarioOptions.Usual);
+            var plan = ScenarioFile.Read(Write(text, scenario.Name)).PlanOf(1, Overrides.None);
 
             Assert.That(MatchesSchema(text), scenario.Name);
             Assert.That(Describe(plan), Is.EqualTo(Describe(scenario.PlanOf(1, ScenarioOptions.Usual))), scenario.Name);
@@ -61,7 +61,7 @@ public sealed class ScenarioFileTests : IDisposable
         var text = ScenarioExport.Format(random, "a \"bug\"");
 
         var file = ScenarioFile.Read(Write(text));
-        var plan = file.PlanOf(file.Seed!.Value, ScenarioOptions.Usual with { Avoid = [new Avoidance { Issue = "U-03", Forwarding = true }] });
+        var plan = file.PlanOf(file.Seed!.Value, Overrides.None.Avoiding([new Avoidance { Issue = "U-03", Forwarding = true }]));
 
         var expected = random.Settings with { Defect = null, Captures = 0, Faults = plan.Settings.Faults };
         Assert.That(MatchesSchema(text));
@@ -72,7 +72,7 @@ public sealed class ScenarioFileTests : IDisposable
     public void The_command_line_gives_a_file_its_groups_key_service_and_scope()
     {
         var file = ScenarioFile.Read(Write("""{"version": 1, "steps": [{"rollout-to": "bootstrap"}]}"""));
-        var given = ScenarioOptions.Usual with { Groups = 3, KekService = KeyServiceKind.Gcp, KeysInScope = true };
+        var given = SetupSample.Of("--groups=3", "--kek-service=gcp", "--keys-in-scope");
 
         var settings = file.PlanOf(1, given).Settings;
 
@@ -91,7 +91,7 @@ public sealed class ScenarioFileTests : IDisposable
             ]}
             """;
 
-        var steps = ScenarioFile.Read(Write($"\uFEFF{Text.ReplaceLineEndings("\r\n")}")).PlanOf(1, ScenarioOptions.Usual).Steps;
+        var steps = ScenarioFile.Read(Write($"\uFEFF{Text.ReplaceLineEndings("\r\n")}")).PlanOf(1, Overrides.None).Steps;
 
         Assert.That(
             steps.Select(step => $"{step.Id} after [{string.Join(' ', step.When.After)}] {step.When.Entries} {step.When.Delay.TotalSeconds}"),

@@ -48,7 +48,6 @@ internal sealed class ContainerRecipe(
         SqsAddress = $"{place.Address}:{ElastickvNode.SqsPort}",
         DataDirectory = NodePaths.Data,
         KekFile = NodePaths.Kek,
-        KekUri = options.Tuning.KekUri,
         NextKekFile = NodePaths.NextKek,
         SidecarPath = NodePaths.Sidecar,
         Members = [.. place.Members.Select(member => new NodePeer(member.Id, $"{member.Address}:{ElastickvNode.GrpcPort}", $"{member.Address}:{ElastickvNode.RedisPort}")
@@ -63,7 +62,6 @@ internal sealed class ContainerRecipe(
             Sqs = $"{member.Address}:{ElastickvNode.SqsPort}",
         })],
         Defect = options.Defect,
-        Unencrypted = options.Tuning.Unencrypted,
-        ExtraArguments = options.Tuning.ExtraArguments,
+        Tuning = options.Tuning,
     };
 }

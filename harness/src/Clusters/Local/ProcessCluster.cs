@@ -204,12 +204,10 @@ public sealed class ProcessCluster : ICluster
         SqsAddress = $"{ports.Sqs}",
         DataDirectory = folder.Data,
         KekFile = kekFile,
-        KekUri = _options.Tuning.KekUri,
         SidecarPath = folder.Sidecar,
         Members = [.. Ids(_options).Zip(_ports, (peer, peerPorts) => View(id, peer, peerPorts))],
         Defect = _defect.Flag,
-        Unencrypted = _options.Tuning.Unencrypted,
-        ExtraArguments = _options.Tuning.ExtraArguments,
+        Tuning = _options.Tuning,
     };
 
     /// <summary>A node knows itself by its real ports and every other by links of its own, if there are any.</summary>
