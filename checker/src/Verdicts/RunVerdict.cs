@@ -12,6 +12,9 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     /// <summary>The distinct situations that the run is known to have reached.</summary>
     public ImmutableArray<Situation> Situations { get; init; } = [];
 
+    /// <summary>What the suite did to get past known issues.</summary>
+    public ImmutableArray<WorkaroundCount> Workarounds { get; init; } = [];
+
     /// <summary>Everything that the checkers report as untested, each item once.</summary>
     public ImmutableArray<Untested> NotTested =>
         Results.IsDefault ? [] : [.. Results.SelectMany(result => result.NotTested).Distinct()];
@@ -26,7 +29,7 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
         var results = ImmutableArray.CreateBuilder<CheckResult>();
         foreach (var checker in checkers)
             results.Add(Ask(checker, run, cancellationToken));
-        return new RunVerdict(results.ToImmutable());
+        return new RunVerdict(results.ToImmutable()) { Workarounds = WorkaroundCount.In(run.Timeline) };
     }
 
     private static CheckResult Ask(IChecker checker, RunRecord run, CancellationToken cancellationToken)

@@ -29,6 +29,7 @@ public static class VerdictFile
             CauseJson.Write(json, cause);
         json.WriteEndArray();
         UntestedJson.Write(json, verdict.NotTested);
+        WorkaroundCount.Write(json, verdict.Workarounds);
         SituationJson.Write(json, verdict.Situations);
         json.WriteEndObject();
     }

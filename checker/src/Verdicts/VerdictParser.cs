@@ -9,6 +9,7 @@ internal static class VerdictParser
     public static RunVerdict Parse(JsonElement root) => new([.. root.GetProperty("results"u8).EnumerateArray().Select(ParseResult)])
     {
         Causes = root.TryGetProperty("causes"u8, out var causes) ? [.. causes.EnumerateArray().Select(CauseJson.Parse)] : [],
+        Workarounds = WorkaroundCount.Parse(root),
         Situations = SituationJson.Parse(root),
     };
 

@@ -2,11 +2,14 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>What a run leaves out so that a known bug does not hide others. The verdict lists it as not tested.</summary>
+/// <summary>What a run does or leaves out so that a known bug does not hide others. The verdict lists both.</summary>
 public sealed record Avoidance
 {
     /// <summary>The id of the known issue.</summary>
     public string Issue { get; init; } = "";
+
+    /// <summary>What the suite does to get past the bug: names of <see cref="Workaround"/>.</summary>
+    public ImmutableArray<string> Workarounds { get; init; } = [];
 
     /// <summary>Requests that are never sent, by workloads or by faults, such as <c>SCAN</c>.</summary>
     public ImmutableArray<string> Commands { get; init; } = [];

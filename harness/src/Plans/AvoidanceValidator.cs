@@ -32,6 +32,9 @@ public static class AvoidanceValidator
     {
         if (avoidance.Commands.Concat(avoidance.ForwardedCommands).Any(string.IsNullOrWhiteSpace))
             throw new PlanException("an avoided command is empty; give its name, such as SCAN.");
+        if (avoidance.Workarounds.Except(Workaround.All, StringComparer.Ordinal).ToList() is [var unknown, ..])
+            throw new PlanException(
+                $"the workaround {unknown ?? "null"} is unknown; use one of {string.Join(", ", Workaround.All)}.");
         PlanLimits.CheckNodeSettings(avoidance.NodeArgs, avoidance.NodeEnv);
         foreach (var rule in avoidance.Faults)
             Check(rule ?? throw new PlanException("an avoided fault is null; remove it."));

@@ -17,6 +17,7 @@ public static class Summary
         Append(text, "Known issues", KnownIssueSection.Lines(run, verdict));
         Append(text, "Run", RunSection.Lines(run));
         Append(text, "Scenario", ScenarioSection.Lines(run, verdict));
+        Append(text, "Workarounds", verdict.Workarounds.Select(count => count.ToString()));
         Append(text, "Not tested", UntestedSection.Lines(verdict));
         Append(text, ReadableSection.Title, ReadableSection.Lines(verdict));
         Append(text, "Checkers", CheckerSection.Lines(verdict));

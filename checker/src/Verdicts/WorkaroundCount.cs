@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
+namespace Elastickv.Jepsen.Checker.Verdicts;
+
+/// <summary>How often a run used a workaround: an item of <c>workarounds</c> in <c>verdict.json</c>.</summary>
+/// <param name="Name">The workaround.</param>
+/// <param name="Issue">The id of the known issue that asks for it.</param>
+/// <param name="Uses">How often it was completed.</param>
+/// <param name="Failures">How often it could not be completed.</param>
+public sealed record WorkaroundCount(string Name, string Issue, int Uses, int Failures)
+{
+    private const string Field = "workarounds";
+
+    /// <summary>In the order of their first use.</summary>
+    public static ImmutableArray<WorkaroundCount> In(IEnumerable<RunEvent> timeline) =>
+    [
+        .. from used in WorkaroundUsed.In(timeline)
+           group used by (used.Workaround, used.Issue) into same
+           let failures = same.Count(used => used.Failure is not null)
+           select new WorkaroundCount(same.Key.Workaround, same.Key.Issue, same.Count() - failures, failures),
+    ];
+
+    public override string ToString() =>
+        $"{Name} (known issue {Issue}): {Uses} {(Uses == 1 ? "use" : "uses")}"
+        + (Failures == 0 ? "" : $", {Failures} failed");
+
+    internal static void Write(Utf8JsonWriter json, ImmutableArray<WorkaroundCount> counts)
+    {
+        if (counts.IsEmpty)
+            return;
+        json.WritePropertyName(Field);
+        JsonSerializer.Serialize(json, counts, JsonSerializerOptions.Web);
+    }
+
+    internal static ImmutableArray<WorkaroundCount> Parse(JsonElement root) => root.TryGetProperty(Field, out var items)
+        ? items.Deserialize<ImmutableArray<WorkaroundCount>>(JsonSerializerOptions.Web)
+        : [];
+}

@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Harness.Plans;
+
+/// <summary>The names of what the suite can do to get a node past a known bug, so that no fault is left out.</summary>
+public static class Workaround
+{
+    /// <summary>Sets a stopped node's <c>raft_applied_index</c> to the index of its newest snapshot.</summary>
+    public const string RaiseSidecarIndex = "raise-sidecar-index";
+
+    /// <summary>Changes keys only while every node is caught up, so that none skips the change by snapshot.</summary>
+    public const string CatchUpBeforeKeyChange = "catch-up-before-key-change";
+
+    /// <summary>Transfers the leadership when a follower waits in vain for another snapshot.</summary>
+    public const string TransferWhenStalled = "transfer-when-stalled";
+
+    /// <summary>Rebuilds a lost sidecar with epochs well above the registered ones.</summary>
+    public const string RebuildSidecar = "rebuild-sidecar";
+
+    /// <summary>Gives a joining node a rebuilt sidecar and a store that lists it as a writer.</summary>
+    public const string SeedStore = "seed-store";
+
+    /// <summary>Registers every node under a new storage key before the rotation to it.</summary>
+    public const string RegisterBeforeRotation = "register-before-rotation";
+
+    /// <summary>Lets every node register and apply one client write before any node is restarted.</summary>
+    public const string WriteBeforeRestart = "write-before-restart";
+
+    /// <summary>Rotates the raft key only once every node has registered under the current one.</summary>
+    public const string WaitForRegistration = "wait-for-registration";
+
+    /// <summary>
+    /// Forwards only writes that carry a canary, and only between faults. Unlike the others it does not prevent its
+    /// bug: it keeps a repeated write recognizable.
+    /// </summary>
+    public const string ForwardCanaries = "forward-canaries";
+
+    public static ImmutableArray<string> All { get; } =
+    [
+        RaiseSidecarIndex, CatchUpBeforeKeyChange, TransferWhenStalled, RebuildSidecar, SeedStore,
+        RegisterBeforeRotation, WriteBeforeRestart, WaitForRegistration, ForwardCanaries,
+    ];
+}
