@@ -46,12 +46,25 @@ internal static class CampaignCatalogue
         "lists-scripts-expiry",
     ];
 
-    /// <summary>Short and always the same: the default rollout and a few scenarios. Known issues add no runs to it.</summary>
-    public static CampaignDefinition PullRequestOf(CampaignPlanner planner) =>
-        new([new CampaignPart { Scenarios = [CampaignPart.Random, .. PullRequestScenarios.Where(planner.Scenarios.Contains)] }])
+    /// <summary>The protocols that the default rollout does not speak, in one short plan.</summary>
+    private static readonly CampaignPart OtherProtocols = new()
+    {
+        Scenarios = [CampaignPart.Random],
+        Mix = "dynamodb,s3,sqs",
+        Faults = "kill,partition-leader",
+        TimeLimit = WorkloadTimeLimit,
+    };
+
+    /// <summary>Short and always the same: two rollouts and a few scenarios. Known issues add no runs to it.</summary>
+    public static CampaignDefinition PullRequestOf(CampaignPlanner planner)
+    {
+        var scenarios = PullRequestScenarios.Where(planner.Scenarios.Contains);
+        return new([new CampaignPart { Scenarios = [CampaignPart.Random, .. scenarios] }, OtherProtocols])
         {
             AddsReproductions = false,
+            NeedsEveryRun = true,
         };
+    }
 
     /// <summary>New plans every night, round after round, as many as the budget has room for: every scenario, and random plans of different lengths with every workload.</summary>
     /// <param name="seed">The first seed: all shards of a night must have the same.</param>

@@ -13,8 +13,11 @@ internal sealed record CampaignDefinition(ImmutableArray<CampaignPart> Parts)
     /// <summary>The names of what may stay untested, as <c>--allow-skip</c> takes them.</summary>
     public ImmutableArray<string> AllowSkip { get; init; } = [];
 
-    /// <summary>Whether there is more than can be done, of which as much is chosen as the budget has room for.</summary>
+    /// <summary>Whether there is more than can be done, so that it goes on until its budget is spent.</summary>
     public bool OffersChoice { get; init; }
+
+    /// <summary>Whether it is unknown if the budget leaves out a run.</summary>
+    internal bool NeedsEveryRun { get; init; }
 
     /// <summary>The swarm plans that take most of a nightly budget; null if it has none.</summary>
     internal SwarmChoice? Swarms { get; init; }

@@ -92,8 +92,10 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
             var (runs, skipped) = CampaignSchedule.Plan(planners, budget, lanes);
             return new CampaignOrder
             {
-                Campaign = new Campaign(source.Name, definition.Complete, shard.Of(runs))
+                Campaign = new Campaign(source.Name, definition.Complete, CampaignSchedule.ShareOf(shard, runs, definition))
                 {
+                    NeedsEveryRun = definition.NeedsEveryRun,
+                    FillsBudget = definition.OffersChoice,
                     Skipped = skipped,
                     Waivers = ReadWaivers([.. parsed.GetValue(_allowSkip) ?? [], .. definition.AllowSkip]),
                     KnownIssues = [.. known.Issues.Where(issue => subjects.Any(subject => issue.IsExpectedOf(subject.Node)))],

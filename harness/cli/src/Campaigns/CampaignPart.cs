@@ -31,6 +31,9 @@ internal sealed record CampaignPart
     [JsonConverter(typeof(FaultListConverter))]
     public string? Faults { get; init; }
 
+    /// <summary>The workloads that its random plans run together, as <c>--workload</c> takes them.</summary>
+    internal string? Mix { get; init; }
+
     /// <summary>The Raft groups of its random plans; null for as many as the campaign has.</summary>
     internal int? Groups { get; init; }
 

@@ -29,7 +29,7 @@ internal sealed class CampaignProgress(Campaign campaign, IEnumerable<string> re
     {
         var total = campaign.Runs.Length.ToString(CultureInfo.InvariantCulture);
         var ended = _ended.Count.ToString(CultureInfo.InvariantCulture).PadLeft(total.Length);
-        output.WriteLine($"[{ended}/{total}] {status,-7} {text}");
+        output.WriteLine($"[{ended}{(campaign.FillsBudget ? "" : $"/{total}")}] {status,-7} {text}");
         output.Flush();
     }
 }

@@ -7,8 +7,8 @@ namespace Elastickv.Jepsen.Cli.Campaigns;
 /// <summary>Selects the runs of all shards together from the definitions of a campaign.</summary>
 internal static class CampaignSchedule
 {
-    /// <summary>The part of a night that swarm plans get. Scenarios have the rest.</summary>
-    private const double SwarmShare = 0.65;
+    /// <summary>A fast machine needs less than the usual time for a swarm plan, and must not run out.</summary>
+    private const double Surplus = 1.4;
 
     private static readonly TimeSpan LeastForSwarm = TimeSpan.FromSeconds(90);
 
@@ -31,25 +31,25 @@ internal static class CampaignSchedule
         if (!subjects[0].Definition.OffersChoice)
             return ([.. required, .. others], [.. skipped]);
 
-        var left = Remaining(budget, required, shards);
-        var share = left * shards * (others.Count == 0 ? 1 : SwarmShare) / subjects.Count;
-        var swarms = subjects.SelectMany(subject => subject.Definition.Swarms?.Choose(subject.Planner, share, left) ?? []).ToList();
-        var chosen = NightChoice.Of(others, left - (TimeOf(swarms) / shards), shards);
-        if (swarms.Count == 0 && chosen.IsEmpty)
-        {
-            var least = others.Count == 0 ? LeastForSwarm : NightChoice.LeastFor(others);
-            throw new BadInputException($"--budget {left.TotalSeconds:0}s has no room for any run: give at least {least.TotalSeconds:0}s.");
-        }
-
-        return ([.. required, .. swarms, .. chosen], [.. skipped]);
+        others.AddRange(required);
+        var share = budget * shards * (others.Count == 0 ? Surplus : 1) / subjects.Count;
+        ImmutableArray<CampaignRun> runs =
+        [
+            .. subjects.SelectMany(subject => subject.Definition.Swarms?.Choose(subject.Planner, share, budget) ?? []),
+            // A queue holds every run that would fit on a machine of its own.
+            .. NightChoice.Of(others, budget, machines: others.Count),
+        ];
+        if (!runs.IsEmpty)
+            return (runs, [.. skipped]);
+        var least = others.Count == 0 ? LeastForSwarm : NightChoice.LeastFor(others);
+        throw new BadInputException(
+            $"--budget {budget.TotalSeconds:0}s has no room for any run: give at least {least.TotalSeconds:0}s.");
     }
 
-    private static TimeSpan TimeOf(List<CampaignRun> runs) => runs.Aggregate(TimeSpan.Zero, (sum, run) => sum + CampaignTimes.Usual(run.Plan));
-
-    /// <summary>Reproducing known issues takes at most half of a budget.</summary>
-    private static TimeSpan Remaining(TimeSpan budget, List<CampaignRun> required, int shards)
-    {
-        var taken = TimeOf(required) / shards;
-        return taken < budget / 2 ? budget - taken : budget / 2;
-    }
+    /// <summary>The runs of one shard. A queue is dealt out in turn, so that all shards begin at its head.</summary>
+    public static ImmutableArray<CampaignRun> ShareOf(
+        Shard shard, ImmutableArray<CampaignRun> runs, CampaignDefinition definition) =>
+        definition.OffersChoice
+            ? [.. runs.Where((_, index) => index % shard.Count == shard.Number - 1)]
+            : shard.Of(runs);
 }

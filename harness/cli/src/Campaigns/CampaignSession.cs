@@ -37,14 +37,19 @@ internal static class CampaignSession
         if (!folder.IsResumed && refusal is not null)
             await output.WriteLineAsync(refusal);
         var campaign = await PrepareAsync(order, output);
-        ShardFile.Write(folder, campaign, order.Shard, CampaignIdentity.SharedByShards(order, identity));
+        if (campaign.FillsBudget)
+            campaign = campaign with { Runs = await EarlierNights.SortAsync(order, output, signals.Stop) };
+        var shared = CampaignIdentity.SharedByShards(order, identity);
+        ShardFile.Write(folder, campaign, order.Shard, shared);
         signals.Answer = again => output.WriteLine(again ? "Aborting." : Stopping);
         var launcher = new CampaignLauncher(order.Store, order.Archive, faults);
         var progress = new CampaignProgress(campaign, journal.Entries.Select(entry => entry.Id), output);
         var runner = new CampaignRunner(CarryOutAsync, journal, progress, TimeProvider.System) { Jobs = order.Jobs };
         var result = await runner.RunAsync(campaign, order.Budget, signals.Stop);
-        // A complete campaign that lacks runs goes on where it ended; any other begins anew.
-        if (!signals.Stop.IsCancellationRequested && (result.Left.IsEmpty || !campaign.IsComplete))
+        if (campaign.FillsBudget)
+            ShardFile.Write(folder, result.Campaign, order.Shard, shared);
+        // A campaign that lacks runs which it needs goes on where it ended; any other begins anew.
+        if (!signals.Stop.IsCancellationRequested && (result.Left.IsEmpty || !campaign.NeedsEveryRun))
             folder.Close();
         await output.WriteLineAsync();
         await CampaignReports.WriteAsync(result with { Baseline = order.Baseline }, folder, output);
@@ -65,9 +70,11 @@ internal static class CampaignSession
         var minutes = Math.Ceiling(runs.Sum(run => CampaignTimes.Usual(run.Plan).TotalMinutes) / order.Jobs);
         var jobs = order.Jobs > 1 ? $", {order.Jobs} at a time" : "";
         var budget = order.Budget == Timeout.InfiniteTimeSpan ? "" : string.Create(CultureInfo.InvariantCulture, $"; the budget is {order.Budget.TotalMinutes:0.#} min");
-        await output.WriteLineAsync(string.Create(
-            CultureInfo.InvariantCulture,
-            $"campaign {order.Campaign.Name}, shard {order.Shard}: {runs.Length} run{(runs.Length == 1 ? "" : "s")}{jobs}, about {minutes} min{budget}"));
+        var count = $"{runs.Length} run{(runs.Length == 1 ? "" : "s")}";
+        var size = order.Campaign.FillsBudget
+            ? $"as many runs as fit{jobs}"
+            : string.Create(CultureInfo.InvariantCulture, $"{count}{jobs}, about {minutes} min");
+        await output.WriteLineAsync($"campaign {order.Campaign.Name}, shard {order.Shard}: {size}{budget}");
         foreach (var subject in order.Subjects)
             await output.WriteLineAsync($"{subject.Driver}");
         await output.WriteLineAsync(folder.IsResumed ? $"resuming {folder.Root}: {journal.Entries.Count} finished so far" : $"folder {folder.Root}");

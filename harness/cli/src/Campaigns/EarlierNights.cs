@@ -8,12 +8,34 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
-/// <summary>
-/// Reads what the swarm plans of earlier nights reached. The runs of this night do not count, so that all its shards,
-/// and a campaign that is resumed, choose the same plans.
-/// </summary>
+/// <summary>What a nightly campaign learns from the archive.</summary>
 internal static class EarlierNights
 {
+    private const int MaxRuns = 5_000;
+
+    /// <summary>The runs of this shard, beginning with those that have waited longest.</summary>
+    public static async Task<ImmutableArray<CampaignRun>> SortAsync(
+        CampaignOrder order, TextWriter output, CancellationToken stop)
+    {
+        ImmutableArray<RunOutline> earlier = [];
+        try
+        {
+            if ((order.Archive ?? OfStore(order.Store)) is { } archive)
+                earlier = await archive.ReadRunsAsync(MaxRuns, stop);
+        }
+        catch (ArchiveException exception)
+        {
+            await output.WriteLineAsync($"scenarios run in random order: {ErrorLine.Of(exception.Message)}");
+        }
+
+        var own = order.Campaign.Runs.Select(run => run.Id).ToHashSet(StringComparer.Ordinal);
+        return NightOrder.LongestWaitingFirst(order.AllRuns, earlier).RemoveAll(run => !own.Contains(run.Id));
+    }
+
+    /// <summary>
+    /// Reads what the swarm plans of earlier nights reached. The runs of this night do not count, so that all its
+    /// shards, and a campaign that is resumed, choose the same plans.
+    /// </summary>
     /// <param name="named">The archive that the user named; null for that of the store.</param>
     /// <param name="store">The folder of all runs.</param>
     /// <param name="shard">Shards have stores of their own, so they learn only from a named archive.</param>
@@ -23,8 +45,7 @@ internal static class EarlierNights
     public static async Task<IReadOnlyDictionary<Situation, int>> ReadAsync(
         IArchive? named, string store, Shard shard, ulong night, TextWriter output, CancellationToken stop)
     {
-        var file = new RunStore(store).Archive;
-        if ((named ?? (shard == Shard.Whole && File.Exists(file) ? new SqliteArchive(file) : null)) is not { } archive)
+        if ((named ?? (shard == Shard.Whole ? OfStore(store) : null)) is not { } archive)
             return ImmutableDictionary<Situation, int>.Empty;
         try
         {
@@ -38,4 +59,7 @@ internal static class EarlierNights
             return ImmutableDictionary<Situation, int>.Empty;
         }
     }
+
+    private static SqliteArchive? OfStore(string store) =>
+        new RunStore(store).Archive is var file && File.Exists(file) ? new SqliteArchive(file) : null;
 }

@@ -12,10 +12,11 @@ internal static class CampaignCommand
         + "The same command resumes an interrupted campaign.";
 
     private const string Details = $"""
-        pull-request  The default rollout and the scenarios that find the most bugs, in at most 10 minutes.
+        pull-request  Two rollouts, over all protocols, and the scenarios that find the most bugs, in at most 10 minutes.
         nightly       Swarm plans and scenarios, new every day, as many as fit the budget.
-        gate          Every scenario, workload and fault, always the same. It is unknown if the budget runs out.
+        gate          Every scenario, workload and fault, always the same.
 
+        A pull-request or gate is unknown if the budget leaves out a run.
         The gate, and a file with "complete": true, is also unknown while anything is untested, unless --allow-skip or
         "allow-skip" in the file names it. An undecided run is repeated once. The disks of valid runs are removed.
         With known issues, each issue's own scenario runs once, and all other runs avoid the issue.

@@ -118,10 +118,13 @@ internal sealed class CampaignPlannerTests
 
         var (runs, skipped) = CampaignSchedule.Plan([(planner, CampaignCatalogue.PullRequestOf(planner))], budget, 1);
 
-        Assert.That(runs, Has.Length.EqualTo(10));
+        Assert.That(runs, Has.Length.EqualTo(11));
+        Assert.That(
+            runs.SelectMany(run => run.Plan.Settings.Workload.Split(',')),
+            Is.SupersetOf((string[])["registers", "dynamodb", "s3", "sqs"]));
         Assert.That(runs.Select(run => run.Name), Does.Contain(CampaignPart.Random).And.Not.Contain("wiped-sidecar"));
         Assert.That(skipped, Is.Empty);
-        Assert.That(runs.Sum(run => CampaignTimes.Usual(run.Plan).TotalSeconds), Is.LessThan(budget.TotalSeconds * 0.7));
+        Assert.That(runs.Sum(run => CampaignTimes.Usual(run.Plan).TotalSeconds), Is.LessThan(budget.TotalSeconds * 0.8));
     }
 
     [Test]
@@ -155,18 +158,19 @@ internal sealed class CampaignPlannerTests
     }
 
     [Test]
-    public void A_short_night_has_scenarios_and_random_plans()
+    public void The_shards_of_a_short_night_queue_every_scenario_and_each_has_random_plans_too()
     {
         var planner = new CampaignPlanner(Subject(Able), FaultCatalogue.All);
         var (budget, machines) = (TimeSpan.FromMinutes(10), 4);
+        var night = CampaignCatalogue.NightlyOf(20261221000, planner, budget * machines);
 
-        var night = NightChoice.Of(CampaignCatalogue.NightlyOf(20261221000, planner, budget * machines).Parts.SelectMany(planner.Plan), budget, machines);
+        var (runs, skipped) = CampaignSchedule.Plan([(planner, night)], budget, machines);
+        var shards = Enumerable.Range(1, machines)
+            .Select(number => CampaignSchedule.ShareOf(new Shard(number, machines), runs, night)).ToList();
 
-        Assert.Multiple(() =>
-        {
-            Assert.That(night.Count(run => run.Name.StartsWith(CampaignPart.Random, StringComparison.Ordinal)), Is.InRange(3, night.Length / 2));
-            Assert.That(Enumerable.Range(1, machines).Select(number => new Shard(number, machines).Of(night).Sum(run => CampaignTimes.Usual(run.Plan).TotalMinutes)), Is.All.InRange(7, 10));
-        });
+        Assert.That(runs.Concat(skipped.Select(run => run.Run)).Select(run => run.Name), Is.SupersetOf(planner.Scenarios));
+        Assert.That(shards.SelectMany(shard => shard).Select(run => run.Id), Is.EquivalentTo(runs.Select(run => run.Id)));
+        Assert.That(shards.Select(shard => shard.CountBy(run => run.Plan.Scenario is null).Count()), Is.All.EqualTo(2));
     }
 
     private static ImmutableArray<CampaignRun> Plan(

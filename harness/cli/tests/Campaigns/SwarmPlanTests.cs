@@ -158,7 +158,7 @@ internal sealed class SwarmPlanTests
 
     [TestCase(true)]
     [TestCase(false)]
-    public void A_night_fills_its_budget_with_swarm_plans_and_what_is_left_with_scenarios(bool hasScenarios)
+    public void A_night_queues_more_swarm_plans_and_scenarios_than_it_has_time_for(bool hasScenarios)
     {
         var (planner, budget) = (Planner(), TimeSpan.FromMinutes(15));
         var definition = CampaignCatalogue.NightlyOf(7, planner, budget, new SwarmChoice(7, new Dictionary<Situation, int>()), hasScenarios);
@@ -169,8 +169,8 @@ internal sealed class SwarmPlanTests
         Assert.Multiple(() =>
         {
             Assert.That(runs.Select(run => run.Id), Is.Unique);
-            Assert.That(seconds.Values.Sum(), Is.InRange(780, 900));
-            Assert.That(seconds[true], hasScenarios ? Is.InRange(500, 600) : Is.GreaterThan(780));
+            Assert.That(seconds[true], Is.GreaterThan(hasScenarios ? 800 : 1150));
+            Assert.That(seconds.GetValueOrDefault(false), hasScenarios ? Is.GreaterThan(900) : Is.Zero);
         });
     }
 

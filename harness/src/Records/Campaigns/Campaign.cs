@@ -10,6 +10,12 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <param name="Runs">What is run; the order is the runner's.</param>
 public sealed record Campaign(string Name, bool IsComplete, ImmutableArray<CampaignRun> Runs)
 {
+    /// <summary>Whether it is unknown while a run is missing. A complete campaign always is.</summary>
+    public bool NeedsEveryRun { get => field || IsComplete; init; }
+
+    /// <summary>Whether its runs are a queue that is longer than its budget. Only those that begin count.</summary>
+    public bool FillsBudget { get; init; }
+
     /// <summary>What belongs to it and cannot be done on this machine, each with the reason.</summary>
     public ImmutableArray<string> Impossible { get; init; } = [];
 

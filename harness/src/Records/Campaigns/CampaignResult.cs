@@ -48,8 +48,8 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     public ImmutableArray<CampaignGap> Gaps => CampaignGap.Of(Campaign, Outcomes);
 
     /// <summary>
-    /// The worst verdict of all runs. A campaign without any run is unknown. So is a complete campaign that did not
-    /// reach a run, or left something untested without a waiver.
+    /// The worst verdict of all runs. A campaign without any run is unknown. So is one that lacks a run which it
+    /// needs, and a complete one that left something untested without a waiver.
     /// </summary>
     public Verdict Verdict =>
         Final
@@ -57,8 +57,11 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
             .Append(Final.IsEmpty || LacksSomething || !Incomplete.IsEmpty ? Verdict.Unknown : Verdict.Valid)
             .Max();
 
+    /// <summary>Whether a run is missing that the verdict needs.</summary>
+    internal bool LacksRuns => Campaign.NeedsEveryRun && !Left.IsEmpty;
+
     private bool LacksSomething =>
-        Campaign.IsComplete && !(Left.IsEmpty && Campaign.Impossible.IsEmpty && Gaps.All(gap => gap.IsWaived));
+        LacksRuns || (Campaign.IsComplete && !(Campaign.Impossible.IsEmpty && Gaps.All(gap => gap.IsWaived)));
 
     private static bool Tries(CampaignOutcome outcome, KnownIssue issue, string scenario) =>
         outcome.Run.Name == scenario && outcome.Judgement is { Verdict: not Verdict.Unknown }

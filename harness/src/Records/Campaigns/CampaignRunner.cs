@@ -5,8 +5,9 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>
-/// Carries out a campaign within a budget, the longest runs first, whatever becomes of any single one. What the journal has is not run again. A run that could not be decided
-/// gets a second chance at the end: most often the machine was busy.
+/// Carries out a campaign within a budget, whatever becomes of any single run: the longest first, or by
+/// <see cref="NightOrder"/> if there are more than fit. What the journal has is not run again. An undecided run gets a
+/// second attempt, because most often the machine was busy.
 /// </summary>
 /// <param name="carryOut">Does one run, from its plan to its verdict.</param>
 /// <param name="journal">What is recorded.</param>
@@ -19,8 +20,8 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
     /// <summary>If so many runs fail before any is judged, all will.</summary>
     private const int MaxFailures = 3;
 
-    /// <summary>A run is begun only if it should end within the budget; one that is late may take this much of it.</summary>
-    private const double Patience = 1.1;
+    /// <summary>A run is begun only if it should end within the budget; one that is late may overrun it by this part.</summary>
+    private const double Grace = 0.1;
 
     private readonly CampaignTimes _times = new();
 
@@ -31,25 +32,31 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
     public async Task<CampaignResult> RunAsync(Campaign campaign, TimeSpan budget, CancellationToken stop)
     {
         var outcomes = Recorded(campaign);
+        var begun = outcomes.Select(outcome => outcome.Run.Id).ToHashSet(StringComparer.Ordinal);
         var began = time.GetTimestamp();
-        using var late = budget == Timeout.InfiniteTimeSpan ? new CancellationTokenSource() : new CancellationTokenSource(budget * Patience, time);
+        var isLimited = budget != Timeout.InfiniteTimeSpan;
+        var grace = isLimited ? budget * Grace : TimeSpan.Zero;
+        if (isLimited && campaign.FillsBudget)
+            budget = Remaining(budget, outcomes);
+        using var late = new CancellationTokenSource(budget + grace, time);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(stop, late.Token);
         var running = new Dictionary<Task<CampaignOutcome?>, CampaignRun>();
         try
         {
             while (true)
             {
-                var left = budget == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : budget - time.GetElapsedTime(began);
+                var left = isLimited ? budget - time.GetElapsedTime(began) : TimeSpan.MaxValue;
                 var hasRoom = running.Count < Jobs && !end.IsCancellationRequested && !IsHopeless(outcomes);
-                if (hasRoom && Next(campaign, outcomes, running.Values, left) is { } run)
+                if (hasRoom && Next(campaign, outcomes, running.Values, left, grace) is { } run)
                 {
+                    begun.Add(run.Id);
                     observer.Begins(run, outcomes.Count, _times.Expect(run.Plan));
                     running.Add(Task.Run(() => TryAsync(run, end.Token), CancellationToken.None), run);
                     continue;
                 }
 
                 if (running.Count == 0)
-                    return new CampaignResult(campaign, [.. outcomes]);
+                    return new CampaignResult(WithoutSpareRuns(campaign, begun), [.. outcomes]);
                 var ended = await Task.WhenAny(running.Keys);
                 running.Remove(ended);
                 if (await ended is { } outcome)
@@ -63,6 +70,14 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
             await Task.WhenAll(running.Keys);
         }
     }
+
+    private static Campaign WithoutSpareRuns(Campaign campaign, HashSet<string> begun) => campaign.FillsBudget
+        ? campaign with { Runs = campaign.Runs.RemoveAll(run => !begun.Contains(run.Id)) }
+        : campaign;
+
+    /// <summary>What the runs before a resumption have left of a budget.</summary>
+    private TimeSpan Remaining(TimeSpan budget, List<CampaignOutcome> recorded) =>
+        TimeSpan.FromSeconds(Math.Max(0, budget.TotalSeconds - (recorded.Sum(run => run.Entry.Seconds) / Jobs)));
 
     private static CampaignOutcome Within(Campaign campaign, CampaignOutcome outcome) =>
         outcome with { AcceptsKnown = campaign.AcceptsKnown, KnownIssues = campaign.KnownIssues, Waivers = campaign.Waivers };
@@ -80,7 +95,8 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
 
     /// <summary>The run to begin now; null if there is none, or if it has to wait for those that are running.</summary>
     private CampaignRun? Next(
-        Campaign campaign, List<CampaignOutcome> outcomes, IReadOnlyCollection<CampaignRun> running, TimeSpan left)
+        Campaign campaign, List<CampaignOutcome> outcomes, IReadOnlyCollection<CampaignRun> running, TimeSpan left,
+        TimeSpan grace)
     {
         var attempts = outcomes.ToLookup(outcome => outcome.Run.Id, StringComparer.Ordinal);
         var missed = CampaignGap.Of(campaign, outcomes)
@@ -90,12 +106,25 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
 
         // One repeat for each: a fault that was missed twice is unlikely to be reached by every other long plan.
         missed.ExceptWith(attempts.SelectMany(run => run.Skip(1)).SelectMany(again => again.NotTested).Select(item => item.Name));
-        var next = campaign.Runs
+        var candidates = campaign.Runs
             .Where(run => !running.Any(other => other.Id == run.Id))
             .Where(run =>
                 attempts[run.Id].Count() < MaxAttempts
                     && attempts[run.Id].All(attempt => attempt.IsWorthRepeating || Missed(attempt)))
-            .Where(run => _times.Expect(run.Plan) <= left)
+            .Where(run => _times.Expect(run.Plan) <= (NeedsQuiet(run) ? left + grace : left))
+            .ToList();
+        if (campaign.FillsBudget)
+        {
+            // No time is left at the end of such a campaign, so a repeat comes at once.
+            var repeat = candidates.Find(NeedsQuiet);
+            if (repeat is not null || running.Any(NeedsQuiet))
+                return running.Count == 0 ? repeat : null;
+            var spent = outcomes.Select(outcome => (outcome.Run, outcome.Entry.Seconds))
+                .Concat(running.Select(run => (run, _times.Expect(run.Plan).TotalSeconds)));
+            return NightOrder.Next(candidates, spent);
+        }
+
+        var next = candidates
             .OrderBy(run => attempts[run.Id].Count())
             .ThenBy(NeedsQuiet)
             .ThenByDescending(run => _times.Expect(run.Plan))

@@ -15,7 +15,23 @@ internal sealed record CauseRecord(string What, string Mechanism)
 
     public ImmutableArray<CauseSighting> ShownBy { get; init; } = [];
 
-    public bool IsSameAs(CauseRecord other) =>
+    /// <summary>The known issue that it belongs to; null for none.</summary>
+    public string? Known { get; init; }
+
+    /// <summary>Its consequences that the known issue does not cover.</summary>
+    public ImmutableArray<string> NotAccepted { get; init; } = [];
+
+    private bool IsAccepted => Known is not null && NotAccepted.IsEmpty;
+
+    /// <summary>
+    /// Whether this is a cause of a baseline again. One that an issue does not accept differs from one that it did
+    /// accept, whatever their signatures, as long as the campaign lists that issue.
+    /// </summary>
+    public bool Continues(CauseRecord earlier, Campaign campaign) =>
+        IsSameAs(earlier)
+        && (IsAccepted || !earlier.IsAccepted || !campaign.KnownIssues.Any(issue => $"{issue}" == earlier.Known));
+
+    private bool IsSameAs(CauseRecord other) =>
         Mechanism == NoMechanism || other.Mechanism == NoMechanism ? What == other.What
         : Signatures.IsEmpty || other.Signatures.IsEmpty ? Mechanism == other.Mechanism
         : Signatures.Intersect(other.Signatures, StringComparer.Ordinal).Any();

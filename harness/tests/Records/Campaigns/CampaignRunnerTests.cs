@@ -15,6 +15,8 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     /// <summary>What becomes of each run; the rest is valid.</summary>
     private readonly Dictionary<string, Queue<Func<RunVerdict>>> _answers = [];
 
+    private double _slowness = 1;
+
     public void Dispose() => _folder.Dispose();
 
     [Test]
@@ -87,13 +89,20 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
         });
     }
 
-    [TestCase(true, Verdict.Unknown)]
-    [TestCase(false, Verdict.Valid)]
-    public async Task The_budget_holds_and_only_a_complete_campaign_is_unknown_for_it(bool isComplete, Verdict verdict)
+    [TestCase(true, false, Verdict.Unknown)]
+    [TestCase(false, true, Verdict.Unknown)]
+    [TestCase(false, false, Verdict.Valid)]
+    public async Task The_budget_holds_and_a_campaign_that_needs_every_run_is_unknown_for_it(
+        bool isComplete, bool needsEveryRun, Verdict verdict)
     {
         // Each run takes its 40 s and 15 s more: the third does not fit into two minutes, the short one does.
         var result = await RunAsync(
-            new Campaign("night", isComplete, [CampaignSample.Run("a", 40), CampaignSample.Run("b", 40), CampaignSample.Run("c", 40), CampaignSample.Run("d", 0)]), TimeSpan.FromSeconds(126), CancellationToken.None);
+            new Campaign("night", isComplete, [CampaignSample.Run("a", 40), CampaignSample.Run("b", 40), CampaignSample.Run("c", 40), CampaignSample.Run("d", 0)])
+            {
+                NeedsEveryRun = needsEveryRun,
+            },
+            TimeSpan.FromSeconds(126),
+            CancellationToken.None);
 
         Assert.Multiple(() =>
         {
@@ -155,10 +164,44 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
             [CampaignSample.Judgement(Verdict.Valid).Results[0] with { NotTested = [new(UntestedReason.NotReached, fault, "why")] }]);
     }
 
+    [Test]
+    public async Task A_night_uses_its_budget_and_shares_it_on_a_fast_or_a_slow_machine(
+        [Values(0.6, 1, 3)] double slowness)
+    {
+        _slowness = slowness;
+
+        var result = await RunAsync(Night(), TimeSpan.FromMinutes(30), CancellationToken.None);
+
+        var minutes = result.Outcomes.ToLookup(run => run.Run.Plan.Scenario is null, run => run.Entry.Seconds / 60);
+        Assert.That(minutes[true].Sum() + minutes[false].Sum(), Is.InRange(28.9, 30.5));
+        Assert.That(minutes[false].Sum(), Is.InRange(9, 13));
+        Assert.That(result.Outcomes.Take(2).Select(outcome => outcome.Run.Name), Is.EqualTo(["g1", "s1"]));
+        Assert.That((result.Left.Length, result.Verdict), Is.EqualTo((0, Verdict.Valid)));
+    }
+
+    [Test]
+    public async Task A_night_repeats_an_undecided_run_at_once_and_gets_no_new_budget_when_it_is_resumed()
+    {
+        Answer("g1", () => CampaignSample.Judgement(Verdict.Unknown));
+
+        await RunAsync(Night(), TimeSpan.FromSeconds(135), CancellationToken.None);
+        var resumed = await RunAsync(Night(), TimeSpan.FromSeconds(135), CancellationToken.None);
+
+        Assert.That(_begun, Is.EqualTo(["g1", "g1", "s1"]));
+        Assert.That((resumed.Campaign.Runs.Length, resumed.Verdict), Is.EqualTo((2, Verdict.Valid)));
+    }
+
     public void Begins(CampaignRun run, int done, TimeSpan expected) => _begun.Add(run.Name);
 
     public void Ended(CampaignOutcome outcome)
     {
+    }
+
+    private static Campaign Night()
+    {
+        var generated = Enumerable.Range(1, 60).Select(number => CampaignSample.Run($"g{number}", 40));
+        var scenarios = Enumerable.Range(1, 60).Select(number => CampaignSample.Scenario($"s{number}"));
+        return new Campaign("nightly", IsComplete: false, [.. generated, .. scenarios]) { FillsBudget = true };
     }
 
     private void Answer(string name, params Func<RunVerdict>[] answers) => _answers[name] = new Queue<Func<RunVerdict>>(answers);
@@ -173,7 +216,7 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
 
     private async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken end)
     {
-        _time.Advance(CampaignTimes.Usual(run.Plan));
+        _time.Advance(CampaignTimes.Usual(run.Plan) * _slowness);
         var verdict = _answers.TryGetValue(run.Name, out var answers) && answers.TryDequeue(out var answer) ? answer() : CampaignSample.Judgement(Verdict.Valid);
         var folder = new RunFolder(_folder.At($"{_begun.Count}"));
         Directory.CreateDirectory(folder.Captures);

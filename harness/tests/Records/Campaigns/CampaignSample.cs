@@ -13,6 +13,12 @@ internal static class CampaignSample
     public static CampaignRun Run(string name, double seconds = 10, ulong seed = 1) =>
         new(name, "process", PlanSample.Of(PlanSample.Rollout(RolloutAction.Bootstrap, new Trigger { At = TimeSpan.FromSeconds(seconds) })) with { Seed = seed }, $"elastickv-jepsen scenario {name} --seed {seed}");
 
+    public static CampaignRun Scenario(string name, double seconds = 5, ulong seed = 1)
+    {
+        var run = Run(name, seconds, seed);
+        return run with { Plan = run.Plan with { Scenario = new(name, [], []) } };
+    }
+
     public static RunVerdict Judgement(Verdict verdict, string message = "r7 went back", string mechanism = "stale-read") => new(
         [new CheckResult("linearizable", verdict, verdict == Verdict.Valid ? [] : [new Finding(mechanism, message)], ImmutableSortedDictionary<string, long>.Empty), new CheckResult("stats", Verdict.Valid, [], ImmutableSortedDictionary<string, long>.Empty)])
     {

@@ -40,7 +40,8 @@ public static class ShardFile
             [.. campaign.Waivers.Names],
             [.. campaign.KnownIssues.Select(issue => new Issue(issue.Id, issue.Link, issue.Scenario))],
             campaign.Unsupported,
-            [.. campaign.Runs.Select(run => Store(run, null)), .. campaign.Skipped.Select(run => Store(run.Run, run.Reason))]);
+            [.. campaign.Runs.Select(run => Store(run, null)), .. campaign.Skipped.Select(run => Store(run.Run, run.Reason))],
+            campaign.NeedsEveryRun);
         AtomicFile.Write(PathIn(folder), stream => JsonSerializer.Serialize(stream, content, Options));
     }
 
@@ -69,6 +70,7 @@ public static class ShardFile
             Waivers = new Waivers([.. content.Waivers]),
             KnownIssues = [.. content.KnownIssues.Select(issue => new KnownIssue(issue.Id, issue.Link) { Scenario = issue.Scenario })],
             AcceptsKnown = content.AcceptsKnown,
+            NeedsEveryRun = content.NeedsEveryRun,
         };
         var outcomes =
             from entry in RunPlaces.Entries(folder)
@@ -92,7 +94,8 @@ public static class ShardFile
         ImmutableArray<string> Waivers,
         ImmutableArray<Issue> KnownIssues,
         ImmutableArray<Untested> Unsupported,
-        ImmutableArray<Run> Runs);
+        ImmutableArray<Run> Runs,
+        bool NeedsEveryRun = false);
 
     private sealed record Issue(string Id, string Link, string? Scenario);
 

@@ -29,8 +29,9 @@ internal sealed record BaselineChange(
         if (result.Baseline is not { } baseline)
             return null;
         var now = CampaignCause.Of(result).Select(cause => cause.Record).ToList();
-        var present = now.ToLookup(cause => baseline.Causes.Any(cause.IsSameAs));
-        var absent = baseline.Causes.Where(cause => !now.Exists(cause.IsSameAs)).ToLookup(IsGone);
+        var present = now.ToLookup(cause => baseline.Causes.Any(earlier => cause.Continues(earlier, result.Campaign)));
+        var absent = baseline.Causes.Where(earlier => !now.Exists(cause => cause.Continues(earlier, result.Campaign)))
+            .ToLookup(IsGone);
         return new BaselineChange([.. present[false]], [.. present[true]], [.. absent[true]], [.. absent[false]]);
 
         // A cause that is known by its words alone may be there under other words, unless the run shows nothing.

@@ -19,9 +19,10 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         .. from outcome in result.Outcomes
            where outcome.Judgement?.Verdict == Verdict.Invalid
            from cause in outcome.Judgement!.Causes
-           group (Cause: cause, Outcome: outcome) by (Bug: Identify(cause), cause.Known) into shown
-           let found = Create([.. shown], result.Baseline)
-           orderby shown.Key.Known is not null, found.Status != New, found.Runs descending
+           let beyond = string.Join(',', cause.NotAccepted.Order(StringComparer.Ordinal))
+           group (Cause: cause, Outcome: outcome) by (Bug: Identify(cause), cause.Known, Beyond: beyond) into shown
+           let found = Create([.. shown], result)
+           orderby shown.Key is { Known: not null, Beyond: "" }, found.Status != New, found.Runs descending
            select found,
     ];
 
@@ -29,7 +30,8 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     public string Title => (Status is null ? "" : $"[{Status}] ")
         + ShortText.Of(Cause.What)
         + (Runs == 1 ? "" : $", in {Runs} runs")
-        + (Cause.Known is { } issue ? $"; known issue {ShortText.Of(issue)}" : "");
+        + (Cause.Known is { } issue ? $"; known issue {ShortText.Of(issue)}" : "")
+        + (Cause.NotAccepted.IsEmpty ? "" : $"; not accepted: {ShortText.Of(string.Join(", ", Cause.NotAccepted))}");
 
     /// <summary>Its first evidence, and what preceded it.</summary>
     public string Evidence => $"{(Cause.After is { } after ? $"after {ShortText.Of(after)}: " : "")}{ShortText.Of(Cause.First.Message)}";
@@ -37,7 +39,7 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     private static string Identify(Cause cause) =>
         cause.Known ?? cause.Signature ?? (cause.Mechanism == CauseRecord.NoMechanism ? cause.What : cause.Mechanism);
 
-    private static CampaignCause Create(List<(Cause Cause, CampaignOutcome Outcome)> shown, Baseline? baseline)
+    private static CampaignCause Create(List<(Cause Cause, CampaignOutcome Outcome)> shown, CampaignResult result)
     {
         var (cause, quickest) = shown.MinBy(entry => entry.Outcome.Entry.Seconds);
         var outcomes = shown.Select(entry => entry.Outcome).DistinctBy(outcome => outcome.Run.Id, StringComparer.Ordinal).ToList();
@@ -45,8 +47,11 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         {
             Signatures = [.. shown.Select(entry => entry.Cause.Signature).OfType<string>().Distinct(StringComparer.Ordinal)],
             ShownBy = [.. outcomes.Select(CauseSighting.Of)],
+            Known = cause.Known,
+            NotAccepted = cause.NotAccepted,
         };
-        var status = baseline is null ? null : baseline.Causes.Any(record.IsSameAs) ? "still there" : New;
+        var status = result.Baseline is not { } baseline ? null
+            : baseline.Causes.Any(earlier => record.Continues(earlier, result.Campaign)) ? "still there" : New;
         return new CampaignCause(cause, quickest, outcomes.Count, record, status);
     }
 }

@@ -62,6 +62,8 @@ public static class CampaignConclusion
             yield return $"{title}: {string.Join(", ", Shorten(names, MaxNames))}";
         if (GapText.Remedy(result.Campaign, gaps) is { } remedy)
             yield return remedy;
+        if (GapText.MissingRuns(result) is { } missing)
+            yield return missing;
     }
 
     private static List<string> Shorten(List<string> items, int max) =>

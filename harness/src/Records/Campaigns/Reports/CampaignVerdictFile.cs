@@ -35,6 +35,7 @@ public static class CampaignVerdictFile
                 found.Cause.Mechanism,
                 found.Cause.What,
                 found.Cause.Known,
+                found.Cause.NotAccepted,
                 found.Runs,
                 Replay = found.Quickest.Run.Command,
                 found.Quickest.Entry.Folder,

@@ -19,6 +19,11 @@ public static class GapText
         return $"This campaign cannot be valid while these are untested. To accept that, run it with --allow-skip {names}";
     }
 
+    /// <summary>What to do about missing runs; null if the verdict needs none.</summary>
+    internal static string? MissingRuns(CampaignResult result) => result.LacksRuns && !result.IsFailure
+        ? "This campaign cannot be valid without all its runs. Run it again to resume, or give a larger --budget."
+        : null;
+
     internal static string Name(CampaignGap gap) =>
         $"{gap.Item.Name} ({Reason(gap.Item.Reason)}{(gap.IsWaived ? ", waived" : "")})";
 

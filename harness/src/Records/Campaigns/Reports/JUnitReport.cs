@@ -48,15 +48,17 @@ public static class JUnitReport
         root.Save(xml);
     }
 
-    /// <summary>An error for each reason why a merged campaign is not whole, so that the file does not pass.</summary>
+    /// <summary>An error for each reason why a campaign is not whole, so that the file does not pass.</summary>
     private static XElement? Completeness(CampaignResult result)
     {
-        const string Subject = "shards";
-        if (result.Sources.IsEmpty)
+        if (result.Sources.IsEmpty && !result.LacksRuns)
             return null;
+        var subject = result.Sources.IsEmpty ? "campaign" : "shards";
         var reasons = result.Incomplete.Concat(GapText.Remedy(result.Campaign, result.Gaps) is { } remedy ? [remedy] : []).ToList();
+        if (result.LacksRuns)
+            reasons.Add($"{CampaignHeadline.Plural(result.Left.Length, "run")} not carried out");
         var problem = new XElement("error", new XAttribute("type", "incomplete"), new XAttribute("message", Legal(string.Join("; ", reasons))));
-        return Suite(Subject, [Named(Subject, "complete", reasons.Count == 0 ? null : problem)], 0);
+        return Suite(subject, [Named(subject, "complete", reasons.Count == 0 ? null : problem)], 0);
     }
 
     /// <summary>A case for each cause, named after its status. None fails: the checkers' cases do that.</summary>

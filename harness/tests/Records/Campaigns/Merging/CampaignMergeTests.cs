@@ -151,6 +151,40 @@ public sealed class CampaignMergeTests : IDisposable
         Assert.That(Signatures(BaselineChange.Of(Compare(_folder.At("verdict.json"), Valid("a")))!.Gone), Is.EqualTo(["stale"]));
     }
 
+    [Test]
+    public void An_accepted_cause_hides_no_new_one_with_its_signature_in_a_campaign_or_a_baseline()
+    {
+        using (var baseline = File.Create(_folder.At("verdict.json")))
+            CampaignVerdictFile.Write(Compare(Store("1/1", Known("a")).Root, Known("a")), baseline);
+        var result = Compare(_folder.At("verdict.json"), Known("a"), Invalid("b", "stale"), Known("c", "lost"));
+
+        var listed = result with { Campaign = result.Campaign with { KnownIssues = [new("U-07", "link")] } };
+
+        Assert.That(
+            CampaignCause.Of(listed).Select(cause => $"{cause.Quickest.Run.Name} {cause.Status}"),
+            Is.EqualTo(["b new", "c new", "a still there"]));
+
+        static CampaignOutcome Known(string name, params string[] beyond)
+        {
+            var judgement = Invalid(name, "stale").Judgement!;
+            var cause = judgement.Causes[0] with { Known = "U-07 link", NotAccepted = [.. beyond] };
+            return Valid(name) with { Judgement = judgement with { Causes = [cause] } };
+        }
+    }
+
+    [Test]
+    public void A_merged_pull_request_that_lacks_a_run_is_unknown()
+    {
+        var campaign = new Campaign("pull-request", IsComplete: false, [Valid("a").Run, Valid("b").Run])
+        {
+            NeedsEveryRun = true,
+        };
+
+        ShardFile.Write(Store("1/1", Valid("a")), campaign, Shard.Whole, ImmutableDictionary<string, string>.Empty);
+
+        Assert.That(Merge().Verdict, Is.EqualTo(Verdict.Unknown));
+    }
+
     private static IEnumerable<string> Signatures(ImmutableArray<CauseRecord> causes) => causes.SelectMany(cause => cause.Signatures);
 
     private static CampaignResult Compare(string baseline, params CampaignOutcome[] outcomes) =>

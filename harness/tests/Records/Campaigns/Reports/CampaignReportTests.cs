@@ -75,6 +75,7 @@ internal sealed class CampaignReportTests
             ["reset registers process stats"] = null,
             ["broken registers process carried-out"] = "error",
             ["left registers process carried-out"] = "skipped",
+            ["campaign complete"] = "error",
         }));
     }
 
@@ -85,7 +86,7 @@ internal sealed class CampaignReportTests
 
         Assert.Multiple(() =>
         {
-            Assert.That(root.Attributes().Select(count => $"{count}"), Is.EqualTo(["name=\"gate\"", "tests=\"8\"", "failures=\"1\"", "errors=\"1\""]));
+            Assert.That(root.Attributes().Select(count => $"{count}"), Is.EqualTo(["name=\"gate\"", "tests=\"9\"", "failures=\"1\"", "errors=\"2\""]));
             Assert.That(root.Descendants("testcase").Sum(test => (double?)test.Attribute("time") ?? 0), Is.EqualTo(160));
             Assert.That(
                 root.Descendants("failure").Single().Value,

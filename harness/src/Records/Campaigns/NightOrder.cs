@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Records.Archives;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns;
+
+/// <summary>The order of a campaign that has more runs than time, such that no part of it is starved.</summary>
+public static class NightOrder
+{
+    /// <summary>The part of the time that generated plans get. Scenarios have the rest.</summary>
+    private const double GeneratedShare = 0.65;
+
+    /// <summary>
+    /// Every scenario once before any comes again, beginning with those that have not run for the longest time.
+    /// Generated plans keep their order.
+    /// </summary>
+    public static ImmutableArray<CampaignRun> LongestWaitingFirst(
+        IEnumerable<CampaignRun> runs, IEnumerable<RunOutline> earlier)
+    {
+        var starts = earlier.ToLookup(run => (run.Scenario, run.Driver), run => run.Started);
+        return
+        [
+            .. from kind in runs.GroupBy(run => (run.Plan.Scenario?.Name, run.Driver))
+               let last = starts[kind.Key].DefaultIfEmpty().Max()
+               from turn in kind.Index()
+               orderby turn.Index, last
+               select turn.Item,
+        ];
+    }
+
+    /// <summary>The first candidate of the part that is furthest behind its share; null if there is none.</summary>
+    /// <param name="candidates">The runs that could begin now, in order.</param>
+    /// <param name="spent">The seconds of every run that has begun.</param>
+    internal static CampaignRun? Next(
+        IEnumerable<CampaignRun> candidates, IEnumerable<(CampaignRun Run, double Seconds)> spent)
+    {
+        var seconds = spent.ToLookup(item => IsGenerated(item.Run), item => item.Seconds);
+        return candidates.DistinctBy(IsGenerated).MinBy(
+            run => seconds[IsGenerated(run)].Sum() / (IsGenerated(run) ? GeneratedShare : 1 - GeneratedShare));
+    }
+
+    private static bool IsGenerated(CampaignRun run) => run.Plan.Scenario is null;
+}
