@@ -30,7 +30,7 @@ internal sealed class NodeLogs(RunRecord run)
     public IEnumerable<Finding> FindHalts(string node)
     {
         Finding? previous = null;
-        foreach (var (error, place) in Reports(node))
+        foreach (var (error, place) in Reports(node).Where(report => !report.Error.IsRace))
         {
             var isNew = previous is null || place.Time - previous.Time > Burst;
             previous = place;

@@ -12,6 +12,9 @@ internal static partial class NodeStops
     /// <summary>The exit code of Go's flag package for a bad command line. A panic has it too.</summary>
     private const int UsageCode = 2;
 
+    /// <summary>The exit code with which Go's race detector ends a process.</summary>
+    private const int RaceCode = 66;
+
     /// <summary>The reasons of starts that must be refused.</summary>
     public static ImmutableArray<string> TamperedStarts { get; } =
     [
@@ -41,7 +44,7 @@ internal static partial class NodeStops
             var node = happened.Nodes.FirstOrDefault();
             var ordinal = seen.GetValueOrDefault((node, message));
             seen[(node, message)] = ordinal + 1;
-            var error = FindCrash(output.IsDefaultOrEmpty ? [message] : output)
+            var error = FindCrash(output.IsDefaultOrEmpty ? [message] : output, code)
                 ?? (FatalReports.IsStackLine(message) ? logs.FindCrash(node, message, ordinal) : null)
                 ?? Describe(code, FindFatalLine(output) ?? message);
             stops.Add(new NodeStop(happened, code, error, Classify(run, happened, code, error)));
@@ -61,7 +64,7 @@ internal static partial class NodeStops
         run.Timeline.Any(happened =>
             happened.Time > time && happened.Nodes.FirstOrDefault() == node && happened.Data is NodeStarted { Result: StartResult.Ready });
 
-    private static NodeError? FindCrash(ImmutableArray<string> output) => FatalReports.Parse(output).LastOrDefault(error => error.IsCrash);
+    private static NodeError? FindCrash(ImmutableArray<string> output, int? code) => FatalReports.Parse(output).LastOrDefault(error => error.IsCrash && (!error.IsRace || code == RaceCode));
 
     /// <summary>A node's background tasks may still log after it has said why it stops.</summary>
     private static string? FindFatalLine(ImmutableArray<string> output) =>

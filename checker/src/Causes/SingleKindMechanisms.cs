@@ -23,6 +23,7 @@ internal static class SingleKindMechanisms
             "dequeued-twice",
             "an element was dequeued twice",
             "an element that was enqueued once is dequeued at most once"),
+        Create("data-race", "goroutines race on shared memory", "accesses to shared memory are synchronized"),
         Create("duplicate-id", "two requests were given the same id", "every generated id is unique"),
         Create(
             "envelope-compression",

@@ -45,6 +45,9 @@ public sealed record Cause(string Mechanism, string What, Finding First, int Fin
     /// <summary>The <see cref="Consequences"/> that the known issue does not list. They keep the run invalid.</summary>
     public ImmutableArray<string> NotAccepted { get; init; } = [];
 
+    /// <summary>The accesses of a data race, or the grouped goroutines of nodes that hang.</summary>
+    public ImmutableArray<CallStack> Stacks { get; init; } = [];
+
     /// <summary>For a crash, the kinds of requests that the node was serving, the most frequent first.</summary>
     public ImmutableArray<string> InFlight { get; init; } = [];
 }

@@ -26,10 +26,30 @@ internal static class CauseJson
         JsonFields.WriteTextsIfAny(json, "consequences", cause.Consequences);
         JsonFields.WriteTextsIfAny(json, "not-accepted", cause.NotAccepted);
         JsonFields.WriteTextsIfAny(json, "in-flight", cause.InFlight);
+        WriteStacks(json, cause);
         json.WritePropertyName("first"u8);
         FindingJson.Write(json, cause.First);
         json.WriteEndObject();
     }
+
+    private static void WriteStacks(Utf8JsonWriter json, Cause cause)
+    {
+        if (cause.Stacks.IsEmpty)
+            return;
+        json.WriteStartArray("stacks"u8);
+        foreach (var stack in cause.Stacks)
+        {
+            json.WriteStartObject();
+            json.WriteString("title"u8, stack.Title);
+            JsonFields.WriteTexts(json, "frames", stack.Frames);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+    }
+
+    private static CallStack ParseStack(JsonElement stack) =>
+        new(JsonFields.Text(stack, "title"), JsonFields.Texts(stack, "frames"));
 
     public static Cause Parse(JsonElement cause) => new(
         JsonFields.Text(cause, "mechanism"), JsonFields.Text(cause, "what"), FindingJson.Parse(cause.GetProperty("first"u8)), cause.GetProperty("findings"u8).GetInt32())
@@ -43,6 +63,7 @@ internal static class CauseJson
         Keys = JsonFields.Texts(cause, "keys"),
         Consequences = JsonFields.Texts(cause, "consequences"),
         NotAccepted = JsonFields.Texts(cause, "not-accepted"),
+        Stacks = cause.TryGetProperty("stacks"u8, out var all) ? [.. all.EnumerateArray().Select(ParseStack)] : [],
         InFlight = JsonFields.Texts(cause, "in-flight"),
     };
 }

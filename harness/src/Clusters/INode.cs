@@ -88,7 +88,10 @@ public interface INode
     /// <summary>Lets whoever writes to the node's disk wait for this long, and then go on. Only where there is no <see cref="MachineAbilities.PowerObstacle"/>.</summary>
     Task StallDiskAsync(TimeSpan duration, CancellationToken cancellationToken);
 
-    /// <summary>SIGTERM, then SIGKILL after <paramref name="grace"/>.</summary>
+    /// <summary>Ends a node that hangs: SIGQUIT, on which Go logs all goroutines and exits, then SIGKILL.</summary>
+    Task DumpAndKillAsync(CancellationToken cancellationToken) => KillAsync(cancellationToken);
+
+    /// <summary>SIGTERM, then <see cref="DumpAndKillAsync"/> after <paramref name="grace"/>.</summary>
     Task StopAsync(TimeSpan grace, CancellationToken cancellationToken);
 
     /// <summary>SIGSTOP.</summary>

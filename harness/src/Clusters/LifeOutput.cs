@@ -18,6 +18,7 @@ internal sealed partial class LifeOutput
     private readonly Queue<string> _tail = new();
     private List<string>? _report;
     private int _reportLines;
+    private bool _isDumping;
 
     public ImmutableArray<string> Lines
     {
@@ -41,6 +42,11 @@ internal sealed partial class LifeOutput
         var kept = line.Length > MaxLineLength ? line[..MaxLineLength] : line;
         lock (_lock)
         {
+            // The suite asked for the dump, so it does not explain the end.
+            _isDumping |= line == GoRuntime.DumpHead;
+            if (_isDumping)
+                return;
+
             // A report that the process survived by far is not what ended it. A Go stack dump has no timestamps.
             if (_reportLines >= ReportLines && Timestamp().IsMatch(kept))
                 (_report, _reportLines) = (null, 0);

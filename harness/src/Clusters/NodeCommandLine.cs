@@ -47,6 +47,9 @@ public sealed class NodeCommandLine
 
     public NodeAbilities Abilities { get; }
 
+    /// <summary>Whether it is a Go program built with <c>-cover</c> that has no folder for its counters.</summary>
+    internal bool NeedsCoverFolder => _help.Contains(GoRuntime.CoverWarning, StringComparison.Ordinal);
+
     /// <summary>The flags that the help text lists, without dashes.</summary>
     public ImmutableSortedSet<string> Flags { get; }
 

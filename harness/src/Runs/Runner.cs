@@ -39,6 +39,7 @@ public sealed class Runner
     private volatile FaultDriver? _faults;
     private volatile PlanExecutor? _executor;
     private volatile bool _isStuck;
+    private bool _hangs;
     private Action _giveUp = () => { };
 
     public Runner(RunSetup setup)
@@ -229,6 +230,7 @@ public sealed class Runner
             await new GroupProbe(cluster, control, _timeline, time).RunAsync(abandon);
         }
 
+        _hangs = !isServing || _clients.Unresponsive.Any(IsRunningMember);
         Begin(RunStage.FinalReads);
         await _clients.ReadEverythingAsync(isServing, _keeper.IsOutside, abandon);
 
@@ -239,9 +241,16 @@ public sealed class Runner
             new CatchUp(cluster, control.ForGroup(group), _timeline, time) { Group = cluster.Groups > 1 ? group : null }
                 .WaitAsync(_keeper.IsOutside, abandon)));
         ImmutableArray<string> behind = [.. groups.SelectMany(nodes => nodes).Distinct(StringComparer.Ordinal)];
+        _hangs |= cluster.Nodes.Any(node => behind.Contains(node.Id) && IsRunningMember(node));
         await new WriterRegistrations(cluster, control, _timeline, time).WaitAsync(behind, abandon);
         await Task.Delay(SettleTime, time, abandon);
     }
+
+    private bool IsRunningMember(INode node) => node.State == NodeState.Running && !_keeper.IsOutside(node);
+
+    /// <summary>A node that hangs may be waiting for another, so all of them dump their goroutines.</summary>
+    private Task StopAsync(INode node, CancellationToken abandon) =>
+        _hangs ? node.DumpAndKillAsync(abandon) : node.StopAsync(StopGrace, abandon);
 
     /// <summary>A node that is down because of the suite's flags must not be blamed for it, so there is no verdict.</summary>
     private void RequireAcceptedFlags()
@@ -254,7 +263,7 @@ public sealed class Runner
     private async Task<ImmutableArray<DiskImage>> CaptureAsync(CancellationToken abandon)
     {
         Begin(RunStage.Stopping);
-        await Task.WhenAll(_setup.Cluster.Nodes.Select(node => node.StopAsync(StopGrace, abandon)));
+        await Task.WhenAll(_setup.Cluster.Nodes.Select(node => StopAsync(node, abandon)));
         await _setup.Cluster.RecordKeysAsync(abandon);
         _timeline.Record(RunEventKind.Note, RunNote.CaptureBegins);
         var images = await Task.WhenAll(_setup.Cluster.Nodes.Select(node => CaptureAsync(node, abandon)));

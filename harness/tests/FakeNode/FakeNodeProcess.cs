@@ -43,6 +43,7 @@ internal static class FakeNodeProcess
         if (Ways.Contains("refuse") || Ways.Contains($"refuse:{id}"))
             return Refuse("encryption startup guards refused process start: because the test wants it");
         using var term = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context => context.Cancel = Ways.Contains("stubborn"));
+        using var quit = PosixSignalRegistration.Create(PosixSignal.SIGQUIT, context => context.Cancel = Ways.Contains("stubborn"));
         if (Ways.Contains("plants"))
             Console.Error.WriteLine($"2026/01/02 03:04:05 planted defects: {Environment.GetEnvironmentVariable("ELASTICKV_DEFECT")}");
         Console.WriteLine($"fake node {id} starts");

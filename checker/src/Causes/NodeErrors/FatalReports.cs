@@ -78,7 +78,7 @@ internal static partial class FatalReports
     [GeneratedRegex(@"^([a-z]*[\d/]{10} [\d:.]+ )?((?<kind>panic|fatal error): |WARNING: (?<kind>DATA RACE)|(?<kind>Unhandled exception)\.? ?)", Options, Timeout)]
     private static partial Regex CrashHead();
 
-    [GeneratedRegex(@"\bhalt(s|ing)?\b|shutting down due to error", Options, Timeout)]
+    [GeneratedRegex(@"(?<![./])\bhalt(s|ing)?\b|shutting down due to error", Options, Timeout)]
     private static partial Regex Halt();
 
     [GeneratedRegex(@"^\s+(\S+\.(go|s):\d+|at \S+\()", Options, Timeout)]

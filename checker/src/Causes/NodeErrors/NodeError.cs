@@ -19,5 +19,8 @@ internal sealed record NodeError(string Text, string Signature)
     /// <summary>The last line of the report, which for a crash is the end of its stack.</summary>
     public string LastLine { get; init; } = Text;
 
+    /// <summary>Whether it is a report of Go's race detector, after which a process goes on by default.</summary>
+    public bool IsRace => Text.EndsWith("WARNING: DATA RACE", StringComparison.Ordinal);
+
     public static NodeError Of(string line) => new(line, ErrorSignature.Of(line));
 }

@@ -33,6 +33,7 @@ internal static class RolloutRun
         var subject = await Subjects.DescribeAsync(request, signals.Stop);
         var store = new RunStore(request.Store);
         var folder = request.Folder ?? store.Create(request.Name, DateTimeOffset.UtcNow);
+        request.FolderMade?.Invoke(folder);
         using var inUse = RunLock.Share(folder);
         var clock = new RunClock(TimeProvider.System);
         var ending = new RunEnding(folder, faults, request.KnownIssues, output)
@@ -59,6 +60,7 @@ internal static class RolloutRun
             }
         }
 
+        GoCoverage.Collect(folder, GoCoverage.FindTarget(request, subject.Digest), output);
         code ??= await JudgeAsync();
         inUse.Dispose();
         // A campaign removes the disks of a valid run at once.

@@ -94,8 +94,18 @@ internal sealed class ContainerLife
         }
         catch (TimeoutException)
         {
-            await KillAsync();
+            await DumpAndKillAsync();
         }
+    }
+
+    /// <summary>SIGQUIT, then SIGKILL.</summary>
+    public async Task DumpAndKillAsync()
+    {
+        _requested = true;
+        await ResumeAsync();
+        await UnlessEndedAsync(_engine.Containers.KillAsync(_container, "QUIT", CancellationToken.None));
+        await Task.WhenAny(Ended, Task.Delay(GoRuntime.DumpTimeout, _time));
+        await KillAsync();
     }
 
     /// <summary>Nobody may ask for the time while the answer is replaced.</summary>

@@ -58,6 +58,8 @@ public sealed class DockerCluster : ICluster
     /// <summary>The defect that was passed in a variable, which the nodes must confirm.</summary>
     private string? UnconfirmedDefect { get; init; }
 
+    private CoverageVolume? Coverage { get; init; }
+
     private TimeProvider Time { get; init; } = TimeProvider.System;
 
     /// <summary>Cancelled when the Engine has stopped answering.</summary>
@@ -101,7 +103,7 @@ public sealed class DockerCluster : ICluster
         try
         {
             // The containers were made before their image and variables were settled.
-            if (_options.PreviousImage is not null || _options.OpenService is not null)
+            if (_options.PreviousImage is not null || _options.OpenService is not null || Coverage is not null)
             {
                 var first = new StartChange { OnPreviousBuild = _options.PreviousImage is not null };
                 await Task.WhenAll(_nodes.Select(node => node.ChangeStartAsync(first, cancellationToken)));
@@ -122,6 +124,8 @@ public sealed class DockerCluster : ICluster
         if (_disposed)
             return;
         _disposed = true;
+        if (Coverage is not null && !_engine.Lost.IsCancellationRequested)
+            await Coverage.CollectAsync(_engine, _options);
         // First what may still be at work beside the nodes.
         await RemoveAsync(_engine, _labels);
         if (!_engine.Lost.IsCancellationRequested)
@@ -156,6 +160,10 @@ public sealed class DockerCluster : ICluster
             commandLine.Require(options.Tuning, $"image {options.Image}");
             var variables = await OpenServiceAsync(options, containers.Nodes[0]);
             var previous = await FindPreviousAsync(engine, labels, options, variables, time, cancellationToken);
+            var coverage = commandLine.NeedsCoverFolder
+                ? await CoverageVolume.CreateAsync(engine, labels, image, containers.Owner, cancellationToken)
+                : null;
+            image = coverage?.Image ?? image;
             var parts = containers.Nodes
                 .Select(node => new NodeParts(
                     recipe.Settings(node.Place),
@@ -182,6 +190,7 @@ public sealed class DockerCluster : ICluster
                 Abilities = commandLine.Abilities.SharedWith((previous?.CommandLine ?? commandLine).Abilities),
                 Flags = commandLine.Flags,
                 UnconfirmedDefect = defect.Variable,
+                Coverage = coverage,
                 Time = time,
             };
         }

@@ -196,6 +196,13 @@ public sealed class DockerNode : INode, IDisposable
             await life.StopAsync(grace, cancellationToken);
     }
 
+    public async Task DumpAndKillAsync(CancellationToken cancellationToken)
+    {
+        using var turn = await _turn.TakeAsync(cancellationToken);
+        if (Living is { } life)
+            await life.DumpAndKillAsync();
+    }
+
     public async Task PauseAsync(CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);

@@ -37,6 +37,8 @@ internal sealed class NodeImage
     /// <summary>The environment of every container of it.</summary>
     public ImmutableDictionary<string, string> Environment => _environment;
 
+    private ImmutableArray<Mount> Volumes { get; init; } = [];
+
     /// <exception cref="ClusterException">The image is missing and cannot be pulled.</exception>
     public static async Task<NodeImage> FindAsync(
         EngineClient engine, RunLabels labels, DockerClusterOptions options, TimeProvider time, CancellationToken cancellationToken)
@@ -47,10 +49,15 @@ internal sealed class NodeImage
 
     /// <summary>The same image with more variables.</summary>
     public NodeImage With(IEnumerable<KeyValuePair<string, string>> variables) =>
-        new(_engine, _labels, _info, _environment.SetItems(variables), _time);
+        new(_engine, _labels, _info, _environment.SetItems(variables), _time) { Volumes = Volumes };
 
     /// <summary>The same image with one more variable.</summary>
-    public NodeImage With(string variable, string value) => new(_engine, _labels, _info, _environment.SetItem(variable, value), _time);
+    public NodeImage With(string variable, string value) =>
+        new(_engine, _labels, _info, _environment.SetItem(variable, value), _time) { Volumes = Volumes };
+
+    /// <summary>The same image with a volume that all its containers mount.</summary>
+    public NodeImage With(Mount volume) =>
+        new(_engine, _labels, _info, _environment, _time) { Volumes = Volumes.Add(volume) };
 
     /// <summary>Asks it what it can do (see <see cref="NodeCommandLine"/>).</summary>
     public async Task<NodeCommandLine> ProbeAsync(CancellationToken cancellationToken)
@@ -72,7 +79,7 @@ internal sealed class NodeImage
         HostConfig = new HostConfig
         {
             NetworkMode = networkMode,
-            Mounts = [.. mounts ?? []],
+            Mounts = [.. Volumes.UnionBy(mounts ?? [], mount => mount.Target, StringComparer.Ordinal)],
             CapDrop = ["ALL"],
             SecurityOpt = ["no-new-privileges"],
             LogConfig = new LogConfig { Type = "json-file" },

@@ -79,8 +79,22 @@ internal sealed class NodeLife
         }
         catch (TimeoutException)
         {
-            await KillAsync();
+            await DumpAndKillAsync(time);
         }
+    }
+
+    /// <summary>SIGQUIT, then SIGKILL. A core file would put the node's memory on the disk that is checked.</summary>
+    public async Task DumpAndKillAsync(TimeProvider time)
+    {
+        _requested = true;
+        if (!Ended.IsCompleted && Signals.ForbidCoreFile(Pid))
+        {
+            _process.Send(Signal.Quit);
+            Resume();
+            await Task.WhenAny(Ended, Task.Delay(GoRuntime.DumpTimeout, time));
+        }
+
+        await KillAsync();
     }
 
     /// <summary>It must not run while its code is changed.</summary>

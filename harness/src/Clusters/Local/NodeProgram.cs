@@ -34,7 +34,9 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         if ((File.GetUnixFileMode(path) & Executable) == UnixFileMode.None)
             throw new ClusterException(
                 $"node binary {path} is not executable: run chmod +x on it or pass another path to --node-binary");
-        return new NodeProgram(Path.GetFullPath(path), registry, environment, time);
+
+        // Probes and other builds must not add to the coverage in a folder that the suite has inherited.
+        return new NodeProgram(Path.GetFullPath(path), registry, environment, time).WithCoverFolder("");
     }
 
     /// <summary>Starts a life of a node.</summary>
@@ -48,6 +50,12 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         });
         return new NodeLife(process, output);
     }
+
+    /// <summary>The same program with a <c>GOCOVERDIR</c>, unless the user has set one for the nodes.</summary>
+    public NodeProgram WithCoverFolder(string folder) =>
+        environment.GetValueOrDefault(GoRuntime.CoverVariable) is { Length: > 0 }
+            ? this
+            : With(GoRuntime.CoverVariable, folder);
 
     /// <summary>The same program with one more variable.</summary>
     public NodeProgram With(string variable, string value) => new(path, registry, environment.SetItem(variable, value), time);

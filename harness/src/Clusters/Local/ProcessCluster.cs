@@ -142,6 +142,8 @@ public sealed class ProcessCluster : ICluster
             _ports.Add(NodePorts.Reserve(_options.BasePort, i, _options.Tuning.Groups));
         if (_defect.Variable is { } defect)
             current = current with { Program = current.Program.With(DefectConfirmation.Variable, defect) };
+        var coverage = Directory.CreateDirectory(Path.Combine(_options.RunDirectory, GoRuntime.CoverFolder));
+        current = current with { Program = current.Program.WithCoverFolder(coverage.FullName) };
         OpenMembershipAddresses(current.Program, previous?.Program);
         var capture = new NodeCapture(Path.GetFullPath(Path.Combine(_options.RunDirectory, "captures")));
         foreach (var (id, ports) in Ids(_options).Zip(_ports))

@@ -184,6 +184,13 @@ public sealed class ProcessNode : INode, IAsyncDisposable
             await life.StopAsync(grace, _time, cancellationToken);
     }
 
+    public async Task DumpAndKillAsync(CancellationToken cancellationToken)
+    {
+        using var turn = await _turn.TakeAsync(cancellationToken);
+        if (Living is { } life)
+            await life.DumpAndKillAsync(_time);
+    }
+
     public async Task PauseAsync(CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);

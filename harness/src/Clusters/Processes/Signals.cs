@@ -19,6 +19,16 @@ internal static partial class Signals
         return error == NoSuchProcess ? false : throw new Win32Exception(error);
     }
 
+    /// <summary>Keeps a process from writing a core file. False if that could not be done.</summary>
+    public static bool ForbidCoreFile(int pid)
+    {
+        const int CoreSize = 4;
+        return SetLimit(pid, CoreSize, [0, 0], 0) == 0;
+    }
+
+    [LibraryImport("libc", EntryPoint = "prlimit")]
+    private static partial int SetLimit(int pid, int resource, ReadOnlySpan<ulong> limits, nint previous);
+
     [LibraryImport("libc", EntryPoint = "kill", SetLastError = true)]
     private static partial int Kill(int pid, int signal);
 }

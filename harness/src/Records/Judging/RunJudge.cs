@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Causes.GoRuntime;
 using Elastickv.Jepsen.Checker.Disks.Audits;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -35,8 +36,9 @@ public static class RunJudge
             Write(run.Folder.HistoryOf(name), history);
         if (parts.Count == 0 && run.History.Count > 0)
             Write(run.Folder.HistoryOf(run.Plan.Settings.Workload), run.History);
-        var verdict = FullStore.Apply(record, RunVerdict.Judge(record, Checkers(run, workload), cancellationToken));
-        var causes = CauseFinder.Find(record, verdict.Results, NameRequests(workload));
+        var checkers = Checkers(run, workload).AddRange(GoReports.FindCheckers(record));
+        var verdict = FullStore.Apply(record, RunVerdict.Judge(record, checkers, cancellationToken));
+        var causes = GoReports.AddStacks(record, CauseFinder.Find(record, verdict.Results, NameRequests(workload)));
         verdict = verdict with
         {
             Causes = KnownCauses.Name(causes, run.KnownIssues, run.Timeline),

@@ -32,6 +32,8 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
         .. Proof(4),
         .. _calls.Take(MaxCalls).SelectMany((call, number) => Field(number == 0 ? "history" : "", call.Line, 1)),
         .. Field("stack", string.Join(" < ", cause.First.Frames), 1),
+        .. cause.Stacks.Take(2)
+            .SelectMany(stack => Field("stack", $"{stack.Title}: {string.Join(" < ", stack.Frames)}", 2)),
         .. Field("serving", string.Join("; ", cause.InFlight), 1),
         .. Field("led to", string.Join(", ", cause.Consequences), 1),
     ];

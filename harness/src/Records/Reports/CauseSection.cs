@@ -43,6 +43,8 @@ internal static class CauseSection
         yield return $"first {When(cause)}{(message.Length <= MaxMessage ? message : message[..MaxMessage] + " …")}";
         foreach (var frame in cause.First.Frames)
             yield return $"  in {frame}";
+        foreach (var line in cause.Stacks.SelectMany(stack => stack.FormatLines()))
+            yield return line;
         if (!cause.InFlight.IsEmpty)
             yield return $"requests in flight: {string.Join("; ", cause.InFlight)}";
         if (!cause.Consequences.IsEmpty)

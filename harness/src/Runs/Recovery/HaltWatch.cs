@@ -33,7 +33,7 @@ public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKee
             // A machine that is gone closes the ports of its nodes, too: only the node itself can say that it has halted.
             if ((await node.ReadLogTailAsync(TailLines, cancellationToken)).LastOrDefault(line => line.Contains("halt", StringComparison.OrdinalIgnoreCase)) is not { } reason)
                 continue;
-            await node.KillAsync(CancellationToken.None);
+            await node.DumpAndKillAsync(CancellationToken.None);
             var halted = new NodeExited(ExitCode: null, reason) { Output = node.LastExit?.Output ?? [] };
             timeline.RecordData(RunEventKind.NodeExit, ExitReason.Itself, [node.Id], halted);
             await keeper.ReviveAsync(node, RecoveryLimit, cancellationToken);

@@ -35,6 +35,9 @@ internal sealed class RunClients(
     private WorkerPool? _pool;
     private ImmutableArray<INode> _unresponsive = [];
 
+    /// <summary>After the probe: the nodes through which nothing was acknowledged.</summary>
+    public ImmutableArray<INode> Unresponsive => _unresponsive;
+
     /// <summary>Sets the workloads up and records the result.</summary>
     /// <exception cref="PlanException">The node supports none of them.</exception>
     public async Task SetUpAsync(NodeProfile profile, CancellationToken cancellationToken)

@@ -61,6 +61,8 @@ internal sealed class CauseChapter(StringBuilder text, StoredRun run, Cause caus
         text.Paragraph($"{heading} Proof").Paragraph(Escape(finding.Message));
         if (!finding.Frames.IsEmpty)
             text.Paragraph(Markdown.Block(finding.Frames));
+        if (!cause.Stacks.IsEmpty)
+            text.Paragraph(Markdown.Block(cause.Stacks.SelectMany(stack => stack.FormatLines())));
         if (finding.File is { } file)
         {
             var offset = finding.Offset is { } place ? $", offset {place}" : "";

@@ -1,0 +1,12 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Verdicts;
+
+/// <summary>A stack that a node's runtime printed.</summary>
+/// <param name="Title">Whose it is, such as <c>Previous write by goroutine 7</c>.</param>
+/// <param name="Frames">Each as <c>function (file:line)</c>, innermost first.</param>
+public sealed record CallStack(string Title, ImmutableArray<string> Frames)
+{
+    /// <summary>The title, then the frames, indented.</summary>
+    public IEnumerable<string> FormatLines() => Frames.Select(frame => $"  {frame}").Prepend($"{Title}:");
+}
