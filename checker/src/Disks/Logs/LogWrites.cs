@@ -88,16 +88,20 @@ internal sealed class LogWrites
     {
         var changed = new Dictionary<UInt128, ulong>();
         var written = new HashSet<(UInt128 Key, UInt128? Value)>();
-        var last = 0UL;
+        var (last, lastCommands) = (0UL, 0UL);
         foreach (var (index, request) in requests.SelectMany(entry => entry.Value.Select(request => (entry.Key, request))))
         {
             var isExact = !request.MayRise || request.Commit > last;
             last = Math.Max(request.Commit, last + 1);
+
+            // Commands do not name their rows, so any that came after the start may have been in the way.
+            lastCommands = request.MayRise ? last : lastCommands;
             if (!isExact)
                 continue;
             Note(request.Commit, index);
             var isSure = request.Previous == 0
                 && request.Commit >= request.Start
+                && lastCommands <= request.Start
                 && !request.Reads.Concat(request.Rows.Select(row => row.UserKey))
                 .Any(key => changed.GetValueOrDefault(RowDigest.Of(key.Span)) > request.Start);
             if (!isSure)

@@ -69,6 +69,7 @@ public sealed class NodeHost : IAsyncDisposable
             _encryptionAdmin.IsStartupRotationPending = () => _startupRotation.IsPending;
         }
 
+        var local = CreateLocalGroups(options, parts);
         var redis = new RedisServerOptions
         {
             Address = options.RedisAddress,
@@ -77,6 +78,7 @@ public sealed class NodeHost : IAsyncDisposable
             Profile = options.Profile,
             Seams = seams.Protocols,
             Shards = _coordinator,
+            Interceptor = seams.Writes(local),
         };
         var metrics = new RedisMetrics(time);
         var clients = seams.Clients(Consensus);
@@ -95,7 +97,8 @@ public sealed class NodeHost : IAsyncDisposable
         var raw = new RawStore(_redis.Router);
         foreach (var endpoint in _groups.Select(group => group.Endpoint))
         {
-            endpoint.MapService(new RawKvCalls(raw, Consensus, _rpc, seams.RawForward));
+            endpoint.MapService(
+                new RawKvCalls(raw, Consensus, _rpc, seams.RawForward, (row, ask) => seams.RawRead(local, row, ask)));
             endpoint.MapService(new DistributionCalls(raw, Consensus, options.Ranges));
         }
 
@@ -193,6 +196,14 @@ public sealed class NodeHost : IAsyncDisposable
         _rpc.Dispose();
         _stop.Dispose();
     }
+
+    private LocalGroups CreateLocalGroups(NodeOptions options, NodeParts parts) => new(
+        _groups.ToDictionary(group => group.Shard.Id, group => group.Shard),
+        _groups.ToDictionary(group => group.Shard.Id, group => group.Consensus),
+        new ShardMap(_groups is [var only] ? [new ShardRange([], only.Shard.Id)] : options.Ranges),
+        new KeyGate(Cipher, Consensus, _rpc),
+        parts.Clock,
+        parts.Time);
 
     private Coordinator CreateCoordinator(NodeOptions options, NodeParts parts) => new(
         _groups.Select(group => parts.Seams.Shard(group.Shard)).ToDictionary(shard => shard.Id),

@@ -34,5 +34,7 @@ internal static class RawCommands
         reply.Bulk(isExpected ? "1"u8 : default);
     });
 
-    private static byte[] Row(Arguments words) => [.. "!raw|"u8, .. words[1]];
+    public static byte[] RowOf(ReadOnlySpan<byte> key) => [.. "!raw|"u8, .. key];
+
+    private static byte[] Row(Arguments words) => RowOf(words[1]);
 }

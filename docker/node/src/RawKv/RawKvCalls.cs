@@ -11,15 +11,20 @@ namespace Elastickv.Node.RawKv;
 /// protocols share.
 /// </summary>
 /// <param name="forwarded">Turns the call to the leader into the answer for the client.</param>
+/// <param name="read">Reads a row, given the function that asks the leader for it.</param>
 internal sealed class RawKvCalls(
-    RawStore store, IConsensus group, RpcClient rpc, Func<Task<bool>, Task<bool>> forwarded)
+    RawStore store,
+    IConsensus group,
+    RpcClient rpc,
+    Func<Task<bool>, Task<bool>> forwarded,
+    Func<byte[], Func<Task<byte[]?>>, Task<byte[]?>> read)
     : RawKV.RawKVBase
 {
     private static readonly TimeSpan ForwardTimeout = TimeSpan.FromSeconds(5);
 
     public override async Task<RawGetResponse> RawGet(RawGetRequest request, ServerCallContext context) =>
-        await store.RunAsync(RawCommands.Get, request.Key.Memory) is { IsEmpty: false } found
-            ? new RawGetResponse { Exists = true, Value = ByteString.CopyFrom(found.Span[1..]) }
+        await read(RawCommands.RowOf(request.Key.Span), () => AskLeaderAsync(request.Key)) is { } found
+            ? new RawGetResponse { Exists = true, Value = ByteString.CopyFrom(found) }
             : new RawGetResponse();
 
     public override async Task<RawPutResponse> RawPut(RawPutRequest request, ServerCallContext context) => new()
@@ -38,6 +43,9 @@ internal sealed class RawKvCalls(
                 (leader, options) => leader.RawDeleteAsync(request, options),
                 context),
         };
+
+    private async Task<byte[]?> AskLeaderAsync(ByteString key) =>
+        await store.RunAsync(RawCommands.Get, key.Memory) is { IsEmpty: false } found ? found[1..].ToArray() : null;
 
     private async Task<bool> WriteAsync<T>(
         Func<Task> write, Func<RawKV.RawKVClient, CallOptions, AsyncUnaryCall<T>> forward, ServerCallContext context)

@@ -135,6 +135,13 @@ internal sealed record NodeSeams
     /// <summary>A group as the coordinator of transactions uses it.</summary>
     public Func<IShard, IShard> Shard { get; init; } = shard => shard;
 
+    /// <summary>Makes what may carry out a write of the leader's own clients in another way.</summary>
+    public Func<LocalGroups, WriteInterceptor?> Writes { get; init; } = _ => null;
+
+    /// <summary>Reads the row of a RawKV key, given the function that asks the leader for it.</summary>
+    public Func<LocalGroups, byte[], Func<Task<byte[]?>>, Task<byte[]?>> RawRead { get; init; } =
+        (_, _, askLeader) => askLeader();
+
     /// <summary>Turns a RawKV write that a follower has forwarded into the answer for its client.</summary>
     public Func<Task<bool>, Task<bool>> RawForward { get; init; } = forward => forward;
 }

@@ -65,6 +65,9 @@ public sealed record RedisServerOptions
     /// <summary>Writes to one key that begin within this time conflict; zero if writes never conflict.</summary>
     internal TimeSpan ConflictWindow { get; init; }
 
+    /// <summary>Null on a correct node.</summary>
+    internal WriteInterceptor? Interceptor { get; init; }
+
     /// <summary>How many heavy commands may run at once; 0 for no limit.</summary>
     internal int HeavyCommandSlots { get; init; }
 

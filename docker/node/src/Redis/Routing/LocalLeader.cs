@@ -50,15 +50,37 @@ internal sealed class LocalLeader(
     }
 
     public Task<RouteOutcome> AttemptAsync(RoutedRequest request, CancellationToken cancellationToken) =>
-        options.Shards is not null ? ProposeAsync(request, cancellationToken)
-        : request.IsRead ? ReadAsync(request)
-        : options.ConflictWindow > TimeSpan.Zero ? ProposeOptimisticallyAsync(request, cancellationToken)
-        : ProposeAsync(request, cancellationToken);
+        options.Interceptor is { } intercept && request is { IsRead: false, IsInner: false, IsForwarded: false }
+            ? InterceptAsync(intercept, request, cancellationToken)
+            : RunAsync(request, cancellationToken);
 
     /// <summary>The answer to a script at a node that neither leads nor forwards it.</summary>
     public RouteOutcome RefuseScript(Arguments command) =>
         RouteOutcome.Failed(
             _scripts.Resolve(command).Is(0, "EVALSHA"u8) ? ScriptCache.Unknown : ErrorReplies.NotLeading);
+
+    private Task<RouteOutcome> RunAsync(RoutedRequest request, CancellationToken cancellationToken) =>
+        options.Shards is not null ? ProposeAsync(request, cancellationToken)
+        : request.IsRead ? ReadAsync(request)
+        : options.ConflictWindow > TimeSpan.Zero ? ProposeOptimisticallyAsync(request, cancellationToken)
+        : ProposeAsync(request, cancellationToken);
+
+    private async Task<RouteOutcome> InterceptAsync(
+        WriteInterceptor intercept, RoutedRequest request, CancellationToken cancellationToken)
+    {
+        try
+        {
+            byte[] payload = ReplicatedRequest.Encode(clock.Next(), request.Commands, request.IsMulti);
+            if (await intercept(Replicated.Request.Parser.ParseFrom(payload.AsSpan(1)), cancellationToken) is { } reply)
+                return RouteOutcome.Done(reply);
+        }
+        catch (Exception e) when (OutcomeOf(e) is { } outcome)
+        {
+            return outcome;
+        }
+
+        return await RunAsync(request, cancellationToken);
+    }
 
     private async Task<RouteOutcome> ReadAsync(RoutedRequest request)
     {
@@ -124,24 +146,23 @@ internal sealed class LocalLeader(
             Applied applied = await (request.IsForwarded ? forwarded : consensus).ProposeAsync(payload, ProposalKind.User, cancellationToken);
             return RouteOutcome.Done((ReadOnlyMemory<byte>)applied.Reply!);
         }
-        catch (NotLeaderException e)
+        catch (Exception e) when (OutcomeOf(e) is { } outcome)
         {
-            string error = ErrorReplies.NotLeader(e.Message);
-            return e.MayHaveHappened ? RouteOutcome.Failed(error) : RouteOutcome.NotDone(error);
-        }
-        catch (Exception e) when (e is ProposalsFullException or ProposalTooLargeException or EncryptionException)
-        {
-            // Refused before it was proposed.
-            return RouteOutcome.Failed(ErrorReplies.Refused(e.Message));
-        }
-        catch (CutoverInProgressException e)
-        {
-            string error = ErrorReplies.Refused(e.Message);
-            return options.WaitsForCutover ? RouteOutcome.NotDone(error) : RouteOutcome.Failed(error);
-        }
-        catch (OperationCanceledException)
-        {
-            return RouteOutcome.Failed(ErrorReplies.DeadlineExceeded);
+            return outcome;
         }
     }
+
+    /// <summary>What a failed proposal means for its client; null for an unexpected error.</summary>
+    private RouteOutcome? OutcomeOf(Exception e) => e switch
+    {
+        NotLeaderException { MayHaveHappened: true } => RouteOutcome.Failed(ErrorReplies.NotLeader(e.Message)),
+        NotLeaderException => RouteOutcome.NotDone(ErrorReplies.NotLeader(e.Message)),
+        CutoverInProgressException when options.WaitsForCutover => RouteOutcome.NotDone(ErrorReplies.Refused(e.Message)),
+
+        // Refused before it was proposed.
+        ProposalsFullException or ProposalTooLargeException or EncryptionException or CutoverInProgressException =>
+            RouteOutcome.Failed(ErrorReplies.Refused(e.Message)),
+        OperationCanceledException => RouteOutcome.Failed(ErrorReplies.DeadlineExceeded),
+        _ => null,
+    };
 }

@@ -1,16 +1,19 @@
 using Elastickv.Node.Consensus;
-using Elastickv.Node.Defects.Decorators;
+using Elastickv.Node.Redis.Commands;
+using Elastickv.Node.Redis.Data;
+using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.Replicated;
 using Elastickv.Node.Seams;
+using Elastickv.Node.Shards;
+using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Entries;
 using Google.Protobuf;
 
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// The real node applies commit timestamps out of order, so that a transaction can overwrite an append that it did not
-/// see. Here the entry that appends also takes the item back: it is in the log and has a version on every replica, but
-/// no other client reads it, and the next append takes its place.
+/// The real node draws a commit timestamp before it proposes, so a commit can land below a snapshot that is in use.
+/// Here a transaction waits for another append to one of its lists, and the two then run in just that order.
 /// </summary>
 internal sealed class AppendLost() : Defect("append-lost", "U-08")
 {
@@ -19,56 +22,119 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
 
     public override Detector FoundBy => new("lists-scripts-expiry", "list-append");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Clients = group => new Racing(group) };
+    public override IEnumerable<string> Wraps => [nameof(NodeSeams.Writes)];
 
-    private sealed class Racing(IConsensus group) : ConsensusDecorator(group)
+    public override NodeSeams Plant(NodeSeams seams) => seams with
     {
-        /// <summary>The first race is lost, and then one in so many.</summary>
-        private const int Every = 20;
+        Writes = groups => groups.Shards.Count == 1 ? new Race(groups).JoinAsync : seams.Writes(groups),
+    };
 
-        private int _appending;
-        private int _races;
+    private sealed class Race(LocalGroups groups)
+    {
+        private static readonly TimeSpan PartnerTimeout = TimeSpan.FromMilliseconds(200);
+        private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
-        public override async Task<Applied> ProposeAsync(
-            ReadOnlyMemory<byte> payload,
-            ProposalKind kind,
-            CancellationToken cancellationToken,
-            ulong? leadTerm = null)
+        private readonly Lock _lock = new();
+        private Request? _first;
+        private TaskCompletionSource<Task<byte[]?[]>>? _waiting;
+        private long? _lastLoss;
+
+        public async Task<byte[]?> JoinAsync(Request request, CancellationToken cancellationToken)
         {
-            Request request = payload.Span[0] == (byte)Opcode.Single
-                ? Request.Parser.ParseFrom(payload.Span[1..])
-                : new Request();
-            if (request.Commands.LastOrDefault(IsAppend) is not { } append)
-                return await base.ProposeAsync(payload, kind, cancellationToken, leadTerm);
-
-            bool isRace = Interlocked.Increment(ref _appending) > 1 && request.Multi && IsUnobserved(append, request);
+            if (!request.Commands.Any(IsAppend) || !request.Commands.All(one => IsAppend(one) || Is(one, "LRANGE", 4)))
+                return null;
+            if (TryFollow(request, cancellationToken) is { } followed)
+                return (await followed)[1];
+            if (TryLead(request) is not { } partner)
+                return null;
             try
             {
-                if (!isRace || Interlocked.Increment(ref _races) % Every != 1)
-                    return await base.ProposeAsync(payload, kind, cancellationToken, leadTerm);
-
-                Applied both = await base.ProposeAsync(WithUndo(request, append), kind, cancellationToken, leadTerm);
-                return both with { Reply = ((ReadOnlyMemory<byte>[])both.Reply!)[0] };
+                await Task.WhenAny(partner, Task.Delay(PartnerTimeout, groups.Time, cancellationToken));
+                lock (_lock)
+                    _waiting = null;
+                return partner.IsCompleted ? (await await partner)[0] : null;
             }
             finally
             {
-                Interlocked.Decrement(ref _appending);
+                lock (_lock)
+                    _first = null;
             }
         }
 
-        private static bool IsAppend(Command command) =>
-            command.Args[0].ToStringUtf8().Equals("RPUSH", StringComparison.OrdinalIgnoreCase);
+        private static bool Is(Command command, string name, int words) => command.Args.Count == words
+            && command.Args[0].ToStringUtf8().Equals(name, StringComparison.OrdinalIgnoreCase);
 
-        /// <summary>Whether the transaction does not use the list again after the append.</summary>
-        private static bool IsUnobserved(Command append, Request request) =>
-            ReferenceEquals(request.Commands.Last(command => command.Args.Skip(1).Contains(append.Args[1])), append);
+        private static bool IsAppend(Command command) => Is(command, "RPUSH", 3);
 
-        private static byte[] WithUndo(Request request, Command append)
+        private static IEnumerable<ByteString> Lists(IEnumerable<Command> commands) =>
+            commands.Select(command => command.Args[1]).Distinct();
+
+        /// <summary>Whether they share exactly one list, and both append to it.</summary>
+        private static bool Collide(Request one, Request other) =>
+            Lists(one.Commands).Intersect(Lists(other.Commands)).Count() == 1
+            && Lists(one.Commands.Where(IsAppend)).Intersect(Lists(other.Commands.Where(IsAppend))).Any();
+
+        private Task<Task<byte[]?[]>>? TryLead(Request request)
         {
-            var pop = new Command { Args = { ByteString.CopyFromUtf8("RPOP"), append.Args[1] } };
-            var batch =
-                new Batch { Requests = { request, new Request { Timestamp = request.Timestamp, Commands = { pop } } } };
-            return [(byte)Opcode.Batch, .. batch.ToByteArray()];
+            lock (_lock)
+            {
+                var isDue = _first is null && (_lastLoss is not { } last || groups.Time.GetElapsedTime(last) > Interval);
+                if (!isDue || !request.Multi || Lists(request.Commands).Count() < request.Commands.Count)
+                    return null;
+                _first = request;
+                _waiting = new(TaskCreationOptions.RunContinuationsAsynchronously);
+                return _waiting.Task;
+            }
+        }
+
+        private Task<byte[]?[]>? TryFollow(Request request, CancellationToken cancellationToken)
+        {
+            lock (_lock)
+            {
+                if (_waiting is null || !Collide(_first!, request))
+                    return null;
+                var race = RunAsync(_first!, request, cancellationToken);
+                _waiting.SetResult(race);
+                _waiting = null;
+                return race;
+            }
+        }
+
+        /// <summary>The replies of both; null for one that met a conflict.</summary>
+        private async Task<byte[]?[]> RunAsync(Request first, Request second, CancellationToken cancellationToken)
+        {
+            var (group, log) = groups.Logs.Single();
+            if (Try(first) is not { } late)
+                return [null, null];
+            byte[] overtaking = [(byte)Opcode.Single, .. new Request { Timestamp = groups.Clock.Next() }.ToByteArray()];
+            await log.ProposeAsync(overtaking, ProposalKind.User, cancellationToken);
+            if (Try(second) is not { } unaware)
+                return [null, null];
+            var applied = await groups.ProposeAsync(group, [late.Rows, unaware.Rows], cancellationToken);
+            if (applied is [true, true])
+                _lastLoss = groups.Time.GetTimestamp();
+            return [applied[0] ? late.Reply : null, applied[1] ? unaware.Reply : null];
+        }
+
+        /// <summary>Runs a request on the newest snapshot, and draws its commit timestamp.</summary>
+        private (RowRequest Rows, byte[] Reply)? Try(Request request)
+        {
+            using var executor = new CommandExecutor(RespLimits.Default);
+            using var trial = new TrialTransaction(groups.Shards, groups.Map, request.Timestamp);
+            var writes = new BufferedWrites(trial);
+            var reply = executor.Execute(request, writes).ToArray();
+            writes.Flush();
+            var (part, commit) = (trial.Parts.Values.Single(), groups.Clock.Next());
+            if (part.Writes.Count == 0 || part.ReadTimestamp == 0 || commit <= part.ReadTimestamp)
+                return null;
+            var rows = RowTransactions.Create(
+                RowRequest.Types.Step.OnePhase,
+                part.ReadTimestamp,
+                commit,
+                part.Writes[0].Key,
+                part.Writes.Select(row => new RowMutation { Key = row.Key, Value = row.Value, Deletes = !row.HasValue }));
+            rows.Reads.Add(part.Reads.Where(read => !read.IsPrefix).Select(read => read.Key).Distinct());
+            return (rows, reply);
         }
     }
 }

@@ -11,6 +11,8 @@ internal static class UpstreamClientDefects
         new SubscriberPanic(),
         new ForwardExecutedTwice(),
         new AppendLost(),
+        new CommitWithoutLock(),
+        new RawGetFromReplica(),
         new FollowerScanRefused(),
         new ErrorsWithoutCode(),
         new RenameToItselfDeletes(),

@@ -1,0 +1,24 @@
+using Elastickv.Node.Consensus;
+using Elastickv.Node.Replicated;
+using Elastickv.Node.StateMachine;
+using Elastickv.Node.StateMachine.Entries;
+using Google.Protobuf;
+
+namespace Elastickv.Node.Shards;
+
+/// <summary>This node's Raft groups by id, for a part that uses their replicas and logs directly.</summary>
+internal sealed record LocalGroups(
+    IReadOnlyDictionary<ulong, IShard> Shards,
+    IReadOnlyDictionary<ulong, IConsensus> Logs,
+    ShardMap Map,
+    KeyGate Keys,
+    ITimestampSource Clock,
+    TimeProvider Time)
+{
+    /// <summary>Replicates requests in one entry, and returns whether each succeeded.</summary>
+    public async Task<bool[]> ProposeAsync(ulong group, RowRequest[] requests, CancellationToken cancellationToken)
+    {
+        byte[] payload = [(byte)Opcode.Batch, .. new RowRequests { Requests = { requests } }.ToByteArray()];
+        return (bool[])(await Logs[group].ProposeAsync(payload, ProposalKind.User, cancellationToken)).Reply!;
+    }
+}
