@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Checker.Causes;
 public static class CauseFinder
 {
     /// <summary>A log tells its time to the second, and from a start whose moment is known only roughly.</summary>
-    private const long LogPrecision = 3_000_000_000;
+    internal const long LogPrecision = 3_000_000_000;
 
     /// <summary>The name of every mechanism that the cause of a violation can have.</summary>
     public static ImmutableSortedSet<string> Mechanisms => MechanismCatalogue.Names;
@@ -25,14 +25,22 @@ public static class CauseFinder
     /// <param name="run">The run.</param>
     /// <param name="results">What its checkers found.</param>
     /// <param name="nameOf">Names the request that an invocation sends, such as <c>SCAN</c>.</param>
-    public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results, Func<Operation, string> nameOf)
+    public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results, Func<Operation, string> nameOf) =>
+        Find(run, results, nameOf, _ => true);
+
+    /// <summary>The same for a part of a run's findings, with the halts in the nodes' logs that belong to that part.</summary>
+    internal static ImmutableArray<Cause> Find(
+        RunRecord run, ImmutableArray<CheckResult> results, Func<Operation, string> nameOf, Predicate<Finding> includesHalt)
     {
         var clues = results
             .SelectMany(result => result.Findings.Select(finding =>
                 new Clue(run, result.Checker, finding, result.Verdict == Verdict.Invalid && !finding.IsDoubt)))
             .ToList();
         var logs = new NodeLogs(run);
-        clues.AddRange([.. FindHalts(run, logs, clues)]);
+        clues.AddRange(
+            from halt in FindHalts(run, logs, results)
+            where includesHalt(halt)
+            select new Clue(run, "", halt, isViolation: true) { IsAdded = true });
         FollowDetails(clues);
         var damage = new DamageRules(run, logs, clues);
         damage.Apply();
@@ -47,8 +55,31 @@ public static class CauseFinder
         var groups = clues.GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList()).ToList();
         var violations = groups.FindAll(group => group.Exists(clue => clue.IsViolation));
         var builder = new CauseBuilder(run, nameOf);
-        return [.. (violations.Count > 0 ? violations : groups).Select(builder.Build).OrderBy(cause => cause.Time ?? long.MaxValue)];
+        return
+        [
+            .. (violations.Count > 0 ? violations : groups)
+                .Select(group => builder.Build(group) with { Parts = Split(group) })
+                .OrderBy(cause => cause.Time ?? long.MaxValue),
+        ];
     }
+
+    private static ImmutableArray<CausePart> Split(List<Clue> clues) =>
+    [
+        .. from clue in clues
+           where clue.IsViolation && (!clue.IsAdded || clue.Mechanism.Scope == MechanismScope.Node)
+           where clue.Finding is not { IsRemainder: true, File: null, Operations.IsEmpty: true }
+           group clue by (Signature: Signatures.Of(clue.Mechanism, clue.Finding), clue.Checker) into same
+           let isTimed = same.All(clue => clue.Time is not null && clue.Finding.Capture is null)
+           select new CausePart(same.Key.Signature, same.Key.Checker, same.Count())
+           {
+               Nodes = same.Any(clue => clue.Finding.Node is null)
+                   ? []
+                   : [.. same.Select(clue => clue.Finding.Node!).Distinct(StringComparer.Ordinal)],
+               From = isTimed ? same.Min(clue => clue.Time) : null,
+               Until = isTimed ? same.Max(clue => clue.Time) : null,
+               Truncated = same.Any(clue => clue.Finding is { IsRemainder: true, Capture: null }),
+           },
+    ];
 
     /// <summary>Some findings only sum up others of their checker, or count those that it left out.</summary>
     private static void FollowDetails(List<Clue> clues)
@@ -66,14 +97,15 @@ public static class CauseFinder
     }
 
     /// <summary>The halts that only the logs of nodes that do not serve tell of, unless a fault allowed them.</summary>
-    private static IEnumerable<Clue> FindHalts(RunRecord run, NodeLogs logs, List<Clue> clues)
+    internal static IEnumerable<Finding> FindHalts(RunRecord run, NodeLogs logs, ImmutableArray<CheckResult> results)
     {
         if (run.Timeline.Any(happened => happened.Data is StoreFull))
             return [];
         var stops = NodeStops.Of(run);
         return
-            from node in clues.Where(clue => clue.Mechanism.Scope == MechanismScope.Service)
-                .Select(clue => clue.Node)
+            from node in results.SelectMany(result => result.Findings)
+                .Where(finding => MechanismCatalogue.Of(finding.Kind).Scope == MechanismScope.Service)
+                .Select(finding => finding.Node)
                 .OfType<string>()
                 .Distinct(StringComparer.Ordinal)
             from halt in logs.FindHalts(node)
@@ -81,6 +113,6 @@ public static class CauseFinder
             where halt.Time is not { } time
                 || !(NodeStops.HasSpoiltDisk(run, node, time)
                     || NodeStops.HasSpoiltDisk(run, node, time + LogPrecision))
-            select new Clue(run, "", halt, isViolation: true) { IsAdded = true };
+            select halt;
     }
 }

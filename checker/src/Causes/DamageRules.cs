@@ -49,8 +49,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
 
     private static bool IsAboutStaleSidecar(Clue clue) => clue.Finding.Variant?.Contains("raft_applied_index is behind", StringComparison.Ordinal) == true;
 
-    private static bool IsSidecarLag(Clue clue) =>
-        clue.Finding.Kind is "sidecar-missing" or "sidecar-behind" or "sidecar-not-as-logged" or "sidecar-differs" or "key-missing";
+    private static bool IsSidecarLag(Clue clue) => MechanismCatalogue.IsSidecarLag(clue.Finding);
 
     private static void Follow(IEnumerable<Clue> followers, Clue root)
     {
@@ -119,9 +118,8 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     {
         foreach (var group in OpenGroups(clue => lacksKeys(clue) && clue.Node is not null && !IsDamagedOtherwise(clue.Node)))
         {
-            var ways = group.Select(clue => clue.Node!)
-                .Distinct(StringComparer.Ordinal)
-                .ToDictionary(node => node, HowItCaughtUp, StringComparer.Ordinal);
+            var ways = group.GroupBy(clue => clue.Node!, StringComparer.Ordinal).ToDictionary(
+                node => node.Key, node => HowItCaughtUp(node.Key, node.Min(TimeOf)), StringComparer.Ordinal);
             if (ways.ContainsValue(null))
                 continue;
             foreach (var clue in group)
@@ -138,12 +136,18 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
 
     private bool IsDamagedOtherwise(string node) => _damaged.TryGetValue(node, out var root) && root.Title is null;
 
-    private string? HowItCaughtUp(string node)
+    private long? TimeOf(Clue clue) => clue.Time
+        ?? run.Timeline.LastOrDefault(entry => entry.Kind == RunEventKind.Capture && entry.Name == clue.Finding.Capture)?.Time;
+
+    /// <summary>A node that was replaced only after it had shown the damage did not get it as a newcomer.</summary>
+    private string? HowItCaughtUp(string node, long? shown = null)
     {
         var events = run.Timeline.Where(happened => happened.Nodes.FirstOrDefault() == node).ToList();
-        if (events.Exists(happened => happened is { Name: StartReason.Newcomer, Data: NodeStarted { Result: StartResult.Ready } }))
+        if (events.Exists(happened => !(happened.Time > shown)
+            && happened is { Name: StartReason.Newcomer, Data: NodeStarted { Result: StartResult.Ready } }))
             return "newcomer";
-        return events.Exists(happened => happened.Data is SnapshotInstalled) || logs.RestoredSnapshot(node) ? "snapshot" : null;
+        var installed = events.Exists(happened => happened.Data is SnapshotInstalled or RaftObserved { Change: RaftChange.SnapshotInstalled });
+        return installed || logs.FindRestoredSnapshots(node).Any() ? "snapshot" : null;
     }
 
     /// <summary>The sidecar of a node that stopped for good lags behind its log and the others.</summary>

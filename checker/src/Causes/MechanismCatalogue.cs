@@ -23,6 +23,8 @@ internal static class MechanismCatalogue
 
     /// <summary>The kind of finding for a cluster on which every write keeps failing.</summary>
     public const string WritesKeepFailing = "writes-keep-failing";
+    public const string Unavailable = "unavailable";
+
     public const string NodeRefused = "node-refused";
 
     /// <summary>What a stale read is where one node alone served older values; no finding says it by itself.</summary>
@@ -328,6 +330,12 @@ internal static class MechanismCatalogue
             MechanismScope.Service,
             ReplicaStalled),
         new(
+            Unavailable,
+            "requests fail on a healthy cluster",
+            "a cluster without faults answers every kind of request through every node",
+            MechanismScope.Service,
+            Unavailable),
+        new(
             "not-serving",
             "the cluster is unavailable",
             "once all faults are healed and all nodes run, the cluster accepts writes again",
@@ -353,6 +361,10 @@ internal static class MechanismCatalogue
         All.Concat(SingleKindMechanisms.All)
             .FirstOrDefault(mechanism => mechanism.Kinds.Contains(kind) || mechanism.Kinds.Contains(WithoutOrder(kind)))
         ?? new Mechanism(kind, kind.Replace('-', ' '), Expected: null, MechanismScope.Itself, kind);
+
+    /// <summary>Whether a finding says that a sidecar lacks a change of keys.</summary>
+    public static bool IsSidecarLag(Finding finding) =>
+        finding.Kind is "sidecar-missing" or "sidecar-behind" or "sidecar-not-as-logged" or "sidecar-differs" or "key-missing";
 
     /// <summary>The name of an anomaly without the order that it takes to see it.</summary>
     private static string WithoutOrder(string kind) => kind.Replace("-realtime", "", StringComparison.Ordinal).Replace("-process", "", StringComparison.Ordinal);

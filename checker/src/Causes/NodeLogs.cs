@@ -40,9 +40,11 @@ internal sealed class NodeLogs(RunRecord run)
         }
     }
 
-    /// <summary>Whether etcd's Raft library has logged that the node took a snapshot from its leader.</summary>
-    public bool RestoredSnapshot(string node) =>
-        Logs(node).SelectMany(log => log.Log.Read()).Any(line => line.Text.Contains("restored snapshot [", StringComparison.Ordinal));
+    /// <summary>When etcd's Raft library logged that the node took a snapshot from its leader.</summary>
+    public IEnumerable<long> FindRestoredSnapshots(string node) =>
+        from line in Logs(node).SelectMany(log => log.Log.Read())
+        where line.Text.Contains("restored snapshot [", StringComparison.Ordinal)
+        select line.Time ?? 0;
 
     private List<(NodeError Error, Finding Place)> Reports(string node)
     {

@@ -20,7 +20,9 @@ internal static class OutageRules
         {
             var cause = down.Find(stop => stop.Node == clue.Node) ?? outage ?? quorumLoss ?? keyless.Find(node => node.Node == clue.Node)
                 ?? stalled.Find(replica => replica.Node == clue.Node || clue.Node is null);
-            if (cause is not null)
+            if (clue.Finding.Kind == MechanismCatalogue.Unavailable)
+                SumUpFailures(clue, cause, clues);
+            else if (cause is not null)
                 clue.Follow(cause);
         }
     }
@@ -29,4 +31,15 @@ internal static class OutageRules
     public static Clue? FindLastStop(RunRecord run, List<Clue> clues, string? node) =>
         clues.Where(clue => clue.Mechanism.Scope == MechanismScope.Node && clue.Node == node).MaxBy(clue => clue.Time) is { } stop
         && !NodeStops.StartedAfter(run, node, stop.Time) ? stop : null;
+
+    /// <summary>Failures that another checker has reported by their error, or as an outage, are the same fact.</summary>
+    private static void SumUpFailures(Clue failures, Clue? outage, List<Clue> clues)
+    {
+        var same = clues.Find(other =>
+                other.Mechanism.Name == MechanismCatalogue.KeepsFailing && other.Finding.Variant == failures.Finding.Variant)
+            ?? outage
+            ?? clues.Find(other => other.IsViolation && other.Finding.Kind is "not-live" or "needs-one-leader");
+        if (same is not null)
+            failures.SumUp(same);
+    }
 }

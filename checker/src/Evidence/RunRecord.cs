@@ -40,6 +40,12 @@ public sealed record RunRecord
     /// <summary>Whether user data in row keys, which no envelope covers, is a violation.</summary>
     public bool KeysAreInScope { get; init; }
 
+    /// <summary>The completions of the failed attempts that a known issue explains.</summary>
+    internal ImmutableHashSet<long> ExcusedFailures { get; init; } = [];
+
+    /// <summary>Whether the disk checkers list far more than a sample of their findings, so that each can be excused.</summary>
+    internal bool ListsAllFindings { get; init; }
+
     /// <summary>Whether there is any means to unwrap data keys.</summary>
     internal bool CanUnwrap => Kek.Length == KeyWrap.KeySize || !ServiceKeys.IsEmpty;
 

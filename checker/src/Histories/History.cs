@@ -11,5 +11,18 @@ public sealed class History(IReadOnlyList<Operation> operations) : IReadOnlyList
 
     public IEnumerator<Operation> GetEnumerator() => operations.GetEnumerator();
 
+    /// <summary>The first event from an index on. In a corrected history, indices are not positions.</summary>
+    internal Operation? FindFrom(long index)
+    {
+        var (low, high) = (0, Count);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            (low, high) = this[middle].Index < index ? (middle + 1, high) : (low, middle);
+        }
+
+        return low < Count ? this[low] : null;
+    }
+
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 }

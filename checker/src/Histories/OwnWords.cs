@@ -11,4 +11,7 @@ public static class OwnWords
 
     /// <summary>A reply came, but of a kind that the command never has.</summary>
     public const string ForeignReply = "foreign reply: ";
+
+    /// <summary>The node ran a transfer and rightly declined it.</summary>
+    public const string NotEnoughMoney = "EVAL found not enough money";
 }

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Runs;
 
-/// <summary>Tells when a cluster owed service: no fault was active, a majority ran, and no node had a spoilt disk.</summary>
-internal sealed class ClusterHealth(RunRecord run)
+/// <summary>Tells when a cluster owed service: no fault was active, a majority ran, no election was due, and no node had a spoilt disk.</summary>
+internal sealed class ClusterHealth(RunRecord run, HealthyTime healthy)
 {
     /// <summary>How long a cluster may take to settle after a fault, a start or a rollout step, in nanoseconds.</summary>
     private const long Grace = 2_000_000_000;
@@ -21,6 +21,8 @@ internal sealed class ClusterHealth(RunRecord run)
     public bool OwesService(long time, bool forWrites)
     {
         if (_faults.Any(fault => fault.Covers(time, Grace)) || (forWrites && _steps.Any(step => step.Covers(time, Grace))))
+            return false;
+        if (healthy.IsElection(time))
             return false;
         var down = 0;
         foreach (var node in run.Nodes)

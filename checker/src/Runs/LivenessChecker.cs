@@ -50,9 +50,18 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
             .ToList();
         var lost = FindNodesLostBySuite(run);
         var lostQuorum = few is not null && lost.Count > 0 && healing.Nodes.Union(lost, StringComparer.Ordinal).Count() * 2 > nodes.Length;
+        var excused = table
+            .Where(call => call.InvokeTime >= healed && call.InvokeTime <= deadline && Service.IsWrite(call))
+            .GroupBy(call => call.Node, StringComparer.Ordinal)
+            .Where(tries => run.ExcusedFailures.Contains(tries.Last().CompleteIndex))
+            .Select(tries => tries.Key)
+            .ToList();
         var findings = services
             .Where(service => service.FirstAcknowledged > deadline)
-            .Select(service => lostQuorum || lost.Contains(service.Node) ? NotOwed(service, lost) : Explain(service, healed, deadline, few))
+            .Select(service => lostQuorum || lost.Contains(service.Node) ? NotOwed(service, lost)
+                : excused.Contains(service.Node) || (viaLeader && excused.Count > 0)
+                    ? NotTried(service, $"A known issue kept {service.Node} from acknowledging writes in time.")
+                    : Explain(service, healed, deadline, few))
             .ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("nodes", nodes.Length)

@@ -27,9 +27,10 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
-        var health = new ClusterHealth(run);
+        var attempts = Attempt.Pair(run.History, ClientRequest.Of);
+        var health = new ClusterHealth(run, new HealthyTime(run, attempts));
         var signatures = new Dictionary<(string, string?), string?>();
-        var replies = run.History.Where(operation => operation.Type != OperationType.Invoke).Select(Classify).ToList();
+        var replies = attempts.Where(attempt => !run.ExcusedFailures.Contains(attempt.Completion.Index)).Select(Classify).ToList();
         var errors = replies.Where(reply => reply.Signature is not null)
             .GroupBy(reply => reply.Signature!, StringComparer.Ordinal)
             .ToList();
@@ -41,8 +42,8 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
             if (IsPersistent(failures, replies, health))
                 findings.AddRange(
                     FindOutage(failures, replies) is { } outage
-                        ? Describe(run, outage, isOutage: true)
-                        : Describe(run, failures, isOutage: false));
+                        ? Describe(outage, isOutage: true)
+                        : Describe(failures, isOutage: false));
         }
 
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("operations", replies.Count)
@@ -53,11 +54,12 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
             [.. findings.DistinctBy(finding => (finding.Variant, finding.Node))],
             looked);
 
-        Reply Classify(Operation operation)
+        Reply Classify(Attempt attempt)
         {
+            var operation = attempt.Completion;
             if (!signatures.TryGetValue((operation.Function, operation.Error), out var signature))
                 signatures[(operation.Function, operation.Error)] = signature = ImproperErrors.SignatureOf(operation);
-            return new Reply(operation, signature);
+            return new Reply(attempt.Invocation, operation, signature);
         }
     }
 
@@ -95,12 +97,12 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
             .FirstOrDefault(error => error.Skip(MinFailures - 1).Any())?.ToList();
     }
 
-    private IEnumerable<Finding> Describe(RunRecord run, List<Reply> failures, bool isOutage)
+    private IEnumerable<Finding> Describe(List<Reply> failures, bool isOutage)
     {
         foreach (var node in failures.GroupBy(reply => reply.Operation.Node, StringComparer.Ordinal))
         {
             var first = node.First();
-            var request = (nameOf ?? RequestKind.Of)(RequestKind.FindInvocation(run.History, first.Operation));
+            var request = (nameOf ?? RequestKind.Of)(first.Invocation);
             var what = isOutage
                 ? string.Create(
                     CultureInfo.InvariantCulture,
@@ -120,7 +122,7 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
     }
 
     /// <summary>A completion, with the signature of its error if that is improper.</summary>
-    private sealed record Reply(Operation Operation, string? Signature)
+    private sealed record Reply(Operation Invocation, Operation Operation, string? Signature)
     {
         public long Time => Operation.Time;
 

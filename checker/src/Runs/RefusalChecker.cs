@@ -75,7 +75,9 @@ public sealed class RefusalChecker : IChecker
     private static Finding? FindInNote(RunEvent note) => note.Name switch
     {
         RunNote.ChangedByRefusal =>
-            About(note, "changed-by-refusal", $"refused to start {At(note)}, but still modified its sidecar."),
+            About(note, "changed-by-refusal", $"refused to start {At(note)}, but still modified its sidecar.")
+                with
+            { Time = note.Time },
         JoinedWithoutKeys.Note =>
             About(note, note.Name, $"had caught up with an encrypted cluster {At(note)}, but still had no keys.")
                 with

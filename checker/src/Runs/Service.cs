@@ -27,7 +27,7 @@ internal sealed record Service(string Node, int Tries, long FirstTryIndex, long 
         return own.FirstAcknowledged > writes.FirstAcknowledged ? own : writes;
     }
 
-    private static bool IsWrite(Call call) => !ReadingCalls.OnlyReads(call.Function, call.Value);
+    public static bool IsWrite(Call call) => !ReadingCalls.OnlyReads(call.Function, call.Value);
 
     private static Service Gather(string node, CallTable table, long healed, Predicate<Call> counts)
     {

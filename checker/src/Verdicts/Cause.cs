@@ -30,6 +30,12 @@ public sealed record Cause(string Mechanism, string What, Finding First, int Fin
     /// <summary>The known issue that it is, as id and link; null if nobody knows it.</summary>
     public string? Known { get; init; }
 
+    /// <summary>What the known issue's explanation excused. Null if the issue matches by its symptom alone.</summary>
+    public string? Explained { get; init; }
+
+    /// <summary>Its violations, by their own signatures and checkers. Empty in old verdicts.</summary>
+    public ImmutableArray<CausePart> Parts { get; init; } = [];
+
     /// <summary>The nodes that show it, in the order of their ids.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 

@@ -20,7 +20,14 @@ internal static class CauseJson
         if (cause.After is not null)
             json.WriteString("after"u8, cause.After);
         if (cause.Known is not null)
+        {
             json.WriteString("known"u8, cause.Known);
+            json.WriteString("matched-by"u8, cause.Explained is null ? "symptom" : "explanation");
+        }
+
+        if (cause.Explained is not null)
+            json.WriteString("explained"u8, cause.Explained);
+        JsonFields.WriteRecordsIfAny(json, "parts", cause.Parts);
         JsonFields.WriteTexts(json, "nodes", cause.Nodes);
         JsonFields.WriteTexts(json, "keys", cause.Keys);
         JsonFields.WriteTextsIfAny(json, "consequences", cause.Consequences);
@@ -59,6 +66,8 @@ internal static class CauseJson
         Time = cause.TryGetProperty("time"u8, out var time) ? time.GetInt64() : null,
         After = JsonFields.OptionalText(cause, "after"),
         Known = JsonFields.OptionalText(cause, "known"),
+        Explained = JsonFields.OptionalText(cause, "explained"),
+        Parts = JsonFields.Records<CausePart>(cause, "parts"),
         Nodes = JsonFields.Texts(cause, "nodes"),
         Keys = JsonFields.Texts(cause, "keys"),
         Consequences = JsonFields.Texts(cause, "consequences"),

@@ -18,4 +18,12 @@ public sealed record CheckResult(
 
     /// <summary>What this checker knows to be untested.</summary>
     public ImmutableArray<Untested> NotTested { get; init; } = [];
+
+    /// <summary>Whether the checker found more violations than it lists.</summary>
+    internal bool IsSample { get => field || Findings.Any(finding => finding is { IsRemainder: true, IsDoubt: false }); init; }
+
+    /// <summary>The findings that prove something wrong.</summary>
+    internal IEnumerable<Finding> Violations => Findings
+        .Where(finding => Verdict == Verdict.Invalid && !finding.IsDoubt)
+        .Select(finding => finding with { Checker = Checker });
 }

@@ -43,4 +43,10 @@ public sealed record Finding(string Kind, string Message)
 
     /// <summary>For a crash, the first stack frames in the node's own code, innermost first.</summary>
     public ImmutableArray<string> Frames { get; init; } = [];
+
+    /// <summary>Whether it stands for further findings that its checker did not list. No known issue excuses it.</summary>
+    internal bool IsRemainder { get; init; }
+
+    /// <summary>The checker that found it. Only <see cref="CheckResult.Violations"/> sets this.</summary>
+    internal string? Checker { get; init; }
 }

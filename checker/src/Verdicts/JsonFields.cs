@@ -16,6 +16,18 @@ internal static class JsonFields
     public static ImmutableArray<string> Texts(JsonElement element, string name) =>
         element.TryGetProperty(name, out var list) ? [.. list.EnumerateArray().Select(text => text.GetString() ?? "")] : [];
 
+    /// <summary>Reads a list of records. A missing list is empty.</summary>
+    public static ImmutableArray<T> Records<T>(JsonElement element, string name) =>
+        element.TryGetProperty(name, out var list) ? list.Deserialize<ImmutableArray<T>>(JsonSerializerOptions.Web) : [];
+
+    public static void WriteRecordsIfAny<T>(Utf8JsonWriter json, string name, ImmutableArray<T> records)
+    {
+        if (records.IsEmpty)
+            return;
+        json.WritePropertyName(name);
+        JsonSerializer.Serialize(json, records, JsonSerializerOptions.Web);
+    }
+
     public static void WriteTexts(Utf8JsonWriter json, string name, ImmutableArray<string> texts)
     {
         json.WriteStartArray(name);

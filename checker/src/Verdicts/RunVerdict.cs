@@ -15,9 +15,18 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     /// <summary>What the suite did to get past known issues.</summary>
     public ImmutableArray<WorkaroundCount> Workarounds { get; init; } = [];
 
+    /// <summary>What the known issues with explanations excused, and how often they were triggered.</summary>
+    public ImmutableArray<IssueOutcome> Issues { get; init; } = [];
+
+    /// <summary>The checkers' results without the evidence that known issues explain; empty if they explain nothing.</summary>
+    public ImmutableArray<CheckResult> Remaining { get; init; } = [];
+
+    /// <summary>How long the cluster took to recover from each fault that was healed.</summary>
+    public ImmutableArray<RecoveryTime> Recoveries { get; init; } = [];
+
     /// <summary>Everything that the checkers report as untested, each item once.</summary>
     public ImmutableArray<Untested> NotTested =>
-        Results.IsDefault ? [] : [.. Results.SelectMany(result => result.NotTested).Distinct()];
+        Results.IsDefault ? [] : [.. Results.Concat(Remaining).SelectMany(result => result.NotTested).Distinct()];
 
     /// <summary>The most severe answer; <see cref="Verdict.Unknown"/> when nobody was asked.</summary>
     public Verdict Verdict => Results.IsDefaultOrEmpty ? Verdict.Unknown : Results.Max(result => result.Verdict);

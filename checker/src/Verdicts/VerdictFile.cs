@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Json;
 
@@ -20,16 +21,17 @@ public static class VerdictFile
         json.WriteStartObject();
         json.WriteNumber("version"u8, CurrentVersion);
         json.WriteString("verdict"u8, VerdictName.Of(verdict.Verdict));
-        json.WriteStartArray("results"u8);
-        foreach (var result in verdict.Results)
-            Write(json, result);
-        json.WriteEndArray();
+        Write(json, "results", verdict.Results);
+        if (!verdict.Remaining.IsEmpty)
+            Write(json, "remaining", verdict.Remaining);
+        JsonFields.WriteRecordsIfAny(json, "issues", verdict.Issues);
         json.WriteStartArray("causes"u8);
         foreach (var cause in verdict.Causes)
             CauseJson.Write(json, cause);
         json.WriteEndArray();
         UntestedJson.Write(json, verdict.NotTested);
         WorkaroundCount.Write(json, verdict.Workarounds);
+        JsonFields.WriteRecordsIfAny(json, "recoveries", verdict.Recoveries);
         SituationJson.Write(json, verdict.Situations);
         json.WriteEndObject();
     }
@@ -49,6 +51,14 @@ public static class VerdictFile
         {
             throw new MalformedInputException(source, 0, $"is not a verdict: {e.Message}", e);
         }
+    }
+
+    private static void Write(Utf8JsonWriter json, string name, ImmutableArray<CheckResult> results)
+    {
+        json.WriteStartArray(name);
+        foreach (var result in results)
+            Write(json, result);
+        json.WriteEndArray();
     }
 
     private static void Write(Utf8JsonWriter json, CheckResult result)

@@ -10,6 +10,9 @@ internal static class VerdictParser
     {
         Causes = root.TryGetProperty("causes"u8, out var causes) ? [.. causes.EnumerateArray().Select(CauseJson.Parse)] : [],
         Workarounds = WorkaroundCount.Parse(root),
+        Remaining = root.TryGetProperty("remaining"u8, out var left) ? [.. left.EnumerateArray().Select(ParseResult)] : [],
+        Issues = JsonFields.Records<IssueOutcome>(root, "issues"),
+        Recoveries = JsonFields.Records<RecoveryTime>(root, "recoveries"),
         Situations = SituationJson.Parse(root),
     };
 

@@ -80,7 +80,7 @@ public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
         return completion switch
         {
             { Type: OperationType.Ok, Value.Integer: 1 } => completion with { Value = value },
-            { Type: OperationType.Ok, Value.Integer: 0 } => new Completion(OperationType.Fail, value, "EVAL found not enough money"),
+            { Type: OperationType.Ok, Value.Integer: 0 } => new Completion(OperationType.Fail, value, OwnWords.NotEnoughMoney),
             { Type: OperationType.Ok } => new Completion(OperationType.Info, value, $"EVAL was answered with {completion.Value}"),
             _ => completion,
         };

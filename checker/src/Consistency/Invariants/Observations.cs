@@ -33,7 +33,11 @@ internal sealed class Observations
     {
         Count(kind);
         if (_violations.Count == MaxFindings)
+        {
+            _violations[^1] = _violations[^1] with { IsRemainder = true };
             return;
+        }
+
         if (_violations.Count == 0)
             _proof = calls.ToArray();
         _violations.Add(new Finding(kind, message)

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 using Elastickv.Jepsen.Checker.Disks.Needles;
+using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
@@ -27,7 +28,10 @@ internal sealed class CanaryScan
         _parts = new PartSearch(values, value => Markers.Markers[value] is { IsControl: false, IsQuoted: false });
         Rewritten = new RewrittenCaptures(run);
         var visible = VisibleText.Find(_index, Markers.Markers.Length, run).Or(shared.Ambiguous);
-        Tally = new ScanTally(Markers.Markers, shared.Ranks, Rules, Rewritten, new LeftBehind(run), visible);
+        Tally = new ScanTally(Markers.Markers, shared.Ranks, Rules, Rewritten, new LeftBehind(run), visible)
+        {
+            Named = run.ListsAllFindings ? AuditNotes.MostFindings : ScanTally.NamedInAFile,
+        };
     }
 
     public MarkerSet Markers { get; }

@@ -25,6 +25,9 @@ internal sealed class ScanTally(
     private readonly SortedDictionary<int, Sighting> _unclear = [];
     private long _bytes;
 
+    /// <summary>How many values of a file are named.</summary>
+    public int Named { get; init; } = NamedInAFile;
+
     public long Bytes => Interlocked.Read(ref _bytes);
 
     /// <summary>What stands in each file where it must not.</summary>
@@ -79,7 +82,7 @@ internal sealed class ScanTally(
     private FileLeaks LeaksOf(Origin origin)
     {
         if (!_leaks.TryGetValue(origin.File, out var leaks))
-            _leaks[origin.File] = leaks = new FileLeaks(origin.Image, origin.File.Path, markers.Count, _leaks.Count < MaximumFiles ? NamedInAFile : 0);
+            _leaks[origin.File] = leaks = new FileLeaks(origin.Image, origin.File.Path, markers.Count, _leaks.Count < MaximumFiles ? Named : 0);
         return leaks;
     }
 

@@ -86,7 +86,7 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
     {
         var next = _storageKeys.FindIndex(active => active.Key == key.Id) + 1;
         return next > 0 && next < _storageKeys.Count
-            && value.Invoked is { } index && index < run.History.Count && run.History[(int)index].Time > _storageKeys[next].Time;
+            && value.Invoked is { } index && run.History.FindFrom(index)?.Time > _storageKeys[next].Time;
     }
 
     /// <summary>If the logs lack the rotations of several keys, nothing tells which of them was the first.</summary>

@@ -23,7 +23,9 @@ internal sealed class AnsweredBefore(RunRecord run, DiskKeys? keys = null)
     {
         if (state.IsSnapshot || !HasEnoughLogs(state.Label) || run.Timeline.FirstOrDefault(happened => happened.Kind == RunEventKind.Capture && happened.Name == state.Label) is not { } capture)
             return null;
-        return state.Index >= LastProposal(state.Label) ? run.History.Count(operation => operation.Time < capture.Time) : null;
+        return state.Index >= LastProposal(state.Label)
+            ? (run.History.LastOrDefault(operation => operation.Time < capture.Time)?.Index ?? -1) + 1
+            : null;
     }
 
     private bool HasEnoughLogs(string label)

@@ -9,9 +9,12 @@ namespace Elastickv.Jepsen.Checker.Disks.Walks;
 /// the rest are counted, so that a disk full of them gives a report that can be read.
 /// </summary>
 /// <param name="checker">Whose result they make; nobody's where another checker tells what there is to tell.</param>
-internal sealed class AuditNotes(string checker = "")
+/// <param name="listsAll">Whether to keep every finding, up to <see cref="MostFindings"/> of a kind.</param>
+internal sealed class AuditNotes(string checker = "", bool listsAll = false)
 {
-    private const int KeptOfAKind = 20;
+    /// <summary>The limit where all findings are asked for. Beyond it, they are only counted as usual.</summary>
+    public const int MostFindings = 100_000;
+
     private const int KeptKeys = 1_000;
 
     private readonly List<Finding> _violations = [];
@@ -22,9 +25,12 @@ internal sealed class AuditNotes(string checker = "")
     private readonly HashSet<(string Node, string Format)> _unknownFormats = [];
     private readonly List<Untested> _notTested = [];
     private readonly SortedDictionary<string, long> _looked = new(StringComparer.Ordinal);
+    private bool _isSampled;
 
     /// <summary>What is being checked, such as <c>group 3</c>. While it is set, messages begin with it.</summary>
     public string? Scope { get; set; }
+
+    private int KeptOfAKind => listsAll ? MostFindings : 20;
 
     /// <summary>Something that must not be: the verdict becomes invalid.</summary>
     public void Violation(Finding finding) => Keep(_violations, InScope(finding));
@@ -41,8 +47,12 @@ internal sealed class AuditNotes(string checker = "")
     /// </summary>
     public void ViolationOfKey(string kind, string node, string key, Func<Finding> describe)
     {
-        if (_keys.Count < KeptKeys && _keys.Add((kind, node, key)))
+        if (listsAll)
+            Violation(describe());
+        else if (_keys.Count < KeptKeys && _keys.Add((kind, node, key)))
             _violations.Add(InScope(describe()));
+        else
+            _isSampled = true;
         Count(kind);
     }
 
@@ -138,6 +148,7 @@ internal sealed class AuditNotes(string checker = "")
             _looked.ToImmutableSortedDictionary(StringComparer.Ordinal))
         {
             NotTested = [.. _notTested],
+            IsSample = _isSampled,
         };
     }
 
@@ -164,5 +175,6 @@ internal sealed class AuditNotes(string checker = "")
         findings.Concat(findings.Select(finding => (finding.Kind, finding.Node)).Distinct().Where(kind => _seen.GetValueOrDefault(kind) > KeptOfAKind).Select(kind => More(kind, findings[0].IsDoubt)));
 
     private Finding More((string Kind, string? Node) kind, bool isDoubt) =>
-        new(kind.Kind, $"{_seen[kind] - KeptOfAKind} more findings of this kind") { Node = kind.Node, IsDoubt = isDoubt };
+        new(kind.Kind, $"{_seen[kind] - KeptOfAKind} more findings of this kind")
+        { Node = kind.Node, IsDoubt = isDoubt, IsRemainder = true };
 }

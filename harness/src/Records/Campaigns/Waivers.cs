@@ -14,7 +14,8 @@ public sealed record Waivers(ImmutableSortedSet<string> Names)
     /// Removes the inconclusive findings that only report something waived. A checker with no other finding becomes
     /// valid. Violations and all other inconclusive findings stay.
     /// </summary>
-    public RunVerdict Apply(RunVerdict verdict) => verdict with { Results = [.. verdict.Results.Select(Apply)] };
+    public RunVerdict Apply(RunVerdict verdict) =>
+        verdict with { Results = [.. verdict.Results.Select(Apply)], Remaining = [.. verdict.Remaining.Select(Apply)] };
 
     private CheckResult Apply(CheckResult result)
     {

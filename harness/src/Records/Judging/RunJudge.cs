@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Causes.GoRuntime;
 using Elastickv.Jepsen.Checker.Disks.Audits;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -38,10 +38,17 @@ public static class RunJudge
             Write(run.Folder.HistoryOf(run.Plan.Settings.Workload), run.History);
         var checkers = Checkers(run, workload).AddRange(GoReports.FindCheckers(record));
         var verdict = FullStore.Apply(record, RunVerdict.Judge(record, checkers, cancellationToken));
-        var causes = GoReports.AddStacks(record, CauseFinder.Find(record, verdict.Results, NameRequests(workload)));
+        var again = new SecondCheck(record, CheckAgain)
+        {
+            RequestOf = DescribeRequests(workload),
+            Workloads = parts.Count > 0 ? [.. parts] : [new(run.Plan.Settings.Workload, run.History)],
+        };
+        verdict = again.Apply(verdict, KnownCauses.Explain(run.KnownIssues, run.Plan, run.Timeline), cancellationToken);
+        var causes = GoReports.AddStacks(record, verdict.Causes);
         verdict = verdict with
         {
             Causes = KnownCauses.Name(causes, run.KnownIssues, run.Timeline),
+            Recoveries = RecoveryTimes.Measure(record, again.RequestOf),
             Situations = ReachedSituations.Of(run.Plan, run.Timeline),
         };
         AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
@@ -54,6 +61,13 @@ public static class RunJudge
         }
 
         return verdict;
+
+        // A full store puts a result of its own before those of the checkers.
+        CheckResult CheckAgain(int place, RunRecord corrected)
+        {
+            var checker = checkers[place - (verdict.Results.Length - checkers.Length)];
+            return FullStore.Apply(record, RunVerdict.Judge(corrected, [checker], cancellationToken)).Results[^1];
+        }
     }
 
     private static void Write(string path, History history)
@@ -78,7 +92,8 @@ public static class RunJudge
         new LivenessChecker(LivenessProbe.Limit),
         new ProgressChecker(),
         new CompactionChecker(run.Plan.Settings.Tuning.EntriesPerSnapshot, run.Plan.Settings.Tuning.RetainedEntries),
-        new PersistentErrorChecker(NameRequests(workload)),
+        new PersistentErrorChecker(invocation => DescribeRequests(workload)(invocation).Commands[0]),
+        new AvailabilityChecker(DescribeRequests(workload)),
         .. DiskAudit.Checkers,
         new RefusalChecker(),
         new AdminChecker(),
@@ -93,16 +108,17 @@ public static class RunJudge
         },
     ];
 
-    private static Func<Operation, string> NameRequests(IWorkload workload) => invocation =>
+    private static Func<Operation, ClientRequest> DescribeRequests(IWorkload workload) => invocation =>
     {
         try
         {
-            return workload.KindOf(new Invocation(invocation.Function, invocation.Key, invocation.Value)).Name;
+            var kind = workload.KindOf(new Invocation(invocation.Function, invocation.Key, invocation.Value));
+            return new ClientRequest(kind.Commands, kind.Writes, kind.NeedsLeader);
         }
         catch (ArgumentException)
         {
             // A stored history may have operations that today's workloads no longer make.
-            return invocation.Function;
+            return ClientRequest.Of(invocation);
         }
     };
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 
@@ -12,8 +13,8 @@ public static class KnownCauses
     /// <summary>The same causes, those that are known with the name of their issue. Nothing is left out.</summary>
     public static ImmutableArray<Cause> Name(ImmutableArray<Cause> causes, ImmutableArray<KnownIssue> issues, ImmutableArray<RunEvent> timeline)
     {
-        var expected = Expected(issues, timeline);
-        return [.. causes.Select(cause => Name(cause, expected))];
+        var bySymptom = Expected(issues, timeline).RemoveAll(issue => !issue.Explanations.IsEmpty);
+        return [.. causes.Select(cause => cause.Explained is null ? Name(cause, bySymptom) : cause)];
     }
 
     /// <summary>The issues that the nodes of a run are known to have.</summary>
@@ -57,12 +58,26 @@ public static class KnownCauses
     {
         if (!ShowsOnlyKnown(verdict))
             return verdict.Verdict;
-        return verdict.Results.Any(result =>
+        return (verdict.Remaining.IsEmpty ? verdict.Results : verdict.Remaining).Any(result =>
             result.Verdict == Verdict.Unknown
                 || (result.Verdict == Verdict.Invalid && result.Findings.Any(finding => finding.IsDoubt)))
             ? Verdict.Unknown
             : Verdict.Valid;
     }
+
+    /// <summary>The issues of a run's nodes that have explanations.</summary>
+    internal static ImmutableArray<ExplainedIssue> Explain(
+        ImmutableArray<KnownIssue> issues, Plan plan, ImmutableArray<RunEvent> timeline) =>
+    [
+        .. from issue in Expected(issues, timeline)
+           where !issue.Explanations.IsEmpty
+           select new ExplainedIssue(issue.Id, issue.ToString(), issue.CompleteExplanations())
+           {
+               Summary = issue.Summary,
+               IsAvoided = plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id),
+               IsProvoked = issue.Scenario is not null && issue.Scenario == plan.Scenario?.Name,
+           },
+    ];
 
     private static Cause Name(Cause cause, ImmutableArray<KnownIssue> issues)
     {

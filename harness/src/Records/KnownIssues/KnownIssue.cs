@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 
@@ -14,6 +15,13 @@ public sealed record KnownIssue(string Id, string Link)
 {
     /// <summary>What the bug is, for a person.</summary>
     public string? Summary { get; init; }
+
+    /// <summary>The evidence that it explains. If there is any, what its causes look like accepts nothing.</summary>
+    [JsonPropertyName("explains")]
+    public ImmutableArray<IssueExplanation> Explanations { get; init; } = [];
+
+    /// <summary>How many triggers must pass without the bug before it may be fixed. A race needs more than one.</summary>
+    public int Tries { get; init; } = 1;
 
     /// <summary>The signatures of its causes, as <c>verdict.json</c> has them; empty for any. A file may give just one.</summary>
     [JsonConverter(typeof(TextOrListConverter))]
@@ -57,6 +65,17 @@ public sealed record KnownIssue(string Id, string Link)
         && (Mechanism is null || Mechanism == cause.Mechanism)
         && Matches(Message, cause.First.Message)
         && Matches(After, cause.After ?? "");
+
+    /// <summary>Its explanations; those that name no signature have the entry's.</summary>
+    internal ImmutableArray<IssueExplanation> CompleteExplanations() =>
+    [
+        .. Explanations.Select(explanation => explanation switch
+        {
+            FindingsExplanation { Signature.IsEmpty: true } findings => findings with { Signature = Signature },
+            NodeDownExplanation { Signature.IsEmpty: true } down => down with { Signature = Signature },
+            _ => explanation,
+        }),
+    ];
 
     /// <summary>The text in which the items of <see cref="Nodes"/> are looked for.</summary>
     internal static string Describe(RunSubject subject)

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
@@ -29,6 +31,12 @@ public static class KnownIssueValidator
         {
             if (issue.Scenario is { } scenario && !scenarios.Contains(scenario))
                 throw Unknown(source, issue, "scenario", scenario, scenarios);
+            CheckExplanations(issue, source, trigger => trigger switch
+            {
+                TriggerEvent.Fault => [.. faults.Select(fault => fault.Name)],
+                TriggerEvent.Step or TriggerEvent.FailedStep => RolloutAction.All,
+                _ => [],
+            });
             try
             {
                 AvoidanceValidator.Validate(issue.Avoid ?? new Avoidance(), faults);
@@ -64,8 +72,12 @@ public static class KnownIssueValidator
                 source,
                 0,
                 $"has an empty signature, consequence or node for {issue.Id}: complete or remove it");
+        if (issue.Tries < 1)
+            throw new MalformedInputException(source, 0, $"in {issue.Id}, \"tries\" must be 1 or more");
+        CheckExplanations(issue, source, _ => []);
         _ = MatchesAnything(issue.After, issue, source);
-        if (MatchesAnything(issue.Message, issue, source) && issue.Mechanism is null && issue.Signature.IsEmpty)
+        if (MatchesAnything(issue.Message, issue, source) && issue.Mechanism is null && issue.Signature.IsEmpty
+            && issue.Explanations.IsEmpty)
         {
             var remedy = "give it a signature, a mechanism or a specific message, or it would match every cause";
             throw new MalformedInputException(source, 0, $"does not say what {issue.Id} looks like: {remedy}");
@@ -76,6 +88,22 @@ public static class KnownIssueValidator
         var prefixes = CauseFinder.Mechanisms.Add(Cause.NodeDown);
         if (issue.Consequences.FirstOrDefault(name => !prefixes.Contains(name)) is { } consequence)
             throw Unknown(source, issue, "consequence", consequence, prefixes);
+    }
+
+    private static void CheckExplanations(
+        KnownIssue issue, string source, Func<TriggerEvent, IReadOnlyCollection<string>> namesOf)
+    {
+        try
+        {
+            if (issue.Explanations.Any(explanation => explanation is null))
+                throw new FormatException("an explanation is null: remove it");
+            foreach (var explanation in issue.CompleteExplanations())
+                explanation.Validate(namesOf);
+        }
+        catch (FormatException exception)
+        {
+            throw new MalformedInputException(source, 0, $"in {issue.Id}, {exception.Message}", exception);
+        }
     }
 
     private static bool MatchesAnything(string? pattern, KnownIssue issue, string source)

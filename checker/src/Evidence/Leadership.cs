@@ -1,0 +1,47 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
+namespace Elastickv.Jepsen.Checker.Evidence;
+
+/// <summary>Who led the Raft groups when, as far as the suite's polling saw it.</summary>
+internal sealed class Leadership(ImmutableArray<RunEvent> timeline)
+{
+    /// <summary>How long a change of leader may go unnoticed, in nanoseconds.</summary>
+    private const long PollingDelay = 500_000_000;
+
+    private readonly List<List<RunEvent>> _groups =
+    [
+        .. timeline.Where(IsChange)
+            .GroupBy(entry => (entry.Data as GroupLeaderSeen)?.Group ?? 1, (_, changes) => changes.ToList()),
+    ];
+
+    /// <summary>Whether the run recorded leaders at all. Early releases did not.</summary>
+    public bool IsKnown => _groups.Count > 0;
+
+    public static bool IsChange(RunEvent entry) => entry.Data is GroupLeaderSeen
+        or RaftObserved { Change: RaftChange.LeaderFound or RaftChange.LeaderElected or RaftChange.LeaderLost };
+
+    /// <summary>The node that leads after a change; null if none does.</summary>
+    public static string? LeaderAfter(RunEvent change) =>
+        change.Data is RaftObserved { Change: RaftChange.LeaderLost } ? null : change.Nodes.FirstOrDefault();
+
+    /// <summary>False only if other nodes are known to have led every group.</summary>
+    public bool MayLead(string? node, long time) =>
+        !IsKnown || _groups.Exists(group => FindLeader(group, time) is not { } leader || leader == node);
+
+    /// <summary>False only if the node is known to have led every group.</summary>
+    public bool MayFollow(string? node, long time) =>
+        !IsKnown
+        || _groups.Exists(group => FindLeader(group, time) != node || FindLeader(group, time + PollingDelay) != node);
+
+    /// <summary>The first moment within a period at which a node may have led; null if it did not.</summary>
+    public long? FindFirstLead(string node, long begin, long end) =>
+        !IsKnown || _groups.Exists(group => FindLeader(group, begin) == node)
+            ? begin
+            : _groups.SelectMany(group => group)
+                .Where(change => change.Time >= begin && change.Time <= end && LeaderAfter(change) == node)
+                .Min(change => (long?)(change.Time - PollingDelay));
+
+    private static string? FindLeader(List<RunEvent> changes, long time) =>
+        changes.FindLast(change => change.Time <= time) is { } last ? LeaderAfter(last) : null;
+}

@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>Keeps a workload from passing because most of its reads or writes were excused.</summary>
+internal static class ExcusedWorkloads
+{
+    private const string Name = "excused";
+
+    /// <summary>Returns an inconclusive result if there is such a workload, or anything else was left untested.</summary>
+    public static ImmutableArray<CheckResult> Check(
+        RunEvidence evidence, List<ExplanationContext> showed, ImmutableArray<KeyValuePair<string, History>> workloads)
+    {
+        var proofs = showed.SelectMany(context => context.Explained)
+            .Where(finding => finding.Capture is null)
+            .SelectMany(finding => finding.Operations)
+            .ToHashSet();
+        var untested = evidence.NotTested.ToList();
+        foreach (var (name, history) in workloads)
+        {
+            // A workload that had no violation has passed on the evidence as it was recorded.
+            if (!history.Any(operation => proofs.Contains(operation.Index)))
+                continue;
+            var own = history.Select(operation => operation.Index).ToHashSet();
+            var weakened = evidence.History.Weakened;
+            untested.AddRange(
+                from attempt in evidence.Attempts
+                let index = attempt.Completion.Index
+                where own.Contains(index) && (attempt.IsOk || weakened.Contains(index))
+                group index by attempt.Request.Writes into kind
+                let share = new ExcusedEvidence(kind.Count(weakened.Contains), kind.Count(), kind.Key ? "writes" : "reads")
+                where share.Count * 2 > share.Total
+                select new Untested(UntestedReason.NotReached, name, $"known issues excused {share}"));
+        }
+
+        ImmutableArray<Finding> findings =
+        [
+            .. untested.Select(item =>
+                new Finding("mostly-excused", $"Not tested: {item.Name}: {item.Why}.") { IsDoubt = true, Subject = item.Name }),
+        ];
+        var result = new CheckResult(Name, Verdict.Unknown, findings, ImmutableSortedDictionary<string, long>.Empty);
+        return findings.IsEmpty ? [] : [result with { NotTested = [.. untested] }];
+    }
+}

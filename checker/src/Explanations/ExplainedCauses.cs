@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>Arranges the outcome of the second check for a reader: one cause for each issue that showed, and the new ones.</summary>
+internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, string> nameOf)
+{
+    public ImmutableArray<Cause> FindAll(ImmutableArray<CheckResult> results) =>
+        CauseFinder.Find(evidence.Run, results, nameOf);
+
+    public ImmutableArray<Cause> Find(List<ExplanationContext> showed, ImmutableArray<CheckResult> remaining)
+    {
+        var unexplained = remaining.Any(result => result.Verdict == Verdict.Invalid)
+            ? CauseFinder.Find(evidence.Run, remaining, nameOf, halt => !showed.Exists(issue => issue.Excuses(halt)))
+            : [];
+        return [.. showed.Select(Describe).Concat(unexplained).OrderBy(cause => cause.Time ?? long.MaxValue)];
+    }
+
+    private static ImmutableArray<string> Sort(IEnumerable<string> names) =>
+        [.. names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+
+    private Cause Describe(ExplanationContext context)
+    {
+        ImmutableArray<CheckResult> results =
+        [
+            .. context.Explained.GroupBy(
+                finding => finding.Checker!,
+                (checker, findings) =>
+                    new CheckResult(checker, Verdict.Invalid, [.. findings], ImmutableSortedDictionary<string, long>.Empty),
+                StringComparer.Ordinal),
+        ];
+        var parts = CauseFinder.Find(evidence.Run, results, nameOf, context.Excuses);
+
+        // That a history has no order, or that a cluster does not serve, says least about the bug.
+        var main = parts.MinBy(part => part.Mechanism == MechanismCatalogue.NotLinearizable
+            || evidence.MechanismOf(part.First).Scope == MechanismScope.Service)!;
+        var kinds = parts.SelectMany(part => part.Consequences.Add(part.Mechanism));
+        return main with
+        {
+            Known = context.Issue.Label,
+            Explained = $"{context.Issue.Summary} It excused {string.Join(", ", context.Outcome.Excused)}.".TrimStart(),
+            Parts = [.. parts.SelectMany(part => part.Parts)],
+            Findings = context.Explained.Count,
+            Nodes = Sort(parts.SelectMany(part => part.Nodes)),
+            Keys = Sort(parts.SelectMany(part => part.Keys)),
+            Consequences = Sort(kinds.Where(kind => kind != main.Mechanism)),
+        };
+    }
+}

@@ -1,0 +1,69 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>What the explanations of one known issue read, and where they record what they explain.</summary>
+internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue issue)
+{
+    private readonly List<Predicate<Finding>> _excuses = [];
+    private readonly List<ExcusedEvidence> _counts = [];
+    private readonly List<string> _declined = [];
+    private int _triggers;
+
+    public ExplainedIssue Issue => issue;
+
+    /// <summary>What all issues of the run share.</summary>
+    public RunEvidence Evidence => evidence;
+
+    /// <summary>The run as it was recorded, without any correction.</summary>
+    public RunRecord Run => evidence.Run;
+
+    public HistoryEditor History => evidence.History;
+
+    /// <summary>The violations that this issue has removed.</summary>
+    public List<Finding> Explained { get; } = [];
+
+    public IssueOutcome Outcome => new(issue.Id)
+    {
+        Triggers = _triggers,
+        Showed = Explained.Count > 0,
+        Excused =
+        [
+            .. _counts.GroupBy(
+                count => count.Unit,
+                (unit, same) => new ExcusedEvidence(same.Sum(one => one.Count), same.Max(one => one.Total), unit),
+                StringComparer.Ordinal),
+        ],
+        Declined = [.. _declined.Distinct(StringComparer.Ordinal)],
+    };
+
+    /// <summary>Records how often the bug had the chance to show.</summary>
+    public void Witness(int triggers) => _triggers = Math.Max(_triggers, triggers);
+
+    /// <summary>Records for the verdict what was weakened or corrected, such as 14 of 9,120 reads.</summary>
+    public void Count(long count, long total, string unit)
+    {
+        if (count > 0)
+            _counts.Add(new ExcusedEvidence(count, total, unit));
+    }
+
+    /// <summary>Records, as a clause, why something is not excused. It is shown if a violation remains.</summary>
+    public void Decline(string reason) => _declined.Add(reason);
+
+    /// <summary>Excuses the violations that match. The predicate is called once all issues have been applied.</summary>
+    public void Excuse(Predicate<Finding> matches) => _excuses.Add(matches);
+
+    public bool Excuses(Finding finding) => !finding.IsRemainder && _excuses.Exists(matches => matches(finding));
+
+    /// <summary>Finds and witnesses the windows of a trigger. Without a trigger there is one, the whole run.</summary>
+    public List<TriggerWindow> FindWindows(IssueTrigger? trigger)
+    {
+        if (trigger is null)
+            return [TriggerWindow.Always];
+        var windows = trigger.FindWindows(evidence);
+        Witness(windows.Count);
+        return windows;
+    }
+}

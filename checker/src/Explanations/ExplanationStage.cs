@@ -1,0 +1,14 @@
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>The order in which explanations apply. A violation goes to the most exact one that removes it.</summary>
+internal enum ExplanationStage
+{
+    /// <summary>Changes operations to what the disks prove.</summary>
+    Correct,
+
+    /// <summary>Demands less of some operations.</summary>
+    Weaken,
+
+    /// <summary>Excuses findings about nodes and their disks.</summary>
+    Excuse,
+}

@@ -1,0 +1,86 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>
+/// Collects corrections of a history. Events keep their recorded indices, so that findings still point into the stored
+/// history. An event that is moved or added shares the index of the event before which it is placed.
+/// </summary>
+internal sealed class HistoryEditor(History recorded)
+{
+    private readonly Dictionary<long, Operation> _replaced = [];
+    private readonly Dictionary<long, (long Completion, long Time)> _moved = [];
+    private readonly List<(Operation Invocation, Operation Completion)> _added = [];
+    private readonly HashSet<long> _failures = [];
+
+    /// <summary>Grows with every correction.</summary>
+    public int Version { get; private set; }
+
+    /// <summary>The completions of the operations that no longer prove what they did.</summary>
+    public HashSet<long> Weakened { get; } = [];
+
+    /// <summary>The event of an index, with the replacements so far.</summary>
+    public Operation this[long index] => _replaced.GetValueOrDefault(index) ?? recorded[(int)index];
+
+    /// <summary>Replaces the event that has the same index. A completion that changes its type counts as weakened.</summary>
+    public void Replace(Operation corrected)
+    {
+        if (corrected.Type != this[corrected.Index].Type)
+            Weakened.Add(corrected.Index);
+        _replaced[corrected.Index] = corrected;
+        Version++;
+    }
+
+    /// <summary>Adds an operation by a new process. Each event goes before the recorded event of its index.</summary>
+    public void Add(Operation invocation, Operation completion)
+    {
+        _added.Add((invocation, completion));
+        Version++;
+    }
+
+    /// <summary>Lets an operation begin earlier, in a process of its own. Its result stays.</summary>
+    /// <returns>Whether it had not been weakened before.</returns>
+    public bool InvokeAt(Attempt attempt, long time)
+    {
+        var index = attempt.Invocation.Index;
+        if (time >= (_moved.TryGetValue(index, out var move) ? move.Time : attempt.Invocation.Time))
+            return false;
+        _moved[index] = (attempt.Completion.Index, time);
+        Version++;
+        return Weakened.Add(attempt.Completion.Index);
+    }
+
+    /// <summary>Keeps a failed attempt from counting against availability. It stays in the history.</summary>
+    /// <returns>Whether it had not been excused before.</returns>
+    public bool ExcuseFailure(Attempt attempt)
+    {
+        Weakened.Add(attempt.Completion.Index);
+        Version++;
+        return _failures.Add(attempt.Completion.Index);
+    }
+
+    /// <summary>Returns the run with every correction.</summary>
+    public RunRecord ApplyTo(RunRecord run) =>
+        Version == 0 ? run : run with { History = Build(), ExcusedFailures = [.. _failures] };
+
+    private History Build()
+    {
+        var process = recorded.Max(operation => operation.Process);
+        var events = recorded.Select(operation => (Operation?)this[operation.Index]).ToArray();
+        var placed = new List<Operation>();
+        foreach (var (index, (completion, time)) in _moved)
+        {
+            var place = index;
+            while (place > 0 && recorded[(int)place - 1].Time >= time)
+                place--;
+            placed.Add(this[index] with { Index = place, Time = time, Process = ++process });
+            (events[index], events[completion]) = (null, this[completion] with { Process = process });
+        }
+
+        foreach (var (invocation, completion) in _added)
+            placed.AddRange(invocation with { Process = ++process }, completion with { Process = process });
+        var all = placed.OrderBy(operation => operation.Time).Concat(events.OfType<Operation>());
+        return new History([.. all.OrderBy(operation => operation.Index)]);
+    }
+}

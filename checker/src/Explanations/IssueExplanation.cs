@@ -1,0 +1,41 @@
+using System.Text.Json.Serialization;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>
+/// The evidence that a known issue explains: one item of its <c>explains</c>. An explanation corrects operations or
+/// excuses findings, within its trigger and bounds. <see cref="SecondCheck"/> then checks what is left.
+/// </summary>
+[JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
+[JsonDerivedType(typeof(FindingsExplanation), "findings")]
+[JsonDerivedType(typeof(NodeDownExplanation), "node-down")]
+[JsonDerivedType(typeof(MissingKeysExplanation), "missing-keys")]
+[JsonDerivedType(typeof(StaleReadsExplanation), "stale-reads")]
+[JsonDerivedType(typeof(FailuresExplanation), "failures")]
+public abstract record IssueExplanation
+{
+    /// <summary>Whether it also applies in runs that avoid its issue, because only a part can be avoided.</summary>
+    public bool EvenIfAvoided { get; init; }
+
+    /// <summary>The triggers that it names, nested ones too.</summary>
+    internal virtual IEnumerable<IssueTrigger> Triggers => [];
+
+    internal abstract ExplanationStage Stage { get; }
+
+    /// <summary>Rejects parameters with which it would explain everything or, through a misspelt name, nothing.</summary>
+    /// <param name="namesOf">The names that an event can have; empty where they are not known.</param>
+    /// <exception cref="FormatException">A parameter is wrong; the message has the remedy.</exception>
+    public void Validate(Func<TriggerEvent, IReadOnlyCollection<string>> namesOf)
+    {
+        CheckParameters();
+        foreach (var trigger in Triggers)
+            trigger.Validate(namesOf);
+    }
+
+    /// <inheritdoc cref="Validate" path="/exception"/>
+    internal virtual void CheckParameters()
+    {
+    }
+
+    internal abstract void Apply(ExplanationContext context);
+}

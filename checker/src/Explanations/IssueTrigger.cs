@@ -1,0 +1,70 @@
+using System.Collections.Immutable;
+using System.IO.Enumeration;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>What must have happened for a known issue to show, and for how long and where it can then show.</summary>
+/// <param name="Event">The kind of event.</param>
+public sealed record IssueTrigger(TriggerEvent Event)
+{
+    /// <summary>The names that the event may have, with <c>*</c> as a wildcard; empty for any.</summary>
+    public ImmutableArray<string> Name { get; init; } = [];
+
+    /// <summary>A regular expression for the node's error at a refused start or a failed step.</summary>
+    public string? Error { get; init; }
+
+    /// <summary>The role that the node had when the event began.</summary>
+    public NodeRole Role { get; init; }
+
+    /// <summary>How long its effect outlasts the event; null for the rest of the run.</summary>
+    public double? Seconds { get; init; }
+
+    /// <summary>Whether its effect reaches every node, and not only those of the event.</summary>
+    public bool AnyNode { get; init; }
+
+    /// <summary>Another trigger, whose effect on the same node must overlap this event.</summary>
+    public IssueTrigger? During { get; init; }
+
+    /// <summary>Another trigger, which ends the effect on the same node.</summary>
+    public IssueTrigger? Until { get; init; }
+
+    internal static IEnumerable<IssueTrigger> Flatten(IssueTrigger? trigger) =>
+        trigger is null ? [] : [trigger, .. Flatten(trigger.During), .. Flatten(trigger.Until)];
+
+    internal void Validate(Func<TriggerEvent, IReadOnlyCollection<string>> namesOf)
+    {
+        Parameters.CheckPattern(Error, "error");
+        Parameters.CheckSeconds(Seconds, "seconds");
+        Parameters.CheckTexts(Name, "name");
+        var names = Event == TriggerEvent.Start ? TriggerEvents.StartReasons : namesOf(Event);
+        if (names.Count > 0 && Name.FirstOrDefault(name => !names.Any(known => Matches(name, known))) is { } unknown)
+            throw new FormatException($"a trigger has the unknown name {unknown}; valid names are {string.Join(", ", names)}");
+    }
+
+    internal bool HasName(string name) => Name.IsEmpty || Name.Any(pattern => Matches(pattern, name));
+
+    internal List<TriggerWindow> FindWindows(RunEvidence evidence)
+    {
+        var outer = During?.FindWindows(evidence) ?? [TriggerWindow.Always];
+        var ends = Until?.FindWindows(evidence) ?? [];
+        var windows = new List<TriggerWindow>();
+        foreach (var found in TriggerEvents.Find(this, evidence))
+        {
+            var around = outer.FindAll(other => found.End >= other.Begin && found.Begin <= other.Until);
+            var nodes = (found.Nodes.IsEmpty ? evidence.Run.Nodes : found.Nodes).RemoveAll(node =>
+                !around.Exists(other => other.Concerns(node)) || !evidence.Leadership.MayHave(Role, node, found.Begin));
+            if (nodes.IsEmpty)
+                continue;
+            var until = ends.Where(end => end.Begin > found.End && nodes.Any(end.Concerns))
+                .Select(end => end.Begin)
+                .Append(Seconds is { } seconds ? found.End + Parameters.ToNanoseconds(seconds) : long.MaxValue)
+                .Min();
+            windows.Add(found with { Nodes = AnyNode ? [] : nodes, Until = until });
+        }
+
+        return windows;
+    }
+
+    private static bool Matches(string pattern, string name) =>
+        FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false);
+}

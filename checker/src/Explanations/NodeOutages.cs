@@ -1,0 +1,72 @@
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>
+/// The stops that one explanation accounts for. A node that is down serves no client and its sidecar falls behind; with
+/// a majority down, no node serves. Nothing else follows: its disk is still checked.
+/// </summary>
+internal sealed class NodeOutages
+{
+    /// <summary>A node that halts again within this many nanoseconds of a start has met the same entry again.</summary>
+    private const long ReplayTime = 10_000_000_000;
+
+    private readonly RunEvidence _evidence;
+    private readonly List<(Finding Stop, TriggerWindow Down)> _outages = [];
+    private readonly HashSet<string> _lost = new(StringComparer.Ordinal);
+
+    public NodeOutages(ExplanationContext context)
+    {
+        _evidence = context.Evidence;
+        context.Excuse(Follows);
+    }
+
+    public void Begin(Finding stop)
+    {
+        var (node, time) = (stop.Node!, stop.Time ?? 0);
+        var start = EventsOf(node)
+            .FirstOrDefault(entry => entry.Time > time && entry.Data is NodeStarted { Result: StartResult.Ready });
+        _outages.Add((stop, new TriggerWindow([node], time, time) { Until = start?.Time ?? long.MaxValue }));
+        if (start is null)
+            Lose(node);
+    }
+
+    /// <summary>Records that a node cannot serve at the end of the run.</summary>
+    public void Lose(string node)
+    {
+        _lost.Add(node);
+        _evidence.LostNodes.Add(node);
+    }
+
+    /// <summary>Accounts for a further stop of a node that is down already.</summary>
+    /// <param name="stop">The stop.</param>
+    /// <param name="isExpected">Whether the explanation names its error. Any other must be a refusal of a sidecar that
+    /// the suite made in trying to repair the node.</param>
+    public bool TryContinue(Finding stop, bool isExpected)
+    {
+        var continues = _outages.Select(outage => outage.Down).Any(down => down.Concerns(stop.Node) && (isExpected
+            ? stop.Time - ReplayTime <= down.Until
+            : stop.Frames.IsEmpty && stop.Time <= down.Until && EventsOf(stop.Node).Any(entry =>
+                entry.Name == RunNote.SidecarRebuilt && entry.Time > down.Begin && entry.Time < stop.Time)));
+        if (continues)
+            Begin(stop);
+        return continues;
+    }
+
+    private IEnumerable<RunEvent> EventsOf(string? node) =>
+        _evidence.Run.Timeline.Where(entry => entry.Nodes.FirstOrDefault() == node);
+
+    private bool Follows(Finding finding) => _outages.Count + _lost.Count > 0 && _evidence.MechanismOf(finding).Scope switch
+    {
+        MechanismScope.Node => _outages.Exists(outage =>
+            (outage.Stop.Node, outage.Stop.Time, outage.Stop.Variant) == (finding.Node, finding.Time, finding.Variant)),
+        MechanismScope.Service when finding.Kind != MechanismCatalogue.Unavailable =>
+            _lost.Contains(finding.Node ?? "")
+            || (_lost.Count > 0 && _evidence.LostNodes.Count * 2 >= _evidence.Run.Nodes.Length),
+        var scope => (scope == MechanismScope.Service || MechanismCatalogue.IsSidecarLag(finding))
+            && _outages.Exists(outage => outage.Down.Covers(finding.Node, _evidence.TimeOf(finding))),
+    };
+}

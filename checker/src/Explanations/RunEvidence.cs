@@ -1,0 +1,74 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>A run's evidence with the corrections so far, and what explanations derive from it.</summary>
+internal sealed class RunEvidence(
+    RunRecord run,
+    ImmutableArray<CheckResult> results,
+    Func<Operation, ClientRequest> requestOf,
+    CancellationToken cancellationToken)
+{
+    private readonly Dictionary<Type, object> _shared = [];
+    private readonly Dictionary<string, Mechanism> _mechanisms = new(StringComparer.Ordinal);
+
+    public RunRecord Run => run;
+
+    public CancellationToken CancellationToken => cancellationToken;
+
+    public HistoryEditor History { get; } = new(run.History);
+
+    public Leadership Leadership => field ??= new Leadership(run.Timeline);
+
+    public NodeLogs Logs { get; } = new(run);
+
+    /// <summary>The completed operations as they were recorded.</summary>
+    public List<Attempt> Attempts => field ??= Attempt.Pair(run.History, requestOf);
+
+    /// <summary>The violations of the first check.</summary>
+    public List<Finding> Violations => field ??= [.. results.SelectMany(result => result.Violations)];
+
+    /// <summary>The exits, refusals and halts that no fault allows, in order of time.</summary>
+    public List<Finding> Stops => field ??=
+    [
+        .. Violations.Where(finding => MechanismOf(finding).Scope == MechanismScope.Node)
+            .Concat(CauseFinder.FindHalts(run, Logs, results))
+            .OrderBy(finding => finding.Time),
+    ];
+
+    /// <summary>The nodes that a known issue has left unable to serve at the end of the run.</summary>
+    public HashSet<string> LostNodes { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>What could not be checked because too much was excused.</summary>
+    public List<Untested> NotTested { get; } = [];
+
+    /// <summary>Computes something once for all issues, such as the replay of the log.</summary>
+    public T Share<T>(Func<T> create)
+        where T : class =>
+        (T)(_shared.GetValueOrDefault(typeof(T)) ?? (_shared[typeof(T)] = create()));
+
+    public Mechanism MechanismOf(Finding finding) =>
+        _mechanisms.GetValueOrDefault(finding.Kind) ?? (_mechanisms[finding.Kind] = MechanismCatalogue.Of(finding.Kind));
+
+    /// <summary>The signature of the finding alone, which no grouping has changed.</summary>
+    public string SignatureOf(Finding finding) => Signatures.Of(MechanismOf(finding), finding);
+
+    /// <summary>When a finding could be seen. For one on a disk, that is the time of the capture.</summary>
+    public long TimeOf(Finding finding) =>
+        finding.Time
+        ?? (finding.Capture is { } label
+            ? TimeOfCapture(label)
+            : OperationsOf(finding).Max(operation => (long?)operation.Time) ?? long.MaxValue);
+
+    public long TimeOfCapture(string label) =>
+        run.Timeline.LastOrDefault(entry => entry.Kind == RunEventKind.Capture && entry.Name == label)?.Time
+        ?? long.MaxValue;
+
+    public IEnumerable<Operation> OperationsOf(Finding finding) => finding.Operations
+        .Where(index => index >= 0 && index < run.History.Count)
+        .Select(index => run.History[(int)index]);
+}

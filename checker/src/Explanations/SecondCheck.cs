@@ -1,0 +1,137 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>
+/// Applies the explanations of known issues to a run's evidence, one after the other, and checks it again. A violation
+/// that disappears belongs to that issue; whatever remains is new. How findings are grouped plays no part.
+/// </summary>
+/// <param name="run">The run.</param>
+/// <param name="check">Runs the checker whose result has this place in the verdict.</param>
+public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult> check)
+{
+    /// <summary>How many remaining findings of one kind are listed for a file.</summary>
+    private const int ListedOfAFile = 20;
+
+    /// <summary>Tells what an invocation sends.</summary>
+    public Func<Operation, ClientRequest> RequestOf { get; init; } = ClientRequest.Of;
+
+    /// <summary>The history of each workload, by its name.</summary>
+    public ImmutableArray<KeyValuePair<string, History>> Workloads { get; init; } = [];
+
+    /// <summary>Returns the verdict with its causes, with what each issue excused, and with what remains.</summary>
+    public RunVerdict Apply(RunVerdict verdict, ImmutableArray<ExplainedIssue> issues, CancellationToken cancellationToken)
+    {
+        var evidence = new RunEvidence(run, verdict.Results, RequestOf, cancellationToken);
+        var contexts = issues.Select(issue => new ExplanationContext(evidence, issue)).ToList();
+        var results = verdict.Results.ToArray();
+        foreach (var stage in Enum.GetValues<ExplanationStage>())
+        {
+            foreach (var context in contexts)
+                Explain(context, stage, results);
+        }
+
+        for (var place = 0; place < results.Length; place++)
+            results[place] = Excuse(evidence, contexts, place, results[place]);
+        var showed = contexts.FindAll(context => context.Explained.Count > 0);
+        var causes = new ExplainedCauses(evidence, invocation => RequestOf(invocation).Commands[0]);
+        if (showed.Count == 0)
+            return verdict with { Causes = causes.FindAll(verdict.Results), Issues = Report(contexts, results) };
+        return verdict with
+        {
+            Causes = causes.Find(showed, [.. results]),
+            Issues = Report(contexts, results),
+            Remaining = [.. results, .. ExcusedWorkloads.Check(evidence, showed, Workloads)],
+        };
+    }
+
+    private static ImmutableArray<IssueOutcome> Report(List<ExplanationContext> contexts, CheckResult[] results)
+    {
+        var isInvalid = Array.Exists(results, result => result.Verdict == Verdict.Invalid);
+        return
+        [
+            .. from context in contexts
+               let outcome = context.Outcome
+               where outcome.Showed || context.Issue.IsProvoked || (isInvalid && !outcome.Declined.IsEmpty)
+               select outcome with
+               {
+                   Excused = outcome.Showed ? outcome.Excused : [],
+                   Declined = isInvalid ? outcome.Declined : [],
+               },
+        ];
+    }
+
+    /// <summary>Whether a correction of the history could remove one of its violations.</summary>
+    private static bool DependsOnHistory(CheckResult result) =>
+        result.Violations.Any(finding => !finding.Operations.IsEmpty && (finding.Capture is null
+            || MechanismCatalogue.Of(finding.Kind).Scope == MechanismScope.Key));
+
+    private static (string, string?, string?, string?) Identify(Finding finding) =>
+        (finding.Kind, finding.Key, finding.Variant, finding.Capture is null ? null : finding.Node);
+
+    private void Explain(ExplanationContext context, ExplanationStage stage, CheckResult[] results)
+    {
+        var explanations = context.Issue.Explains.Where(explanation =>
+            explanation.Stage == stage && (explanation.EvenIfAvoided || !context.Issue.IsAvoided)).ToList();
+        var isNeeded = explanations.Count > 0 && (context.Issue.IsProvoked || Array.Exists(
+            results, result => stage == ExplanationStage.Excuse ? result.Violations.Any() : DependsOnHistory(result)));
+        if (!isNeeded)
+            return;
+        var version = context.History.Version;
+        explanations.ForEach(explanation => explanation.Apply(context));
+        if (context.History.Version == version)
+            return;
+        var corrected = context.History.ApplyTo(run);
+        for (var place = 0; place < results.Length; place++)
+        {
+            var before = results[place];
+            if (!DependsOnHistory(before))
+                continue;
+            var after = check(place, corrected);
+            if (after.Verdict == Verdict.Unknown && after.Findings.FirstOrDefault(IsNewDoubt) is { } doubt)
+            {
+                // A check that can no longer decide has not shown that the violation is gone.
+                context.Decline($"{after.Checker} could not decide the corrected history: {doubt.Message}");
+                continue;
+            }
+
+            var left = after.Violations.Select(Identify).ToHashSet();
+            context.Explained.AddRange(before.Violations.Where(finding => !left.Contains(Identify(finding))));
+            results[place] = after;
+
+            bool IsNewDoubt(Finding finding) => finding.Kind is "checker-failed" or "malformed-history";
+        }
+    }
+
+    private CheckResult Excuse(RunEvidence evidence, List<ExplanationContext> contexts, int place, CheckResult result)
+    {
+        if (!result.Violations.Any(finding => contexts.Exists(context => context.Excuses(finding))))
+            return result;
+
+        // A sample of excused findings says nothing about the rest.
+        if (result.IsSample)
+            result = check(place, evidence.History.ApplyTo(run) with { ListsAllFindings = true });
+        var violations = result.Violations.ToList();
+        var byIssue = violations.ToLookup(finding => contexts.Find(context => context.Excuses(finding)));
+        foreach (var excused in byIssue)
+        {
+            excused.Key?.Explained.AddRange(Sample(excused));
+            excused.Key?.Count(excused.Count(), violations.Count, $"findings of {result.Checker}");
+        }
+
+        var doubts = result.Findings.RemoveAll(finding => !finding.IsDoubt);
+        return result with
+        {
+            Verdict = byIssue.Contains(null) ? Verdict.Invalid : doubts.IsEmpty ? Verdict.Valid : Verdict.Unknown,
+            Findings = [.. Sample(byIssue[null]), .. Sample(doubts)],
+        };
+
+        static IEnumerable<Finding> Sample(IEnumerable<Finding> findings) => findings
+            .GroupBy(finding => (finding.Kind, finding.Node, finding.File))
+            .SelectMany(same => same.Key.File is null ? same : same.Take(ListedOfAFile));
+    }
+}

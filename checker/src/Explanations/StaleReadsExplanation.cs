@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>
+/// Lets some reads return older values, by moving their invocations back. Their results are still checked: a value that
+/// is older than that, or was never written, stays a violation.
+/// </summary>
+public sealed record StaleReadsExplanation : IssueExplanation
+{
+    /// <summary>The end of a fault is recorded this many nanoseconds after the node has noticed it, at most.</summary>
+    private const long EventDelay = 100_000_000;
+
+    /// <summary>The commands; empty for every read.</summary>
+    public ImmutableArray<string> Commands { get; init; } = [];
+
+    /// <summary>The role of the node that is read through.</summary>
+    public NodeRole Through { get; init; }
+
+    /// <summary>Reads that end after this event, and begin within its effect, may be as old as its beginning.</summary>
+    public IssueTrigger? When { get; init; }
+
+    /// <summary>Whether reads that end before the event does may be as old, too.</summary>
+    public bool Throughout { get; init; }
+
+    /// <summary>Without a trigger: how many seconds old a read may be.</summary>
+    public double? Age { get; init; }
+
+    internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(When);
+
+    internal override ExplanationStage Stage => ExplanationStage.Weaken;
+
+    internal override void CheckParameters()
+    {
+        Parameters.CheckTexts(Commands, "commands");
+        Parameters.CheckSeconds(Age, "age");
+        Parameters.Require(
+            When is null ? Age is not null : When.Seconds is not null && Age is null,
+            "stale reads need a bound: give either \"age\", or \"when\" with \"seconds\"");
+    }
+
+    internal override void Apply(ExplanationContext context)
+    {
+        var windows = context.FindWindows(When);
+        var reads = context.Evidence.Attempts.FindAll(attempt => attempt.IsOk && !attempt.Request.Writes);
+        var weakened = 0;
+        foreach (var read in reads.Where(read => read.Sends(Commands)))
+        {
+            var (begin, end) = (read.Invocation.Time, read.Completion.Time);
+            var oldest = Age is { } age
+                ? begin - Parameters.ToNanoseconds(age)
+                : windows
+                    .Where(window => window.Covers(read.Node, begin) && (Throughout || end >= window.End - EventDelay))
+                    .Min(window => (long?)window.Begin);
+            if (oldest is { } time
+                && context.Evidence.Leadership.MayHave(Through, read.Node, begin)
+                && context.History.InvokeAt(read, Math.Max(0, time)))
+                weakened++;
+        }
+
+        if (When is null)
+            context.Witness(weakened);
+        context.Count(weakened, reads.Count, "reads");
+    }
+}

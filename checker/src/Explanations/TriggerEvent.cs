@@ -1,0 +1,27 @@
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>What can trigger a known issue.</summary>
+[JsonConverter(typeof(KebabCaseEnum<TriggerEvent>))]
+public enum TriggerEvent
+{
+    /// <summary>A fault, from its injection to its healing, on the nodes that it was aimed at.</summary>
+    Fault,
+
+    /// <summary>A rollout step, from its first call to its end.</summary>
+    Step,
+
+    /// <summary>A call of a rollout step that failed, on the node that got it.</summary>
+    FailedStep,
+
+    /// <summary>A start other than a node's first, refused or not. Its name is the reason.</summary>
+    Start,
+
+    /// <summary>A node needed or installed a snapshot from its leader.</summary>
+    Snapshot,
+
+    /// <summary>A client's request, on the node that got it. Its name is the command.</summary>
+    Request,
+}

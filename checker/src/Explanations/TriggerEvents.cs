@@ -1,0 +1,70 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>Finds the events of a run that a trigger names.</summary>
+internal static class TriggerEvents
+{
+    private const long Second = 1_000_000_000;
+
+    public static ImmutableArray<string> StartReasons { get; } =
+    [
+        .. NodeStops.TamperedStarts,
+        StartReason.Restart,
+        StartReason.SpoiltDisk,
+        StartReason.KillSwitch,
+        StartReason.Newcomer,
+        StartReason.RebuiltSidecar,
+    ];
+
+    public static IEnumerable<TriggerWindow> Find(IssueTrigger trigger, RunEvidence evidence)
+    {
+        var timeline = evidence.Run.Timeline;
+        var named = timeline.Where(entry => trigger.HasName(entry.Name));
+        return trigger.Event switch
+        {
+            TriggerEvent.Fault => FindPeriods(Period.Faults(timeline)),
+            TriggerEvent.Step => FindPeriods(Period.Steps(timeline)),
+            TriggerEvent.FailedStep => named
+                .Where(entry => entry.Data is RolloutAttempted { Status: not null } call && HasError(call.Message))
+                .Select(At),
+            TriggerEvent.Start => named
+                .Where(entry => entry is { Name: not StartReason.First, Data: NodeStarted start }
+                    && (HasError(start.Message) || (!start.Output.IsDefault && start.Output.Any(HasError))))
+                .Select(At),
+            TriggerEvent.Snapshot => FindSnapshots(evidence),
+            _ => evidence.Attempts
+                .Where(attempt => attempt.Node is not null && attempt.Request.Commands.Any(trigger.HasName))
+                .Select(attempt => new TriggerWindow([attempt.Node!], attempt.Invocation.Time, attempt.Completion.Time)),
+        };
+
+        IEnumerable<TriggerWindow> FindPeriods(ImmutableArray<Period> periods) =>
+            from period in periods
+            where trigger.HasName(period.Name)
+            select new TriggerWindow(period.Nodes, period.Begin, period.End ?? timeline[^1].Time);
+
+        bool HasError(string? text) => Parameters.Matches(trigger.Error, text);
+    }
+
+    public static bool MayHave(this Leadership leadership, NodeRole role, string? node, long time) => role switch
+    {
+        NodeRole.Leader => leadership.MayLead(node, time),
+        NodeRole.Follower => leadership.MayFollow(node, time),
+        _ => true,
+    };
+
+    private static TriggerWindow At(RunEvent entry) => new(entry.Nodes, entry.Time, entry.Time);
+
+    /// <summary>Polling misses a snapshot after which the node halts at once, so the nodes' logs are read too.</summary>
+    private static IEnumerable<TriggerWindow> FindSnapshots(RunEvidence evidence) => evidence.Run.Timeline
+        .Where(entry => entry.Data is SnapshotInstalled
+            or RaftObserved { Change: RaftChange.SnapshotDue or RaftChange.SnapshotInstalled })
+        .Select(At)
+        .Concat(
+            from node in evidence.Run.Nodes
+            from time in evidence.Logs.FindRestoredSnapshots(node)
+            select new TriggerWindow([node], time - CauseFinder.LogPrecision, time + Second));
+}

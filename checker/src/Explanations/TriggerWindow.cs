@@ -1,0 +1,21 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>One occurrence of a trigger. Times are nanoseconds since the start of the run.</summary>
+/// <param name="Nodes">The nodes that it concerns; empty for all.</param>
+/// <param name="Begin">When the event began.</param>
+/// <param name="End">When the event ended.</param>
+internal sealed record TriggerWindow(ImmutableArray<string> Nodes, long Begin, long End)
+{
+    public static TriggerWindow Always { get; } = new([], long.MinValue, long.MinValue);
+
+    /// <summary>When its effect ends.</summary>
+    public long Until { get; init; } = long.MaxValue;
+
+    public bool Concerns(string? node) => Nodes.IsEmpty || Nodes.Contains(node ?? "");
+
+    public bool Covers(long time) => time >= Begin && time <= Until;
+
+    public bool Covers(string? node, long time) => Concerns(node) && Covers(time);
+}

@@ -1,0 +1,35 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Histories;
+
+/// <summary>An invocation with its completion and the request that it sent.</summary>
+internal sealed record Attempt(Operation Invocation, Operation Completion, ClientRequest Request)
+{
+    public string? Node => Invocation.Node;
+
+    public string Command => Request.Commands[0];
+
+    public bool IsOk => Completion.Type == OperationType.Ok;
+
+    /// <summary>Whether the node gave no answer to the request. A comparison that does not hold is an answer.</summary>
+    public bool HasFailed => !IsOk && Completion.Error is not (null or OwnWords.NotEnoughMoney);
+
+    /// <summary>Returns the completed operations of a history, in the order of their completions.</summary>
+    public static List<Attempt> Pair(History history, Func<Operation, ClientRequest> requestOf)
+    {
+        var open = new Dictionary<int, Operation>();
+        var attempts = new List<Attempt>(history.Count / 2);
+        foreach (var operation in history)
+        {
+            if (operation.Type == OperationType.Invoke)
+                open[operation.Process] = operation;
+            else if (open.Remove(operation.Process, out var invocation))
+                attempts.Add(new Attempt(invocation, operation, requestOf(invocation)));
+        }
+
+        return attempts;
+    }
+
+    /// <summary>Whether it sent one of these commands. An empty list stands for all.</summary>
+    public bool Sends(ImmutableArray<string> commands) => commands.IsEmpty || Request.Commands.Any(commands.Contains);
+}

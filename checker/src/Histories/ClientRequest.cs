@@ -1,0 +1,14 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Histories;
+
+/// <summary>What an operation sends to a node.</summary>
+/// <param name="Commands">Its commands or API calls, the main one first.</param>
+/// <param name="Writes">Whether it may change anything.</param>
+/// <param name="NeedsLeader">Whether a follower may refuse it instead of forwarding it.</param>
+public sealed record ClientRequest(ImmutableArray<string> Commands, bool Writes, bool NeedsLeader)
+{
+    /// <summary>What the history alone says about an invocation.</summary>
+    public static ClientRequest Of(Operation invocation) =>
+        new([invocation.Function], !ReadingCalls.OnlyReads(invocation.Function, invocation.Value), NeedsLeader: false);
+}

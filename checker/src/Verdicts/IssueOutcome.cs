@@ -1,0 +1,20 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Verdicts;
+
+/// <summary>What a known issue with an explanation did in one run.</summary>
+/// <param name="Id">The id of the issue.</param>
+public sealed record IssueOutcome(string Id)
+{
+    /// <summary>How often its trigger was witnessed.</summary>
+    public int Triggers { get; init; }
+
+    /// <summary>Whether it explained a violation.</summary>
+    public bool Showed { get; init; }
+
+    /// <summary>The evidence that it weakened or corrected.</summary>
+    public ImmutableArray<ExcusedEvidence> Excused { get; init; } = [];
+
+    /// <summary>Why it did not explain something that resembles it.</summary>
+    public ImmutableArray<string> Declined { get; init; } = [];
+}
