@@ -22,7 +22,7 @@ public sealed class AccountChecker : IChecker
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
-        var notes = new AuditNotes(Name);
+        var notes = new AuditNotes(Name, run.ListsAllFindings);
         var moments = new CaptureMoments(run);
         foreach (var image in run.Disks)
         {

@@ -57,6 +57,7 @@ public sealed class CanaryScanChecker : IChecker
                 Node = file.Image.Node,
                 Capture = file.Image.Label,
                 File = file.Path,
+                IsRemainder = true,
             };
         }
     }

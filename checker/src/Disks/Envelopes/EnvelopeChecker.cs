@@ -33,7 +33,7 @@ public sealed class EnvelopeChecker : IChecker
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
-        var notes = new AuditNotes(Name);
+        var notes = new AuditNotes(Name, run.ListsAllFindings);
         using var keys = new DiskKeys(run);
         notes.Count("keys", keys.Ring.Keys.Count);
         var groups = new RaftGroups(run);

@@ -25,7 +25,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IChecke
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
-        var notes = new AuditNotes(Name);
+        var notes = new AuditNotes(Name, run.ListsAllFindings);
         using var keys = new DiskKeys(run);
         JudgeKeys(keys, notes);
         var groups = new RaftGroups(run);

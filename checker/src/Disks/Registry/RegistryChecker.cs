@@ -26,7 +26,7 @@ public sealed class RegistryChecker : IChecker
     /// <summary>Only the default group holds the registry.</summary>
     private CheckResult CheckDefaultGroup(RunRecord run, CancellationToken cancellationToken)
     {
-        var notes = new AuditNotes(Name);
+        var notes = new AuditNotes(Name, run.ListsAllFindings);
         using var keys = new DiskKeys(run);
         var states = new List<RegistryState>();
         foreach (var image in run.Disks)

@@ -33,11 +33,8 @@ internal sealed class KnownIssuesExampleTests
     }
 
     [Test]
-    public void A_node_without_its_keys_may_lack_registrations(
-        [Values("U-11", "U-12", "U-15", "U-18")] string id) =>
-        Assert.That(
-            KnownIssueFile.ReadShipped().Single(issue => issue.Id == id).Consequences,
-            Does.Contain("registry-lost"));
+    public void No_shipped_issue_is_accepted_by_its_symptom() =>
+        Assert.That(KnownIssueFile.ReadShipped().Where(issue => issue.Explanations.IsEmpty), Is.Empty);
 
     private static string Example([CallerFilePath] string thisFile = "") => Path.Combine(Path.GetDirectoryName(thisFile)!, "../../../../known-issues.example.json");
 }
