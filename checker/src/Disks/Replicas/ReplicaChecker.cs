@@ -65,6 +65,8 @@ public sealed class ReplicaChecker : IChecker
             log.Judge(state);
         }
 
+        new SkippedEntries(run, writes, notes)
+            .Check([.. states.Where(state => !state.IsSnapshot && state.Label == last)]);
         new UnloggedRows(versions, different, notes).Judge(states, cancellationToken);
         new OwnSnapshots(keys.Ring, [.. run.Disks.Where(FolderMarks.HasAny).Select(image => (image.Node, image.Label))], notes).Judge(states);
         LogComparison.Judge(run, notes);

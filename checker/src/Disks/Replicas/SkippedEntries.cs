@@ -1,0 +1,93 @@
+using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.States;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Wal;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Disks.Replicas;
+
+/// <summary>
+/// Finds a store that has passed committed entries without writing their rows, although another replica wrote them.
+/// Stores at the same index are compared by <see cref="ReplicaDiff"/>; this covers one that only seems to be behind.
+/// </summary>
+internal sealed class SkippedEntries(RunRecord run, LogWrites writes, AuditNotes notes)
+{
+    /// <param name="stores">The stores of the last capture.</param>
+    public void Check(IReadOnlyList<ReplicaState> stores)
+    {
+        foreach (var image in run.Disks.Where(new RestingCaptures(run).Contains))
+        {
+            if (stores.FirstOrDefault(state => state.Node == image.Node) is not { } store)
+                continue;
+            if (stores.Where(other => other.Index != store.Index).MaxBy(other => other.Index) is { } peer)
+                DiskWalk.Guard(image, notes, store.File, () => Compare(image, store, peer));
+        }
+    }
+
+    private void Compare(DiskImage image, ReplicaState store, ReplicaState peer)
+    {
+        if (!FolderMarks.HasAny(image)
+            || PebbleFolder.Missing(image).Any()
+            || PebbleFolder.MissingContent(image).Any()
+            || StoreGaps.Of(image).Any())
+            return;
+
+        var passed = Math.Max(store.Index, IsIdleSinceReopening(image) ? PreviousCommit(image) : 0);
+        var applied = LoggedRows(store).Select(row => row.Index).ToHashSet();
+        var lost = LoggedRows(peer)
+            .Where(row => row.Index <= passed && !applied.Contains(row.Index))
+            .Where(row => row.Plaintext is not null && store.Meta.Retains(row.Commit))
+            .OrderBy(row => row.Plaintext == RowDigest.Of([]))
+            .DistinctBy(row => row.Index)
+            .OrderBy(row => row.Index);
+        foreach (var row in lost)
+        {
+            notes.Violation("log-not-applied", store.Node, kind => new Finding(
+                kind,
+                $"{store.Node} has passed index {passed} of its log, but its store lacks version {row.Commit} of "
+                    + $"{row.Name}, which the committed entry {row.Index} wrote on {peer.Node}")
+            {
+                Node = store.Node,
+                Capture = store.Label,
+                File = store.File,
+                Key = row.Name,
+                Variant = "entries skipped",
+            });
+        }
+    }
+
+    private IEnumerable<LoggedRow> LoggedRows(ReplicaState state) => state.Read()
+        .Where(row => row.Kind == RowKind.Version)
+        .Select(row => writes.Rows.GetValueOrDefault(RowDigest.OfKey(row)))
+        .OfType<LoggedRow>();
+
+    /// <summary>
+    /// Whether Pebble has written to a new log without applying any entry. A store that was copied before the Raft
+    /// log, or whose last writes are not flushed, ends among applied entries instead.
+    /// </summary>
+    private static bool IsIdleSinceReopening(DiskImage image)
+    {
+        var flushed = PebbleFolder.FlushedLogs(image);
+        var logs = RowSources.Of(image).OfType<PebbleRows>()
+            .Where(source => RowSources.IsPebbleLog(source.File) && !flushed.Contains(source.File))
+            .ToList();
+        return logs.Exists(log => log.Operations().Any()) && !logs.Exists(log => log.Applied().Any());
+    }
+
+    /// <summary>A node applies entries between two hard states, so only the last commit index may be pending.</summary>
+    private static ulong PreviousCommit(DiskImage image)
+    {
+        ulong previous = 0, last = 0;
+        var log = new WalLog(image)
+        {
+            OnState = state => (previous, last) = state.Commit > last ? (last, state.Commit) : (previous, last),
+        };
+        foreach (var _ in log.Entries())
+            continue;
+        return previous;
+    }
+}
