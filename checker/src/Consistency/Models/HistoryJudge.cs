@@ -64,7 +64,22 @@ public sealed class HistoryJudge(IHistoryModel model, SearchLimits limits, TimeP
     {
         var check = model.Begin(request with { Clock = clock, NilIsUnknown = input.NilIsUnknown });
         progress.Check = check;
-        Read(input, check, progress, stop);
+        input.Order = new EventOrder();
+        try
+        {
+            Read(input, check, progress, stop);
+        }
+        catch (Exception e) when (e is MalformedInputException or MalformedHistoryException)
+        {
+            if (input.TryRestartSorted())
+                return Judge(input, request, progress, stop);
+            if (!input.IsSorted || e is MalformedInputException
+                || e.Message.Contains(EventOrder.Remedy, StringComparison.Ordinal))
+                throw;
+            var reason = $"its lines are out of order, and sorting them fails ({e.Message}): {EventOrder.Remedy}";
+            throw new MalformedInputException(input.Source, 0, reason, e);
+        }
+
         var left = new SearchLimits(limits.Time - progress.Elapsed, HistoryMemory.LeftOf(limits.MemoryBytes)) { Whole = limits };
         progress.EndParsing();
         var report = check.Decide(left, stop);

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories.Edn;
 
@@ -7,7 +8,8 @@ namespace Elastickv.Jepsen.Checker.Histories.Formats;
 /// <summary>A recorded history of any known format, packed with gzip or not, read as a stream.</summary>
 public sealed class HistoryInput : IDisposable
 {
-    private readonly Stream _stream;
+    private Stream _stream;
+    private Func<Stream>? _reopen;
     private readonly string _source;
     private readonly NilReads _nilReads;
     private readonly Independence _independence;
@@ -38,12 +40,21 @@ public sealed class HistoryInput : IDisposable
 
     internal HistoryFields Fields { get; private set; } = new();
 
+    /// <summary>Whether the lines count as the order of events, whatever their times and indexes say.</summary>
+    public bool TrustsLineOrder { get; set; }
+
+    /// <summary>Whether the lines were not in the order of events, and were sorted.</summary>
+    public bool IsSorted { get; private set; }
+
+    /// <summary>Watches the order of the lines; null if that is not needed.</summary>
+    internal EventOrder? Order { get => TrustsLineOrder || IsSorted ? null : field; set; }
+
     /// <summary>Whether a nil that was read may stand for any value.</summary>
     public bool NilIsUnknown => _nilReads == NilReads.Unknown;
 
     /// <summary>Whether the operations are as the lines have them, so that these may be read by somebody else.</summary>
     internal bool IsPlain => Format == HistoryFormat.JsonLines && !NilIsUnknown && _independence == Independence.No
-        && Renames.Operations.Count == 0;
+        && Renames.Operations.Count == 0 && !IsSorted;
 
     /// <summary>The text from its beginning, for who reads it himself instead of by <see cref="ReadAll"/>.</summary>
     internal Stream Stream => _stream;
@@ -59,8 +70,13 @@ public sealed class HistoryInput : IDisposable
 
     /// <exception cref="MalformedInputException">The file cannot be read.</exception>
     public static HistoryInput Open(
-        string path, HistoryFormat format = HistoryFormat.Auto, NilReads nilReads = NilReads.AsFormat, Independence independence = Independence.Auto) =>
-        Read(InputFile.Open(path), path, format, nilReads, independence);
+        string path, HistoryFormat format = HistoryFormat.Auto, NilReads nilReads = NilReads.AsFormat, Independence independence = Independence.Auto)
+    {
+        var input = Read(InputFile.Open(path), path, format, nilReads, independence);
+        if (FolderImage.IsFile(path))
+            input._reopen = () => Read(InputFile.Open(path), path, input.Format)._stream;
+        return input;
+    }
 
     /// <param name="stream">The text; is closed with this.</param>
     /// <param name="source">What errors call it.</param>
@@ -109,6 +125,17 @@ public sealed class HistoryInput : IDisposable
         }
     }
 
+    /// <summary>After the order of the lines was refused: reads a file again, sorted in memory.</summary>
+    /// <returns>False for any other error, and for a pipe.</returns>
+    internal bool TryRestartSorted()
+    {
+        if (Order is not { IsBroken: true } || _reopen is null)
+            return false;
+        _stream.Dispose();
+        (_stream, IsSorted, UnknownReads) = (_reopen(), true, 0);
+        return true;
+    }
+
     /// <summary>Tells that the last line broke off, if not <see cref="ReadAll"/> found out.</summary>
     internal void MarkTorn() => _isTorn = true;
 
@@ -118,8 +145,17 @@ public sealed class HistoryInput : IDisposable
     {
         var keys = new IndependentKeys(_independence);
         return Renames.Operations.Count == 0
-            ? keys.Unwrap(ReadFormat())
-            : keys.Unwrap(ReadFormat().Select(Renames.RenameFunction)).Select(Renames.RenameSteps);
+            ? keys.Unwrap(ReadInOrder())
+            : keys.Unwrap(ReadInOrder().Select(Renames.RenameFunction)).Select(Renames.RenameSteps);
+    }
+
+    private IEnumerable<Operation> ReadInOrder()
+    {
+        foreach (var operation in IsSorted ? EventOrder.Sort([.. ReadFormat()]) : ReadFormat())
+        {
+            Order?.Take(operation.Index, operation.Time, operation.Type);
+            yield return operation;
+        }
     }
 
     private IEnumerable<Operation> ReadFormat() => Format switch

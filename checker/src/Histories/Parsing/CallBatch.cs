@@ -32,6 +32,8 @@ internal sealed class CallBatch : ILineBatch
         _nodes = new NameTranslation(names.Nodes, history.Names.Nodes);
     }
 
+    public EventOrder? Order { get; init; }
+
     public int Count => _events.Count;
 
     public int Given { get; private set; }
@@ -67,7 +69,13 @@ internal sealed class CallBatch : ILineBatch
         _operations.Clear();
     }
 
-    private void Give(Operation operation) => _history.Add(operation.Index == Operation.Unnumbered ? operation with { Index = _history.EventCount } : operation);
+    private void Give(Operation operation)
+    {
+        if (operation.Index == Operation.Unnumbered)
+            operation = operation with { Index = _history.EventCount };
+        Order?.Take(operation.Index, operation.Time, operation.Type);
+        _history.Add(operation);
+    }
 
     private void Give(ref CallEvent found)
     {
@@ -76,6 +84,7 @@ internal sealed class CallBatch : ILineBatch
         found.Node = _nodes.Of(found.Node);
         if (found.Index == Operation.Unnumbered)
             found.Index = _history.EventCount;
+        Order?.Take(found.Index, found.Time, found.Type);
         _history.Add(found);
     }
 }

@@ -17,7 +17,8 @@ internal static class CallReader
     public static void ReadInto(ICallEvents history, HistoryInput input, Action<long> progressed, bool needsValues = true)
     {
         if (input.IsPlain)
-            new BatchIntake(input, () => new CallBatch(history, input.Fields)).Read(() => progressed(history.EventCount));
+            new BatchIntake(input, () => new CallBatch(history, input.Fields) { Order = input.Order })
+                .Read(() => progressed(history.EventCount));
         else
             ReadOperations(history, input, progressed);
         progressed(history.EventCount);

@@ -43,6 +43,10 @@ internal sealed class CheckOptions
     {
         Description = "Check every key instead of stopping at the first invalid one.",
     };
+    private readonly Option<bool> _lineOrder = new("--line-order")
+    {
+        Description = "Take the lines as the order of events. By default they are sorted if time or index disagree.",
+    };
     private readonly Option<string> _independent = new("--independent")
     {
         Description = "Whether values are [key value] pairs, as jepsen.independent writes them: auto, yes or no.",
@@ -68,7 +72,7 @@ internal sealed class CheckOptions
     public IEnumerable<Option> All =>
     [
         _model, _assembly, _consistency, _limits.Timeout, _limits.Memory, _format, _independent, _initial, .. _renames.All,
-        _all, _json, _svg, .. _transactions.All,
+        _lineOrder, _all, _json, _svg, .. _transactions.All,
     ];
 
     /// <summary>How a format is spelled.</summary>
@@ -90,6 +94,7 @@ internal sealed class CheckOptions
                 Initial = ReadInitial(model, parsed.GetValue(_initial)),
             },
             Independence = ReadIndependence(parsed.GetRequiredValue(_independent)),
+            TrustsLineOrder = parsed.GetValue(_lineOrder),
             IsJson = parsed.GetValue(_json),
             Limits = new SearchLimits(_limits.ReadTimeout(parsed)!.Value, _limits.ReadMemory(parsed)!.Value),
             Renames = _renames.Read(parsed),

@@ -26,4 +26,6 @@ internal sealed record CheckOrder
 
     /// <summary>Where the picture goes; null for none.</summary>
     public string? Svg { get; init; }
+
+    public bool TrustsLineOrder { get; init; }
 }

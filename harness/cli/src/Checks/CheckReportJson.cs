@@ -24,6 +24,7 @@ internal static class CheckReportJson
         json.WriteString("format", CheckOptions.NameOf(input.Format));
         json.WriteNumber("events", judgement.Events);
         json.WriteBoolean("tornTail", input.TornTail);
+        json.WriteBoolean("sorted", input.IsSorted);
         json.WriteStartArray("ignoredFields");
         foreach (var name in input.IgnoredFields)
             json.WriteStringValue(name);

@@ -52,9 +52,10 @@ internal sealed class CheckReportText(CheckOrder order, string file, HistoryInpu
 
     private string History()
     {
+        var sorted = input.IsSorted ? "; ordered by time or index, not by line" : "";
         var torn = input.TornTail ? "; its last line is truncated and was skipped" : "";
         var unknown = input.UnknownReads > 0 ? Text($"; {input.UnknownReads} reads of nil treated as unknown") : "";
-        return Text($"{file}, {CheckOptions.NameOf(input.Format)}, {judgement.Events} events{torn}{unknown}");
+        return Text($"{file}, {CheckOptions.NameOf(input.Format)}, {judgement.Events} events{sorted}{torn}{unknown}");
     }
 
     private string ParseRate()

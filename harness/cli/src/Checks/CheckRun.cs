@@ -75,6 +75,7 @@ internal static class CheckRun
         {
             MixedRun.Refuse(file, order.Model);
             var input = HistoryInput.Open(file, order.Format, independence: order.Independence);
+            input.TrustsLineOrder = order.TrustsLineOrder;
             input.Renames = order.Renames;
             return input;
         }

@@ -6,6 +6,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 internal struct ScannedLine
 {
     public long Index;
+    public long Time;
     public long Process;
     public OperationType? Type;
     public string? Node;

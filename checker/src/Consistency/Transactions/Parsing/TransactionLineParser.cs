@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 
@@ -9,6 +10,8 @@ internal sealed class TransactionLineParser(IndependentTables tables, HistoryFie
 {
     private readonly TransactionScanner _scanner = new(tables.Keyless);
     private readonly OperationParser _general = new(fields);
+
+    public EventOrder? Order { get; init; }
 
     public Operation? Parse(ReadOnlySpan<byte> line)
     {
@@ -19,11 +22,15 @@ internal sealed class TransactionLineParser(IndependentTables tables, HistoryFie
             && (scanned.HasValue || type != OperationType.Invoke))
         {
             var index = scanned.Index == Operation.Unnumbered ? tables.EventCount : scanned.Index;
+            Order?.Take(index, scanned.Time, type);
             tables.Keyless.Record(new EventHeader(index, (int)scanned.Process, type, scanned.Node), _scanner.Steps, scanned.HasValue);
         }
         else if (_general.Parse(line) is { } operation)
         {
-            tables.Add(operation.Index == Operation.Unnumbered ? operation with { Index = tables.EventCount } : operation);
+            if (operation.Index == Operation.Unnumbered)
+                operation = operation with { Index = tables.EventCount };
+            Order?.Take(operation.Index, operation.Time, operation.Type);
+            tables.Add(operation);
         }
 
         return null;

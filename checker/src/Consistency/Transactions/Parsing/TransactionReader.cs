@@ -27,7 +27,10 @@ public static class TransactionReader
     internal static void ReadInto(IndependentTables tables, HistoryInput input, Action<long> progressed)
     {
         if (input.IsPlain)
-            LineIntake.Read(input, new TransactionLineParser(tables, input.Fields), () => progressed(tables.EventCount));
+            LineIntake.Read(
+                input,
+                new TransactionLineParser(tables, input.Fields) { Order = input.Order },
+                () => progressed(tables.EventCount));
         else
             ReadOperations(tables, input, progressed);
         progressed(tables.EventCount);

@@ -44,7 +44,7 @@ internal sealed class TransactionScanner(TransactionTable table)
         if (name.SequenceEqual("index"u8))
             return Token.TryNumber(text, ref at, out line.Index);
         if (name.SequenceEqual("time"u8))
-            return Token.TryNumber(text, ref at, out _);
+            return Token.TryNumber(text, ref at, out line.Time);
         if (name.SequenceEqual("process"u8))
             return Token.TryNumber(text, ref at, out line.Process) && line.Process <= int.MaxValue;
         if (name.SequenceEqual("type"u8))
