@@ -69,6 +69,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         QuotedText.Decode(run, this);
         NumberText.Decode(run, this);
         PrefixedDumps.Decode(run, this);
+        MemoryDumps.Decode(run, this);
         SignText.Decode(run, this);
         OldText.Decode(run, this);
         _runOffset = outer;

@@ -1,4 +1,7 @@
 using System.Buffers;
+using System.Buffers.Binary;
+using System.Globalization;
+using System.Numerics;
 using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
@@ -79,14 +82,14 @@ internal static class NumberForms
         return digits.Length / 2;
     }
 
-    /// <summary>Two bytes as a number of the machine: the first behind.</summary>
+    /// <summary>A little-endian word of 2, 4 or 8 bytes. After <c>0x</c>, leading zeros may be left out.</summary>
     private static int HexWord(ReadOnlySpan<byte> digits, NumberToken token, Span<byte> target)
     {
-        if (digits.Length != 4)
+        if (token.IsHex ? digits.Length is < 3 or > 16 : digits.Length is not (4 or 8 or 16))
             return 0;
-        Hex(digits, token, target);
-        target[..2].Reverse();
-        return 2;
+        var word = ulong.Parse(digits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
+        BinaryPrimitives.WriteUInt64LittleEndian(target, word);
+        return (int)BitOperations.RoundUpToPowerOf2((uint)digits.Length) / 2;
     }
 
     /// <summary>Three digits are a byte, six two of them as a number of the machine.</summary>
