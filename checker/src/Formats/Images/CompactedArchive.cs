@@ -39,7 +39,7 @@ internal sealed class CompactedArchive(DiskFile? archive)
             var path = Path.Combine(folder, file.Path);
             using var handle = File.OpenHandle(path);
             using var data = new PaddedStream(handle, 0, file.Stored, file.Stored, owner: null);
-            tar.WriteEntry(new GnuTarEntry(TarEntryType.RegularFile, file.Path)
+            tar.WriteEntry(new GnuTarEntry(TarEntryType.RegularFile, file.Path + file.Suffix)
             {
                 Mode = file.Mode,
                 ModificationTime = new DateTimeOffset(File.GetLastWriteTimeUtc(path)),
@@ -74,7 +74,7 @@ internal sealed class CompactedArchive(DiskFile? archive)
     public Stream Open(CompactedFile file)
     {
         var (handle, places) = _unpacked.Value;
-        return places.TryGetValue(file.Path, out var place) && place.Length == file.Stored
+        return places.TryGetValue(file.Path + file.Suffix, out var place) && place.Length == file.Stored
             ? new PaddedStream(handle, place.Start, place.Length, file.Length, owner: null)
             : throw new IOException($"{FileName} does not hold {file.Path}");
     }

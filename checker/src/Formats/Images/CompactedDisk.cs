@@ -58,9 +58,9 @@ internal static class CompactedDisk
         {
             if (locate(file.Path) is not { } path)
                 continue;
-            var place = files.FindIndex(found => found.Path == path);
+            var place = files.FindIndex(found => found.Path == path || found.Path == path + file.Suffix);
             if (place >= 0)
-                files[place] = Pad(files[place], file);
+                files[place] = Pad(files[place] with { Path = path }, file);
             else if (file.Compressed)
                 files.Add(new DiskFile(path, file.Length, () => archive.Open(file)) { Mode = file.Mode });
         }

@@ -6,4 +6,12 @@ namespace Elastickv.Jepsen.Checker.Formats.Images;
 /// <param name="Stored">How much of its beginning is kept. The rest was zeros.</param>
 /// <param name="Mode">Its permission bits.</param>
 /// <param name="Compressed">Whether it is in the archive.</param>
-internal sealed record CompactedFile(string Path, long Length, long Stored, UnixFileMode Mode, bool Compressed);
+internal sealed record CompactedFile(string Path, long Length, long Stored, UnixFileMode Mode, bool Compressed)
+{
+    public const string PartSuffix = ".jepsen-part";
+
+    /// <summary>Whether it is stored with <see cref="PartSuffix"/>, so that no other tool takes it for whole.</summary>
+    public bool Renamed { get; init; }
+
+    internal string Suffix => Renamed ? PartSuffix : "";
+}

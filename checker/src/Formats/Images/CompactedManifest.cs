@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Images;
 /// <param name="Files">The files.</param>
 internal sealed record CompactedManifest(int Version, ImmutableArray<CompactedFile> Files)
 {
-    public const int CurrentVersion = 1;
+    public const int CurrentVersion = 2;
     public const string FileName = "jepsen-disk.json";
 
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
@@ -25,7 +25,7 @@ internal sealed record CompactedManifest(int Version, ImmutableArray<CompactedFi
         {
             using var stream = file.Open();
             var manifest = JsonSerializer.Deserialize<CompactedManifest>(stream, Json);
-            if (manifest is { Version: not CurrentVersion })
+            if (manifest is { Version: not (1 or CurrentVersion) })
                 throw new IOException($"{file.Path} has version {manifest.Version}; use a newer version of the suite");
             return manifest is { Files.IsDefault: false } && manifest.Files.All(IsValid)
                 ? manifest

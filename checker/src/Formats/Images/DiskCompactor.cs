@@ -45,10 +45,16 @@ public static class DiskCompactor
             File.Move(archive, Path.Combine(folder, CompactedArchive.FileName));
         foreach (var file in files)
         {
+            var path = Path.Combine(folder, file.Path);
             if (file.Compressed)
-                File.Delete(Path.Combine(folder, file.Path));
-            else
-                SetLength(Path.Combine(folder, file.Path), file.Stored);
+            {
+                File.Delete(path);
+                continue;
+            }
+
+            File.Move(path, path + file.Suffix);
+            if (file.Stored < file.Length)
+                SetLength(path + file.Suffix, file.Stored);
         }
     }
 
@@ -64,14 +70,19 @@ public static class DiskCompactor
             return;
 
         var archive = new CompactedArchive(FolderImage.IsFile(archivePath) ? FolderImage.File(archivePath, archivePath) : null);
-        foreach (var file in CompactedManifest.Read(FolderImage.File(manifest, manifest)).Files)
+        foreach (var file in CompactedManifest.Read(FolderImage.File(manifest, manifest)).Files.Reverse())
         {
             stop.ThrowIfCancellationRequested();
-            var path = Locate(folder, file);
-            if (file.Compressed && !File.Exists(path))
-                Extract(archive, file, path, drafts);
-            if (File.Exists(path) && new FileInfo(path).Length == file.Stored)
-                SetLength(path, file.Length);
+            var path = Locate(folder, file.Path);
+            var stored = File.Exists(path) ? path : Locate(folder, file.Path + file.Suffix);
+            if (file.Compressed && !File.Exists(stored))
+                Extract(archive, file, stored, drafts);
+            if (!File.Exists(stored))
+                continue;
+            if (file.Stored < file.Length && new FileInfo(stored).Length == file.Stored)
+                SetLength(stored, file.Length);
+            if (stored != path)
+                File.Move(stored, path);
         }
 
         File.Delete(archivePath);
@@ -83,15 +94,28 @@ public static class DiskCompactor
     private static ImmutableArray<CompactedFile> Choose(string folder, long? compressFrom)
     {
         var walk = Walk(folder);
-        return
+        List<CompactedFile> files =
         [
             .. from file in walk.Files
                let mode = file.Mode ?? UnixFileMode.UserRead | UnixFileMode.UserWrite
                where mode.HasFlag(UnixFileMode.UserWrite) && File.Exists(Path.Combine(folder, file.Path))
+               where !Path.Exists(Path.Combine(folder, file.Path + CompactedFile.PartSuffix))
                let stored = MeasureStored(file)
                let compressed = stored >= compressFrom && stored <= MostCompressed && CanMove(file)
-               where compressed || stored < file.Length
                select new CompactedFile(file.Path, file.Length, stored, mode, compressed),
+        ];
+
+        // SQLite and Pebble open a store without its write-ahead log, and show fewer rows. So its files go together.
+        var stores = files.Where(file => file.Compressed || file.Stored < file.Length)
+            .Select(file => Path.GetDirectoryName(file.Path))
+            .Where(store => Path.GetFileName(store) == "fsm.db")
+            .ToHashSet(StringComparer.Ordinal);
+        return
+        [
+            .. from file in files
+               let renamed = file.Stored < file.Length || stores.Contains(Path.GetDirectoryName(file.Path))
+               where renamed || file.Compressed
+               select file with { Renamed = renamed },
         ];
 
         // The log is at the top of the folder, and the archive does not keep extended attributes.
@@ -133,8 +157,9 @@ public static class DiskCompactor
     {
         var (unpacked, original) = (new byte[1 << 16], new byte[1 << 16]);
         var lengths = new List<(string, long)>();
-        CompactedArchive.Read(FolderImage.File(archive, archive), (path, data) =>
+        CompactedArchive.Read(FolderImage.File(archive, archive), (name, data) =>
         {
+            var path = files.First(file => file.Path + file.Suffix == name).Path;
             using var file = File.OpenRead(Path.Combine(folder, path));
             while (data.Read(unpacked) is > 0 and var count)
             {
@@ -150,10 +175,10 @@ public static class DiskCompactor
     }
 
     /// <summary>A run may come from another machine, so its manifest must not lead out of its folder.</summary>
-    private static string Locate(string folder, CompactedFile file)
+    private static string Locate(string folder, string file)
     {
         var path = folder;
-        foreach (var name in file.Path.Split('/'))
+        foreach (var name in file.Split('/'))
         {
             path = Path.Combine(path, name);
             if (new FileInfo(path).LinkTarget is not null)

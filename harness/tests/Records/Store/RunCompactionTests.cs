@@ -9,6 +9,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Store;
 public sealed class RunCompactionTests : IDisposable
 {
     private const string Wal = "data/n1/wal/0.wal";
+    private const string Part = ".jepsen-part";
     private const string Table = "data/n1/fsm.db/1.sst";
     private const string Archive = "jepsen-disk.tar.zst";
     private const string Manifest = "jepsen-disk.json";
@@ -46,8 +47,8 @@ public sealed class RunCompactionTests : IDisposable
 
         Assert.Multiple(() =>
         {
-            Assert.That(File.Exists(Path.Combine(_run.Node("n1"), Wal)), Is.EqualTo(!ownDisk));
-            Assert.That(File.Exists(Path.Combine(Final, Wal)), Is.EqualTo(!finalCapture));
+            Assert.That(File.Exists(Path.Combine(_run.Node("n1"), Wal + Part)), Is.EqualTo(!ownDisk));
+            Assert.That(File.Exists(Path.Combine(Final, Wal + Part)), Is.EqualTo(!finalCapture));
             Assert.That(new FileInfo(Path.Combine(Final, "node.log")).Length, Is.EqualTo(70_000));
             Assert.That(FolderSize.Measure(_run.Root), Is.LessThan(800_000));
             Assert.That(Describe(Final), Is.EqualTo(_original));
@@ -110,13 +111,39 @@ public sealed class RunCompactionTests : IDisposable
     }
 
     [TestCase("nonsense")]
-    [TestCase("""{"version":2,"files":[]}""")]
+    [TestCase("""{"version":3,"files":[]}""")]
     [TestCase("""{"version":1,"files":[{"path":"../x","length":1,"stored":1,"mode":384,"compressed":true}]}""")]
     public void An_unusable_manifest_is_reported_as_unseen(string manifest)
     {
         File.WriteAllText(Path.Combine(Final, Manifest), manifest);
 
         Assert.That(FolderImage.Read("n1", "final", Final).Unseen.Single(), Does.StartWith(Manifest));
+    }
+
+    [Test]
+    public void Neither_a_shortened_file_nor_the_rest_of_its_store_keeps_its_name([Values(0, 10_000_000)] long target)
+    {
+        Write(Final, "data/n1/fsm.db/rows", random: 4096, length: 4096);
+        Write(Final, "data/n1/fsm.db/rows-wal", random: 100_000, length: 2_000_000);
+        var before = Describe(Final);
+
+        RunCompaction.Compact(_run, target, CancellationToken.None);
+
+        Assert.That(Directory.GetFiles($"{Final}/data", "*", SearchOption.AllDirectories), Has.All.EndsWith(Part));
+        Assert.That(Describe(Final), Is.EqualTo(before));
+    }
+
+    [Test]
+    public void A_file_that_version_1_shortened_in_place_is_read_and_restored()
+    {
+        Write(Final, Wal, random: 100_000, length: 110_000);
+        File.WriteAllText(Path.Combine(Final, Manifest), $$"""
+            {"version":1,"files":[{"path":"{{Wal}}","length":2000000,"stored":110000,"mode":384,"compressed":false}]}
+            """);
+
+        Assert.That(Describe(Final), Is.EqualTo(_original));
+        RunCompaction.Restore(_run, CancellationToken.None);
+        Assert.That(new FileInfo(Path.Combine(Final, Wal)).Length, Is.EqualTo(2_000_000));
     }
 
     [Test]
