@@ -147,7 +147,7 @@ public sealed class KeyServiceHost : IAsyncDisposable
         ImmutableArray<string> arguments = _kind == KeyServiceKind.Vault
             ? ["server", "-dev", "-dev-no-store-token", $"-dev-listen-address={address}"]
             : ["--host", $"{address.Address}", "--port", $"{address.Port}"];
-        var environment = ImmutableDictionary<string, string>.Empty.Add("VAULT_DEV_ROOT_TOKEN_ID", _token);
+        var environment = BlankInheritedVariables().SetItem("VAULT_DEV_ROOT_TOKEN_ID", _token);
         var ready = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _process = await ChildProcess.StartAsync(
             new ProcessCommand(Locate(ProgramOf(_kind)!)!, arguments, Path.GetTempPath(), environment),
@@ -156,8 +156,17 @@ public sealed class KeyServiceHost : IAsyncDisposable
         return _kind == KeyServiceKind.Vault ? ready.Task : Task.CompletedTask;
     }
 
+    /// <summary>A user's own settings, such as <c>VAULT_AGENT_ADDR</c>, must not redirect a node under test.</summary>
+    private ImmutableDictionary<string, string> BlankInheritedVariables()
+    {
+        var prefix = _kind switch { KeyServiceKind.Vault => "VAULT_", KeyServiceKind.Aws => "AWS_", _ => "GOOGLE_" };
+        return Environment.GetEnvironmentVariables().Keys.Cast<string>()
+            .Where(name => name.StartsWith(prefix, StringComparison.Ordinal))
+            .ToImmutableDictionary(name => name, _ => "", StringComparer.Ordinal);
+    }
+
     private ImmutableDictionary<string, string> VariablesFor(string url) =>
-        ImmutableDictionary.CreateRange<string, string>(_kind switch
+        BlankInheritedVariables().SetItems(_kind switch
         {
             KeyServiceKind.Vault =>
                 [new(VaultTransitClient.AddressVariable, url), new(VaultTransitClient.TokenVariable, _token)],
@@ -168,6 +177,8 @@ public sealed class KeyServiceHost : IAsyncDisposable
                 new(AwsKmsClient.IdVariable, "jepsen"),
                 new(AwsKmsClient.SecretVariable, _token),
                 new("AWS_SESSION_TOKEN", ""),
+                new("AWS_CONFIG_FILE", "/dev/null"),
+                new("AWS_SHARED_CREDENTIALS_FILE", "/dev/null"),
                 new("AWS_EC2_METADATA_DISABLED", "true"),
             ],
         });

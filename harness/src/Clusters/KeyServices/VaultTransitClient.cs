@@ -1,6 +1,8 @@
 using System.Net;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Newtonsoft.Json;
+using System.Text.Json.Serialization;
 using VaultSharp;
 using VaultSharp.Core;
 using VaultSharp.V1.AuthMethods.Token;
@@ -9,12 +11,17 @@ using VaultSharp.V1.SecretsEngines.Transit;
 
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
-/// <summary><c>vault-transit://MOUNT/KEY</c>, with <c>VAULT_ADDR</c> and <c>VAULT_TOKEN</c>.</summary>
+/// <summary>
+/// <c>vault-transit://MOUNT/KEY</c>, with <c>VAULT_ADDR</c> and <c>VAULT_TOKEN</c>, and optionally
+/// <c>VAULT_AGENT_ADDR</c>, <c>VAULT_NAMESPACE</c> and <c>VAULT_CACERT</c>.
+/// </summary>
 internal sealed class VaultTransitClient : KeyServiceClient
 {
     public const string Scheme = "vault-transit";
     public const string AddressVariable = "VAULT_ADDR";
     public const string TokenVariable = "VAULT_TOKEN";
+
+    private const string AgentVariable = "VAULT_AGENT_ADDR";
 
     private readonly VaultClient _vault;
     private readonly string _mount;
@@ -26,12 +33,22 @@ internal sealed class VaultTransitClient : KeyServiceClient
         if (slash <= 0 || slash == target.Length - 1)
             throw new ClusterException($"the KEK URI {Scheme}://{target} is malformed: use {Scheme}://MOUNT/KEY");
         (_mount, _key) = (target[..slash], target[(slash + 1)..]);
-        var address = Require(environment, AddressVariable);
+        var variable = string.IsNullOrEmpty(environment(AgentVariable)) ? AddressVariable : AgentVariable;
+        var address = Require(environment, variable);
         if (!Uri.TryCreate(address, UriKind.Absolute, out _))
             throw new ClusterException(
-                $"{AddressVariable} is not a URL: set it to http://HOST:PORT or https://HOST:PORT");
+                $"{variable} is not a URL: set it to http://HOST:PORT or https://HOST:PORT");
         var token = new TokenAuthMethodInfo(Require(environment, TokenVariable));
-        _vault = new VaultClient(new VaultClientSettings(address, token) { VaultServiceTimeout = CallTimeout });
+        var settings = new VaultClientSettings(address, token) { VaultServiceTimeout = CallTimeout };
+        if (environment("VAULT_NAMESPACE") is { Length: > 0 } name)
+            settings.Namespace = name;
+        if (environment("VAULT_CACERT") is { Length: > 0 } authorities)
+        {
+            var handler = new SocketsHttpHandler { SslOptions = { CertificateChainPolicy = Trust(authorities) } };
+            settings.MyHttpClientProviderFunc = _ => new HttpClient(handler);
+        }
+
+        _vault = new VaultClient(settings);
     }
 
     /// <summary>Mounts the transit engine and creates the key, in a Vault that the suite has started.</summary>
@@ -50,12 +67,38 @@ internal sealed class VaultTransitClient : KeyServiceClient
         return Encoding.ASCII.GetBytes(sealedKey.Data.CipherText);
     }
 
-    private protected override async Task<byte[]?> DecryptAsync(byte[] wrapped)
+    /// <summary>Earlier releases of the suite wrapped keys without associated data.</summary>
+    private protected override async Task<byte[]?> DecryptAsync(byte[] wrapped) =>
+        await TryDecryptAsync(new Decryption { CipherText = Encoding.ASCII.GetString(wrapped) })
+        ?? await TryDecryptAsync(new DecryptRequestOptions { CipherText = Encoding.ASCII.GetString(wrapped) });
+
+    private static X509ChainPolicy Trust(string path)
+    {
+        const string Remedy = "set it to a PEM file with the certificate of Vault's authority";
+        var policy = new X509ChainPolicy
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            RevocationMode = X509RevocationMode.NoCheck,
+        };
+        try
+        {
+            policy.CustomTrustStore.ImportFromPemFile(path);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or CryptographicException)
+        {
+            throw new ClusterException($"VAULT_CACERT cannot be read ({e.Message}): {Remedy}", e);
+        }
+
+        return policy.CustomTrustStore.Count > 0
+            ? policy
+            : throw new ClusterException($"VAULT_CACERT has no certificate: {Remedy}");
+    }
+
+    private async Task<byte[]?> TryDecryptAsync(DecryptRequestOptions request)
     {
         try
         {
-            var opened = await _vault.V1.Secrets.Transit.DecryptAsync(
-                _key, new Decryption { CipherText = Encoding.ASCII.GetString(wrapped) }, _mount);
+            var opened = await _vault.V1.Secrets.Transit.DecryptAsync(_key, request, _mount);
             return Convert.FromBase64String(opened.Data.Base64EncodedPlainText);
         }
         catch (VaultApiException e) when (e.HttpStatusCode == HttpStatusCode.BadRequest)
@@ -67,13 +110,13 @@ internal sealed class VaultTransitClient : KeyServiceClient
     // The library's options lack this field.
     private sealed class Encryption : EncryptRequestOptions
     {
-        [JsonProperty("associated_data")]
+        [JsonPropertyName("associated_data")]
         public byte[] Purpose { get; } = AssociatedData.ToArray();
     }
 
     private sealed class Decryption : DecryptRequestOptions
     {
-        [JsonProperty("associated_data")]
+        [JsonPropertyName("associated_data")]
         public byte[] Purpose { get; } = AssociatedData.ToArray();
     }
 }

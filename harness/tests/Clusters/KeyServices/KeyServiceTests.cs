@@ -1,6 +1,12 @@
 using System.Net;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
+using Google.Protobuf;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.KeyServices;
 
@@ -27,6 +33,61 @@ public sealed class KeyServiceTests
         Assert.That(await host.Connect().UnwrapAsync(wrapped), Is.EqualTo(Key));
         host.Gate.State = KeyServiceState.Up;
         Assert.That(await gated.UnwrapAsync(wrapped), Is.EqualTo(Key));
+        if (kind == KeyServiceKind.Gcp)
+            return;
+
+        // The reference node uses the same libraries, so only plain requests show what they send.
+        var plain = kind == KeyServiceKind.Vault
+            ? new PlainKeyService(host.Variables["VAULT_ADDR"], host.Variables["VAULT_TOKEN"])
+            : new PlainKeyService(host.Variables["AWS_ENDPOINT_URL_KMS"], "", host.KekUri.Split("://")[1]);
+        Assert.That(await plain.UnwrapAsync(wrapped), Is.EqualTo(Key));
+        Assert.That(await gated.UnwrapAsync(await plain.WrapAsync(Key, isBound: true)), Is.EqualTo(Key));
+        Assert.That(await gated.UnwrapAsync(await plain.WrapAsync(Key, isBound: false)), Is.EqualTo(Key));
+    }
+
+    [Test]
+    public void The_checksum_for_Google_has_the_standard_check_value() =>
+        Assert.That(GcpKmsClient.Crc32C(ByteString.CopyFromUtf8("123456789")), Is.EqualTo(0xE3069283));
+
+    [Test]
+    [NonParallelizable]
+    public async Task Inherited_variables_of_the_service_are_blanked_for_the_nodes()
+    {
+        Environment.SetEnvironmentVariable("GOOGLE_JEPSEN_TEST", "elsewhere");
+        await using var host = await KeyServiceHost.StartAsync(KeyServiceKind.Gcp, default);
+        var variables = await host.OpenGateAsync(IPAddress.Loopback);
+        Environment.SetEnvironmentVariable("GOOGLE_JEPSEN_TEST", null);
+
+        Assert.That(variables["GOOGLE_JEPSEN_TEST"], Is.Empty);
+    }
+
+    [Test]
+    public async Task Vault_is_reached_through_its_agent_with_its_own_authority_and_namespace()
+    {
+        using var folder = new TestFolder();
+        using var signer = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var certificate = new CertificateRequest("CN=localhost", signer, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        await File.WriteAllTextAsync(folder.At("ca.pem"), certificate.ExportCertificatePem());
+        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
+        builder.WebHost.UseKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0, tls => tls.UseHttps(certificate)));
+        await using var agent = builder.Build();
+        agent.Run(call => call.Response.WriteAsJsonAsync(
+            new { data = new { ciphertext = $"{call.Request.Headers["X-Vault-Namespace"]}" } }, call.RequestAborted));
+        await agent.StartAsync();
+        var variables = new Dictionary<string, string>
+        {
+            ["VAULT_AGENT_ADDR"] = agent.Urls.First().Replace("127.0.0.1", "localhost"),
+            ["VAULT_TOKEN"] = "test",
+            ["VAULT_NAMESPACE"] = "team",
+        };
+
+        await Assert.ThatAsync(WrapAsync, Throws.TypeOf<ClusterException>());
+        variables["VAULT_CACERT"] = folder.At("ca.pem");
+        Assert.That(await WrapAsync(), Is.EqualTo("team"u8.ToArray()));
+
+        Task<byte[]> WrapAsync() =>
+            KeyServiceClient.Open("vault-transit://transit/key", variables.GetValueOrDefault).WrapAsync(Key);
     }
 
     [TestCase("ssh://key", "unknown scheme")]

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text;
-using Newtonsoft.Json;
+using System.Text.Json.Serialization;
 using VaultSharp;
 using VaultSharp.Core;
 using VaultSharp.V1.AuthMethods.Token;
@@ -38,29 +38,50 @@ internal sealed class VaultTransit : KeyService
         return Encoding.ASCII.GetBytes((await _transit.EncryptAsync(_key, request, _mount)).Data.CipherText);
     }
 
-    protected override async Task<byte[]> DecryptAsync(byte[] wrapped)
+    /// <summary>Earlier releases of this node wrapped keys without associated data.</summary>
+    protected override async Task<byte[]> DecryptAsync(byte[] wrapped) =>
+        await TryDecryptAsync(new BoundDecrypt { CipherText = Encoding.ASCII.GetString(wrapped) })
+        ?? await TryDecryptAsync(new DecryptRequestOptions { CipherText = Encoding.ASCII.GetString(wrapped) })
+        ?? [];
+
+    /// <summary>Like Vault's Go client, retries twice if the connection fails, so a short outage is survived.</summary>
+    private static async Task<T> RetryAsync<T>(Func<Task<T>> call)
+    {
+        for (var retry = 1; ; retry++)
+        {
+            try
+            {
+                return await call();
+            }
+            catch (HttpRequestException) when (retry <= 2)
+            {
+                await Task.Delay(TimeSpan.FromSeconds(retry));
+            }
+        }
+    }
+
+    private async Task<byte[]?> TryDecryptAsync(DecryptRequestOptions request)
     {
         try
         {
-            var request = new BoundDecrypt { CipherText = Encoding.ASCII.GetString(wrapped) };
             return Convert.FromBase64String(
-                (await _transit.DecryptAsync(_key, request, _mount)).Data.Base64EncodedPlainText);
+                (await RetryAsync(() => _transit.DecryptAsync(_key, request, _mount))).Data.Base64EncodedPlainText);
         }
         catch (VaultApiException e) when (e.HttpStatusCode == HttpStatusCode.BadRequest)
         {
-            return [];
+            return null;
         }
     }
 
     private sealed class BoundEncrypt : EncryptRequestOptions
     {
-        [JsonProperty("associated_data")]
+        [JsonPropertyName("associated_data")]
         public string Bound { get; } = Convert.ToBase64String(AssociatedData);
     }
 
     private sealed class BoundDecrypt : DecryptRequestOptions
     {
-        [JsonProperty("associated_data")]
+        [JsonPropertyName("associated_data")]
         public string Bound { get; } = Convert.ToBase64String(AssociatedData);
     }
 }
