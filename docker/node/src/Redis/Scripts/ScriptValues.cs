@@ -45,7 +45,7 @@ internal static class ScriptValues
                 reply.Bulk(lua.ToBuffer(-1, callMetamethod: false));
                 break;
             case LuaType.Number:
-                reply.Integer(lua.IsInteger(-1) ? lua.ToInteger(-1) : (long)lua.ToNumber(-1));
+                reply.Integer(ScriptNumbers.Truncate(lua.ToNumber(-1)));
                 break;
             case LuaType.Boolean when lua.ToBoolean(-1):
                 reply.Integer(1);
@@ -62,14 +62,9 @@ internal static class ScriptValues
     private static byte[]? ReadWord(Lua lua, int index) => lua.Type(index) switch
     {
         LuaType.String => lua.ToBuffer(index, callMetamethod: false),
-        LuaType.Number when lua.IsInteger(index) => Text(lua.ToInteger(index)),
-        LuaType.Number => Text(lua.ToNumber(index)),
+        LuaType.Number => Encoding.ASCII.GetBytes(ScriptNumbers.Format(lua.ToNumber(index))),
         _ => null,
     };
-
-    private static byte[] Text(long number) => Encoding.ASCII.GetBytes(number.ToString(System.Globalization.CultureInfo.InvariantCulture));
-
-    private static byte[] Text(double number) => Encoding.ASCII.GetBytes(number.ToString("R", System.Globalization.CultureInfo.InvariantCulture));
 
     private static void WriteTable(Lua lua, RespWriter reply, int level)
     {
@@ -117,7 +112,7 @@ internal static class ScriptValues
         switch (reply[0])
         {
             case (byte)':':
-                lua.PushInteger(Number(line));
+                lua.PushNumber(Number(line));
                 return end + 2;
             case (byte)'$' or (byte)'*' when line[0] == '-':
                 lua.PushBoolean(false);
