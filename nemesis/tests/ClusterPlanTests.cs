@@ -34,6 +34,7 @@ public sealed class ClusterPlanTests
         Assert.That(
             steps, Is.EquivalentTo(["upgrade-node n1", "upgrade-node n2", "upgrade-node n3", "rollback-node n1"]));
         Assert.That(steps[0], Is.EqualTo("upgrade-node n1"));
+        Assert.That(steps[^1], Is.EqualTo("upgrade-node n3"));
     }
 
     [Test]

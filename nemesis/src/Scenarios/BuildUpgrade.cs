@@ -16,7 +16,8 @@ public sealed class BuildUpgrade : Scenario
     public override string Name => "build-upgrade";
 
     public override string Summary =>
-        "Upgrades one node in each phase of the rollout, rolls one back, and then rotates the keys at a start.";
+        "Upgrades one node in each phase of the rollout, rolls one back before the last upgrade, "
+        + "and then rotates the keys at a start.";
 
     public override ImmutableArray<string> Ids => ["D-108", "D-158"];
 
@@ -35,14 +36,19 @@ public sealed class BuildUpgrade : Scenario
         string[] steps = [RolloutAction.Bootstrap, RolloutAction.RotateStorage, RolloutAction.RotateRaft];
         foreach (var (index, node) in script.Everyone.Index())
         {
+            // Once every node is upgraded, the cluster may switch to formats that the previous build rejects.
+            if (index > 0 && index == script.Everyone.Length - 1)
+            {
+                var back = script.Begin(new RollbackNode(), script.Everyone[0]);
+                script.Elect().Grow(60).End(back).Elect().Grow(30);
+            }
+
             script.Do(new UpgradeNode(), 0, node).Elect().Grow(30);
             if (index < steps.Length)
                 script.RollOut(steps[index]).Grow(30);
         }
 
         script.RollOut().Do(new Kill(), 0.5, FaultTarget.Leader).Elect().Grow(30);
-        var back = script.Begin(new RollbackNode(), script.Everyone[0]);
-        script.Elect().Grow(60).End(back).Elect().Grow(30);
         script.Do(new RotateOnStartup(), 0.5, FaultTarget.Follower(1)).Elect().Grow(60);
     }
 }

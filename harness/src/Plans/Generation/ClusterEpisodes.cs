@@ -34,7 +34,10 @@ internal static class ClusterEpisodes
                 "an upgrade restarts nodes, which the known issues avoid: leave out --upgrade-from or --known-issues.");
         var chance = new Chance(settings.Nodes, random.Fork());
         var steps = NodeIds.All(settings.Nodes).Select(node => upgrade with { Targets = [node] }).ToList();
-        steps.Insert(1 + random.Next(settings.Nodes), rollback with { Targets = steps[0].Targets });
+
+        // Once every node is upgraded, the cluster may switch to formats that the previous build rejects.
+        if (Math.Min(1 + random.Next(settings.Nodes), settings.Nodes - 1) is > 0 and var beforeLast)
+            steps.Insert(beforeLast, rollback with { Targets = steps[0].Targets });
         var places = steps.Select(_ => random.Next(episodes.Count + 1)).Order().ToList();
         foreach (var (added, step) in steps.Index())
             episodes.Insert(places[added] + added, step.PlanEpisode(chance));
