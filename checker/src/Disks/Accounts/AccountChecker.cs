@@ -26,7 +26,10 @@ public sealed class AccountChecker : IChecker
         var moments = new CaptureMoments(run);
         foreach (var image in run.Disks)
         {
-            foreach (var file in image.Files.Where(file => file.Length > 0))
+            var dumped = LogicalDump.FindAll(image).SelectMany(dump => dump.Files.Values).ToHashSet();
+            foreach (var file in dumped)
+                notes.Count("parsed", file.Length);
+            foreach (var file in image.Files.Where(file => file.Length > 0 && !dumped.Contains(file)))
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 DiskWalk.Guard(image, notes, file.Path, () => Account(image, file, moments.IsLast(image), notes));

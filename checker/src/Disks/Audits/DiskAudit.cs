@@ -18,11 +18,11 @@ public static class DiskAudit
     public static ImmutableArray<IChecker> Checkers { get; } =
     [
         new CanaryScanChecker(),
-        new EnvelopeChecker(),
+        new PerClusterChecker(new EnvelopeChecker(), new BackupChecker()),
         new NonceChecker(),
-        new ReplicaChecker(),
-        new RegistryChecker(),
-        new SidecarChecker(),
+        new PerClusterChecker(new ReplicaChecker()),
+        new PerClusterChecker(new RegistryChecker()),
+        new PerClusterChecker(new SidecarChecker()),
         new AccountChecker(),
     ];
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Walks;
@@ -17,6 +18,10 @@ internal static class ShownPhases
 {
     public static ImmutableArray<string> Of(RunRecord run, DiskKeys keys, IReadOnlyList<Sidecar> sidecars)
     {
+        // A backup without a sidecar shows no phase, but the phase of each value must have been reached.
+        if (sidecars.Count == 0 && !run.Canaries.IsEmpty && !run.Disks.IsEmpty && run.Disks.All(ClusterDisks.IsBackup))
+            return Phase.All[..(run.Canaries.Max(canary => Phase.All.IndexOf(canary.Phase)) + 1)];
+
         var known = new List<(ulong Index, string Phase)> { (0, Phase.Phase0) };
         if (sidecars.Any(sidecar => sidecar.ActiveStorage != 0))
             known.Add((1, Phase.Bootstrapped));

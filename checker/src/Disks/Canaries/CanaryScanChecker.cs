@@ -67,7 +67,7 @@ public sealed class CanaryScanChecker : IChecker
         var origin = leak.Origin;
         var wrapping = string.Join(" inside ", new[] { leak.Marker.Spelling, leak.Layer?.ToString() }.OfType<string>());
         var encoding = wrapping.Length > 0 ? $", as {wrapping}," : "";
-        var where = $"{Places.Describe(origin.Place)} of {origin.Image.Node}" + (leak.Reversed ? ", reversed" : "");
+        var where = $"{Places.Describe(origin.Place)} of {origin.Image.QualifiedNode}" + (leak.Reversed ? ", reversed" : "");
         var part = leak.Part is { } found ? $"{found.Length} of the {leak.Marker.Value.Length} bytes of " : "";
         var (kind, message) = leak.Marker.Canary is { } canary
             ? ("canary-leak",

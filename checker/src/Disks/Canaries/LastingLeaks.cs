@@ -9,7 +9,7 @@ internal static class LastingLeaks
     /// <summary>The leaks of all images, in the order of captures, without those that a later image of the same node shows in the same file.</summary>
     public static IEnumerable<FileLeaks> Once(IReadOnlyCollection<FileLeaks> leaks, ImmutableArray<DiskImage> images)
     {
-        foreach (var file in leaks.GroupBy(leak => (leak.Image.Node, leak.Path)))
+        foreach (var file in leaks.GroupBy(leak => (leak.Image.QualifiedNode, leak.Path)))
         {
             var ordered = file.OrderBy(leak => images.IndexOf(leak.Image)).ToList();
             for (var i = 0; i < ordered.Count; i++)

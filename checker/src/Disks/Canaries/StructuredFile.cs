@@ -21,20 +21,24 @@ internal sealed record StructuredFile(DiskImage Image, DiskFile File) : ScanItem
     public IEnumerable<(long Offset, ReadOnlyMemory<byte> Content, string Hidden)> Views(List<(long Offset, string Reason)> damage)
     {
         if (IsSnapshot(File))
-            return TablesPart.Of(File).SelectMany(table => TableBlocks(table.Start, table.Table, damage));
+            return TablesPart.Of(File, includeTruncated: true)
+                .SelectMany(table => TableBlocks(table.Start, table.Table, damage));
         if (RowSources.IsPebbleLog(File))
             return LogRecords(damage);
         return TableFile.IsTable(File) ? TableBlocks(0, File, damage) : ScatteredRows(damage);
     }
 
-    private static bool IsSnapshot(DiskFile file) => SnapshotFile.IndexOf(file) is not null;
+    private static bool IsSnapshot(DiskFile file) => SnapshotFile.Begins(file);
 
-    private static IEnumerable<(long Offset, ReadOnlyMemory<byte> Content, string Hidden)> TableBlocks(long start, DiskFile file, List<(long Offset, string Reason)> damage)
+    private IEnumerable<(long Offset, ReadOnlyMemory<byte> Content, string Hidden)> TableBlocks(long start, DiskFile file, List<(long Offset, string Reason)> damage)
     {
         using var table = new TableFile(file);
-        foreach (var block in table.Blocks().Where(block => block.Compressed))
+        var isUnfinished = (file != File || Places.IsInScratchStore(file.Path)) && UnfinishedTable.Is(file);
+        var blocks = isUnfinished ? UnfinishedTable.Blocks(file) : table.Blocks();
+        foreach (var block in blocks.Where(block => block.Compressed))
             yield return (start + block.Offset, block.Content, "a compressed table block");
-        damage.AddRange(table.Damage.Select(part => (start + part.Offset, part.Reason)));
+        if (!isUnfinished)
+            damage.AddRange(table.Damage.Select(part => (start + part.Offset, part.Reason)));
     }
 
     private IEnumerable<(long Offset, ReadOnlyMemory<byte> Content, string Hidden)> LogRecords(List<(long Offset, string Reason)> damage)

@@ -26,11 +26,46 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IChecke
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var notes = new AuditNotes(Name, run.ListsAllFindings);
+        using var ledger = new NonceLedger(most);
+        using var keys = new DiskKeys(run);
+        var written = new WrittenValues(run);
+        var wraps = new WrapNonces(run, notes);
+        var clusters = ClusterDisks.Split(run);
+        foreach (var cluster in clusters)
+            CheckCluster(cluster, written, ledger, wraps, notes, cancellationToken);
+
+        // Copies are checked only for reuse: their writers need not be in any registry that is left.
+        var copies = new NonceCollector(keys, new KnownWriters(), new Origins(keys, written), ledger, notes);
+        foreach (var (image, file) in run.Disks.SelectMany(image => image.Files, (image, file) => (image, file)))
+            DiskWalk.Guard(image, notes, file.Path, () => copies.Copy(image, file, cancellationToken));
+        foreach (var image in run.Disks.Where(ClusterDisks.IsBackup))
+            DiskWalk.Rows(image, notes, source => copies.Rows(source, cancellationToken));
+        foreach (var image in run.Disks)
+            wraps.AddSidecars(image);
+
+        notes.Count("nonces", ledger.Count);
+        if (ledger.Dropped > 0)
+            notes.Doubt(new Finding("too-many-nonces",
+                $"{ledger.Dropped} nonces beyond the limit of {most} were not compared"));
+        if (run.PhasesReached.Contains(Phase.Phase1) && ledger.Count == 0 && clusters.Count > 0)
+            notes.Doubt(new Finding("control-dark",
+                "positive control not found: phase 1 was reached, but no disk has a nonce"));
+        return notes.Result();
+    }
+
+    private static void CheckCluster(
+        RunRecord run,
+        WrittenValues written,
+        NonceLedger ledger,
+        WrapNonces wraps,
+        AuditNotes notes,
+        CancellationToken cancellationToken)
+    {
         using var keys = new DiskKeys(run);
         JudgeKeys(keys, notes);
         var groups = new RaftGroups(run);
         var writers = KnownWriters.Of(groups.DefaultRun, keys);
-        var collector = new NonceCollector(keys, writers, new Origins(keys, new WrittenValues(run)), new NonceLedger(most), notes);
+        var collector = new NonceCollector(keys, writers, new Origins(keys, written), ledger, notes);
         var resting = new RestingCaptures(run);
 
         // One ledger serves all groups, because they share keys and each node's counter.
@@ -43,14 +78,8 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IChecke
             }
         });
         JudgeWriters(collector, writers, keys, notes);
-        notes.Count("nonces", collector.Ledger.Count);
-        if (collector.Ledger.Dropped > 0)
-            notes.Doubt(new Finding("too-many-nonces",
-                $"{collector.Ledger.Dropped} nonces beyond the limit of {most} were not compared"));
-        if (run.PhasesReached.Contains(Phase.Phase1) && collector.Ledger.Count == 0)
-            notes.Doubt(new Finding("control-dark",
-                "positive control not found: phase 1 was reached, but no disk has a nonce"));
-        return notes.Result();
+        foreach (var image in groups.DefaultRun.Disks)
+            wraps.AddLog(image, keys);
     }
 
     private static void Collect(

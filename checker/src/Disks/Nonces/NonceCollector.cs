@@ -30,7 +30,8 @@ internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origin
             return null;
         notes.Count("sealed-rows");
         var envelope = new Envelope(row.Body);
-        if (keys.Ring.Find(envelope.KeyId) is not { } key || !keys.Ring.TryOpen(key, envelope, AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]), out _))
+        var bound = AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]);
+        if (keys.Ring.FindOpening(envelope, bound) is not { } key)
             return null;
         return Add(source.Image, source.File.Path, row.Offset, envelope, key, PrintableKey.Of(row.UserKey.Span));
     }
@@ -81,6 +82,36 @@ internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origin
                     $"a nonce counter went backwards: entry {entry.Index} carries nonce {nonce}, after a nonce with "
                         + $"counter {highest}",
                     image, entry.File, entry.Offset, key: null), entry));
+        }
+    }
+
+    public void Rows(RowSource source, CancellationToken cancellationToken)
+    {
+        foreach (var row in source.Read())
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            _ = Row(source, row);
+        }
+    }
+
+    /// <summary>Takes the nonces in a file that is not part of the node's state: a backup, or what a kill left.</summary>
+    public void Copy(DiskImage image, DiskFile file, CancellationToken cancellationToken)
+    {
+        foreach (var source in RowSources.OfCopy(image, file))
+            Rows(source, cancellationToken);
+
+        var isSegment = Places.Of(file.Path) == Place.RaftLog || file.Name.Contains(".wal", StringComparison.Ordinal);
+        if (!isSegment || new WalLog(image with { Files = [file] }).Files.Count > 0)
+            return;
+        foreach (var record in new WalSegment(file).Records().Where(record => record.Type == WalRecordType.Entry))
+        {
+            if (WalEntry.Parse(record, file.Path) is not { } entry
+                || !RaftPayload.TryParse(entry.Data, out var payload)
+                || !Envelope.Fits(payload.Body))
+                continue;
+            var envelope = new Envelope(payload.Body);
+            if (keys.Ring.FindOpening(envelope, AssociatedData.OfRaft(envelope)) is { } key)
+                Add(image, file.Path, entry.Offset, envelope, key, rowKey: null);
         }
     }
 

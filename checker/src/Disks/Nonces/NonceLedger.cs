@@ -1,43 +1,93 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 
 /// <summary>
-/// Every nonce under every key on every disk at every capture. Keys are told apart by their bytes, so that one key under two ids, or for
-/// two purposes, cannot hide a repetition.
+/// Every nonce under every key on every disk at every capture. Keys are told apart by their bytes, so that one key
+/// under two ids, or for two purposes, cannot hide a repetition. Counters are dense, so uses are stored in pages of
+/// consecutive counters, which move to a temporary file when they are many.
 /// </summary>
 /// <param name="most">How many nonces are kept.</param>
-internal sealed class NonceLedger(int most = NonceLedger.MaximumNonces)
+/// <param name="memoryBytes">The size of the pages that are kept in memory.</param>
+internal sealed class NonceLedger(int most = NonceLedger.MaximumNonces, int memoryBytes = 4 << 20) : IDisposable
 {
     /// <summary>More nonces than this are not kept, which makes the verdict unknown.</summary>
     public const int MaximumNonces = 4_000_000;
 
-    private readonly Dictionary<(UInt128 Key, Nonce Nonce), NonceUse> _uses = [];
+    private const int SlotsPerPage = 32;
+    private const int SlotSize = 32;
+    private const long PageSize = SlotsPerPage * SlotSize;
 
-    public int Count => _uses.Count;
+    private readonly Dictionary<(UInt128 Key, Nonce Page), (int Number, uint Used)> _pages = [];
+    private readonly List<(DiskImage Image, string File)> _files = [];
+    private Stream _slots = new MemoryStream();
+
+    public int Count { get; private set; }
 
     /// <summary>How many nonces came too late to be kept.</summary>
     public long Dropped { get; private set; }
 
     /// <summary>Enters a use.</summary>
     /// <returns>An earlier use of the same nonce under the same key for other content, or null.</returns>
+    /// <exception cref="IOException">The temporary file cannot be written.</exception>
     public NonceUse? Add(UInt128 key, Nonce nonce, NonceUse use)
     {
-        if (_uses.Count == most && !_uses.ContainsKey((key, nonce)))
+        var id = (key, nonce with { Count = nonce.Count / SlotsPerPage });
+        var (page, used) = _pages.GetValueOrDefault(id, (_pages.Count, 0u));
+        var index = (int)(nonce.Count % SlotsPerPage);
+        var position = (page * PageSize) + (index * SlotSize);
+        if ((used & (1u << index)) != 0)
+            return Read(position) is var known && known.Tag == use.Tag ? null : known;
+
+        if (Count == most)
         {
             Dropped++;
             return null;
         }
 
-        ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(_uses, (key, nonce), out var exists);
-        if (exists)
-            return known.Tag == use.Tag ? null : known;
-        known = use;
+        Write(position, use);
+        _pages[id] = (page, used | (1u << index));
+        Count++;
         return null;
     }
 
     /// <summary>The tag of an envelope as a number.</summary>
     public static UInt128 Tag(Envelope envelope) => BinaryPrimitives.ReadUInt128LittleEndian(envelope.Tag);
+
+    public void Dispose() => _slots.Dispose();
+
+    private NonceUse Read(long position)
+    {
+        Span<byte> bytes = stackalloc byte[SlotSize];
+        _slots.Position = position;
+        _slots.ReadExactly(bytes);
+        var slot = MemoryMarshal.Read<Slot>(bytes);
+        return new NonceUse(slot.Tag, _files[slot.File].Image, _files[slot.File].File, slot.Offset);
+    }
+
+    private void Write(long position, NonceUse use)
+    {
+        if (_files is not [.., var last] || !ReferenceEquals(last.Image, use.Image) || last.File != use.File)
+            _files.Add((use.Image, use.File));
+        if (position >= memoryBytes && _slots is MemoryStream memory)
+        {
+            // Deleted at once, so that not even a kill leaves it behind.
+            var path = Path.GetTempFileName();
+            var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 0);
+            File.Delete(path);
+            memory.WriteTo(file);
+            _slots = file;
+        }
+
+        Span<byte> bytes = stackalloc byte[SlotSize];
+        MemoryMarshal.Write(bytes, new Slot(use.Tag, use.Offset, _files.Count - 1));
+        _slots.Position = position;
+        _slots.Write(bytes);
+    }
+
+    [StructLayout(LayoutKind.Sequential, Size = SlotSize)]
+    private readonly record struct Slot(UInt128 Tag, long Offset, int File);
 }

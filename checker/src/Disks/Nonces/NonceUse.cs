@@ -28,5 +28,5 @@ internal readonly record struct NonceUse(UInt128 Tag, DiskImage Image, string Fi
         return new WalLog(Image).Entries().FirstOrDefault(entry => entry.File == file && entry.Offset == offset);
     }
 
-    public override string ToString() => $"{File} of {Image.Node} ({Image.Label}) at offset {Offset}";
+    public override string ToString() => $"{File} of {Image.QualifiedNode} ({Image.Label}) at offset {Offset}";
 }

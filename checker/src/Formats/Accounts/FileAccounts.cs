@@ -27,10 +27,12 @@ internal static class FileAccounts
             SidecarAccount.Add(file, account);
         else if (RowSources.IsPebbleLog(file) || file.Name.StartsWith("MANIFEST-", StringComparison.Ordinal))
             PebbleAccount.AddLog(file, account);
-        else if (SmallFiles.IsKnown(file))
+        else if (SmallFiles.IsKnown(file) || OffloadManifest.IsManifest(file))
             account.Parsed.Add(0, file.Length);
         else if (SnapshotFile.Begins(file))
             OfSnapshot(file, account);
+        else if (Places.IsInScratchStore(file.Path) && TableFile.IsTable(file) && UnfinishedTable.Is(file))
+            account.LeftBehind.Add(0, file.Length);
         else if (TableFile.IsTable(file))
             PebbleAccount.AddTable(file, account);
         else if (SqlitePages.IsDatabase(file))
@@ -52,7 +54,8 @@ internal static class FileAccounts
     /// <summary>One that is damaged is explained up to its last whole row; if it was not written to its end, the rest is the beginning of another row.</summary>
     private static void OfSnapshot(DiskFile file, FileAccount account)
     {
-        var snapshot = new SnapshotFile(file);
+        var hasChecksum = Places.Of(file.Path) == Place.Snapshots || SnapshotFile.IsIntact(file);
+        var snapshot = new SnapshotFile(file) { HasChecksum = hasChecksum };
         var end = 0L;
         foreach (var row in snapshot.Rows())
             end = row.Offset + (2 * sizeof(ulong)) + row.Key.Length + row.Value.Length;

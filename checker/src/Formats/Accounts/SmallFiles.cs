@@ -36,6 +36,8 @@ internal static class SmallFiles
             RaftPeers.FileName => RaftPeers.IsWhole(content),
             var name when name.EndsWith(".snap", StringComparison.Ordinal) => SnapshotToken.IsWhole(content),
             var name when name.StartsWith(Settings, StringComparison.Ordinal) => AreSettings(content),
+            var name when name.EndsWith(".encode_info.json", StringComparison.Ordinal) =>
+                content.IndexOf("\"output_fsm_sha256\""u8) >= 0,
             _ => false,
         };
     }

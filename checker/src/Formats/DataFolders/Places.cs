@@ -33,6 +33,8 @@ public static class Places
         var name = parts[^1];
         if (name.StartsWith(SidecarReader.FileName, StringComparison.Ordinal))
             return Place.Sidecar;
+        if (IsInScratchStore(path))
+            return Place.Other;
         if (IsDump(name))
             return Place.Dump;
         return name.EndsWith(".log", StringComparison.Ordinal) || name.Contains(".log ", StringComparison.Ordinal) ? Place.NodeLog : Place.Other;
@@ -92,6 +94,10 @@ public static class Places
         Place.FileName => "a file name",
         _ => "another file",
     };
+
+    /// <summary>Whether a file is in a folder in which a node builds a store, such as <c>fsm.db-sst-ingest-N</c>.</summary>
+    internal static bool IsInScratchStore(string path) =>
+        path.Split('/').SkipLast(1).Any(folder => folder.StartsWith("fsm.db-", StringComparison.Ordinal));
 
     /// <summary>The id of the Raft group in whose folder a file lies; null outside such a folder.</summary>
     internal static ulong? GroupOf(string path)

@@ -33,6 +33,27 @@ public sealed record EncryptionEntry(
         return cursor.IsEmpty ? entry : null;
     }
 
+    /// <summary>The wrapped data keys that a bootstrap or a rotation carries.</summary>
+    internal static List<byte[]> WrappedKeysOf(ReadOnlySpan<byte> payload)
+    {
+        // The number of bytes before each length-prefixed key.
+        int[] gaps = Parse(payload)?.Kind switch
+        {
+            EncryptionEntryKind.Bootstrap => [6, 4],
+            EncryptionEntryKind.Rotation => [8],
+            _ => [],
+        };
+        var keys = new List<byte[]>();
+        var cursor = new ByteCursor(payload);
+        foreach (var gap in gaps)
+        {
+            if (cursor.TryTake(gap, out _) && cursor.TryUInt32(out var size) && cursor.TryTake((int)size, out var key))
+                keys.Add(key.ToArray());
+        }
+
+        return keys;
+    }
+
     private static EncryptionEntry? ParseRegistration(ref ByteCursor cursor) => TryWriter(ref cursor) is { } writer
         ? new EncryptionEntry(EncryptionEntryKind.Registration, KeyPurpose.Unspecified, writer.KeyId, [writer])
         : null;

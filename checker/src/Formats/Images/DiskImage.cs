@@ -17,6 +17,12 @@ public sealed record DiskImage(string Node, string Label, ImmutableArray<DiskFil
     /// <summary>The path of the sidecar among <see cref="Files"/>, where it is known from what the node was given; null to find it by the layout.</summary>
     public string? SidecarPath { get; init; }
 
+    /// <summary>The name of its cluster, if the disks of several are checked together; otherwise null.</summary>
+    public string? Cluster { get; init; }
+
+    /// <summary>The node, as <c>CLUSTER/NODE</c> if its cluster has a name.</summary>
+    public string QualifiedNode => Cluster is null ? Node : $"{Cluster}/{Node}";
+
     /// <summary>How many bytes its files take without their holes: a log segment of 64 MB may be nearly all hole.</summary>
     /// <exception cref="IOException">A file cannot be opened.</exception>
     public long DataLength() => Files.Sum(DataExtents.LengthOf);

@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
-using System.IO.Compression;
-using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images.Tar;
 
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>
-/// Disk images from a tar stream, plain or gzipped, POSIX or GNU, sparse files included. The files are spilled to a private folder, with
+/// Disk images from a tar stream, plain, gzip, xz or zstd, POSIX or GNU, sparse files included. The files are spilled to a private folder, with
 /// holes where they hold zeros, and removed when this is disposed; their names inside the archive are never used as names on this machine.
 /// </summary>
 public sealed class TarImage : IDisposable
@@ -32,19 +30,32 @@ public sealed class TarImage : IDisposable
     /// <inheritdoc cref="DiskImage.Unseen"/>
     public ImmutableArray<string> Unseen { get; private set; } = [];
 
-    /// <summary>Whether a file begins as an archive does: with a gzip header, or with a tar header whose checksum is right.</summary>
-    public static bool Begins(ReadOnlySpan<byte> head) => head is [0x1F, 0x8B, ..] || TarHeader.IsHeader(head);
+    /// <summary>Whether a file begins as an archive does: with a compression header, or with a tar header whose checksum is right.</summary>
+    public static bool Begins(ReadOnlySpan<byte> head) =>
+        UnpackedArchive.CompressionOf(head) is not null || TarHeader.IsHeader(head);
 
-    /// <summary>Reads a whole archive; a gzip header at its beginning is recognised.</summary>
+    /// <summary>Reads a whole archive; its compression is recognised.</summary>
     /// <param name="archive">The archive, read to its end and closed.</param>
     /// <param name="maximumBytes">The most bytes, zeros not counted, that may be spilled.</param>
     /// <exception cref="InvalidDataException">The archive is damaged, or larger than the limit.</exception>
-    public static TarImage Read(Stream archive, long maximumBytes = 64L << 30)
+    public static TarImage Read(Stream archive, long maximumBytes = 64L << 30) =>
+        Unpack(archive, maximumBytes, unpackedBytes: null);
+
+    /// <summary>Reads a whole archive, and refuses it as soon as a header shows that it is too large.</summary>
+    /// <param name="archive">The archive, read to its end and closed.</param>
+    /// <param name="unpackedBytes">The limit; null for 8 GiB with xz and zstd, and 64 GiB otherwise.</param>
+    /// <exception cref="InvalidDataException">
+    /// The archive is damaged, or too large: then the cause is an <see cref="OverflowException"/>.
+    /// </exception>
+    public static TarImage ReadUpTo(Stream archive, long? unpackedBytes) =>
+        Unpack(archive, long.MaxValue, unpackedBytes);
+
+    private static TarImage Unpack(Stream archive, long maximumBytes, long? unpackedBytes)
     {
         var image = new TarImage();
         try
         {
-            image.Spill(archive, maximumBytes);
+            image.Spill(archive, maximumBytes, unpackedBytes);
             image.ExpandCompactedDisks();
             return image;
         }
@@ -71,20 +82,24 @@ public sealed class TarImage : IDisposable
     private static ImmutableArray<DiskFile> Below(string prefix, IEnumerable<DiskFile> files) =>
         [.. files.Where(file => file.Path.StartsWith(prefix, StringComparison.Ordinal)).Select(file => file with { Path = file.Path[prefix.Length..] })];
 
-    private void Spill(Stream archive, long maximumBytes)
+    private void Spill(Stream archive, long maximumBytes, long? unpackedBytes)
     {
         using var buffered = new BufferedStream(archive, 1 << 16);
-        using var plain = IsGzip(buffered, out var whole) ? new GZipStream(whole, CompressionMode.Decompress) : whole;
+        using var plain = new UnpackedArchive(buffered, unpackedBytes);
         var tar = new TarWalk(plain);
         var left = maximumBytes;
         while (tar.Next() is { } member)
         {
             if (_files.Count == MaximumFiles)
                 throw new InvalidDataException($"the archive holds more than {MaximumFiles} files");
+            plain.Expect(member.Extents.Sum(extent => extent.Length));
             var file = member.LinkTo is { } target ? Linked(member, target) : SpillOne(tar, member, ref left);
             _files.Add(file);
             _byPath[file.Path] = file;
         }
+
+        // The checksum of a compressed stream is at its end.
+        plain.CopyTo(Stream.Null);
 
         // The names of folders stand in those of their files, too.
         var folders = _files.SelectMany(file => Enumerable.Range(0, file.Path.Length).Where(i => file.Path[i] == '/').Select(i => file.Path[..i])).ToHashSet(StringComparer.Ordinal);
@@ -161,13 +176,5 @@ public sealed class TarImage : IDisposable
     {
         var parts = name.Split('/', '\\').Where(part => part.Length > 0 && part is not ("." or ".."));
         return string.Join('/', parts);
-    }
-
-    private static bool IsGzip(BufferedStream stream, out Stream whole)
-    {
-        var head = new byte[2];
-        var read = stream.ReadAtLeast(head, head.Length, throwOnEndOfStream: false);
-        whole = new PrefixedStream(head.AsMemory(0, read), stream);
-        return read == 2 && head[0] == 0x1F && head[1] == 0x8B;
     }
 }

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
 
 /// <summary>Reads a snapshot piece by piece and sums up its checksum on the way; the four bytes at its end, which hold it, are not for its parts.</summary>
-internal sealed class SnapshotCursor(DiskFile file) : IDisposable
+internal sealed class SnapshotCursor(DiskFile file, bool hasChecksum = true) : IDisposable
 {
     private const int FooterSize = 4;
     private const int Piece = 1 << 20;
@@ -17,7 +17,7 @@ internal sealed class SnapshotCursor(DiskFile file) : IDisposable
     public long Position => _file.Position;
 
     /// <summary>How much is left before the checksum.</summary>
-    public long Left => _file.Left - FooterSize;
+    public long Left => _file.Left - (hasChecksum ? FooterSize : 0);
 
     /// <summary>Whether something of a length that may be reaches beyond the end: the file was not written to its end.</summary>
     public bool IsCut { get; private set; }
@@ -64,6 +64,8 @@ internal sealed class SnapshotCursor(DiskFile file) : IDisposable
     /// <summary>What is wrong with the checksum, once everything before it was read; null if nothing is.</summary>
     public string? CheckFooter()
     {
+        if (!hasChecksum)
+            return null;
         if (!_file.TryRead(FooterSize, out var footer))
             return "its checksum is missing";
         return BinaryPrimitives.ReadUInt32BigEndian(footer) == _crc ? null : "its checksum is wrong";

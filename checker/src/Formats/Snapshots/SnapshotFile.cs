@@ -24,6 +24,9 @@ public sealed class SnapshotFile(DiskFile file)
     /// <summary>Whether it ends in the midst of what it says comes next, as one does whose writer was killed; once <see cref="Rows"/> was read to its end.</summary>
     public bool IsCut { get; private set; }
 
+    /// <summary>Whether the file ends with a checksum. Offloaded, encoded and unfinished snapshots do not.</summary>
+    internal bool HasChecksum { get; init; } = true;
+
     /// <summary>The Raft index in a snapshot's name, or null when the name has none.</summary>
     public static ulong? IndexOf(DiskFile file) =>
         file.Name.EndsWith(".fsm", StringComparison.Ordinal)
@@ -61,7 +64,7 @@ public sealed class SnapshotFile(DiskFile file)
     /// <exception cref="IOException">The file cannot be read.</exception>
     public IEnumerable<StoredRow> Rows()
     {
-        using var cursor = new SnapshotCursor(file);
+        using var cursor = new SnapshotCursor(file, HasChecksum);
         Damage = Begin(cursor, out var header, out var magic);
         (Header, IsCut) = (header, cursor.IsCut);
         if (Damage is not null)

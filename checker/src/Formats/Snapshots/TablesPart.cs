@@ -40,7 +40,7 @@ internal sealed class TablesPart(DiskFile file) : SnapshotPart
 
     /// <summary>The tables inside a snapshot, each with where it begins; none if it holds no tables.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
-    public static IEnumerable<(long Start, DiskFile Table)> Of(DiskFile file)
+    public static IEnumerable<(long Start, DiskFile Table)> Of(DiskFile file, bool includeTruncated = false)
     {
         using var cursor = new SnapshotCursor(file);
         if (SnapshotFile.Begin(cursor, out _, out var magic) is not null || !magic.AsSpan().SequenceEqual("EKVSSTI1"u8) || TableManifest.Read(cursor, out _) is not { } manifest)
@@ -49,7 +49,12 @@ internal sealed class TablesPart(DiskFile file) : SnapshotPart
         foreach (var (name, size, _) in manifest.Tables)
         {
             if (size > file.Length - start)
+            {
+                if (includeTruncated)
+                    yield return (start, Window(file, name, start, file.Length - start));
                 yield break;
+            }
+
             yield return (start, Window(file, name, start, size));
             start += size;
         }

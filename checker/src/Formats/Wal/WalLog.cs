@@ -37,6 +37,9 @@ public sealed class WalLog
     /// <summary>The index of the newest snapshot that the log tells of, as far as <see cref="Entries"/> was read.</summary>
     internal ulong NewestSnapshot => _newestSnapshot;
 
+    /// <summary>The index of the snapshot that precedes all entries, or 0.</summary>
+    internal ulong FirstSnapshot => _firstSnapshot;
+
     /// <summary>Up to where the log is known to be committed, as far as <see cref="Entries"/> was read.</summary>
     internal ulong Committed { get; private set; }
 

@@ -35,5 +35,17 @@ public sealed class NonceLedgerTests
         Assert.That(ledger.Dropped, Is.EqualTo(2));
     }
 
+    [Test]
+    public void Uses_from_before_and_after_the_move_to_a_file_are_compared()
+    {
+        using var ledger = new NonceLedger(memoryBytes: 2048);
+        var counts = Enumerable.Range(1, 300).Select(count => (ulong)count).ToList();
+
+        Assert.That(counts.ConvertAll(count => ledger.Add(7, new Nonce(1, 1, count), Use(count))), Is.All.Null);
+        Assert.That(
+            counts.ConvertAll(count => ledger.Add(7, new Nonce(1, 1, count), Use(0))),
+            Is.EqualTo(counts.ConvertAll(count => Use(count))));
+    }
+
     private static NonceUse Use(UInt128 tag) => new(tag, Image, "file", 0);
 }

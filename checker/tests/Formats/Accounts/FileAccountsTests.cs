@@ -44,7 +44,7 @@ public sealed class FileAccountsTests
 
         Assert.That(Count("a", snapshot), Is.EqualTo((78, 0)));
         Assert.That(Count("a", snapshot[..70]), Is.EqualTo((53, 17)));
-        Assert.That(Count("a", Changed(snapshot, ^4, 0, 0, 0, 0)), Is.EqualTo((74, 0)));
+        Assert.That(Count("fsm-snap/a", Changed(snapshot, ^4, 0, 0, 0, 0)), Is.EqualTo((74, 0)));
     }
 
     [Test]

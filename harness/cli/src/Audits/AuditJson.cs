@@ -87,6 +87,8 @@ internal static class AuditJson
     {
         json.WriteStartObject();
         json.WriteString("node", capture.Node);
+        if (capture.Cluster is { } cluster)
+            json.WriteString("cluster", cluster);
         json.WriteString("capture", image.Label);
         WriteList(json, "paths", capture.Parts.Select(part => part.Path), json.WriteStringValue);
         json.WriteNumber("files", image.Files.Length);

@@ -11,8 +11,9 @@ internal sealed class AuditOptions
     private readonly Option<string[]> _disks = new("--disk")
     {
         Description =
-            "NODE=PATH, repeatable: the files copied from one node. NODE is its raft id. PATH is a folder, a .tar or "
-                + ".tar.gz of one, or a single file such as its log. If the data and the sidecar are in different "
+            "NODE=PATH, repeatable: the files copied from one node, or a backup. NODE is its raft id, or CLUSTER/ID "
+                + "for the disks of several clusters. PATH is a folder, a .tar, .tar.gz, .tar.xz or .tar.zst of one, "
+                + "or a single file such as a log or a snapshot. If the data and the sidecar are in different "
                 + "folders, pass both for that node. A second copy of the same parts counts as a later capture, so "
                 + "pass captures oldest first.",
         Required = true,
@@ -72,12 +73,22 @@ internal sealed class AuditOptions
                 + "Upstream promises nothing about these files, but anyone who obtains the disk can read them.",
     };
 
+    private readonly Option<int?> _unpacked = new("--max-unpacked")
+    {
+        Description =
+            "Refuse an archive that unpacks to more megabytes. [default: 8192 for xz and zstd, otherwise 65536]",
+        HelpName = "MB",
+    };
+
     private readonly Option<bool> _json = new("--json") { Description = "Print the report as JSON." };
 
     private readonly LimitOptions _limits = new(defaultSeconds: null, defaultMegabytes: null);
 
     public IEnumerable<Option> All =>
-        [_disks, _kek, _kekUri, _canaries, _timeline, _processes, _sidecars, _logs, _limits.Timeout, _limits.Memory, _json];
+    [
+        _disks, _kek, _kekUri, _canaries, _timeline, _processes, _sidecars, _logs,
+        _limits.Timeout, _limits.Memory, _unpacked, _json,
+    ];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     public AuditRequest Read(ParseResult parsed) => new()
@@ -99,6 +110,11 @@ internal sealed class AuditOptions
         Timeline = parsed.GetValue(_timeline),
         Json = parsed.GetValue(_json),
         Timeout = _limits.ReadTimeout(parsed),
+        UnpackedBytes = parsed.GetValue(_unpacked) switch
+        {
+            <= 0 => throw new BadInputException("--max-unpacked must be positive: pass a size in megabytes."),
+            var megabytes => (long?)megabytes << 20,
+        },
         MemoryBytes = _limits.ReadMemory(parsed),
     };
 }

@@ -37,6 +37,10 @@ internal sealed record AuditReport(
             if (Request.Canaries is not null && Run.Canaries.All(canary => canary.Operation is null))
                 yield return "Whether the newest versions are correct: the values do not record their write order. A "
                     + "stored run's canaries.jsonl does.";
+            if (!Run.Canaries.IsEmpty && Captures.Where(entry => entry.Capture.HasData)
+                .DistinctBy(entry => entry.Capture.Cluster, StringComparer.Ordinal).Skip(1).Any())
+                yield return "Whether each cluster has its newest versions: the values do not name their cluster. "
+                    + "Audit each cluster alone as well.";
             if (Facts.Sidecars == 0)
                 yield return "Whether encrypted data can be decrypted: no disk has a sidecar (keys.json). If the "
                     + "nodes have one, pass its folder as well.";

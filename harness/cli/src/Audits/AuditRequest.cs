@@ -33,6 +33,9 @@ internal sealed record AuditRequest
     /// <summary>The time for reading and checking together; null for no limit.</summary>
     public TimeSpan? Timeout { get; init; }
 
+    /// <summary>The size to which one archive may unpack; null for the default of its compression.</summary>
+    public long? UnpackedBytes { get; init; }
+
     /// <summary>The memory that the process may take; null for no limit.</summary>
     public long? MemoryBytes { get; init; }
 }

@@ -74,7 +74,7 @@ internal static class AuditText
     private static IEnumerable<string> Read(AuditReport report)
     {
         foreach (var (capture, image) in report.Captures)
-            yield return Invariant($"{capture.Node,-6} {image.Label,-10} {image.Files.Length,5} files  {image.Files.Sum(file => file.Length) / 1e6,8:0.0} MB  {capture.Paths}");
+            yield return Invariant($"{image.QualifiedNode,-6} {image.Label,-10} {image.Files.Length,5} files  {image.Files.Sum(file => file.Length) / 1e6,8:0.0} MB  {capture.Paths}");
         yield return Invariant($"searched  {report.Looked("canary-scan", "bytes") / 1e6:0.0} MB, excluding holes, for {report.Looked("canary-scan", "canaries")} values and {report.Looked("canary-scan", "secrets")} keys in every encoding");
         yield return Invariant($"store     {Envelopes("row-files")} files with {Envelopes("rows")} rows: {Envelopes("clear-rows")} cleartext, {Envelopes("tombstones")} tombstones, {Envelopes("sealed-rows")} encrypted, of which {Envelopes("opened-rows")} decrypted");
         if (!report.Run.Canaries.IsEmpty)
@@ -83,7 +83,10 @@ internal static class AuditText
         yield return Invariant($"nonces    {report.Looked("nonces", "nonces")} distinct, from {report.Looked("nonces", "writers")} registered writers");
         yield return Invariant($"replicas  {report.Looked("replicas", "rows-compared")} rows compared between nodes in {report.Looked("replicas", "state-pairs")} pairs of stores");
         yield return Invariant($"bytes     {Bytes("parsed")} parsed, {Bytes("left-behind")} expected leftovers, {Bytes("unexplained")} unexplained");
-        yield return Invariant($"sidecars  {report.Looked("sidecars", "sidecars")} with {report.Looked("sidecars", "wrapped-keys")} wrapped keys");
+        if ((Envelopes("backup-snapshots"), Envelopes("dump-files")) is not (0, 0) and var (snapshots, dumped))
+            yield return Invariant($"backups   {snapshots} snapshots, {dumped} files of logical dumps");
+        if (report.Looked("sidecars", "nodes") > 0)
+            yield return Invariant($"sidecars  {report.Looked("sidecars", "sidecars")} with {report.Looked("sidecars", "wrapped-keys")} wrapped keys");
 
         long Bytes(string name) => report.Looked("bytes", name);
         long Envelopes(string name) => report.Looked("envelopes", name);

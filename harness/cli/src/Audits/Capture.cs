@@ -13,6 +13,9 @@ internal sealed record Capture(string Node, ImmutableArray<DiskPart> Parts)
     /// <summary>Where the node's sidecar lies below its disk, if the command line says so.</summary>
     public string? Sidecar { get; init; }
 
+    /// <inheritdoc cref="DiskImage.Cluster"/>
+    public string? Cluster { get; init; }
+
     public string Paths => string.Join(" and ", Parts.Select(part => part.Path));
 
     public bool HasData => Parts.Any(part => part.HasData);
@@ -26,10 +29,13 @@ internal sealed record Capture(string Node, ImmutableArray<DiskPart> Parts)
     public DiskImage Image(string label) => new(
         Node,
         label,
-        [.. Parts.SelectMany(part => part.HasSidecar && !part.HasData ? part.Files.Select(file => file with { Path = SidecarFolder + file.Path }) : part.Files)])
+        [.. Parts.SelectMany(part => part is { HasSidecar: true, HasData: false, IsBackup: false }
+            ? part.Files.Select(file => file with { Path = SidecarFolder + file.Path })
+            : part.Files)])
     {
         Beside = [.. Parts.SelectMany(part => part.Beside)],
         Unseen = [.. Parts.SelectMany(part => part.Unseen)],
         SidecarPath = Sidecar,
+        Cluster = Cluster,
     };
 }

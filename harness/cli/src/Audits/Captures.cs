@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Disks.Audits;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Cli.Terminal;
 
@@ -12,7 +13,7 @@ internal sealed class Captures : IDisposable
     private readonly List<string> _nodes = [];
     private readonly Dictionary<string, List<Capture>> _ofNode = new(StringComparer.Ordinal);
 
-    private Captures(CancellationToken stop) => _paths = new DiskPaths(stop);
+    private Captures(DiskPaths paths) => _paths = paths;
 
     /// <summary>How the last capture of every node is called.</summary>
     public const string Last = "last";
@@ -23,7 +24,7 @@ internal sealed class Captures : IDisposable
     /// <exception cref="BadInputException">A path or process cannot be read, or holds nothing of a node.</exception>
     public static Captures Read(AuditRequest request, CancellationToken stop)
     {
-        var captures = new Captures(stop);
+        var captures = new Captures(new DiskPaths(request.UnpackedBytes, stop));
         try
         {
             MustDiffer(request.Disks);
@@ -73,7 +74,7 @@ internal sealed class Captures : IDisposable
     }
 
     /// <summary>A folder of several nodes may be given for each of them.</summary>
-    private static bool HasFolderOf(string path, NodePath disk) => Directory.Exists(Path.Combine(path, disk.Node));
+    private static bool HasFolderOf(string path, NodePath disk) => Directory.Exists(Path.Combine(path, disk.RaftId));
 
     private void Add(string node, DiskPart part)
     {
@@ -119,22 +120,49 @@ internal sealed class Captures : IDisposable
 
     private void Arrange()
     {
-        var most = _ofNode.Values.Max(captures => captures.Count);
+        var given = _nodes.SelectMany(node => _ofNode[node]).ToList();
+        if (given.Find(capture => !capture.Parts.Any(part => part.HasData || part.HasSidecar || part.IsBackup))
+            is { } empty)
+        {
+            throw new BadInputException(
+                $"--disk {empty.Node}={empty.Parts[0].Path} contains no node data: pass the folder that contains "
+                    + "wal/, fsm.db/ and fsm-snap/, a snapshot or a dump.");
+        }
+
+        var nodes = AssignClusters(given).GroupBy(capture => (capture.Cluster, capture.Node))
+            .Select(captures => captures.ToList())
+            .ToList();
+        var most = nodes.Max(captures => captures.Count);
         var all = ImmutableArray.CreateBuilder<(Capture, DiskImage)>();
         for (var moment = 0; moment < most; moment++)
         {
             var label = moment == most - 1 ? Last : string.Create(CultureInfo.InvariantCulture, $"capture {moment + 1}");
-            foreach (var captures in _nodes.Select(node => _ofNode[node]))
+            foreach (var captures in nodes)
             {
                 if (captures.Count - most + moment is >= 0 and var own)
                     all.Add((captures[own], captures[own].Image(label)));
             }
         }
 
-        foreach (var capture in _ofNode.Values.SelectMany(captures => captures).Where(capture => !capture.HasData && !capture.HasSidecar))
-            throw new BadInputException(
-                $"--disk {capture.Node}={capture.Parts[0].Path} contains no node data: pass the folder that contains "
-                    + "wal/, fsm.db/ and fsm-snap/.");
         All = all.ToImmutable();
+    }
+
+    /// <summary>Takes the clusters from the command line if it names any, and otherwise from the logs.</summary>
+    private static List<Capture> AssignClusters(List<Capture> captures)
+    {
+        if (captures.Exists(capture => capture.Node.Contains('/', StringComparison.Ordinal)))
+        {
+            return captures.ConvertAll(capture => capture.Node.LastIndexOf('/') is >= 0 and var slash
+                ? capture with { Cluster = capture.Node[..slash], Node = capture.Node[(slash + 1)..] }
+                : capture);
+        }
+
+        var indexes = RestoredClusters.FindIndexes(captures.ConvertAll(capture => capture.Image(Last)));
+        return
+        [
+            .. captures.Zip(indexes, (capture, index) => index == 0
+                ? capture
+                : capture with { Cluster = string.Create(CultureInfo.InvariantCulture, $"restored-at-{index}") }),
+        ];
     }
 }

@@ -18,7 +18,16 @@ internal sealed record DiskPart(string Path, string? Folder, ImmutableArray<Disk
     public ImmutableArray<string> Unseen { get; init; } = [];
 
     /// <summary>Whether it holds a Raft log or a store.</summary>
-    public bool HasData { get; } = Files.Any(file => Places.Of(file.Path) is Place.RaftLog or Place.Store or Place.Snapshots);
+    public bool HasData { get; } = Backups.HasNodeData(Files);
+
+    /// <summary>Whether it holds copied snapshots or a logical dump, and no data folder.</summary>
+    public bool IsBackup { get; } = !Backups.HasNodeData(Files) && Backups.AreAmong(Files);
+
+    /// <summary>The one folder that holds all its files, or null.</summary>
+    public string? OnlyFolder => Files is [var first, ..] && first.Path.Split('/') is [var top, _, ..]
+        && Files.All(file => file.Path.StartsWith(top + "/", StringComparison.Ordinal))
+            ? top
+            : null;
 
     public bool HasSidecar { get; } = Files.Any(IsSidecar);
 

@@ -1,16 +1,17 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Audits;
 
 /// <summary>Opens the paths of the command line: folders, archives, single files. Archives stay unpacked in a private folder until this is disposed.</summary>
-internal sealed class DiskPaths(CancellationToken stop) : IDisposable
+internal sealed class DiskPaths(long? unpackedBytes, CancellationToken stop) : IDisposable
 {
     private const int HeaderSize = 512;
 
     private static readonly ImmutableArray<(string Name, byte[] Magic)> OtherPackings =
-        [("zstd", [0x28, 0xB5, 0x2F, 0xFD]), ("xz", [0xFD, 0x37, 0x7A, 0x58, 0x5A]), ("bzip2", "BZh"u8.ToArray()), ("zip", "PK\x03\x04"u8.ToArray())];
+        [("bzip2", "BZh"u8.ToArray()), ("zip", "PK\x03\x04"u8.ToArray())];
 
     private readonly List<TarImage> _archives = [];
 
@@ -19,7 +20,14 @@ internal sealed class DiskPaths(CancellationToken stop) : IDisposable
     {
         try
         {
-            return OfOneNode(option, argument, Read(option, argument));
+            return WithArchivedBackups(OfOneNode(option, argument, Read(option, argument)));
+        }
+        catch (InvalidDataException exception) when (exception.InnerException is OverflowException)
+        {
+            throw new BadInputException(
+                $"{option} {argument.Node}={argument.Path} has too large an archive ({exception.Message}): raise "
+                    + "--max-unpacked, or unpack it first.",
+                exception);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or InvalidDataException)
         {
@@ -53,17 +61,56 @@ internal sealed class DiskPaths(CancellationToken stop) : IDisposable
         if (!IsArchive(option, argument))
             return new DiskPart(path, Path.GetDirectoryName(Path.GetFullPath(path)), [FolderImage.File(Path.GetFileName(path), path)]);
         using var stream = new CancellableFile(path, stop);
-        var archive = TarImage.Read(stream);
+        var archive = TarImage.ReadUpTo(stream, unpackedBytes);
         _archives.Add(archive);
         return new DiskPart(path, Folder: null, archive.Files) { Beside = archive.Beside, Unseen = archive.Unseen };
     }
 
+    /// <summary>Replaces archives of backups by their files. The archives' own bytes are still searched.</summary>
+    private DiskPart WithArchivedBackups(DiskPart part)
+    {
+        var (files, beside) = (new List<DiskFile>(), part.Beside.ToList());
+        foreach (var file in part.Files)
+        {
+            var members = UnpackBackup(file);
+            files.AddRange(members.Select(member => member with { Path = $"{file.Path}/{member.Path}" }));
+            (members.IsEmpty ? files : beside).Add(file);
+        }
+
+        return new DiskPart(part.Path, part.Folder, [.. files]) { Beside = [.. beside], Unseen = part.Unseen };
+    }
+
+    private ImmutableArray<DiskFile> UnpackBackup(DiskFile file)
+    {
+        if (file.Name.Split('.') is not ([_, .., "tar" or "tgz" or "txz" or "tzst"] or [_, .., "tar", _]))
+            return [];
+        try
+        {
+            // Closing the file ends the reading, which removes what was unpacked.
+            using var stream = file.Open();
+            using var abort = stop.Register(stream.Dispose);
+            _archives.Add(TarImage.ReadUpTo(stream, unpackedBytes));
+            var members = _archives[^1].Files;
+            return Backups.AreAmong(members) && !Backups.HasNodeData(members) ? members : [];
+        }
+        catch (Exception e) when (e.InnerException is not OverflowException
+            && e is IOException or UnauthorizedAccessException or InvalidDataException or ObjectDisposedException)
+        {
+            // The checkers report it as a file that they cannot read.
+            stop.ThrowIfCancellationRequested();
+            return [];
+        }
+    }
+
     private static DiskPart OfOneNode(string option, NodePath argument, DiskPart part)
     {
-        if (part.Nodes is not { IsEmpty: false } nodes)
+        var inner = part;
+        while (inner.OnlyFolder is { } folder)
+            inner = inner.Below(folder);
+        if (inner.Nodes is not { IsEmpty: false } nodes)
             return part;
-        return nodes.Contains(argument.Node)
-            ? part.Below(argument.Node)
+        return nodes.Contains(argument.RaftId)
+            ? inner.Below(argument.RaftId)
             : throw new BadInputException(
                 $"{option} {argument.Node}={argument.Path} contains the disks of several nodes: name one of "
                     + $"{string.Join(", ", nodes)}.");

@@ -109,6 +109,7 @@ internal sealed record FindingKind(string Kind, string Meaning)
         new("not-at-rest", "The cluster had not settled, so its nodes need not agree."),
         new("too-many-nonces", "There are more nonces than could be compared."),
         new("unknown-phase", "Values belong to a phase that was never reached."),
+        new("cleartext-dump", "A logical dump holds its values in cleartext: anyone with it can read them."),
         new("part-missing", "A disk is missing parts that every node has, so they were not checked."),
         new("bytes-unexplained",
             "A disk contains bytes that no known format explains: they may be a transformed value."),

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -7,7 +6,6 @@ using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
-using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads.Scans;
 
@@ -27,8 +25,6 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
 
     /// <summary>Together they aim above ten times the operations, since load costs some.</summary>
     private const int RateFactor = 3;
-
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     /// <param name="timeLimit">That of the smaller run.</param>
     /// <param name="cancellationToken">Gives up.</param>
@@ -57,26 +53,6 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
             + $"and {large.PeakBytes / small.PeakBytes:0.0} x the memory"));
     }
 
-    private static async Task<(TimeSpan Time, double PeakBytes)> JudgeAsync(RunFolder folder, CancellationToken cancellationToken)
-    {
-        var start = Stopwatch.GetTimestamp();
-        using var judge = Process.Start(new ProcessStartInfo(Environment.ProcessPath!, ["judge", folder.Root]) { RedirectStandardOutput = true, UseShellExecute = false })!;
-        var peak = 0L;
-        try
-        {
-            var printed = judge.StandardOutput.ReadToEndAsync(cancellationToken);
-            while (await Task.WhenAny(printed, Task.Delay(PollInterval, cancellationToken)) != printed)
-                peak = Math.Max(peak, PeakMemory.Of(judge.Id));
-            await printed;
-            return (Stopwatch.GetElapsedTime(start), peak);
-        }
-        finally
-        {
-            judge.Kill();
-            await judge.WaitForExitAsync(CancellationToken.None);
-        }
-    }
-
     private async Task<Result> MeasureAsync(
         string name, PlanSettings settings, string faults, string store, CancellationToken cancellationToken)
     {
@@ -85,7 +61,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
         var subject = new CampaignSubject(
             new DriverChoice(Driver.Process, "benchmark"), MachineAbilities.OfProcesses, Subjects.Name(Driver.Process, nodeBinary, image: null, commit: null));
         var judged = await new CampaignLauncher(store, archive: null, FaultCatalogue.All).RunAsync(subject, plan, "bench", cancellationToken);
-        var (time, peak) = await JudgeAsync(judged.Folder, cancellationToken);
+        var (time, peak, _) = await MeasuredCommand.RunAsync(["judge", judged.Folder.Root], cancellationToken);
         var result = new Result(
             judged.Verdict.Results.First(each => each.Checker == "stats").Looked["operations"],
             TimeSpan.FromSeconds(TimelineReader.ReadFile(judged.Folder.Timeline)[^1].Time / 1e9),

@@ -5,13 +5,14 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>bench node</c>, <c>checkers</c>, <c>scan</c> and <c>judge</c>: measure, and print ratios within one run. Judge nothing.</summary>
+/// <summary>The <c>bench</c> commands: measure, and print ratios within one run. Judge nothing.</summary>
 internal static class BenchCommand
 {
     private const int MaxClients = 1_000;
     private const int MaxValueBytes = 1 << 20;
     private const int MaxSeconds = 600;
     private const int MaxMegabytes = 1 << 16;
+    private const int MaxRows = 400_000;
     private const int MaxRounds = 100;
     private const int MaxTransactions = 10_000_000;
 
@@ -19,7 +20,7 @@ internal static class BenchCommand
         new(
             "bench",
             "Run a benchmark. Results are given as ratios to a baseline measured in the same run.")
-            { CreateNode(), CreateCheckers(), ScanCommand(), CreateJudge() };
+            { CreateNode(), CreateCheckers(), ScanCommand(), CreateJudge(), CreateAudit() };
 
     private static Command CreateNode()
     {
@@ -133,6 +134,23 @@ internal static class BenchCommand
         {
             var limit = TimeSpan.FromSeconds(InRange(parsed.GetRequiredValue(seconds), MaxSeconds, seconds.Name));
             await new JudgeBench(NodeBinary.Default, parsed.InvocationConfiguration.Output).RunAsync(limit, cancellationToken);
+            return ExitCode.Valid;
+        });
+        return command;
+    }
+
+    private static Command CreateAudit()
+    {
+        var rows = new Option<int>("--rows")
+        {
+            Description = "Number of rows in the smaller backup.",
+            DefaultValueFactory = _ => 200_000,
+        };
+        var command = new Command("audit", "Measure the audit of a backup, and of one ten times its size.") { rows };
+        command.SetAction(async (parsed, cancellationToken) =>
+        {
+            var count = InRange(parsed.GetRequiredValue(rows), MaxRows, rows.Name);
+            await new AuditBench(parsed.InvocationConfiguration.Output).RunAsync(count, cancellationToken);
             return ExitCode.Valid;
         });
         return command;

@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Groups;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Disks.Audits;
+
+/// <summary>Applies a checker to each cluster among the disks, and merges the results.</summary>
+/// <param name="checker">Expects the disks of one cluster.</param>
+/// <param name="overall">Sees all disks at once, backups included.</param>
+internal sealed class PerClusterChecker(IChecker checker, IChecker? overall = null) : IChecker
+{
+    public string Name => checker.Name;
+
+    public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
+    {
+        var clusters = ClusterDisks.Split(run);
+        var results = clusters.ConvertAll(cluster => clusters.Count == 1
+            ? checker.Check(cluster, cancellationToken)
+            : CheckOneOfSeveral(cluster, cancellationToken));
+        if (overall is not null)
+            results.Add(overall.Check(run, cancellationToken));
+
+        var looked = results.SelectMany(result => result.Looked)
+            .GroupBy(count => count.Key, count => count.Value, StringComparer.Ordinal)
+            .ToImmutableSortedDictionary(counts => counts.Key, counts => counts.Sum(), StringComparer.Ordinal);
+        return new CheckResult(
+            Name,
+            results.Select(result => result.Verdict).Append(Verdict.Valid).Max(),
+            [.. results.SelectMany(result => result.Findings).OrderBy(finding => finding.IsDoubt)],
+            looked)
+        {
+            NotTested = results.Count == 0
+                ? [new Untested(UntestedReason.NotApplicable, Name, "there are only backups, and no node's disk")]
+                : [.. results.SelectMany(result => result.NotTested).DistinctBy(gap => (gap.Reason, gap.Name))],
+        };
+    }
+
+    private CheckResult CheckOneOfSeveral(RunRecord cluster, CancellationToken cancellationToken)
+    {
+        // Each cluster is at its own step of the rollout, and the list of values does not say which one got a write.
+        var shown = DiskFacts.Of(cluster).Phases;
+        var own = cluster with
+        {
+            PhasesReached = [.. cluster.PhasesReached.Where(shown.Contains)],
+            Canaries = [.. cluster.Canaries.Select(value => value with { Operation = null, Acknowledgement = null })],
+        };
+        var result = checker.Check(own, cancellationToken);
+        if (cluster.Disks[0].Cluster is not { } name)
+            return result;
+        var named = result.Findings.Select(finding => finding with { Message = $"cluster {name}: {finding.Message}" });
+        return result with { Findings = [.. named] };
+    }
+}

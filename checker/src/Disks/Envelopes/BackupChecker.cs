@@ -1,0 +1,109 @@
+using Elastickv.Jepsen.Checker.Disks.Groups;
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.Values;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
+
+/// <summary>Checks that backups are complete, and that each row of a copied snapshot is valid and decrypts.</summary>
+internal sealed class BackupChecker : IChecker
+{
+    public string Name => "backups";
+
+    public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
+    {
+        var notes = new AuditNotes(Name, run.ListsAllFindings);
+        using var keys = new DiskKeys(run);
+        var rows = new Lazy<RowAuditor>(() => CreateAuditor(run, keys, notes));
+        foreach (var image in run.Disks)
+        {
+            var isBackup = ClusterDisks.IsBackup(image);
+            foreach (var dump in LogicalDump.FindAll(image))
+                DiskWalk.Guard(image, notes, dump.Root, () => CheckDump(run, image, dump, notes));
+            foreach (var file in image.Files)
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                DiskWalk.Guard(image, notes, file.Path, () =>
+                {
+                    if (OffloadManifest.IsManifest(file))
+                        CheckManifest(image, file, notes);
+                    else if (Backups.IsSnapshot(file) || (isBackup && Places.Of(file.Path) == Place.Snapshots))
+                        CheckSnapshot(new CopiedSnapshotRows(image, file), rows.Value, notes, cancellationToken);
+                });
+            }
+        }
+
+        if (rows.IsValueCreated && notes.Counted("sealed-rows") == 0 && run.PhasesReached.Contains(Phase.Phase1)
+            && run.Disks.All(ClusterDisks.IsBackup))
+        {
+            notes.Doubt(new Finding(
+                "control-dark",
+                "positive control not found: phase 1 was reached, but no snapshot has an encrypted row"));
+        }
+
+        return notes.Result();
+    }
+
+    /// <summary>A backup has no place in any log, so the auditor gets none.</summary>
+    private static RowAuditor CreateAuditor(RunRecord run, DiskKeys keys, AuditNotes notes)
+    {
+        var written = new WrittenValues(run);
+        var none = run with { Disks = [] };
+        var retired = new RetiredKeys(none, keys, Rotations.Of(none, keys, CommittedLog.Of(none)));
+        return new RowAuditor(
+            keys, new RestingCaptures(none), written, new Origins(keys, written), retired, new LogWrites(), notes);
+    }
+
+    private static void CheckSnapshot(
+        CopiedSnapshotRows source, RowAuditor rows, AuditNotes notes, CancellationToken cancellationToken)
+    {
+        notes.Count("row-files");
+        notes.Count("backup-snapshots");
+        notes.NotApplicable(
+            "backup-index",
+            "the rows of copied snapshots were not compared with a log or a replica, so cleartext from after the "
+                + "cutover is found only by its values");
+        notes.Provisionally(CheckRows, source.IsIntact);
+        notes.Unreadable(source.Image, source.File.Path, source.Damage);
+
+        void CheckRows()
+        {
+            foreach (var row in source.Read())
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                rows.Judge(source, row);
+            }
+        }
+    }
+
+    private static void CheckManifest(DiskImage image, DiskFile manifest, AuditNotes notes)
+    {
+        var payload = OffloadManifest.ReadPayloadName(manifest);
+        if (!image.Files.Any(file => file.Name == payload))
+            notes.Doubt(About(image, manifest.Path, "part-missing", $"the offloaded snapshot {payload} is missing"));
+    }
+
+    private static void CheckDump(RunRecord run, DiskImage image, LogicalDump dump, AuditNotes notes)
+    {
+        var folder = dump.Root.Length == 0 ? "./" : dump.Root;
+        var exposure = $"the logical dump {folder} of {image.Node} has all its {dump.Files.Count} files in cleartext";
+        notes.Count("dump-files", dump.Files.Count);
+        notes.Unsupported("logical-dump", $"elastickv does not encrypt dumps or their archives: {exposure}");
+        if (run.Canaries.IsEmpty)
+        {
+            const string Remedy = "pass --canaries to find out whether its values are from after the cutover";
+            notes.Doubt(About(image, folder, "cleartext-dump", $"{exposure}: {Remedy}"));
+        }
+
+        foreach (var path in dump.FindDamagedFiles())
+            notes.Doubt(About(image, path, "part-missing", $"{path} is missing, or differs from the dump's checksum"));
+    }
+
+    private static Finding About(DiskImage image, string file, string kind, string message) =>
+        new(kind, message) { Node = image.Node, Capture = image.Label, File = file };
+}
