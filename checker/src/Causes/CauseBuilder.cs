@@ -31,7 +31,7 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
         return new Cause(mechanism.Name, strongest.Title ?? Describe(mechanism, first), first.Finding, clues.Count(clue => !clue.IsAdded))
         {
             Signature = first.Signature,
-            Expected = mechanism.Expected,
+            Expected = (HaltedFirst(mechanism, first) ? first.Mechanism : mechanism).Expected,
             Time = time,
             After = time is { } moment ? Precedent.Of(run.Timeline, moment) : null,
             Nodes = Names(shown.Select(clue => clue.Node)),
@@ -56,9 +56,14 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
     private static string Describe(Mechanism mechanism, Clue first) => first.Signature.Split(": ", 2) switch
     {
         [_, var variant] when !first.Finding.Frames.IsEmpty => $"a node crashes with {variant}",
+        [_, var variant] when HaltedFirst(mechanism, first) => $"a node halted and cannot restart: {variant}",
         [_, var variant] => $"{mechanism.What}: {variant}",
         _ => mechanism.What,
     };
+
+    /// <summary>Whether a node that refuses to start had gone down by itself, with the same error.</summary>
+    private static bool HaltedFirst(Mechanism mechanism, Clue first) =>
+        mechanism.Name == MechanismCatalogue.NodeRefused && first.Mechanism.Name != mechanism.Name;
 
     /// <summary>That a node which is down does not serve is the same fact, as are its exit and its later refusals.</summary>
     private static bool IsSameKind(Clue clue, Clue strongest) => clue.Mechanism.Scope switch

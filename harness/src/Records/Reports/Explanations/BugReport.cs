@@ -83,5 +83,6 @@ public static class BugReport
         yield return string.Create(
             CultureInfo.InvariantCulture,
             $"Found by: elastickv-jepsen{version}, a black-box test; {scenario}seed {run.Plan.Seed}");
+        yield return $"Run: {Markdown.Code(run.Folder.Label)}";
     }
 }

@@ -79,7 +79,8 @@ internal sealed class CauseChapter(StringBuilder text, StoredRun run, Cause caus
 
         if (calls.Count > MaxCalls)
             text.Paragraph($"The proof has {TextLayout.Count(calls.Count - MaxCalls, "more operation")}.");
-        if (cause.Time is { } time)
-            NodeLogExcerpt.Append(text, run, cause, time);
+        AdminCallExcerpt.Append(text, run, cause);
+        if (cause.Time is not null)
+            NodeLogExcerpt.Append(text, run, cause);
     }
 }

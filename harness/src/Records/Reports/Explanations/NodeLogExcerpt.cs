@@ -1,8 +1,6 @@
 using System.Text;
-using Elastickv.Jepsen.Checker.Causes;
-using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Reports.Logs;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
@@ -10,20 +8,20 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 /// <summary>What the nodes that show a cause wrote to their logs around its first evidence.</summary>
 internal static class NodeLogExcerpt
 {
-    private const long Before = 2_000_000_000;
-    private const long After = 1_000_000_000;
+    private const int LinesAfter = 2;
     private const int MaxLines = 12;
     private const int MaxNodes = 3;
     private const int MaxWidth = 300;
 
-    public static void Append(StringBuilder text, StoredRun run, Cause cause, long time)
+    public static void Append(StringBuilder text, StoredRun run, Cause cause)
     {
-        foreach (var node in cause.Nodes.Take(MaxNodes))
+        var logs = StoredLog.All(run).Where(log => cause.Nodes.Contains(log.Node));
+        foreach (var log in logs.OrderBy(log => log.Node != cause.First.Node).Take(MaxNodes))
         {
-            var lines = Lines(run, node, time);
+            var lines = Lines(log, cause);
             if (lines.Count == 0)
                 continue;
-            text.Paragraph($"The log of {Markdown.Text(node)} at that time:");
+            text.Paragraph($"The log of {Markdown.Text(log.Node)} at that time:");
             text.Paragraph(Markdown.Block(lines.Select(line => TextLayout.Shorten(RunPaths.Strip(line, run.Folder), MaxWidth))));
         }
     }
@@ -34,16 +32,14 @@ internal static class NodeLogExcerpt
             || line.StartsWith("created by ", StringComparison.Ordinal)
             || (line.EndsWith(')') && !line.Split('(')[0].Contains(' ', StringComparison.Ordinal));
 
-    private static List<string> Lines(StoredRun run, string node, long time) =>
-    [
-        .. from image in run.Disks
-           where image.Node == node && image.Label is CaptureLabel.Final or CaptureLabel.LeftBehind
-           from file in image.Files
-           where Places.Of(file.Path) == Place.NodeLog
-           from line in new NodeLog(node, file, run.Timeline)
-               .Read()
-               .Where(line => line.Time >= time - Before && line.Time <= time + After && !IsStackFrame(line.Text))
-               .TakeLast(MaxLines)
-           select line.Text,
-    ];
+    /// <summary>The lines up to the proof. Without one, those around the time of the cause.</summary>
+    private static List<string> Lines(StoredLog log, Cause cause)
+    {
+        var (index, isProof) = log.Locate([cause])[0];
+        var lines = isProof
+            ? log.Read().Take(index + 1)
+            : log.Read().Take(index + 1 + LinesAfter)
+                .Where(line => line.Time - cause.Time is >= -StoredLog.TimeTolerance and <= StoredLog.TimeTolerance);
+        return [.. lines.Select(line => line.Text).Where(line => !IsStackFrame(line)).TakeLast(MaxLines)];
+    }
 }

@@ -1,12 +1,15 @@
 using System.Text;
+using System.Text.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Reports.Logs;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 /// <summary>
-/// <c>report.html</c>: a run as one page that needs no network. What it shows is embedded in three blocks of deflated bytes in base64: <c>content</c>
-/// (<see cref="PageContent"/>), <c>calls</c> (<see cref="CallColumns"/>) and <c>values</c> (the texts that clients wrote and read).
+/// <c>report.html</c>: a run as one page that needs no network. What it shows is embedded in four blocks of deflated bytes in base64: <c>content</c>
+/// (<see cref="PageContent"/>), <c>calls</c> (<see cref="CallColumns"/>), <c>logs</c> (<see cref="PageLog"/>)
+/// and <c>values</c> (the texts that clients wrote and read).
 /// </summary>
 public static class HtmlReport
 {
@@ -27,6 +30,8 @@ public static class HtmlReport
         page.Write(template.AsSpan(0, data));
         EmbeddedBlock.Write(page, "content", block => PageContent.Of(run, verdict, calls, columns).Write(block));
         EmbeddedBlock.Write(page, "calls", columns.Write);
+        var logs = StoredLog.All(run).Select(log => PageLog.Of(log, verdict.Causes));
+        EmbeddedBlock.Write(page, "logs", block => JsonSerializer.Serialize(block, logs, PageContent.Json));
         page.Write(template.AsSpan(data + DataMark.Length, values - data - DataMark.Length));
         EmbeddedBlock.Write(page, "values", columns.Values.Write);
         page.Write(template.AsSpan(values + ValuesMark.Length));

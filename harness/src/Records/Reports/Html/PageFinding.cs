@@ -26,6 +26,9 @@ internal sealed record PageFinding
 
     public long? Offset { get; init; }
 
+    /// <summary>Seconds since the start of the run, if its checker gave a time.</summary>
+    public double? At { get; init; }
+
     /// <summary>The places, from 0, of the operations that prove it.</summary>
     public required IReadOnlyList<int> Calls { get; init; }
 
@@ -43,6 +46,7 @@ internal sealed record PageFinding
         Capture = finding.Capture,
         File = finding.File,
         Offset = finding.Offset,
+        At = finding.Time is { } time ? PageContent.Seconds(time) : null,
         Calls = [.. finding.Operations.Select(calls.PlaceOf).OfType<int>().Distinct()],
         Bytes = places.Around(finding),
     };

@@ -46,6 +46,17 @@ public sealed class BugReportTests : IDisposable
     [Test]
     public void A_report_of_many_huge_causes_fits_a_GitHub_issue() => Assert.That(Explain(Flood()), Has.Length.LessThan(65_536));
 
+    [Test]
+    public void A_halt_shows_the_admin_call_and_the_log_up_to_it_whatever_the_nodes_clock_says()
+    {
+        var run = HaltedRunSample.Run(_folder.Path);
+        PlanFile.Write(run.Plan, run.Folder.Plan);
+
+        Assert.That(
+            BugReport.Of(run, HaltedRunSample.Result),
+            Does.Contain("| n1 | bootstrap twice | no reply |").And.Contain($"noise 0-4999\n{HaltedRunSample.Halt}\n```"));
+    }
+
     private string Explain(params Cause[] causes)
     {
         var run = Run(_folder.Path);

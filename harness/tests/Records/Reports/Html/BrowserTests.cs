@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Harness.Records.Reports.Html;
 using Microsoft.Playwright;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Html;
@@ -16,6 +17,8 @@ public sealed class BrowserTests : IDisposable
     {
         _chromium = await Chromium.StartAsync();
         await File.WriteAllTextAsync(_folder.At("report.html"), PageSample.Write(PageSample.History(500)));
+        await using var halted = File.Create(_folder.At("halted.html"));
+        HtmlReport.Write(HaltedRunSample.Run(_folder.Path), HaltedRunSample.Result, halted);
     }
 
     [OneTimeTearDown]
@@ -130,6 +133,35 @@ public sealed class BrowserTests : IDisposable
         Assert.That(await _page.EvaluateAsync<string[]>("[...document.querySelectorAll('button, input, canvas')].filter(one => !one.textContent.trim() && !one.getAttribute('aria-label')).map(one => one.outerHTML)"), Is.Empty);
     }
 
+    [Test]
+    public async Task A_finding_opens_its_line_in_a_log_that_was_cut()
+    {
+        await OpenAsync("#finding=1", "halted.html");
+        await _page.ClickAsync("#open-log");
+
+        var marked = _page.Locator(".log [aria-current] span");
+        Assert.That(await marked.InnerTextAsync(), Is.EqualTo(HaltedRunSample.Halt));
+        await Assertions.Expect(marked).ToBeInViewportAsync();
+        Assert.That(await _page.InnerTextAsync("#tab-logs > p"), Does.Contain("4,200").And.Contain("final/n1/node.log"));
+        Assert.That(_troubles, Is.Empty);
+    }
+
+    [Test]
+    public async Task The_logs_follow_the_time_axis_and_are_searched_as_plain_text()
+    {
+        await OpenAsync("#@7s-9s&tab=logs", "halted.html");
+        await Assertions.Expect(_page.GetByText("noise 8-0")).ToBeInViewportAsync();
+
+        await _page.FillAsync("#log-search", "ALERT(1)> (.*");
+
+        Assert.That(await _page.InnerTextAsync(".log mark"), Is.EqualTo("alert(1)> (.*"));
+        Assert.That(await _page.Locator(".log span").InnerTextAsync(), Is.EqualTo($"{HaltedRunSample.Markup}\\u001b[31m"));
+        await _page.ClickAsync(".log .line button");
+        Assert.That(await _page.InnerTextAsync(".log [aria-current]"), Does.Contain("n2 0 s"));
+        Assert.That(await _page.EvaluateAsync<double>("report.view.from"), Is.Zero);
+        Assert.That(_troubles, Is.Empty);
+    }
+
     /// <summary>Presses a control at once, since the lists change by themselves; false if there are not so many.</summary>
     private Task<bool> PressAsync(string place, int number) => _page.EvaluateAsync<bool>(
         """
@@ -142,12 +174,12 @@ public sealed class BrowserTests : IDisposable
         """,
         new object[] { place, number });
 
-    private async Task OpenAsync(string link)
+    private async Task OpenAsync(string link, string file = "report.html")
     {
         _troubles.Clear();
         _page = await _chromium!.OpenAsync(_troubles);
         _page.Request += (_, request) => { if (!request.Url.StartsWith("file:", StringComparison.Ordinal)) _troubles.Add(request.Url); };
-        await _page.GotoAsync(new Uri(_folder.At("report.html")) + link);
+        await _page.GotoAsync(new Uri(_folder.At(file)) + link);
         await _page.WaitForFunctionAsync("() => globalThis.report?.values");
     }
 }

@@ -2,6 +2,7 @@ import { app, look } from "./app.js";
 import { element } from "./element.js";
 import { letters } from "./evidence.js";
 import { hexView } from "./hex.js";
+import { lineOf, openLine } from "./logs.js";
 import { openFinding } from "./open.js";
 import { callTable } from "./table.js";
 import { duration } from "./words.js";
@@ -10,6 +11,7 @@ import { duration } from "./words.js";
 export function explained(number) {
   const { findings, checkers } = app.content, finding = findings[number], named = letters(finding);
   const why = checkers.find(checker => checker.name === finding.checker)?.why;
+  const line = lineOf(finding), showLog = () => openLine(line, finding.node ?? "");
   const step = (text, to) => element("button", { type: "button", disabled: !findings[to], onclick: () => openFinding(to) }, text);
   return element("article", { class: "explained" },
     element("div", { class: "steps" },
@@ -17,6 +19,8 @@ export function explained(number) {
       element("span", { class: "last" }), step("Previous", number - 1), step("Next", number + 1)),
     element("h2", null, finding.kind.replaceAll("-", " "), element("span", { class: "soft" }, `  ${finding.checker}`)),
     element("p", null, withLetters(finding.message, named)),
+    line && element("button", { type: "button", class: "link", id: "open-log", onclick: showLog },
+      `Show ${finding.node ? `the log of ${finding.node}` : "the logs"} at this finding`),
     named.size > 0 && element("dl", { class: "facts" }, [...named].flatMap(([value, letter]) => [element("dt", null, element("b", null, letter)), element("dd", { class: "code" }, value)])),
     finding.calls.length > 0 && callTable(finding.calls, value => named.get(value) ?? value),
     finding.file && disk(finding),

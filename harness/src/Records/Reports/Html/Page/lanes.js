@@ -1,17 +1,19 @@
 import { app } from "./app.js";
 import { colors } from "./theme.js";
 import { drawFindings } from "./found.js";
+import { drawLog, logs } from "./logs.js";
 import { placeAt, ticks } from "./scale.js";
 import { fitText, Surface } from "./surface.js";
 import { moment } from "./words.js";
 import { drawNode } from "./nodes.js";
 
-const [AxisHeight, RowHeight, KeyHeight] = [20, 20, 17];
+const [AxisHeight, RowHeight, KeyHeight, LogHeight] = [20, 20, 17, 14];
 
-/** What the cluster went through, row by row: phases, steps of the rollout, nodes, and data keys. */
+/** What the cluster went through, row by row: phases, steps of the rollout, nodes, data keys and logs. */
 export const lanes = new Surface(
-  "Phases, rollout steps, nodes with their faults and leaders, and data keys over time. The Events tab lists the same as text.",
-  () => AxisHeight + RowHeight * (2 + hasFindings() + app.content.nodes.length) + KeyHeight * purposes().length + 6,
+  "Phases, rollout steps, nodes with their faults and leaders, data keys and logs over time. The Events and Logs tabs list the same as text.",
+  () => AxisHeight + RowHeight * (2 + hasFindings() + app.content.nodes.length) + KeyHeight * purposes().length + 6
+    + LogHeight * loggingNodes().length,
   (context, area) => {
     drawAxis(context, area);
     let y = AxisHeight;
@@ -28,7 +30,10 @@ export const lanes = new Surface(
       row(context, area, innerWidth < 860 ? purpose : `${purpose} key`, y, KeyHeight, keyLives(purpose), colors.phase);
       y += KeyHeight;
     }
+    loggingNodes().forEach((node, index) => drawLog(context, area, node, y + index * LogHeight, LogHeight));
   });
+
+const loggingNodes = () => app.content.nodes.filter(node => logs.files.some(log => log.node === node));
 
 const hasFindings = () => app.content.findings.length > 0 ? 1 : 0;
 

@@ -5,6 +5,7 @@ import { buildFilters } from "./filters.js";
 import { buildHeader } from "./header.js";
 import { followKeyboard } from "./keyboard.js";
 import { followLinks } from "./link.js";
+import { loadLogs } from "./logs.js";
 import { buildPanel } from "./panel.js";
 import { followPrinter } from "./print.js";
 import { select } from "./select.js";
@@ -13,7 +14,8 @@ import { unpack, unpackJson } from "./unpack.js";
 import { moment } from "./words.js";
 
 async function start() {
-  const [content, bytes] = await Promise.all([unpackJson("content"), unpack("calls")]);
+  const [content, bytes, logFiles] = await Promise.all([unpackJson("content"), unpack("calls"), unpackJson("logs")]);
+  loadLogs(logFiles);
   app.content = content;
   app.calls = readCalls(bytes, content.calls);
   app.end = lastMoment();

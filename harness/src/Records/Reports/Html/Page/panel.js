@@ -4,6 +4,7 @@ import { eventList } from "./events.js";
 import { findingList } from "./findings.js";
 import { explained } from "./finding.js";
 import { operationList } from "./list.js";
+import { logList, updateLogList } from "./log-list.js";
 import { runFacts } from "./run.js";
 
 const Pause = 120;
@@ -11,10 +12,11 @@ const Tabs = {
   findings: { name: () => `Findings ${app.content.checkers.reduce((sum, checker) => sum + checker.found, 0)}`, content: () => app.view.finding === null ? findingList() : explained(app.view.finding) },
   operations: { name: () => "Operations", content: operationList },
   events: { name: () => "Events", content: eventList },
+  logs: { name: () => "Logs", content: logList },
   run: { name: () => "Run", content: runFacts },
 };
 
-/** What stands beside the charts, in words: findings, the operations of the window, events, and the run itself. */
+/** What stands beside the charts, in words: findings, the operations of the window, events, logs, and the run itself. */
 export function buildPanel() {
   const tabs = element("div", { class: "tabs", role: "tablist" }, Object.entries(Tabs).map(([tab, { name }]) =>
     element("button", { type: "button", role: "tab", id: `to-${tab}`, "aria-controls": `tab-${tab}`, onclick: () => look({ tab }), onkeydown: turn }, name())));
@@ -40,6 +42,8 @@ function show() {
     clearTimeout(timer);
     timer = setTimeout(() => fill(tab), Pause);
   }
+  if (tab === "logs")
+    updateLogList();
 }
 
 export function fill(tab) {

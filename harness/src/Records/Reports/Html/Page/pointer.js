@@ -69,9 +69,11 @@ function click(surface, event, whole) {
   if (whole)
     return look(windowOf(time - half, time + half));
   const call = surface === operations ? operationAt(event.offsetX, event.offsetY) : null;
-  const { go, open } = surface.spotAt(event.offsetX, event.offsetY) ?? {};
+  const { go, open, press } = surface.spotAt(event.offsetX, event.offsetY) ?? {};
   if (call !== null)
     look({ call, tab: "operations" });
+  else if (press)
+    press();
   else if (open !== undefined)
     openFinding(open);
   else if (go)
