@@ -23,6 +23,7 @@ public static class RedisErrorTable
 
         // Refused before the proposal.
         Transient("raft engine: envelope cutover in progress"),
+        Transient("raft engine: proposal queue is full"),
         Transient("writer not yet registered"),
         Transient("blocked on pending §4.1 writer registration"),
         Transient("writer registration not committ"),

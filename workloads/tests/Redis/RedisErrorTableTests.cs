@@ -22,6 +22,7 @@ public sealed class RedisErrorTableTests
     [TestCase("raft engine: envelope cutover in progress", OperationType.Fail)]
     [TestCase("rpc error: code = Unknown desc = raft engine: envelope cutover in progress", OperationType.Fail)]
     [TestCase("store: storage envelope active but writer not yet registered", OperationType.Fail)]
+    [TestCase("ERR raft engine: proposal queue is full", OperationType.Fail)]
     [TestCase("write/commit blocked on pending §4.1 writer registration", OperationType.Fail)]
     [TestCase("raft envelope runtime: writer registration not committed", OperationType.Fail)]
     [TestCase("redis txn retry limit exceeded", OperationType.Fail)]
