@@ -66,7 +66,7 @@ public sealed class CoverageChecker : IChecker
         { Kind: RunEventKind.Note, Name: RunNote.CutShort } =>
             new Finding("cut-short", string.Create(CultureInfo.InvariantCulture, $"The user stopped the run after {happened.Time / 1e9:0.0} s, before its plan had finished.")) { IsDoubt = true },
         { Kind: RunEventKind.Note, Name: RunNote.Abandoned } =>
-            new Finding("abandoned", string.Create(CultureInfo.InvariantCulture, $"The user aborted the run after {happened.Time / 1e9:0.0} s, in stage {happened.Detail}, so its disks were not captured.")) { IsDoubt = true },
+            new Finding("abandoned", string.Create(CultureInfo.InvariantCulture, $"The user aborted the run after {happened.Time / 1e9:0.0} s, so its disks were not captured.")) { IsDoubt = true },
         { Data: PlanStuck stuck } =>
             new Finding(PlanStuck.Name, $"The rest of the plan was abandoned: {stuck.Describe()}.") { IsDoubt = true },
         _ => null,

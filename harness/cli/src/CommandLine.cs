@@ -19,9 +19,7 @@ namespace Elastickv.Jepsen.Cli;
 /// </summary>
 public static class CommandLine
 {
-    private const string Summary = "Black-box tests for elastickv: runs a cluster through the encryption rollout while injecting faults, "
-        + "then checks the clients' history and the nodes' disks. "
-        + "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 bad input, 255 the suite itself failed.";
+    private const string Summary = "Black-box tests for elastickv and its encryption at rest.";
 
     public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter error) => RunAsync(args, output, error, FaultCatalogue.All);
 

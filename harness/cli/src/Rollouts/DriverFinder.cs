@@ -12,6 +12,8 @@ namespace Elastickv.Jepsen.Cli.Rollouts;
 /// </summary>
 internal static class DriverFinder
 {
+    private const string Fallback = "the nodes run as local processes";
+
     /// <exception cref="BadInputException">The request contradicts itself.</exception>
     /// <exception cref="ClusterException">Containers are asked for, and no Engine answers.</exception>
     public static async Task<DriverChoice> FindAsync(DriverRequest request, CancellationToken cancellationToken)
@@ -28,9 +30,9 @@ internal static class DriverFinder
             using var engine = await EngineClient.ConnectAsync(EngineAddress.FromEnvironment(), TimeProvider.System, cancellationToken);
             return await AskAsync(engine, request, cancellationToken);
         }
-        catch (EngineException e) when (request is { Driver: null, Image: null })
+        catch (EngineException) when (request is { Driver: null, Image: null })
         {
-            return new DriverChoice(Driver.Process, e.Message);
+            return new DriverChoice(Driver.Process, $"{Fallback} (Docker is optional; the doctor command checks for it)");
         }
         catch (EngineException e)
         {
@@ -46,7 +48,7 @@ internal static class DriverFinder
         var missing = await MissingAsync(engine, cancellationToken);
         if (request.Driver == DriverRequest.Docker)
             return new DriverChoice(Driver.Docker, missing is null ? found : $"{found}; note that {missing}");
-        return missing is null ? new DriverChoice(Driver.Docker, found) : new DriverChoice(Driver.Process, $"{found} is available, but {missing}");
+        return missing is null ? new DriverChoice(Driver.Docker, found) : new DriverChoice(Driver.Process, $"{Fallback} (for containers, run make images)");
     }
 
     /// <summary>What keeps the images from being those of this build; null if nothing does.</summary>

@@ -19,6 +19,12 @@ internal sealed class DetailedHelp(SynchronousCommandLineAction usual) : Synchro
 
     public override int Invoke(ParseResult parseResult)
     {
+        if (parseResult.CommandResult.Command is RootCommand root)
+        {
+            parseResult.InvocationConfiguration.Output.WriteLine(string.Join('\n', RootHelp.Format(root)));
+            return 0;
+        }
+
         var code = usual.Invoke(parseResult);
         if (parseResult.CommandResult.Command is DetailedCommand { Details: var details })
             parseResult.InvocationConfiguration.Output.WriteLine(details);

@@ -22,5 +22,5 @@ public class ProgressLineTests
 
     [Test]
     public void Outside_the_load_it_shows_the_stage() =>
-        Assert.That(ProgressLine.Of(Before, Before with { Stage = RunStage.Healing }), Does.Contain("Healing").And.Not.Contain("phase0"));
+        Assert.That(ProgressLine.Of(Before, Before with { Stage = RunStage.Healing }), Does.Contain("healing").And.Not.Contain("phase0"));
 }

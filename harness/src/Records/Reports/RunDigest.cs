@@ -27,6 +27,7 @@ public static class RunDigest
         [
             .. Label("Violated:", FindViolations(run, verdict), 1),
             .. Label("Fixed?", KnownIssueSection.Lines(run, verdict), 1),
+            .. Label("Checked:", outcome == Verdict.Valid ? [ProofLine.Format(run, verdict)] : [], 1),
             .. Label("Not tested:", FindUntested(verdict), 2),
             PrintableText.Of($"Report:     {folder.Report} (as text: summary.txt)"),
             $"Replay:     {ReplayCommand.Rollout(folder.Plan, RunSubject.In(run.Timeline))}",
@@ -75,6 +76,7 @@ public static class RunDigest
         const int MaxNames = 6;
         return
             from untested in UntestedSection.InOrder(verdict)
+            where untested.Reason != UntestedReason.NotApplicable
             group untested.Name by untested.Reason into reason
             let names = reason.Distinct(StringComparer.Ordinal).ToList()
             let more = names.Count > MaxNames ? $" and {names.Count - MaxNames} more" : ""

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -50,7 +51,7 @@ public static class Summary
             if (!any)
                 text.AppendLine(title);
             any = true;
-            text.Append("  ").AppendLine(line);
+            text.Append("  ").AppendLine(PrintableText.Of(line));
         }
 
         if (any)

@@ -47,5 +47,26 @@ public sealed class RunDigestTests
         RunDigest.Format(Run(), Invalid(StaleRead with { Known = "U-07 link" }), Verdict.Valid)[^1],
         Does.StartWith("VALID").And.Contain("--accept-known").And.Contain("seed 7"));
 
+    [Test]
+    public void A_valid_run_counts_what_was_witnessed_and_hides_what_does_not_apply()
+    {
+        var scan = new CheckResult("canary-scan", Verdict.Valid, [], Invalid().Results[0].Looked.Add("bytes", 12_000_000))
+        {
+            NotTested = [new Untested(UntestedReason.NotApplicable, "envelopes", "why")],
+        };
+
+        Assert.That(
+            string.Join('\n', RunDigest.Format(Run(), new RunVerdict([scan]), Verdict.Valid)),
+            Does.Match(@"1 successful.* 0 witnessed.* 0 rollout.* 12\.0 MB").And.Not.Contain("envelopes"));
+    }
+
+    [Test]
+    public void The_summary_escapes_the_text_of_a_scenario()
+    {
+        var plan = Run().Plan with { Scenario = new("mine", [], [new("a\e[31m\n::error::b", ["c"])]) };
+
+        Assert.That(Summary.Of(Run() with { Plan = plan }, Invalid()), Does.Contain(@"a\u001b[31m\u000a::error::b"));
+    }
+
     private static IReadOnlyList<string> Format(params Cause[] causes) => RunDigest.Format(Run(), Invalid(causes), Verdict.Invalid);
 }

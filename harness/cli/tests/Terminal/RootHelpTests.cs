@@ -1,0 +1,22 @@
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Nemesis;
+
+namespace Elastickv.Jepsen.Cli.Tests.Terminal;
+
+public sealed class RootHelpTests
+{
+    [Test]
+    public async Task Every_command_has_one_short_line_and_every_example_parses()
+    {
+        using var signals = new Signals(CancellationToken.None);
+        var root = CommandLine.CreateRoot(FaultCatalogue.All, signals);
+
+        var lines = (await CommandLineRun.OfAsync("--help")).Output.Split("Examples:")[0].Split('\n');
+
+        Assert.That(
+            lines.Where(line => line.StartsWith(' ')).Select(line => line.Trim().Split(' ')[0]),
+            Is.EquivalentTo(root.Subcommands.Where(command => !command.Hidden).Select(command => command.Name)));
+        Assert.That(lines.Max(line => line.Length), Is.LessThanOrEqualTo(80));
+        Assert.That(RootHelp.Examples.SelectMany(example => root.Parse(example.Split('>')[0]).Errors), Is.Empty);
+    }
+}

@@ -1,0 +1,24 @@
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Harness.Records.Reports;
+
+/// <summary>What a valid verdict rests on. It counts what was seen to happen, not what was planned.</summary>
+internal static class ProofLine
+{
+    public static string Format(StoredRun run, RunVerdict verdict)
+    {
+        var operations = run.History.Count(operation => operation.Type == OperationType.Ok);
+        var faults = run.Timeline.Count(entry => entry.Data is FaultWitnessed { Outcome: FaultOutcome.Witnessed });
+        var steps = run.Timeline.Count(entry => entry.Data is RolloutEnded { Result: RolloutResult.Done });
+        var bytes = verdict.Results.Where(result => result.Checker == "canary-scan")
+            .Sum(result => result.Looked.GetValueOrDefault("bytes"));
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{operations:N0} successful operations, {TextLayout.Count(faults, "witnessed fault")}, "
+            + $"{TextLayout.Count(steps, "rollout step")}, {FolderSize.Format(bytes)} of disk scanned");
+    }
+}
