@@ -34,6 +34,9 @@ public sealed record RunSetup
     /// <summary>Told of each stage as it begins, however soon it is over.</summary>
     public Action<RunStage> StageBegan { get; init; } = _ => { };
 
+    /// <summary>Whether the nodes are only paused for the final capture, and run on afterwards.</summary>
+    public bool KeepsNodes { get; init; }
+
     /// <summary>The run's folder. If it is given, the run ends once its file system is full, and records that.</summary>
     public string? StoreFolder { get; init; }
 }

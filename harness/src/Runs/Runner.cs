@@ -259,14 +259,17 @@ public sealed class Runner
             throw rejection.ToException(hasUserArguments: !_setup.Plan.Settings.NodeArgs.IsEmpty);
     }
 
-    /// <summary>Stops the nodes and takes their disks as a thief would find them.</summary>
+    /// <summary>Stops or pauses the nodes, and takes their disks as a thief would find them.</summary>
     private async Task<ImmutableArray<DiskImage>> CaptureAsync(CancellationToken abandon)
     {
         Begin(RunStage.Stopping);
-        await Task.WhenAll(_setup.Cluster.Nodes.Select(node => StopAsync(node, abandon)));
+        var kept = _setup.Cluster.Nodes.Where(node => _setup.KeepsNodes && node.State == NodeState.Running).ToList();
+        await Task.WhenAll(_setup.Cluster.Nodes.Select(node =>
+            kept.Contains(node) ? node.PauseAsync(abandon) : StopAsync(node, abandon)));
         await _setup.Cluster.RecordKeysAsync(abandon);
         _timeline.Record(RunEventKind.Note, RunNote.CaptureBegins);
         var images = await Task.WhenAll(_setup.Cluster.Nodes.Select(node => CaptureAsync(node, abandon)));
+        await Task.WhenAll(kept.Select(node => node.ResumeAsync(abandon)));
         Begin(RunStage.Done);
         return [.. images];
     }

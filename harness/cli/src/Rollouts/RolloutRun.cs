@@ -97,6 +97,7 @@ internal static class RolloutRun
             Workload = workload,
             Clock = clock,
             StoreFolder = folder.Root,
+            KeepsNodes = request.Keep,
             WriteHistory = history.Append,
             WriteTimeline = Write,
             StageBegan = stage => display.Say(StageText.Of(stage)),
