@@ -19,6 +19,9 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
     /// <summary>See <see cref="Campaign.KnownIssues"/>.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
 
+    /// <summary>The shard that made the run; null unless shards were merged.</summary>
+    internal Shard? Shard { get; init; }
+
     public Verdict Verdict => Counted switch
     {
         null => Verdict.Unknown,

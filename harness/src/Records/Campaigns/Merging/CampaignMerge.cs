@@ -30,7 +30,8 @@ public static class CampaignMerge
 
         RequireOneCampaign(shards);
         var campaign = Combine([.. shards.Select(shard => shard.Result.Campaign)]);
-        var outcomes = shards.SelectMany(shard => shard.Result.Outcomes)
+        var outcomes = shards
+            .SelectMany(shard => shard.Result.Outcomes.Select(outcome => outcome with { Shard = shard.Origin.Shard }))
             .GroupBy(Attempt)
             .Select(same => same.FirstOrDefault(outcome => outcome.Judgement is not null) ?? same.First())
             .Select(outcome => outcome with { Waivers = campaign.Waivers, KnownIssues = campaign.KnownIssues });

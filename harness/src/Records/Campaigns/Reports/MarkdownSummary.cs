@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Situations;
 
@@ -14,10 +15,11 @@ public static class MarkdownSummary
         foreach (var cause in CampaignCause.Of(result))
         {
             text.AppendLine().AppendLine(CultureInfo.InvariantCulture, $"### {Escape(cause.Title)}").AppendLine().AppendLine(Escape(cause.Evidence));
-            text.AppendLine().AppendLine(CultureInfo.InvariantCulture, $"    {cause.Quickest.Run.Command.ReplaceLineEndings("\n    ")}");
+            text.AppendLine().Append("Run ").Append(Escape(OutcomeText.Place(cause.Quickest))).AppendLine(". To replay it:");
+            text.AppendLine().Append("    ").AppendLine(PrintableText.Of(OutcomeText.PortableReplay(cause.Quickest)));
         }
 
-        foreach (var (title, lines) in SummarySections.Of(result))
+        foreach (var (title, lines) in SummarySections.Of(result, isPortable: true))
             AppendList(text, title, lines);
         if (new SituationMatrix(result.Situations) is { Count: > 0 } matrix)
             AppendMatrix(text, matrix);
@@ -43,9 +45,9 @@ public static class MarkdownSummary
     private static void AppendRuns(StringBuilder text, CampaignResult result)
     {
         text.AppendLine().AppendLine("<details><summary>All runs</summary>").AppendLine();
-        text.AppendLine("| run | verdict | seconds | why |").AppendLine("|---|---|---:|---|");
+        text.AppendLine("| run | verdict | seconds | why | folder |").AppendLine("|---|---|---:|---|---|");
         foreach (var outcome in result.Outcomes)
-            text.AppendLine(CultureInfo.InvariantCulture, $"| {Escape(outcome.Run.Id)} | {VerdictName.Of(outcome.Verdict)} | {outcome.Entry.Seconds:0} | {Escape(OutcomeText.Reason(outcome))} |");
+            text.AppendLine(CultureInfo.InvariantCulture, $"| {Escape(outcome.Run.Id)} | {VerdictName.Of(outcome.Verdict)} | {outcome.Entry.Seconds:0} | {Escape(OutcomeText.Reason(outcome))} | {Escape(OutcomeText.Place(outcome))} |");
         text.AppendLine().AppendLine("</details>");
     }
 
@@ -53,10 +55,12 @@ public static class MarkdownSummary
     private static string Escape(string value)
     {
         var escaped = new StringBuilder();
-        foreach (var letter in value.ReplaceLineEndings(" "))
+        foreach (var letter in PrintableText.Of(value.ReplaceLineEndings(" ")))
         {
             if (letter is '<')
                 escaped.Append("&lt;");
+            else if (letter is '@')
+                escaped.Append("@&#8203;");
             else if (letter is '&')
                 escaped.Append("&amp;");
             else if (letter is '\\' or '|' or '*' or '_' or '`' or '[' or ']' or '#' or '~')

@@ -1,4 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -19,6 +21,14 @@ public static class OutcomeText
     }
 
     internal static string Describe(CampaignOutcome outcome) => $"{outcome.Run.Id}: {Reason(outcome)}";
+
+    /// <summary>Where a run is, in any copy of its store.</summary>
+    internal static string Place(CampaignOutcome outcome) =>
+        (outcome.Entry.Folder is { } folder ? new RunFolder(folder).Label : "not stored")
+        + (outcome.Shard is { } shard ? $" in shard {shard}" : "");
+
+    internal static string PortableReplay(CampaignOutcome outcome) =>
+        PortableCommand.Format(outcome.Run.Command, Environment.CurrentDirectory);
 
     /// <summary>One line for each run that was attempted more than once.</summary>
     internal static IEnumerable<string> Repeats(CampaignResult result) => result.Outcomes

@@ -1,0 +1,36 @@
+using System.Text.RegularExpressions;
+
+namespace Elastickv.Jepsen.Harness.Records.Replay;
+
+/// <summary>Takes the paths of the machine that made a replay command out of it.</summary>
+internal static partial class PortableCommand
+{
+    private static readonly string[] TakeAFile =
+        ["scenario", "--plan", "--node-binary", "--upgrade-from", "--against", "--known-issues"];
+
+    /// <summary>A file in the checkout keeps its place there; any other is expected in the working directory.</summary>
+    /// <param name="command">As <see cref="ShellWords"/> formats it.</param>
+    /// <param name="checkout">The folder that the reader has a copy of.</param>
+    public static string Format(string command, string checkout)
+    {
+        var words = Word().Matches(command).Select(match => match.Value).ToList();
+        return string.Join(' ', words.Select((word, place) => place switch
+        {
+            0 when word.Contains('/', StringComparison.Ordinal) => "elastickv-jepsen",
+            > 0 when TakeAFile.Contains(words[place - 1], StringComparer.Ordinal) => MakeRelative(word, checkout),
+            _ => word,
+        }));
+    }
+
+    private static string MakeRelative(string word, string checkout)
+    {
+        var path = word.TrimStart('$', '\'');
+        if (!path.StartsWith('/'))
+            return word;
+        var start = path.StartsWith($"{checkout}/", StringComparison.Ordinal) ? checkout.Length : path.LastIndexOf('/');
+        return $"{word[..^path.Length]}.{path[start..]}";
+    }
+
+    [GeneratedRegex(@"(\$'([^'\\]|\\.)*'|'[^']*'|\\.|[^ ])+", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Word();
+}

@@ -1,0 +1,15 @@
+using Elastickv.Jepsen.Harness.Records.Replay;
+
+namespace Elastickv.Jepsen.Harness.Tests.Records.Replay;
+
+public sealed class PortableCommandTests
+{
+    [TestCase("scenario", "/ci/repo/tests/a.json", "./tests/a.json")]
+    [TestCase("--node-binary", "/ci/repository/it's a node", "./it's a node")]
+    [TestCase("--known-issues", "/ci/repo/a\n' b.json", "./a\n' b.json")]
+    [TestCase("--against", "ghcr.io/o/node:1", "ghcr.io/o/node:1")]
+    [TestCase("--node-arg", "/etc/x --plan /y", "/etc/x --plan /y")]
+    public void Only_the_paths_of_the_suites_own_inputs_change(string option, string value, string expected) => Assert.That(
+        PortableCommand.Format(ShellWords.Join(["/ci/my temp/elastickv-jepsen", option, value]), "/ci/repo"),
+        Is.EqualTo(ShellWords.Join(["elastickv-jepsen", option, expected])));
+}
