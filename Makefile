@@ -24,11 +24,16 @@ switch = $(if $(filter-out $(no),$(value $2)),$1)
 run_name = $(if $(filter command line,$(origin NAME)),$(call option,--name,NAME))
 node_env = $(if $(filter command line,$(origin NODE_ENV))$(findstring =,$(value NODE_ENV)),$(value NODE_ENV))
 
+# KNOWN_ISSUES is one file, whose path may have spaces, or several lists with spaces between them.
+known_issues = $(if $(shell test -e $(call text,KNOWN_ISSUES) && echo one),$(call option,--known-issues,KNOWN_ISSUES), \
+  $(foreach list,$(value KNOWN_ISSUES),$(call option,--known-issues,list)))
+
 # What is tested, and where its runs are kept.
 subject = $(call option,--defect,DEFECT) $(call option,--node-binary,NODE_BINARY) $(call option,--driver,DRIVER) $(call option,--image,IMAGE) \
   $(call option,--commit,COMMIT) $(call each,--node-arg,$(value NODE_ARG)) $(call each,--node-env,$(node_env)) $(call switch,--no-encryption,NO_ENCRYPTION) \
   $(call option,--groups,GROUPS) $(call option,--kek-service,KEK_SERVICE) $(call option,--upgrade-from,UPGRADE_FROM) $(call switch,--keys-in-scope,KEYS_IN_SCOPE) \
-  $(call option,--known-issues,KNOWN_ISSUES) $(call switch,--accept-known,ACCEPT_KNOWN) $(call option,--store,STORE) $(call option,--archive,ARCHIVE)
+  $(known_issues) $(call each,--drop-known,$(value DROP_KNOWN)) \
+  $(call switch,--accept-known,ACCEPT_KNOWN) $(call option,--store,STORE) $(call option,--archive,ARCHIVE)
 
 # Options of a single run.
 run = $(call option,--seed,SEED) $(call each,--engine,$(value ENGINE)) $(call option,--base-port,BASE_PORT) $(call option,--client,CLIENT) \
@@ -139,7 +144,7 @@ format-check: ## Fail if the code is not formatted
 lint: ## Lint the shell scripts and the JavaScript; make test lints C#
 	@.ci/lint
 
-docs: build ## Regenerate docs/faults.md and docs/scenarios.md
+docs: build ## Regenerate docs/faults.md, docs/scenarios.md and the JSON Schemas
 	@$(JEPSEN) docs docs
 
 bench: build ## Benchmark the node, the checkers, the disk scan, the check of a run and, if Chromium is installed, the web pages

@@ -35,8 +35,14 @@ public sealed record RunSubject(string Driver, string Node) : EventData
     /// <summary>The value of <c>--client</c>, if it is not the default.</summary>
     public string? Client { get; init; }
 
-    /// <summary>The value of <c>--known-issues</c> that the run was given, if any.</summary>
+    /// <summary>The first value of <c>--known-issues</c> that the run was given, if any.</summary>
     public string? KnownIssues { get; init; }
+
+    /// <summary>The further values of <c>--known-issues</c>.</summary>
+    public ImmutableArray<string> MoreKnownIssues { get; init; } = [];
+
+    /// <summary>The values of <c>--drop-known</c>.</summary>
+    public ImmutableArray<string> DroppedKnownIssues { get; init; } = [];
 
     /// <summary>Whether the run was given <c>--accept-known</c>.</summary>
     public bool AcceptsKnown { get; init; }

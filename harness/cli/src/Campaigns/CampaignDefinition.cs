@@ -7,6 +7,11 @@ namespace Elastickv.Jepsen.Cli.Campaigns;
 /// <param name="Parts">Everything that is run.</param>
 internal sealed record CampaignDefinition(ImmutableArray<CampaignPart> Parts)
 {
+    [JsonPropertyName("$schema")]
+    public string? Schema { get; init; }
+
+    public string? Description { get; init; }
+
     /// <summary>Whether its verdict speaks for all of it: if the budget did not suffice, it is unknown.</summary>
     public bool Complete { get; init; }
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
@@ -10,22 +11,12 @@ internal static class CampaignFile
 {
     public const string Example = """{"complete": true, "parts": [{"scenarios": ["all", "-kek-matrix"], "seeds": [1, 2]}, {"scenarios": ["random"], "workloads": ["all"], "seeds": [7], "time-limit": 120, "faults": "kill,pause"}]}""";
 
-    private static readonly JsonSerializerOptions Options = new()
-    {
-        PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
-        UnmappedMemberHandling = System.Text.Json.Serialization.JsonUnmappedMemberHandling.Disallow,
-        RespectNullableAnnotations = true,
-        RespectRequiredConstructorParameters = true,
-        ReadCommentHandling = JsonCommentHandling.Skip,
-        AllowTrailingCommas = true,
-    };
-
     /// <exception cref="BadInputException">It cannot be read, or is no campaign.</exception>
     public static CampaignDefinition Read(string path)
     {
         try
         {
-            var definition = JsonSerializer.Deserialize<CampaignDefinition>(File.ReadAllText(path), Options);
+            var definition = ConfigFile.Bind<CampaignDefinition>(ConfigFile.Read(path));
             if (definition is not { Parts.IsDefaultOrEmpty: false, AllowSkip.IsDefault: false }
                 || definition.AllowSkip.Any(string.IsNullOrEmpty)
                 || !definition.Parts.All(IsWhole))

@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Swarms;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
@@ -22,7 +23,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly Option<string?> _budget = new("--budget") { Description = "Time limit, such as 90s, 30m or 1h30m. [default: 1h for nightly, 8m30s for pull-request, otherwise none]" };
     private readonly Option<string> _shard = new("--shard") { Description = "The part that this machine runs: 2/4 is the second of four. The merge command combines the parts.", DefaultValueFactory = _ => $"{Shard.Whole}" };
     private readonly Option<ulong?> _seed = new("--seed") { Description = "The first seed of nightly. [default: derived from the date]" };
-    private readonly Option<string> _store = new("--store") { Description = "Folder of all runs and campaigns.", DefaultValueFactory = _ => "store" };
+    private readonly Option<string> _store = new("--store") { Description = "Folder of all runs and campaigns.", DefaultValueFactory = _ => StoreLocation.Default };
     private readonly Option<string[]> _allowSkip = new("--allow-skip")
     {
         Description = "Comma-separated faults, workloads or rollout steps that may stay untested. Without it, a gate that skips anything is unknown.",

@@ -24,7 +24,7 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
     public string DriverName => Node.Driver;
 
     /// <summary>The node with the known issues that its runs are given.</summary>
-    public RunSubject Recorded => Node with { KnownIssues = Known.Source, AcceptsKnown = Known.Accepts };
+    public RunSubject Recorded => Known.RecordIn(Node);
 
     /// <summary>The options with which <c>rollout</c> and <c>scenario</c> test the same.</summary>
     /// <param name="upgrades">Whether the run begins on the previous build.</param>

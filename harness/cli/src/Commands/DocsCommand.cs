@@ -12,8 +12,8 @@ internal static class DocsCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var folder = new Argument<string>("folder") { Description = "An existing folder. The two files are replaced." };
-        var command = new Command("docs", "Write the reference pages faults.md and scenarios.md.") { folder };
+        var folder = new Argument<string>("folder") { Description = "An existing folder. The files are replaced." };
+        var command = new Command("docs", "Write the reference pages faults.md and scenarios.md, and the JSON Schemas.") { folder };
         command.SetAction(parsed =>
         {
             var path = parsed.GetRequiredValue(folder);
@@ -21,7 +21,13 @@ internal static class DocsCommand
                 throw new BadInputException($"{path} is not a folder: create it, or name another one.");
             File.WriteAllText(Path.Combine(path, "faults.md"), CataloguePages.FormatFaults(faults));
             File.WriteAllText(Path.Combine(path, "scenarios.md"), CataloguePages.FormatScenarios(ScenarioCatalogue.All));
-            parsed.InvocationConfiguration.Output.WriteLine($"Wrote faults.md and scenarios.md in {path}.");
+            foreach (var (name, text) in SchemaFiles.All)
+            {
+                Directory.CreateDirectory(Path.Combine(path, Path.GetDirectoryName(name)!));
+                File.WriteAllText(Path.Combine(path, name), text);
+            }
+
+            parsed.InvocationConfiguration.Output.WriteLine($"Wrote faults.md, scenarios.md and the schemas in {path}.");
         });
         return command;
     }

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Serving;
+using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
@@ -13,7 +14,7 @@ internal static class ServeCommand
 
     public static Command Create()
     {
-        var store = new Option<string>("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => "store" };
+        var store = new Option<string>("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => StoreLocation.Default };
         var port = new Option<int>("--port") { Description = "Port on this machine's loopback address; 0 for a free one.", DefaultValueFactory = _ => DefaultPort };
         var archive = new ArchiveOption("--archive", "PostgreSQL database to read trends from. [default: the file archive.db in the store]");
         var command = new Command("serve", "Serve the store to a local browser until Ctrl-C: runs, causes, reports, files, trends, and two runs side by side.") { store, port, archive };

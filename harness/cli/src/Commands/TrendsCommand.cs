@@ -2,6 +2,7 @@ using System.CommandLine;
 using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
@@ -13,7 +14,7 @@ internal static class TrendsCommand
     public static Command Create()
     {
         var archive = new ArchiveOption();
-        var store = new Option<string>("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => "store" };
+        var store = new Option<string>("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => StoreLocation.Default };
         var last = new Option<int>("--last") { Description = "Number of most recent runs to include.", DefaultValueFactory = _ => DefaultLast };
         var command = new Command("trends", "Show when each cause was first and last seen, which scenarios are flaky, and the throughput and latency of each phase by commit.") { archive, store, last };
         command.SetAction((parsed, stop) => TellAsync(archive.ReadOrStore(parsed, parsed.GetRequiredValue(store)), parsed.GetValue(last), parsed.InvocationConfiguration.Output, stop));

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
@@ -11,8 +12,20 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
 {
     public static readonly KnownIssueChoice Nothing = new([], Accepts: false);
 
-    /// <summary>The value of <c>--known-issues</c> that names the list from any folder; null if there is no list.</summary>
-    public string? Source { get; init; }
+    /// <summary>The values of <c>--known-issues</c> that name the lists from any folder.</summary>
+    public ImmutableArray<string> Sources { get; init; } = [];
+
+    /// <summary>The values of <c>--drop-known</c>.</summary>
+    public ImmutableArray<string> Dropped { get; init; } = [];
+
+    /// <summary>Adds the options to what a run records, so that its replay command has them.</summary>
+    public RunSubject RecordIn(RunSubject subject) => subject with
+    {
+        KnownIssues = Sources.FirstOrDefault(),
+        MoreKnownIssues = [.. Sources.Skip(1)],
+        DroppedKnownIssues = Dropped,
+        AcceptsKnown = Accepts,
+    };
 
     /// <summary>The verdict that counts for the exit code.</summary>
     public Verdict Of(RunVerdict verdict) => Accepts ? KnownCauses.Accept(verdict) : verdict.Verdict;

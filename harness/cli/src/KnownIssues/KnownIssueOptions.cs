@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -8,33 +9,66 @@ namespace Elastickv.Jepsen.Cli.KnownIssues;
 /// <summary>The options of every command that judges runs: what is known already, and whether that is accepted.</summary>
 internal sealed class KnownIssueOptions
 {
-    private readonly Option<string?> _file = new("--known-issues") { Description = $"A file of known bugs, or '{KnownIssueFile.Shipped}' for the list shipped with the suite. Runs avoid them and label the causes that match. [default: {KnownIssueFile.Name} in this folder, if there is one]" };
+    private readonly Option<string[]> _lists = new("--known-issues")
+    {
+        Description = $"A file of known bugs, or '{KnownIssueFile.Shipped}' for the list shipped with the suite. Can be "
+            + "repeated; a later entry replaces an earlier one with the same id. "
+            + $"[default: {KnownIssueFile.Name} in this folder, if there is one]",
+        HelpName = "list",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
+    private readonly Option<string[]> _drop = new("--drop-known")
+    {
+        Description = "Treats this known issue as fixed: it is neither avoided nor accepted. Can be repeated.",
+        HelpName = "id",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
     private readonly Option<bool> _accept = new("--accept-known") { Description = "Runs whose only causes are known issues are not invalid." };
 
-    public IEnumerable<Option> All => [_file, _accept];
+    public IEnumerable<Option> All => [_lists, _drop, _accept];
 
-    /// <exception cref="BadInputException">The file is named and cannot be read.</exception>
+    /// <exception cref="BadInputException">A list cannot be read, or lacks an issue that is to be dropped.</exception>
     public KnownIssueChoice Read(ParseResult parsed)
     {
-        var file = parsed.GetValue(_file) ?? (File.Exists(KnownIssueFile.Name) ? KnownIssueFile.Name : null);
+        var sources = parsed.GetValue(_lists) is { Length: > 0 } named ? named
+            : File.Exists(KnownIssueFile.Name) ? [KnownIssueFile.Name] : Array.Empty<string>();
+        var dropped = (parsed.GetValue(_drop) ?? [])
+            .SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+            .ToImmutableArray();
         var accepts = parsed.GetValue(_accept);
-        if (file is null)
-            return accepts ? throw new BadInputException($"--accept-known needs a list of known issues: name one with --known-issues, or create {KnownIssueFile.Name}.") : KnownIssueChoice.Nothing;
+        if (sources.Length == 0 && (accepts || !dropped.IsEmpty))
+        {
+            throw new BadInputException($"{(accepts ? _accept.Name : _drop.Name)} needs a list of known issues: "
+                + $"name one with --known-issues, or create {KnownIssueFile.Name}.");
+        }
+
+        var issues = Combine(sources);
+        var ids = issues.ConvertAll(issue => issue.Id);
+        if (dropped.FirstOrDefault(id => !ids.Contains(id)) is { } unknown)
+            throw new BadInputException($"--drop-known {unknown} is in no list: use one of {string.Join(", ", ids)}.");
+        return new KnownIssueChoice([.. issues.Where(issue => !dropped.Contains(issue.Id))], accepts)
+        {
+            Sources = [.. sources.Select(source => source == KnownIssueFile.Shipped ? source : Path.GetFullPath(source))],
+            Dropped = dropped,
+        };
+    }
+
+    private static List<KnownIssue> Combine(string[] sources)
+    {
         try
         {
-            var isShipped = file == KnownIssueFile.Shipped;
-            var issues = isShipped ? KnownIssueFile.ReadShipped() : KnownIssueFile.Read(file);
-            if (!isShipped)
-                KnownIssueValidator.CheckNames(
-                    issues,
-                    file,
-                    [.. ScenarioCatalogue.All.Select(scenario => scenario.Name)],
-                    FaultCatalogue.All);
-            return new KnownIssueChoice(issues, accepts) { Source = isShipped ? file : Path.GetFullPath(file) };
+            var lists = KnownIssueFile.ReadAll(sources);
+            foreach (var (list, source) in lists.Zip(sources).Where(pair => pair.Second != KnownIssueFile.Shipped))
+                KnownIssueValidator.CheckNames(list, source, IssueScenarios.AllowedIn(list), FaultCatalogue.All);
+            var byId = lists.SelectMany(list => list).GroupBy(issue => issue.Id, StringComparer.Ordinal);
+            return [.. byId.Select(versions => versions.Last())];
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new BadInputException($"--known-issues {file} cannot be read: {exception.Message}", exception);
+            var files = string.Join(" or ", sources.Where(source => source != KnownIssueFile.Shipped));
+            throw new BadInputException($"--known-issues {files} cannot be read: {exception.Message}", exception);
         }
     }
 }

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Pruning;
+using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Pruning;
 
@@ -27,7 +28,7 @@ internal sealed partial class PruneOptions
     };
 
     private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Lists what would be removed, and removes nothing." };
-    private readonly Option<string> _store = new("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => "store" };
+    private readonly Option<string> _store = new("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => StoreLocation.Default };
 
     public IEnumerable<Option> All => [_olderThan, _keep, _maxSize, _includeInvalid, _dryRun, _store];
 

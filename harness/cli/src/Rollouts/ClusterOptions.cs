@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
 
@@ -51,7 +52,7 @@ internal sealed class ClusterOptions
         Description = "Leaves the files of the stored disks as the nodes wrote them, without trimming or compression.",
     };
 
-    private readonly Option<string> _store = new("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => "store" };
+    private readonly Option<string> _store = new("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => StoreLocation.Default };
 
     public IEnumerable<Option> All =>
     [
@@ -112,11 +113,9 @@ internal sealed class ClusterOptions
             Plan = plan,
             Driver = driver,
             Engines = engines,
-            Subject = _upgrade.AddTo(Name(parsed, driver), parsed) with
+            Subject = known.RecordIn(_upgrade.AddTo(Name(parsed, driver), parsed)) with
             {
                 Client = client == ClientNames.Strict ? null : client,
-                KnownIssues = known.Source,
-                AcceptsKnown = known.Accepts,
             },
             Archive = _archive.Read(parsed),
             Client = ClientNames.Parse(client),

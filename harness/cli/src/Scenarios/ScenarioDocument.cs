@@ -26,6 +26,9 @@ internal sealed record ScenarioDocument
     /// <summary>Present if it was a random plan and is run and checked as one.</summary>
     public RandomOrigin? RandomPlan { get; init; }
 
+    /// <summary>Whether a run counts although a step came too late for its <c>during</c>.</summary>
+    public bool MayMissOverlaps { get; init; }
+
     public JsonObject? Settings { get; init; }
 
     public required IReadOnlyList<JsonObject> Steps { get; init; }

@@ -49,6 +49,8 @@ internal static class ScenarioExport
             Description = description,
             Covers = plan.Scenario is { Ids.IsEmpty: false } card ? (IReadOnlyList<string>)card.Ids : null,
             RandomPlan = plan.Scenario is null ? new([.. required]) : null,
+            MayMissOverlaps = plan.Scenario is { RequiresOverlaps: false }
+                && plan.Steps.Any(step => step.When.During is not null),
             Settings = Settings(plan.Settings),
             Steps = [.. StepWriter.Write(plan.Steps)],
             Expect = ScenarioNames.Checked(own, plan.Settings.Workload) is { Count: > 0 } expectations ? expectations : null,

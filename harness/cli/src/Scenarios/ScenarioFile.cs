@@ -14,8 +14,6 @@ namespace Elastickv.Jepsen.Cli.Scenarios;
 /// <summary>A scenario that is written as JSON, read and checked.</summary>
 internal sealed partial class ScenarioFile
 {
-    private const int MaxBytes = 4 << 20;
-
     /// <summary>Names that mean something else in a campaign or in a store.</summary>
     private static readonly string[] Reserved = ["all", "random", "swarm", "latest", "campaigns"];
 
@@ -59,7 +57,10 @@ internal sealed partial class ScenarioFile
         if (_document.Settings?["avoid"] is not null)
             settings = settings with { Avoid = _plan.Settings.Avoid };
         var common = Expectation.Always.RemoveAll(expectation => settings.Unencrypted && expectation.Checkers is [RolloutChecker.Title]);
-        var card = new ScenarioCard(Name, [.. _document.Covers ?? []], [.. _document.Expect ?? [], .. common]);
+        var card = new ScenarioCard(Name, [.. _document.Covers ?? []], [.. _document.Expect ?? [], .. common])
+        {
+            RequiresOverlaps = !_document.MayMissOverlaps && _plan.Steps.Any(step => step.When.During is not null),
+        };
         var plan = _plan with { Seed = seed, Settings = settings, Scenario = _document.RandomPlan is null ? card : null };
         PlanValidator.Validate(plan, _path);
         return plan;
@@ -69,9 +70,7 @@ internal sealed partial class ScenarioFile
     {
         try
         {
-            if (new FileInfo(path) is { Exists: true, Length: > MaxBytes })
-                throw new PlanException($"it is larger than {MaxBytes >> 20} MiB and cannot be a scenario.");
-            return new ScenarioFile(path, Parse(File.ReadAllText(path)));
+            return new ScenarioFile(path, Parse(ConfigFile.Read(path)));
         }
         catch (JsonException exception)
         {
@@ -87,38 +86,15 @@ internal sealed partial class ScenarioFile
         }
     }
 
-    private static ScenarioDocument Parse(string text)
+    private static ScenarioDocument Parse(JsonNode? json)
     {
-        if (ParseJson(text) is not JsonObject root)
+        if (json is not JsonObject root)
             throw new PlanException("it must be a JSON object with \"version\" and \"steps\".");
         if (root["steps"] is JsonArray steps && steps.Any(step => step is JsonObject fields && fields.ContainsKey("step")))
             throw new PlanException("it is a plan and not a scenario: run it with rollout --plan, or convert it with scenarios --export.");
-        if (root["version"]?.ToJsonString() != $"{ScenarioDocument.CurrentVersion}")
+        if (root["version"]?.ToString() != $"{ScenarioDocument.CurrentVersion}")
             throw new PlanException($"it must have \"version\": {ScenarioDocument.CurrentVersion}, the only version that this suite reads.");
-        ScenarioNames.Require("field", root.Select(item => item.Key), ScenarioNames.FieldsOf(typeof(ScenarioDocument)).Select(property => property.Name));
-        RejectNullItems(root);
-        return root.Deserialize<ScenarioDocument>(ScenarioNames.Json)!;
-    }
-
-    private static JsonNode? ParseJson(string text)
-    {
-        var options = new JsonDocumentOptions { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true, AllowDuplicateProperties = false };
-        try
-        {
-            return JsonNode.Parse(text, documentOptions: options);
-        }
-        catch (JsonException exception) when (exception.LineNumber is { } line)
-        {
-            throw new PlanException($"line {line + 1} is not valid JSON: {exception.Message.Split(" LineNumber:")[0]}", exception);
-        }
-    }
-
-    private static void RejectNullItems(JsonNode? node)
-    {
-        if (node is JsonArray list && list.Any(item => item is null))
-            throw new PlanException($"the list at {list.GetPath()} contains null; remove it.");
-        foreach (var child in node is JsonObject fields ? fields.Select(item => item.Value) : node as JsonArray ?? [])
-            RejectNullItems(child);
+        return ConfigFile.Bind<ScenarioDocument>(root);
     }
 
     private static Plan CreatePlan(ScenarioDocument document)
@@ -151,7 +127,7 @@ internal sealed partial class ScenarioFile
                 merged[name] = value.DeepClone();
         }
 
-        return merged.Deserialize<PlanSettings>(ScenarioNames.Json)!;
+        return ConfigFile.Bind<PlanSettings>(merged);
     }
 
     private static void CheckExpectations(ScenarioDocument document, string workload)

@@ -1,11 +1,9 @@
-using System.Collections;
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization.Metadata;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
+using static Elastickv.Jepsen.Cli.Schemas.TypeSchema;
 
 namespace Elastickv.Jepsen.Cli.Scenarios;
 
@@ -20,10 +18,8 @@ internal static class ScenarioSchema
         fields["settings"] = Settings();
         fields["steps"] = new JsonObject { ["type"] = "array", ["minItems"] = 1, ["items"] = Step() };
         fields["expect"]!["items"]!["properties"]!["checkers"]!["items"] = OneOf(ScenarioNames.Checkers);
-        document.Insert(0, "$schema", "http://json-schema.org/draft-07/schema#");
-        document.Insert(1, "title", "elastickv-jepsen scenario");
         document["definitions"] = new JsonObject { ["trigger"] = Record(ScenarioNames.FieldsOf(typeof(Trigger))) };
-        return JsonLayout.Format(document);
+        return JsonLayout.Format(Titled(document, "scenario"));
     }
 
     private static JsonObject Settings()
@@ -75,39 +71,4 @@ internal static class ScenarioSchema
             },
             ["then"] = new JsonObject { ["properties"] = new JsonObject { ["with"] = same.First().Schema } },
         };
-
-    private static JsonObject Record(IEnumerable<JsonPropertyInfo> properties)
-    {
-        var all = properties.ToList();
-        var schema = new JsonObject
-        {
-            ["type"] = "object",
-            ["additionalProperties"] = false,
-            ["properties"] = new JsonObject(all.Select(property => KeyValuePair.Create(property.Name, (JsonNode?)Of(property.PropertyType)))),
-        };
-        if (all.Exists(property => property.IsRequired))
-            schema["required"] = List(all.Where(property => property.IsRequired).Select(property => property.Name));
-        return schema;
-    }
-
-    private static JsonObject Of(Type type) => (Nullable.GetUnderlyingType(type) ?? type) switch
-    {
-        var flag when flag == typeof(bool) => Typed("boolean"),
-        var text when text == typeof(string) => Typed("string"),
-        var whole when whole == typeof(int) || whole == typeof(uint) || whole == typeof(long) || whole == typeof(ulong) => Typed("integer"),
-        var real when real == typeof(double) => Typed("number"),
-        var seconds when seconds == typeof(TimeSpan) => new() { ["type"] = "number", ["minimum"] = 0 },
-        var trigger when trigger == typeof(Trigger) => new() { ["$ref"] = "#/definitions/trigger" },
-        var free when free == typeof(JsonObject) => Typed("object"),
-        { IsEnum: true } choice => OneOf(Enum.GetValues(choice).Cast<object>().Select(value => $"{JsonSerializer.SerializeToNode(value, choice, ScenarioNames.Json)}")),
-        { GenericTypeArguments: [_, var value] } => new() { ["type"] = "object", ["additionalProperties"] = Of(value) },
-        { GenericTypeArguments: [var item] } list when list.IsAssignableTo(typeof(IEnumerable)) => new() { ["type"] = "array", ["items"] = Of(item) },
-        var record => Record(ScenarioNames.FieldsOf(record)),
-    };
-
-    private static JsonObject Typed(string type) => new() { ["type"] = type };
-
-    private static JsonObject OneOf(IEnumerable<string> names) => new() { ["enum"] = List(names) };
-
-    private static JsonArray List(IEnumerable<string> items) => new([.. items.Select(item => JsonValue.Create(item))]);
 }

@@ -51,7 +51,7 @@ internal sealed class StepReader
         }
 
         ScenarioNames.Require("field", step.Select(item => item.Key).Where(key => key != kind), fields);
-        return step.Deserialize<ScenarioStep>(ScenarioNames.Json)!;
+        return ConfigFile.Bind<ScenarioStep>(step);
     }
 
     private void Add(ScenarioStep step)
@@ -87,7 +87,7 @@ internal sealed class StepReader
         var parameters = step.With ?? [];
         ScenarioNames.Require($"{name} parameter", parameters.Select(item => item.Key), ScenarioNames.ParametersOf(type).Select(property => property.Name));
         var targets = (step.Targets ?? [FaultTarget.Leader]).SelectMany(target => target == ScenarioStep.AllNodes ? NodeIds.All(_nodes) : [target]);
-        var fault = (Fault)parameters.Deserialize(type, ScenarioNames.Json)! with { Targets = [.. targets] };
+        var fault = (Fault)ConfigFile.Bind(parameters, type) with { Targets = [.. targets] };
         var id = step.Id ?? $"f{_steps.OfType<FaultBeginStep>().Count() + 1}";
         _steps.Add(new FaultBeginStep { Id = id, When = when, Fault = fault, MayCostQuorum = step.MayCostQuorum });
         if (step.Seconds is { } length)

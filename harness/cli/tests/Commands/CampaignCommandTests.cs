@@ -31,8 +31,8 @@ public sealed class CampaignCommandTests : IDisposable
     [TestCase("""{"parts": [{"scenarios": ["rollout-quiet"], "faults": "kill"}]}""", "\"faults\" applies only to random plans")]
     [TestCase("""{"parts": [{"scenarios": ["random"], "faults": ["kill", "kil"]}]}""", "kil is unknown")]
     [TestCase("""{"parts": [{"scenarios": [""]}]}""", "it needs parts")]
-    [TestCase("""{"parts": [null]}""", "it needs parts")]
-    [TestCase("nonsense", "is not a campaign file")]
+    [TestCase("""{"parts": [null]}""", "must be an object")]
+    [TestCase("nonsense", "not valid JSON")]
     public async Task A_file_that_is_no_campaign_is_bad_input(string text, string reason)
     {
         var file = Path.Combine(_folder, "mine.json");

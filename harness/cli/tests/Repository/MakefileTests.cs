@@ -36,6 +36,11 @@ internal sealed class MakefileTests
         Is.EqualTo(["scenario", "stale-leader", "--node-arg=--a=1", "--node-arg=--b", "--node-env=X=1", "--node-env=Y=2"]));
 
     [Test]
+    public async Task Several_lists_of_known_issues_are_passed() => Assert.That(
+        await ArgumentsAsync("rollout", "KNOWN_ISSUES=elastickv ~/$mine.json", "HOME=/home/ci"),
+        Is.EqualTo(["rollout", "--known-issues", "elastickv", "--known-issues", "/home/ci/$mine.json"]));
+
+    [Test]
     public Task Every_option_of_rollout_has_a_variable() =>
         PassesAsync("rollout", new RolloutOptions(FaultCatalogue.All).All.Select(option => option.Name));
 

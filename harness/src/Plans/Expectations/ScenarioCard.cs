@@ -8,6 +8,9 @@ namespace Elastickv.Jepsen.Harness.Plans.Expectations;
 /// <param name="Expectations">What a sound node does; a checker speaks for the first that names it.</param>
 public sealed record ScenarioCard(string Name, ImmutableArray<string> Ids, ImmutableArray<Expectation> Expectations)
 {
+    /// <summary>Whether a run is unknown if a step that was to begin during another came too late.</summary>
+    public bool RequiresOverlaps { get; init; }
+
     /// <summary>Whether a checker must be asked.</summary>
     public bool Expects(string checker) => Expectations.Any(expectation => expectation.Checkers.Contains(checker));
 }

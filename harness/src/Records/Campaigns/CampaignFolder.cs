@@ -54,11 +54,13 @@ public sealed record CampaignFolder(string Root, bool IsResumed)
     public static CampaignFolder Open(string store, IReadOnlyDictionary<string, string> order, DateTimeOffset now)
     {
         var text = JsonSerializer.Serialize(order);
-        if (All(store).FirstOrDefault(folder => !folder.IsOver && File.ReadAllText(folder.Order) == text) is { } unfinished)
-            return unfinished;
-        var created = new CampaignFolder(new RunStore(store).Create(Name, now).Root, IsResumed: false);
-        File.WriteAllText(created.Order, text);
-        return created;
+        var runs = new RunStore(store);
+        var opened = All(store).FirstOrDefault(folder => !folder.IsOver && File.ReadAllText(folder.Order) == text)
+            ?? new CampaignFolder(runs.Create(Name, now).Root, IsResumed: false);
+        if (!opened.IsResumed)
+            File.WriteAllText(opened.Order, text);
+        runs.MarkLatest(new RunFolder(opened.Root));
+        return opened;
     }
 
     /// <summary>The next campaign of the same order begins anew.</summary>

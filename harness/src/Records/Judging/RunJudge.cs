@@ -100,6 +100,7 @@ public static class RunJudge
         .. run.Plan.Settings.GroupCount > 1 ? [new ShardChecker()] : ImmutableArray<IChecker>.Empty,
         .. run.Plan.Scenario?.Expects(ErrorCodeChecker.Title) == true ? [new ErrorCodeChecker()] : ImmutableArray<IChecker>.Empty,
         new CoverageChecker(),
+        .. run.Plan.Scenario is { RequiresOverlaps: true } ? [new OverlapChecker(run.Plan)] : ImmutableArray<IChecker>.Empty,
         new RolloutChecker([.. run.Plan.Steps.OfType<RolloutStep>().Select(step => step.Action)])
         {
             // A scenario that takes the step is about it.

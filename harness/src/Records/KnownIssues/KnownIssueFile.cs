@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Harness.Plans.Files;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
@@ -14,42 +16,62 @@ public static class KnownIssueFile
     /// <summary>The name of the list that is shipped with the suite: the bugs of elastickv d9a031d.</summary>
     public const string Shipped = "elastickv";
 
-    private static readonly JsonSerializerOptions Options = new()
-    {
-        PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
-        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
-        RespectNullableAnnotations = true,
-        RespectRequiredConstructorParameters = true,
-        ReadCommentHandling = JsonCommentHandling.Skip,
-        AllowTrailingCommas = true,
-    };
+    /// <summary>The field that holds the list in a file that is an object, so that it can name its schema.</summary>
+    public const string ListField = "issues";
 
     /// <exception cref="MalformedInputException">It is no such list; the message says where and why.</exception>
     /// <exception cref="IOException">It cannot be read.</exception>
-    public static ImmutableArray<KnownIssue> Read(string path) => Parse(File.ReadAllText(path), path);
+    public static ImmutableArray<KnownIssue> Read(string path) => ReadAll([path == Shipped ? $"./{path}" : path])[0];
 
     /// <summary>Reads the list called <see cref="Shipped"/>.</summary>
-    public static ImmutableArray<KnownIssue> ReadShipped()
+    public static ImmutableArray<KnownIssue> ReadShipped() => ReadAll([Shipped])[0];
+
+    /// <summary>The list called <see cref="Shipped"/> as it was written, with its comments.</summary>
+    public static string ReadShippedText()
     {
-        using var text = new StreamReader(typeof(KnownIssueFile).Assembly.GetManifestResourceStream($"known-issues/{Shipped}.json")!);
-        return Parse(text.ReadToEnd(), Shipped);
+        var resource = typeof(KnownIssueFile).Assembly.GetManifestResourceStream($"known-issues/{Shipped}.json")!;
+        using var text = new StreamReader(resource);
+        return text.ReadToEnd();
     }
 
-    private static ImmutableArray<KnownIssue> Parse(string text, string source)
+    /// <summary>Reads lists that apply together, so that an entry may name one of another list.</summary>
+    /// <param name="sources">Paths, or <see cref="Shipped"/>.</param>
+    /// <returns>The issues of each source.</returns>
+    /// <exception cref="MalformedInputException">One is no such list; the message says where and why.</exception>
+    /// <exception cref="IOException">One cannot be read.</exception>
+    public static ImmutableArray<ImmutableArray<KnownIssue>> ReadAll(IReadOnlyList<string> sources)
     {
+        var lists = sources
+            .Select(source => Parse(source == Shipped ? ReadShippedText() : ConfigFile.ReadText(source), source))
+            .ToImmutableArray();
+        var ids = lists.SelectMany(list => list).Select(issue => issue.Id).ToHashSet(StringComparer.Ordinal);
+        foreach (var (list, source) in lists.Zip(sources))
+        {
+            var unresolved = list.Select(issue => issue with { Despite = issue.Despite.RemoveAll(ids.Contains) });
+            KnownIssueValidator.CheckFields([.. unresolved], source);
+        }
+
+        return lists;
+    }
+
+    internal static ImmutableArray<KnownIssue> Parse(string text, string source)
+    {
+        var root = ConfigFile.Parse(text, source);
         try
         {
-            var issues = JsonSerializer.Deserialize<ImmutableArray<KnownIssue>>(text, Options);
-            KnownIssueValidator.CheckFields(issues, source);
-            return issues;
+            return root is JsonObject fields && fields.ContainsKey(ListField)
+                ? ConfigFile.Bind<Document>(root).Issues
+                : ConfigFile.Bind<ImmutableArray<KnownIssue>>(root);
         }
         catch (JsonException exception)
         {
-            throw new MalformedInputException(
-                source,
-                (exception.LineNumber ?? -1) + 1,
-                $"is not a list of known issues: {exception.Message}",
-                exception);
+            var reason = $"is not a list of known issues: {exception.Message}";
+            throw new MalformedInputException(source, 0, reason, exception);
         }
     }
+
+    private sealed record Document(
+        ImmutableArray<KnownIssue> Issues,
+        [property: JsonPropertyName("$schema")] string? Schema = null,
+        string? Description = null);
 }

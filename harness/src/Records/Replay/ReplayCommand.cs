@@ -30,10 +30,10 @@ public static class ReplayCommand
         _ => ["--node-binary", subject.Node],
     };
 
-    private static string[] KnownIssueOptions(RunSubject subject) => subject switch
-    {
-        { KnownIssues: null } => [],
-        { AcceptsKnown: true } => ["--known-issues", subject.KnownIssues, "--accept-known"],
-        _ => ["--known-issues", subject.KnownIssues],
-    };
+    private static string[] KnownIssueOptions(RunSubject subject) => subject.KnownIssues is not { } first ? [] :
+    [
+        .. subject.MoreKnownIssues.Prepend(first).SelectMany(list => (string[])["--known-issues", list]),
+        .. subject.DroppedKnownIssues.SelectMany(id => (string[])["--drop-known", id]),
+        .. subject.AcceptsKnown ? (string[])["--accept-known"] : [],
+    ];
 }

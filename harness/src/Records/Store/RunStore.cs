@@ -21,19 +21,18 @@ public sealed partial class RunStore(string root)
         where File.Exists(Path.Combine(run, "plan.json"))
         select new RunFolder(Path.GetFullPath(run));
 
-    /// <summary>The run that <c>latest</c> points to; null if there is no such link.</summary>
+    /// <summary>The run or campaign that <c>latest</c> points to; null if there is no such link.</summary>
     public RunFolder? Latest =>
         new FileInfo(Path.Combine(root, LatestLink)) is { LinkTarget: not null } link ? new RunFolder(link.FullName) : null;
+
+    /// <summary>Whether the suite has used the folder. The lock file is hidden, so copies often lack it.</summary>
+    internal bool IsMarked => File.Exists(Path.Combine(root, LockFile)) || File.Exists(Archive) || Latest is not null;
 
     /// <summary>The store that a run is in; null for a folder that was taken from elsewhere.</summary>
     public static RunStore? Of(RunFolder folder)
     {
-        var store = Path.GetFullPath(Path.Combine(folder.Target, "..", ".."));
-        // The lock file is hidden, so copies and CI artifacts often lack it.
-        var found = new RunStore(store);
-        var isStore = File.Exists(Path.Combine(store, LockFile)) || File.Exists(found.Archive)
-            || new FileInfo(Path.Combine(store, LatestLink)).LinkTarget is not null;
-        return isStore ? found : null;
+        var store = new RunStore(Path.GetFullPath(Path.Combine(folder.Target, "..", "..")));
+        return store.IsMarked ? store : null;
     }
 
     /// <summary>Makes the folder of a new run.</summary>
@@ -48,6 +47,7 @@ public sealed partial class RunStore(string root)
             using var held = Lock();
             var folder = new RunFolder(Path.GetFullPath(Path.Combine(root, Free(name, now))));
             Directory.CreateDirectory(folder.Root);
+            StoreLocation.HideFromGit(root, folder);
             return folder;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)

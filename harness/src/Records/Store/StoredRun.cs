@@ -52,7 +52,13 @@ public sealed record StoredRun
     {
         var folder = new RunFolder(Path.GetFullPath(path));
         if (!File.Exists(folder.Plan))
-            throw new StoreException($"{path} holds no run: there is no plan.json. Name the folder of a run, for example store/latest.");
+        {
+            throw new StoreException(File.Exists(Path.Combine(folder.Root, "order.json"))
+                ? $"{path} holds no run, but a campaign: name one of the runs in its summary.txt."
+                : $"{path} holds no run: there is no plan.json. "
+                    + $"Name the folder of a run, for example {StoreLocation.Default}/latest.");
+        }
+
         var plan = PlanFile.Read(folder.Plan, faults);
         var timeline = File.Exists(folder.Timeline) ? TimelineReader.ReadFile(folder.Timeline) : [];
         var history = File.Exists(folder.History) ? HistoryReader.ReadFile(folder.History) : new RecordedHistory(new History([]), false);

@@ -48,7 +48,7 @@ public sealed class RunStoreTests : IDisposable
         {
             Assert.That(link.LinkTarget, Is.EqualTo(Path.Combine("second", "20260822T101112.345Z")), "relative, so that a store can be moved");
             Assert.That(_folder.At("store", "latest", "plan.json"), Does.Exist);
-            Assert.That(Directory.GetFileSystemEntries(_folder.At("store")).Select(Path.GetFileName), Is.EquivalentTo(new[] { ".lock", "first", "latest", "second" }));
+            Assert.That(Directory.GetFileSystemEntries(_folder.At("store")).Select(Path.GetFileName), Is.EquivalentTo(new[] { ".gitignore", ".lock", "first", "latest", "second" }));
         });
     }
 

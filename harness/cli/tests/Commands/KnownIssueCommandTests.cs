@@ -1,0 +1,92 @@
+using System.CommandLine;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Tests.Repository;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Tests.Commands;
+
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+public sealed class KnownIssueCommandTests : IDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Test]
+    public void Lists_combine_and_a_replay_command_selects_the_same_issues()
+    {
+        var mine = Write("""
+            [{"id": "U-01", "link": "replaced", "signature": "a"},
+             {"id": "M-1", "link": "", "signature": "b", "despite": ["U-03"], "scenario": "my-own-file"}]
+            """);
+
+        var choice = Choose("--known-issues", "elastickv", "--known-issues", mine, "--drop-known", "U-03,U-07");
+        var replayed = Choose([.. ReplayCommand.Options(choice.RecordIn(new RunSubject("process", "node"))).Skip(2)]);
+
+        var expected = KnownIssueFile.ReadShipped().Select(issue => issue.Id).Where(id => id is not ("U-03" or "U-07"));
+        Assert.That(choice.Issues.Select(issue => issue.Id), Is.EqualTo(expected.Append("M-1")));
+        Assert.That(choice.Issues.Single(issue => issue.Id == "U-01").Link, Is.EqualTo("replaced"));
+        Assert.That(replayed.Issues.Select(issue => $"{issue}"), Is.EqualTo(choice.Issues.Select(issue => $"{issue}")));
+    }
+
+    [TestCase("stale-leadr")]
+    [TestCase("stale-laeder")]
+    public void A_misspelled_built_in_scenario_is_refused(string name) => Assert.That(
+        () => Choose("--known-issues", Write($$"""{"id": "a", "link": "", "signature": "b", "scenario": "{{name}}"}""")),
+        Throws.Exception.With.Message.Contains("unknown scenario"));
+
+    [TestCase("judge run --known-issues elastickv --drop-known U-0", "U-0 is in no list")]
+    [TestCase("judge run --drop-known U-01", "needs a list")]
+    [TestCase("judge run --known-issues", "--known-issues")]
+    [TestCase("known-issue", "--shipped")]
+    [TestCase("known-issue --shipped --add-to file", "alone")]
+    public async Task Bad_options_are_refused(string line, string reason) =>
+        (await CommandLineRun.OfAsync(line.Split(' '))).IsBadInput(reason);
+
+    [Test]
+    public async Task The_printed_list_is_a_valid_file_with_the_shipped_issues() => Assert.That(
+        Choose("--known-issues", Write((await CommandLineRun.OfAsync("known-issue", "--shipped")).Output)).Issues.Length,
+        Is.EqualTo(KnownIssueFile.ReadShipped().Length));
+
+    [Test]
+    public async Task The_new_causes_of_a_moved_campaign_are_explained_and_added_once()
+    {
+        await Checkout.RunAsync("tar", "-xzf", "harness/cli/tests/Fixtures/store-529d455-invalid.tar.gz", "-C", _folder);
+        var (store, latest) = (Path.Combine(_folder, "store"), Path.Combine(_folder, "store/latest"));
+        var run = new RunStore(store).Runs.Single();
+        await CommandLineRun.OfAsync("judge", run.Root);
+        var campaign = CampaignFolder.Open(store, new Dictionary<string, string>(), DateTimeOffset.UnixEpoch);
+        using (var journal = new Journal<CampaignEntry>(campaign.Journal))
+            journal.Append(new CampaignEntry("run", 1, $"/runner/store/{run.Label}", Error: null));
+        var mine = Write("""[{"id": "M-1", "link": "", "signature": "b"} /* mine */]""");
+
+        var explained = await CommandLineRun.OfAsync("explain", latest);
+        var added = await CommandLineRun.OfAsync("known-issue", latest, "--add-to", mine);
+        var text = await File.ReadAllTextAsync(mine);
+        await CommandLineRun.OfAsync("known-issue", run.Root, "--add-to", mine);
+
+        Assert.That(explained.Output, Does.Contain("## Steps to reproduce").And.Contain(run.Label), explained.Error);
+        Assert.That(Choose("--known-issues", mine).Issues, Has.Length.GreaterThan(1), added.Error);
+        Assert.That(await File.ReadAllTextAsync(mine), Is.EqualTo(text).And.Contain("/* mine */"));
+        (await CommandLineRun.OfAsync("judge", latest)).IsBadInput("a campaign");
+    }
+
+    private static KnownIssueChoice Choose(params string[] arguments)
+    {
+        var (options, command) = (new KnownIssueOptions(), new Command("test"));
+        foreach (var option in options.All)
+            command.Add(option);
+        return options.Read(command.Parse(arguments));
+    }
+
+    private string Write(string text)
+    {
+        var path = Path.Combine(_folder, "my list.json");
+        File.WriteAllText(path, text);
+        return path;
+    }
+}
