@@ -11,10 +11,29 @@ inputs:
   commit:
     description: The commit that the node was built from, for reports and trends
   known-issues:
-    description: A file of known issues, or elastickv for the list that ships with the suite
+    description: Files of known issues, one on each line; elastickv is the list that ships with the suite
     default: elastickv
   accept-known:
     description: Whether runs pass if they show only known issues (true or false)
+    default: "true"
+  against:
+    description: The base to compare with, as the same kind of build as the node. Only what it does not show fails.
+  drop-known:
+    description: Known issues to treat as fixed, separated by commas
+  upgrade-from:
+    description: The previous release, as the same kind of build as the node, for the tests of upgrades
+  node-args:
+    description: Arguments to add to every node, one on each line
+  node-env:
+    description: Variables to set for every node, one NAME=VALUE on each line
+  no-encryption:
+    description: Whether the nodes run without encryption (true or false)
+  groups:
+    description: The number of Raft groups
+  kek-service:
+    description: The key service that holds the KEK, such as vault
+  install-key-services:
+    description: Whether to install vault and moto from conda-forge, if the campaign may need them (true or false)
     default: "true"
   allow-skip:
     description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
@@ -74,6 +93,13 @@ runs:
       env:
         ELASTICKV_JEPSEN_VERSION: ${{ steps.download.outputs.version }}
       run: make -C "$GITHUB_ACTION_PATH" install "PREFIX=$RUNNER_TEMP/elastickv-jepsen"
+    - id: key-services
+      if: inputs.install-key-services == 'true' && !inputs.merge && (inputs.campaign != 'pull-request' || inputs.kek-service)
+      uses: mamba-org/setup-micromamba@v2
+      with:
+        environment-name: elastickv-jepsen
+        create-args: --override-channels -c conda-forge vault moto
+        init-shell: none
     - if: inputs.registry-password
       uses: docker/login-action@v3
       with:
@@ -97,6 +123,15 @@ runs:
         INPUT_COMMIT: ${{ inputs.commit }}
         INPUT_KNOWN_ISSUES: ${{ inputs.known-issues }}
         INPUT_ACCEPT_KNOWN: ${{ inputs.accept-known }}
+        INPUT_AGAINST: ${{ inputs.against }}
+        INPUT_DROP_KNOWN: ${{ inputs.drop-known }}
+        INPUT_UPGRADE_FROM: ${{ inputs.upgrade-from }}
+        INPUT_NODE_ARGS: ${{ inputs.node-args }}
+        INPUT_NODE_ENV: ${{ inputs.node-env }}
+        INPUT_NO_ENCRYPTION: ${{ inputs.no-encryption }}
+        INPUT_GROUPS: ${{ inputs.groups }}
+        INPUT_KEK_SERVICE: ${{ inputs.kek-service }}
+        KEY_SERVICES: ${{ steps.key-services.outputs.environment-path }}
         INPUT_ALLOW_SKIP: ${{ inputs.allow-skip }}
         INPUT_BUDGET: ${{ inputs.budget }}
         INPUT_SHARD: ${{ inputs.shard }}
@@ -106,14 +141,14 @@ runs:
         INPUT_ARCHIVE: ${{ inputs.archive }}
         INPUT_MERGE: ${{ inputs.merge }}
         INPUT_FAIL_ON_VERDICT: ${{ inputs.fail-on-verdict }}
-      run: sudo --preserve-env --set-home "DOCKER_CONFIG=${DOCKER_CONFIG:-$HOME/.docker}" "$GITHUB_ACTION_PATH/.github/action/run"
+      run: '"$GITHUB_ACTION_PATH/.github/action/as-root" run'
     - if: always()
       name: Collect the results
       shell: bash
       env:
         INPUT_ARTIFACT: ${{ inputs.artifact }}
         INPUT_MERGE: ${{ inputs.merge }}
-      run: sudo --preserve-env "$GITHUB_ACTION_PATH/.github/action/collect"
+      run: '"$GITHUB_ACTION_PATH/.github/action/as-root" collect'
     - if: always()
       uses: actions/upload-artifact@v4
       with:

@@ -33,13 +33,45 @@ on:
         type: string
         default: ""
       known-issues:
-        description: A file of known issues in the calling repository, or elastickv for the list that ships with the suite
+        description: Files of known issues in the calling repository, one on each line; elastickv is the shipped list
         type: string
         default: elastickv
       accept-known:
         description: Whether runs pass if they show only known issues
         type: boolean
         default: true
+      against:
+        description: The image or binary to compare with, or none. By default a pull request's base is built from source.
+        type: string
+        default: ""
+      drop-known:
+        description: Known issues to treat as fixed, separated by commas
+        type: string
+        default: ""
+      upgrade-from:
+        description: The previous release, as the same kind of build as the node, for the tests of upgrades
+        type: string
+        default: ""
+      node-args:
+        description: Arguments to add to every node, one on each line
+        type: string
+        default: ""
+      node-env:
+        description: Variables to set for every node, one NAME=VALUE on each line
+        type: string
+        default: ""
+      no-encryption:
+        description: Whether the nodes run without encryption
+        type: boolean
+        default: false
+      groups:
+        description: The number of Raft groups
+        type: string
+        default: ""
+      kek-service:
+        description: The key service that holds the KEK, such as vault
+        type: string
+        default: ""
       allow-skip:
         description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
         type: string
@@ -79,6 +111,9 @@ on:
       registry-password:
         description: The password or token for the registry
         required: false
+      suite-token:
+        description: A token that can read the repository of the suite, if that is private
+        required: false
     outputs:
       verdict:
         description: valid, invalid, unknown or error
@@ -91,6 +126,7 @@ jobs:
     outputs:
       shards: ${{ steps.shards.outputs.list }}
       commit: ${{ steps.source.outputs.commit }}
+      base: ${{ steps.base-image.outputs.name }}
     steps:
       - id: shards
         name: Number the shards
@@ -108,7 +144,25 @@ jobs:
         name: Build the node's image with its own Dockerfile
         env:
           IMAGE: elastickv:${{ steps.source.outputs.commit }}
-        run: docker build -t "$IMAGE" . && docker save -o "$RUNNER_TEMP/image.tar" "$IMAGE"
+        run: docker build -t "$IMAGE" .
+      - id: base
+        if: steps.source.outputs.commit && !inputs.against && github.event.pull_request.base.repo.full_name == inputs.source
+        uses: actions/checkout@v4
+        with:
+          repository: ${{ inputs.source }}
+          ref: ${{ github.event.pull_request.base.sha }}
+          persist-credentials: false
+      # A pull request may repair a base that does not build. It is then tested without a comparison.
+      - id: base-image
+        if: steps.base.outputs.commit && steps.base.outputs.commit != steps.source.outputs.commit
+        name: Build the image of the pull request's base
+        continue-on-error: true
+        env:
+          IMAGE: elastickv:${{ steps.base.outputs.commit }}
+        run: docker build -t "$IMAGE" . && echo "name=$IMAGE" >>"$GITHUB_OUTPUT"
+      - if: steps.source.outputs.commit
+        name: Save the images
+        run: docker save -o "$RUNNER_TEMP/image.tar" elastickv
       - if: steps.source.outputs.commit
         uses: actions/upload-artifact@v4
         with:
@@ -132,6 +186,7 @@ jobs:
         with:
           repository: ${{ inputs.suite || job.workflow_repository }}
           ref: ${{ job.workflow_sha }}
+          token: ${{ secrets.suite-token || github.token }}
           path: .elastickv-jepsen
           persist-credentials: false
       - if: inputs.artifact
@@ -157,6 +212,14 @@ jobs:
           commit: ${{ needs.prepare.outputs.commit || inputs.commit }}
           known-issues: ${{ inputs.known-issues }}
           accept-known: ${{ inputs.accept-known }}
+          against: ${{ inputs.against || needs.prepare.outputs.base }}
+          drop-known: ${{ inputs.drop-known }}
+          upgrade-from: ${{ inputs.upgrade-from }}
+          node-args: ${{ inputs.node-args }}
+          node-env: ${{ inputs.node-env }}
+          no-encryption: ${{ inputs.no-encryption }}
+          groups: ${{ inputs.groups }}
+          kek-service: ${{ inputs.kek-service }}
           allow-skip: ${{ inputs.allow-skip }}
           budget: ${{ inputs.budget }}
           shard: ${{ matrix.shard }}/${{ inputs.shards }}
@@ -186,6 +249,7 @@ jobs:
         with:
           repository: ${{ inputs.suite || job.workflow_repository }}
           ref: ${{ job.workflow_sha }}
+          token: ${{ secrets.suite-token || github.token }}
           path: .elastickv-jepsen
           persist-credentials: false
       - if: inputs.artifact && inputs.baseline

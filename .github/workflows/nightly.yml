@@ -29,13 +29,45 @@ on:
         type: string
         default: ""
       known-issues:
-        description: A file of known issues in the calling repository, or elastickv for the list that ships with the suite
+        description: Files of known issues in the calling repository, one on each line; elastickv is the shipped list
         type: string
         default: elastickv
       accept-known:
         description: Whether runs pass if they show only known issues
         type: boolean
         default: true
+      against:
+        description: The image or binary to compare with, or none. By default a pull request's base is built from source.
+        type: string
+        default: ""
+      drop-known:
+        description: Known issues to treat as fixed, separated by commas
+        type: string
+        default: ""
+      upgrade-from:
+        description: The previous release, as the same kind of build as the node, for the tests of upgrades
+        type: string
+        default: ""
+      node-args:
+        description: Arguments to add to every node, one on each line
+        type: string
+        default: ""
+      node-env:
+        description: Variables to set for every node, one NAME=VALUE on each line
+        type: string
+        default: ""
+      no-encryption:
+        description: Whether the nodes run without encryption
+        type: boolean
+        default: false
+      groups:
+        description: The number of Raft groups
+        type: string
+        default: ""
+      kek-service:
+        description: The key service that holds the KEK, such as vault
+        type: string
+        default: ""
       allow-skip:
         description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
         type: string
@@ -74,6 +106,9 @@ on:
         required: false
       registry-password:
         description: The password or token for the registry
+        required: false
+      suite-token:
+        description: A token that can read the repository of the suite, if that is private
         required: false
     outputs:
       verdict:
@@ -126,6 +161,14 @@ jobs:
       commit: ${{ inputs.commit }}
       known-issues: ${{ inputs.known-issues }}
       accept-known: ${{ inputs.accept-known }}
+      against: ${{ inputs.against }}
+      drop-known: ${{ inputs.drop-known }}
+      upgrade-from: ${{ inputs.upgrade-from }}
+      node-args: ${{ inputs.node-args }}
+      node-env: ${{ inputs.node-env }}
+      no-encryption: ${{ inputs.no-encryption || false }}
+      groups: ${{ inputs.groups }}
+      kek-service: ${{ inputs.kek-service }}
       allow-skip: ${{ inputs.allow-skip }}
       budget: ${{ inputs.budget }}
       shards: ${{ fromJSON(inputs.shards) }}
@@ -135,5 +178,6 @@ jobs:
       registry-username: ${{ inputs.registry-username }}
       suite: ${{ inputs.suite }}
     secrets:
+      suite-token: ${{ secrets.suite-token }}
       archive: ${{ secrets.archive }}
       registry-password: ${{ secrets.registry-password }}

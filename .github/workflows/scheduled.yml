@@ -42,6 +42,15 @@ jobs:
           path: |
             store/**/plan.json
             store/**/summary.txt
+  advisories:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - run: dotnet restore Elastickv.Jepsen.sln -p:FailOnAdvisories=true -p:NuGetAudit=true
   mutants:
     runs-on: ubuntu-latest
     timeout-minutes: 180

@@ -7,6 +7,12 @@ internal static class NodeBinary
 {
     private const string Name = "elastickv-node";
 
+    private static readonly Lazy<string?> InToolPackage = new(() =>
+        Path.Combine(AppContext.BaseDirectory, "node", Name) is var script && File.Exists(script)
+            ? ToolLauncher.Prepare(script, Environment.GetFolderPath(
+                Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify))
+            : null);
+
     /// <summary>Beside this executable, or where the build puts it; the first place if it is in neither, for the error message.</summary>
     public static string Default
     {
@@ -17,9 +23,8 @@ internal static class NodeBinary
             [
                 Path.Combine(folder, Name),
                 Path.GetFullPath(Path.Combine(folder, "..", "node", Name)),
-                Path.Combine(AppContext.BaseDirectory, "node", Name),
             ];
-            return Array.Find(places, File.Exists) ?? places[0];
+            return Array.Find(places, File.Exists) ?? InToolPackage.Value ?? places[0];
         }
     }
 

@@ -32,6 +32,7 @@ internal sealed class ActionScriptsTests
     public async Task Every_input_reaches_the_campaign_unchanged_as_an_option_that_it_has()
     {
         string[] texts = ["IMAGE", "BINARY", "COMMIT", "KNOWN_ISSUES", "ALLOW_SKIP", "BUDGET", "SHARD", "BASELINE", "ARCHIVE"];
+        texts = [.. texts, "AGAINST", "UPGRADE_FROM", "NODE_ARGS", "NODE_ENV", "DROP_KNOWN"];
         string[] others = ["INPUT_CAMPAIGN=nightly", "INPUT_ACCEPT_KNOWN=true", "INPUT_JOBS=2", "INPUT_SEED=7"];
 
         var arguments = await ArgumentsAsync([.. texts.Select(name => $"INPUT_{name}={Awkward}"), .. others]);
@@ -44,6 +45,16 @@ internal sealed class ActionScriptsTests
     public async Task Empty_and_false_inputs_are_not_passed() => Assert.That(
         await ArgumentsAsync("INPUT_CAMPAIGN=gate", "INPUT_IMAGE=", "INPUT_ACCEPT_KNOWN=false", "INPUT_KNOWN_ISSUES=elastickv"),
         Is.EqualTo(["campaign", "gate", "--store=jepsen-store", "--known-issues=elastickv"]));
+
+    [Test]
+    public async Task Each_line_of_an_input_is_one_option() => Assert.That(
+        (await ArgumentsAsync(
+            "INPUT_CAMPAIGN=gate", "INPUT_AGAINST=none", "INPUT_NODE_ARGS=--a=1 2\n--b\n", "INPUT_NO_ENCRYPTION=true",
+            "INPUT_GROUPS=3", "INPUT_KEK_SERVICE=vault", "INPUT_KNOWN_ISSUES=elastickv\r\n\nmy list.json"))[3..],
+        Is.EqualTo([
+            "--node-arg=--a=1 2", "--node-arg=--b", "--no-encryption", "--groups=3", "--kek-service=vault",
+            "--known-issues=elastickv", "--known-issues=my list.json",
+        ]));
 
     [TestCase(0, "true", "valid", 0)]
     [TestCase(1, "true", "invalid", 1)]
