@@ -18,6 +18,8 @@ public sealed class ReleasedStoresTests : IDisposable
     [TestCase("store-529d455-valid", 0)]
     [TestCase("store-529d455-invalid", 1)]
     [TestCase("store-f87a7f5-valid", 0)]
+    [TestCase("store-8ca28e62-valid", 0)]
+    [TestCase("store-8ca28e62-invalid", 1)]
     public async Task A_released_run_keeps_its_verdict(string name, int code)
     {
         await UnpackAsync(name);
@@ -30,6 +32,19 @@ public sealed class ReleasedStoresTests : IDisposable
             Assert.That(judged.Code, Is.EqualTo(code), judged.Output + judged.Error);
             Assert.That(trends.Output, Does.StartWith("1 run ").And.Contains(code == 0 ? "1 valid" : "1 invalid"));
         });
+    }
+
+    [Test]
+    public async Task A_released_campaign_is_merged_and_serves_as_a_baseline()
+    {
+        await UnpackAsync("store-8ca28e62-campaign");
+
+        var merged = await CommandLineRun.OfAsync(
+            "merge", Store, "--baseline", Store, "--out", Path.Combine(_folder, "merged"));
+        var judged = await CommandLineRun.OfAsync("judge", Run.Root);
+
+        Assert.That((merged.Code, judged.Code), Is.EqualTo((0, 0)), merged.Error + judged.Error);
+        Assert.That(merged.Output, Does.Contain("2 valid").And.Contain("0 new"));
     }
 
     [Test]
