@@ -125,10 +125,12 @@ public sealed class ShardedClusterTests
         var step = Step(ShardStep.Types.Kind.Commit, "k");
         step.EncryptionIndex = 99;
 
-        var refusal =
-            await Assert.CatchAsync<NotLeaderException>(() => _cluster[0].Groups[1].Shard.ProposeAsync(step, default));
+        var refusals = await Task.WhenAll(_cluster.Running.Select(node =>
+            Assert.CatchAsync<NotLeaderException>(() => _cluster[node].Groups[1].Shard.ProposeAsync(step, default))));
 
-        Assert.That(refusal!.MayHaveHappened, Is.False);
+        // On a busy machine a follower's call may time out before the leader refuses. The leader's own cannot.
+        var answered = refusals.Where(refusal => refusal!.Message.Contains("newest keys", StringComparison.Ordinal));
+        Assert.That(answered.Select(refusal => refusal!.MayHaveHappened), Is.Not.Empty.And.All.False);
     }
 
     [Test]

@@ -69,8 +69,8 @@ public sealed class ProcessClusterTests
     [Test]
     public async Task A_base_port_decides_the_ports()
     {
-        // A free block cannot be had for certain, so a port that was free a moment ago is taken as base.
-        var basePort = FreePort();
+        // Below the ports of outgoing connections, and above those of the node's tests.
+        var basePort = 30_000 + (Environment.ProcessId % 270 * 10);
         await using var cluster = await FakeCluster.CreateAsync(FakeCluster.Options(_folder) with { BasePort = basePort, NodeCount = 1 });
         Assert.That(cluster.Nodes[0].Admin.Port, Is.EqualTo(basePort));
         Assert.That(cluster.Nodes[0].Redis.Port, Is.EqualTo(basePort + 1));
@@ -190,13 +190,6 @@ public sealed class ProcessClusterTests
         await Assert.CatchAsync<OperationCanceledException>(() => start);
         await cluster.DisposeAsync();
         Assert.That(pids.Where(pid => Directory.Exists($"/proc/{pid}")), Is.Empty);
-    }
-
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 
     [Test]
