@@ -76,7 +76,7 @@ public sealed class DockerNode : INode, IDisposable
 
     private NodeSettings Settings => _change.Apply(_parts.Settings);
 
-    private NodeVolume Disk => _parts.Disk ?? throw new InvalidOperationException($"{Id} has no disk of its own");
+    private DiskFaults Disk => new(Id, _parts.Disk, _turn);
 
     private ContainerLife? Living => _life is { Ended.IsCompleted: false } life ? life : null;
 
@@ -149,13 +149,8 @@ public sealed class DockerNode : INode, IDisposable
             await life.SetClockAsync(offset);
     }
 
-    public async Task<bool> CutPowerAsync(CancellationToken cancellationToken)
-    {
-        using var turn = await _turn.TakeAsync(cancellationToken);
-        if (Living is { } life)
-            await life.KillAsync();
-        return await Disk.CutPowerAsync();
-    }
+    public Task<bool> CutPowerAsync(CancellationToken cancellationToken) =>
+        Disk.CutPowerAsync(() => Living?.KillAsync() ?? Task.CompletedTask, cancellationToken);
 
     public async Task RestoreAsync(DiskImage image, CancellationToken cancellationToken)
     {
@@ -168,26 +163,14 @@ public sealed class DockerNode : INode, IDisposable
         await FlushAsync();
     }
 
-    public async Task SetDiskFullAsync(bool isFull, CancellationToken cancellationToken)
-    {
-        using var turn = await _turn.TakeAsync(cancellationToken);
-        if (isFull)
-            Disk.Fill();
-        else
-            Disk.Free();
-    }
+    public Task SetDiskFullAsync(bool isFull, CancellationToken cancellationToken) =>
+        Disk.SetFullAsync(isFull, cancellationToken);
 
-    public async Task<bool> SetWritesFailAsync(Place part, bool fail, CancellationToken cancellationToken)
-    {
-        using var turn = await _turn.TakeAsync(cancellationToken);
-        return await ImmutableFiles.SetAsync(Disk.Root, part, fail);
-    }
+    public Task<bool> SetWritesFailAsync(Place part, bool fail, CancellationToken cancellationToken) =>
+        Disk.SetWritesFailAsync(part, fail, cancellationToken);
 
-    public async Task StallDiskAsync(TimeSpan duration, CancellationToken cancellationToken)
-    {
-        using var turn = await _turn.TakeAsync(cancellationToken);
-        await Disk.StallAsync(duration);
-    }
+    public Task StallDiskAsync(TimeSpan duration, CancellationToken cancellationToken) =>
+        Disk.StallAsync(duration, cancellationToken);
 
     public async Task StopAsync(TimeSpan grace, CancellationToken cancellationToken)
     {

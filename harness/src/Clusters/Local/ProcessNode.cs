@@ -83,7 +83,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
 
     private ProcessBuild Build => IsOnPreviousBuild ? _previous! : _current;
 
-    private NodeVolume Volume => _volume ?? throw new InvalidOperationException($"{Id} has no dedicated file system");
+    private DiskFaults Disk => new(Id, _volume, _turn);
 
     private NodeLife? Living => _life is { Ended.IsCompleted: false } life ? life : null;
 
@@ -139,14 +139,8 @@ public sealed class ProcessNode : INode, IAsyncDisposable
             await life.KillAsync();
     }
 
-    public async Task<bool> CutPowerAsync(CancellationToken cancellationToken)
-    {
-        using var turn = await _turn.TakeAsync(cancellationToken);
-        var volume = Volume;
-        if (Living is { } life)
-            await life.KillAsync();
-        return await volume.CutPowerAsync();
-    }
+    public Task<bool> CutPowerAsync(CancellationToken cancellationToken) =>
+        Disk.CutPowerAsync(() => Living?.KillAsync() ?? Task.CompletedTask, cancellationToken);
 
     public async Task RestoreAsync(DiskImage image, CancellationToken cancellationToken)
     {
@@ -156,26 +150,14 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         await FlushAsync();
     }
 
-    public async Task SetDiskFullAsync(bool isFull, CancellationToken cancellationToken)
-    {
-        using var turn = await _turn.TakeAsync(cancellationToken);
-        if (isFull)
-            Volume.Fill();
-        else
-            Volume.Free();
-    }
+    public Task SetDiskFullAsync(bool isFull, CancellationToken cancellationToken) =>
+        Disk.SetFullAsync(isFull, cancellationToken);
 
-    public async Task<bool> SetWritesFailAsync(Place part, bool fail, CancellationToken cancellationToken)
-    {
-        using var turn = await _turn.TakeAsync(cancellationToken);
-        return await ImmutableFiles.SetAsync(Volume.Root, part, fail);
-    }
+    public Task<bool> SetWritesFailAsync(Place part, bool fail, CancellationToken cancellationToken) =>
+        Disk.SetWritesFailAsync(part, fail, cancellationToken);
 
-    public async Task StallDiskAsync(TimeSpan duration, CancellationToken cancellationToken)
-    {
-        using var turn = await _turn.TakeAsync(cancellationToken);
-        await Volume.StallAsync(duration);
-    }
+    public Task StallDiskAsync(TimeSpan duration, CancellationToken cancellationToken) =>
+        Disk.StallAsync(duration, cancellationToken);
 
     public async Task StopAsync(TimeSpan grace, CancellationToken cancellationToken)
     {

@@ -1,18 +1,17 @@
 import { ask } from "./ask.js";
-import { close, facts } from "./details.js";
 import { element } from "./element.js";
-import { plural, short, verdictName } from "./text.js";
+import { facts, plural, short, verdictName } from "./text.js";
 
 /** A difference of less than this part is noise. */
 const Noise = 0.1;
 
 /** Two runs beside each other; what differs is marked. */
-export async function comparison(one, other) {
+export async function comparison(one, other, closeButton) {
   const [speeds, others] = await Promise.all([one, other].map(run => ask(`/api/speeds/${run.id}`)));
   const causes = pairs(one.verdict?.causes, other.verdict?.causes, "mechanism");
   const [left, right] = [one, other].map(run => facts(run.plan, run.card));
   return [
-    element("div", { class: "top" }, element("h2", null, "Two runs"), close()),
+    element("div", { class: "top" }, element("h2", null, "Two runs"), closeButton),
     table([" ", ...[one, other].map(run => run.id)],
       row("verdict", ...[one, other].map(run => verdictName(run.verdict?.verdict))),
       Object.keys(left).filter(name => left[name] ?? right[name]).map(name => row(name, left[name] ?? "–", right[name] ?? "–"))),

@@ -4,7 +4,7 @@ import { element, place } from "./element.js";
 import { fileTree } from "./files.js";
 import { mark } from "./narrow.js";
 import { show, state } from "./state.js";
-import { moment, plural, verdictName } from "./text.js";
+import { facts, plural, verdictName } from "./text.js";
 
 /** What a run's folder says of it: its plan and its judgement, each null if it is not there; and what it tested, with the commands that repeat it. */
 export async function readRun(id) {
@@ -25,10 +25,10 @@ export async function showDetails() {
   const [one, two] = await Promise.all([readRun(run), other ? readRun(other) : null]);
   // Another one may have been chosen meanwhile.
   if (run === state.run && other === state.with)
-    place("details", one.plan === null ? [element("p", null, `There is no run ${run} in this store.`), close()] : two ? await comparison(one, two) : about(one));
+    place("details", one.plan === null ? [element("p", null, `There is no run ${run} in this store.`), close()] : two ? await comparison(one, two, close()) : about(one));
 }
 
-export const close = () => element("button", { type: "button", class: "quiet", title: "Close (Escape)", onclick: () => show({ run: "", with: "" }) }, "Close");
+const close = () => element("button", { type: "button", class: "quiet", title: "Close (Escape)", onclick: () => show({ run: "", with: "" }) }, "Close");
 
 function about({ id, plan, verdict, subject, card }) {
   const findings = verdict?.results.flatMap(result => result.findings) ?? [];
@@ -57,13 +57,6 @@ const causeItem = cause => element("li", null,
   element("span", { class: "soft" }, ` · ${plural(cause.findings, "finding")}`, cause.time !== undefined && ` · first at ${(cause.time / 1e9).toFixed(1)} s`),
   cause.after && element("div", { class: "soft" }, `after ${cause.after}`),
   element("div", { class: "says" }, cause.first.message));
-
-export function facts({ seed, settings, scenario }, card) {
-  return {
-    started: moment(card.started), seed: String(card.seed ?? seed), scenario: scenario?.name, defect: settings.defect, workload: settings.workload,
-    nodes: settings.nodes, load: `${settings.concurrency} clients, up to ${settings.rate} operations a second, ${settings["time-limit"]} s`, faults: settings.faults?.join(", "),
-  };
-}
 
 const checkers = results => element("table", null, results.map(result => element("tr", null,
   element("td", null, element("span", { class: `verdict ${result.verdict}`, title: result.verdict }, element("span", { class: "checker" }, result.checker))),

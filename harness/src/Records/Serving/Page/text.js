@@ -27,3 +27,10 @@ export const verdictName = verdict => ({ valid: "Valid", invalid: "Invalid", unk
 
 /** At most three digits that say something. */
 export const short = number => number === null || number === undefined ? "–" : number >= 100 ? grouped(Math.round(number)) : Number(number.toPrecision(3)).toString();
+
+export function facts({ seed, settings, scenario }, card) {
+  return {
+    started: moment(card.started), seed: String(card.seed ?? seed), scenario: scenario?.name, defect: settings.defect, workload: settings.workload,
+    nodes: settings.nodes, load: `${settings.concurrency} clients, up to ${settings.rate} operations a second, ${settings["time-limit"]} s`, faults: settings.faults?.join(", "),
+  };
+}

@@ -1,0 +1,41 @@
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+
+namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
+
+/// <summary>The faults of a node's volume, which are the same for a process and a container.</summary>
+/// <param name="volume">Null if the node has none.</param>
+/// <param name="turn">Keeps them apart from everything else that is done to the node.</param>
+internal sealed class DiskFaults(string node, NodeVolume? volume, Turn turn)
+{
+    private NodeVolume Volume => volume ?? throw new InvalidOperationException($"{node} has no dedicated file system");
+
+    /// <param name="kill">Ends the node if it runs.</param>
+    public async Task<bool> CutPowerAsync(Func<Task> kill, CancellationToken cancellationToken)
+    {
+        using var taken = await turn.TakeAsync(cancellationToken);
+        var disk = Volume;
+        await kill();
+        return await disk.CutPowerAsync();
+    }
+
+    public async Task SetFullAsync(bool isFull, CancellationToken cancellationToken)
+    {
+        using var taken = await turn.TakeAsync(cancellationToken);
+        if (isFull)
+            Volume.Fill();
+        else
+            Volume.Free();
+    }
+
+    public async Task<bool> SetWritesFailAsync(Place part, bool fail, CancellationToken cancellationToken)
+    {
+        using var taken = await turn.TakeAsync(cancellationToken);
+        return await ImmutableFiles.SetAsync(Volume.Root, part, fail);
+    }
+
+    public async Task StallAsync(TimeSpan duration, CancellationToken cancellationToken)
+    {
+        using var taken = await turn.TakeAsync(cancellationToken);
+        await Volume.StallAsync(duration);
+    }
+}
