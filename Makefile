@@ -45,7 +45,7 @@ options = $(call option,--time-limit,TIME_LIMIT) $(call option,--rate,RATE) $(ca
   $(call option,--captures,CAPTURES) $(call option,--generator,GENERATOR) $(call option,--plan,PLAN) \
   $(call switch,--optional-faults,OPTIONAL_FAULTS) $(run_name) $(run)
 
-.PHONY: help build install uninstall dist docs images doctor rollout repro defects sensitivity mutants soak test test-one format format-check lint bench clean
+.PHONY: help build install uninstall dist docs images doctor rollout repro defects sensitivity mutants soak test test-one api format format-check lint bench clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z%-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -127,7 +127,10 @@ test: ## Build with analyzers and run every test; the last line is N passed, N f
 	@CONFIGURATION=$(CONFIGURATION) .ci/test
 
 test-one: ## Run the tests whose name contains NAME: make test-one NAME=Sidecar
-	@dotnet test $(SOLUTION) -c $(CONFIGURATION) -nologo -v q --filter "FullyQualifiedName~$(NAME)"
+	@CONFIGURATION=$(CONFIGURATION) .ci/test $(call text,NAME)
+
+api: ## List new public types and members in PublicAPI.Unshipped.txt; LOG=FILE reads them from the log of a build
+	@.ci/api $(call text,LOG)
 
 # CS8618: a fixture's fields are set in its SetUp, which only the build's own suppressor knows.
 FORMAT := dotnet format $(SOLUTION) --no-restore --exclude-diagnostics CS8618

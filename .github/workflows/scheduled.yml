@@ -25,7 +25,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [trouble, upstream-like, defects, signals]
+        part: [trouble, upstream-like, defects, signals, compatibility]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-dotnet@v4
