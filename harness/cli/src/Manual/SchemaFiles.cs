@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -27,7 +28,11 @@ internal static class SchemaFiles
         };
         document["required"] = List([KnownIssueFile.ListField]);
         var schema = AnyOf(document, ListOf(Reference("issue")), Reference("issue"));
-        schema["definitions"] = new JsonObject { ["issue"] = Of(typeof(KnownIssue)) };
+        schema["definitions"] = new JsonObject
+        {
+            ["issue"] = Define(typeof(KnownIssue)),
+            ["trigger"] = Define(typeof(IssueTrigger)),
+        };
         return schema;
     }
 }

@@ -33,6 +33,8 @@ internal static class ScenarioSchema
             var schema = settings["properties"]![setting.Name]!;
             if (schema["enum"] is JsonArray choices)
                 choices.Add(null);
+            else if (schema["type"] is JsonArray types)
+                types.Add((JsonNode)"null");
             else
                 schema["type"] = List([$"{schema["type"]}", "null"]);
         }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
+using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 
@@ -16,11 +17,17 @@ internal static class TypeSchema
         return schema;
     }
 
-    public static JsonObject Of(Type type) => ConfigFile.Options.GetTypeInfo(Nullable.GetUnderlyingType(type) ?? type) switch
+    /// <summary>A file's triggers are defined once, because they occur in many places, and within themselves.</summary>
+    public static JsonObject Of(Type type) => type == typeof(Trigger) || type == typeof(IssueTrigger)
+        ? Reference("trigger")
+        : Define(Nullable.GetUnderlyingType(type) ?? type);
+
+    public static JsonObject Define(Type type) => ConfigFile.Options.GetTypeInfo(type) switch
     {
-        var trigger when trigger.Type == typeof(Trigger) => Reference("trigger"),
         { PolymorphismOptions: { } family } => Family(family),
         { Kind: JsonTypeInfoKind.Object } record => Record(record.Properties.Where(property => property.Set is not null)),
+        { Kind: JsonTypeInfoKind.Enumerable } names when names.ElementType == typeof(string) =>
+            new() { ["type"] = List(["array", "string"]), ["items"] = Typed("string") },
         { Kind: JsonTypeInfoKind.Enumerable } list => ListOf(Of(list.ElementType!)),
         { Kind: JsonTypeInfoKind.Dictionary } map =>
             new() { ["type"] = "object", ["additionalProperties"] = Of(map.ElementType!) },
@@ -53,10 +60,9 @@ internal static class TypeSchema
 
     /// <summary>A text field with a converter of its own takes one string or several.</summary>
     private static JsonObject Field(JsonPropertyInfo property) =>
-        property is { CustomConverter: not null, PropertyType: var type }
-        && (type == typeof(string) || type.IsAssignableTo(typeof(IEnumerable<string>)))
-            ? AnyOf(Of(typeof(string)), Of(typeof(string[])))
-            : Of(property.PropertyType);
+        Of(property.CustomConverter is not null && property.PropertyType == typeof(string)
+            ? typeof(string[])
+            : property.PropertyType);
 
     private static JsonObject Family(JsonPolymorphismOptions family) => AnyOf([.. family.DerivedTypes.Select(kind =>
     {
@@ -70,7 +76,12 @@ internal static class TypeSchema
     {
         _ when type.IsEnum => OneOf(Enum.GetValues(type).Cast<object>()
             .Select(value => $"{JsonSerializer.SerializeToNode(value, type, ConfigFile.Options)}")),
-        _ when type == typeof(TimeSpan) => new() { ["type"] = "number", ["minimum"] = 0 },
+        _ when type == typeof(TimeSpan) => new()
+        {
+            ["type"] = List(["number", "string"]),
+            ["minimum"] = 0,
+            ["pattern"] = "^[0-9.]+ ?(ms|s|m|h)?$",
+        },
         TypeCode.Boolean => Typed("boolean"),
         TypeCode.String => Typed("string"),
         TypeCode.Double => Typed("number"),

@@ -31,6 +31,7 @@ public sealed class ConfigFilesTests : IDisposable
     [TestCase("campaign", """{"parts": [{}], "complete": "yes"}""", "\"complete\" must be true or false")]
     [TestCase(Known, """{"id": "a", "link": "", "avoid": []}""", "\"avoid\" must be an object")]
     [TestCase(Known, """{"id": "a", "link": "", "nodes": 3}""", "\"nodes\" must be a string or a list")]
+    [TestCase(Known, """{"id": "a", "link": "", "explains": [{"kind": "x"}]}""", "\"explains[0].kind\" must be one of")]
     [TestCase("scenario", """{"version": 1, "steps": [{"wait": {"on": "x"}}]}""", "\"wait.on\" must be one of election")]
     public async Task A_mistake_is_named(string command, string text, string reason) =>
         (await CommandLineRun.OfAsync([.. command.Split(' '), Write(text)])).IsBadInput(reason);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
@@ -9,7 +10,7 @@ internal static class FaultSection
 {
     private const int MaxLines = 60;
 
-    public static IEnumerable<string> Lines(ImmutableArray<RunEvent> timeline)
+    public static IEnumerable<string> Lines(ImmutableArray<RunEvent> timeline, RunVerdict verdict)
     {
         var begins = timeline.Where(happened => happened.Kind == RunEventKind.FaultBegin).ToList();
         if (begins.Count == 0)
@@ -18,7 +19,7 @@ internal static class FaultSection
         }
         else
         {
-            foreach (var line in Lines(timeline, begins))
+            foreach (var line in Lines(timeline, begins, verdict))
                 yield return line;
         }
 
@@ -33,11 +34,11 @@ internal static class FaultSection
         .GroupBy(skipped => $"{skipped.Fault}: {skipped.Reason}", StringComparer.Ordinal)
         .Select(group => $"skipped {group.Count()}×: {group.Key}");
 
-    private static IEnumerable<string> Lines(ImmutableArray<RunEvent> timeline, List<RunEvent> begins)
+    private static IEnumerable<string> Lines(ImmutableArray<RunEvent> timeline, List<RunEvent> begins, RunVerdict verdict)
     {
         yield return string.Join(", ", begins.GroupBy(begin => begin.Name, StringComparer.Ordinal).Select(kind => $"{kind.Key} {kind.Count()}"));
         foreach (var begin in begins.Take(MaxLines))
-            yield return $"{EventText.Time(begin)} – {End(timeline, begin)}  {begin.Name,-18} {EventText.Nodes(begin),-8} {Outcome(timeline, begin)}".TrimEnd();
+            yield return $"{EventText.Time(begin)} – {End(timeline, begin)}  {begin.Name,-18} {EventText.Nodes(begin),-8} {Outcome(timeline, begin, verdict)}".TrimEnd();
         if (begins.Count > MaxLines)
             yield return $"and {begins.Count - MaxLines} more in timeline.jsonl";
     }
@@ -46,7 +47,7 @@ internal static class FaultSection
         EndOf(timeline, begin) is { } end ? EventText.Time(end) : "not healed";
 
     /// <summary>What its witnesses saw, and how healing went.</summary>
-    private static string Outcome(ImmutableArray<RunEvent> timeline, RunEvent begin)
+    private static string Outcome(ImmutableArray<RunEvent> timeline, RunEvent begin, RunVerdict verdict)
     {
         var step = (begin.Data as FaultBegan)?.Step;
         var witnessed = timeline.Where(happened => happened.Kind == FaultWitnessed.Kind)
@@ -55,8 +56,13 @@ internal static class FaultSection
             ? witnessed?.Evidence
             : $"effect not observed: {witnessed.Evidence}";
         var note = (EndOf(timeline, begin)?.Data as FaultEnded)?.Note;
-        return string.Join("; ", new[] { evidence, note }.OfType<string>());
+        return string.Join("; ", new[] { evidence, note, FindRecovery(verdict, begin) }.OfType<string>());
     }
+
+    /// <summary>The recovery time of the fault that this event begins; null if there is none.</summary>
+    internal static string? FindRecovery(RunVerdict verdict, RunEvent begin) => begin.Kind == RunEventKind.FaultBegin
+        ? verdict.Recoveries.FirstOrDefault(one => one.Begin == begin.Time && one.Fault == begin.Name)?.ToString()
+        : null;
 
     /// <summary>The event with which a fault was healed; null if it was not.</summary>
     internal static RunEvent? EndOf(ImmutableArray<RunEvent> timeline, RunEvent begin) => timeline.FirstOrDefault(happened =>

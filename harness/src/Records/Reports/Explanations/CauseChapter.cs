@@ -41,6 +41,7 @@ internal sealed class CauseChapter(StringBuilder text, StoredRun run, Cause caus
             ("Consequences", Join(cause.Consequences)),
             ("Findings", cause.Findings.ToString(CultureInfo.InvariantCulture)),
             ("Known issue", cause.Known),
+            ("Excused", cause.Explained),
         ];
         var lines = facts.Where(fact => fact.Value is not null).Select(fact => $"- {fact.Name}: {Escape(fact.Value!)}").ToList();
         if (cause.Signature is { } signature)

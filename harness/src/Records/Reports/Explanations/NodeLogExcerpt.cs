@@ -13,6 +13,9 @@ internal static class NodeLogExcerpt
     private const int MaxNodes = 3;
     private const int MaxWidth = 300;
 
+    /// <summary>Where the details of a wrapped error begin in a quoted field. They would crowd out its message.</summary>
+    private const string InlineStack = @"\n(1) ";
+
     public static void Append(StringBuilder text, StoredRun run, Cause cause)
     {
         var logs = StoredLog.All(run).Where(log => cause.Nodes.Contains(log.Node));
@@ -40,6 +43,7 @@ internal static class NodeLogExcerpt
             ? log.Read().Take(index + 1)
             : log.Read().Take(index + 1 + LinesAfter)
                 .Where(line => line.Time - cause.Time is >= -StoredLog.TimeTolerance and <= StoredLog.TimeTolerance);
-        return [.. lines.Select(line => line.Text).Where(line => !IsStackFrame(line)).TakeLast(MaxLines)];
+        var last = lines.Select(line => line.Text).Where(line => !IsStackFrame(line)).TakeLast(MaxLines);
+        return [.. last.Select(line => line.Split(InlineStack) is [var message, _, ..] ? $"{message} …" : line)];
     }
 }

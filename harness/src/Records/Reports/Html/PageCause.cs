@@ -13,6 +13,12 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 /// <param name="Message">What that finding says.</param>
 internal sealed record PageCause(string What, string? Expected, double? At, string? After, int Findings, int? First, string Message)
 {
+    /// <summary>The known issue that covers it, with what that excused; null if it is new.</summary>
+    public string? Known { get; init; }
+
+    /// <summary>The lines of its Go stacks.</summary>
+    public IEnumerable<string> Stacks { get; init; } = [];
+
     public static PageCause Of(Cause cause, ImmutableArray<Finding> findings) => new(
         cause.What,
         cause.Expected,
@@ -20,5 +26,9 @@ internal sealed record PageCause(string What, string? Expected, double? At, stri
         cause.After,
         cause.Findings,
         findings.IndexOf(cause.First) is >= 0 and var first ? first : null,
-        cause.First.Message);
+        cause.First.Message)
+    {
+        Known = CauseSection.IsCovered(cause) ? $"{cause.Known}: {cause.Explained ?? "matched by symptom alone"}" : null,
+        Stacks = cause.Stacks.SelectMany(stack => stack.FormatLines()),
+    };
 }

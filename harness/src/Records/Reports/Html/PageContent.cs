@@ -61,6 +61,8 @@ internal sealed record PageContent
 
     public required IEnumerable<PageStatement> NotTested { get; init; }
 
+    public required IEnumerable<PageStatement> Workarounds { get; init; }
+
     public required IEnumerable<PageCause> Causes { get; init; }
 
     public required IEnumerable<PageFinding> Findings { get; init; }
@@ -83,13 +85,15 @@ internal sealed record PageContent
             FunctionNames = columns.Functions.Texts,
             NodeNames = columns.Nodes.Texts,
             Errors = columns.Errors.Texts,
-            Events = run.Timeline.Take(MostEvents).Select(PageEvent.Of),
+            Events = run.Timeline.Take(MostEvents)
+                .Select(entry => PageEvent.Of(entry) with { Recovery = FaultSection.FindRecovery(verdict, entry) }),
             Spans = [.. troubles, .. LeaderSpans.Of(run, troubles)],
             DataKeys = DataKeyLives.Of(run.Timeline, verdict),
             Checkers = verdict.Results.Select(PageChecker.Of),
             Expectations = run.Plan.Scenario is { } scenario ? ExpectationOutcome.Of(scenario, verdict).Select(PageStatement.Of) : [],
             NotTested = UntestedSection.InOrder(verdict).Select(PageStatement.Of),
-            Causes = verdict.Causes.Select(cause => PageCause.Of(cause, [.. verdict.Results.SelectMany(result => result.Findings.Take(PageFinding.MostPerChecker))])),
+            Workarounds = verdict.Workarounds.Select(count => new PageStatement("used", $"{count}", "")),
+            Causes = verdict.Causes.OrderBy(CauseSection.IsCovered).Select(cause => PageCause.Of(cause, [.. verdict.Results.SelectMany(result => result.Findings.Take(PageFinding.MostPerChecker))])),
             Findings = verdict.Results.SelectMany(result => result.Findings.Take(PageFinding.MostPerChecker).Select(finding => PageFinding.Of(result.Checker, finding, calls, places))),
         };
     }

@@ -13,6 +13,9 @@ internal sealed record PageEvent(double At, string Kind, string Name, ImmutableA
 {
     private const int LongestDetail = 600;
 
+    /// <summary>For the start of a fault, how soon the cluster took writes after it was healed.</summary>
+    public string? Recovery { get; init; }
+
     public static PageEvent Of(RunEvent happened) => new(
         PageContent.Seconds(happened.Time),
         happened.Kind,

@@ -75,6 +75,7 @@ public sealed class BrowserTests : IDisposable
         await _page.EmulateMediaAsync(new PageEmulateMediaOptions { Media = Media.Print });
 
         Assert.That(await _page.InnerTextAsync("#panel"), Does.Contain("a stale value was read").And.Contain("19 files, 17.9 MB").And.Contain("seed 7"));
+        Assert.That(await _page.InnerTextAsync("#panel"), Does.Contain("recovered in 0.25 s").And.Contain("U-1: 1 of 9 rows"));
         Assert.That(await _page.PdfAsync(), Has.Length.GreaterThan(20_000));
         Assert.That(_troubles, Is.Empty);
     }

@@ -6,9 +6,12 @@ import { element } from "./element.js";
 
 /** What came of a scenario's expectations, and what the run did not test. */
 export function coverageSections() {
-  /** @type {{ expectations: Statement[], notTested: Statement[] }} */
-  const { expectations, notTested } = /** @type {any} */ (app.content);
-  return [statementSection("Expectations", expectations), statementSection("Not tested", notTested)].filter(Boolean);
+  /** @type {{ expectations: Statement[], notTested: Statement[], workarounds: Statement[] }} */
+  const { expectations, notTested, workarounds } = /** @type {any} */ (app.content);
+  return [
+    statementSection("Expectations", expectations), statementSection("Not tested", notTested),
+    statementSection("Workarounds", workarounds),
+  ].filter(Boolean);
 }
 
 /**

@@ -21,9 +21,12 @@ export function findingList() {
 /** What stands behind them all: that is what an engineer wants to know first. */
 function causeList() {
   const { causes } = app.content;
-  const cause = ({ what, expected, at, after, findings, first, message }) => element("li", null,
+  const cause = ({ what, expected, at, after, findings, first, message, known, stacks }) => element("li", null,
     element("button", { type: "button", class: "link", disabled: first === undefined, onclick: () => openFinding(first) }, what), ` ${plural(findings, "finding")}`,
     element("div", { class: "soft" }, [at !== undefined && `first at ${moment(at)}`, after && `after ${after}`].filter(Boolean).join(", ")),
+    known && element("div", null, `Known issue ${known}`),
+    stacks.length > 0 && element("details", null,
+      element("summary", null, "Stacks"), element("pre", { class: "why", tabindex: 0 }, stacks.join("\n"))),
     element("div", { class: "says" }, short(message)), expected && element("div", { class: "soft" }, `Expected: ${expected}.`));
   return causes.length > 0 && element("section", { class: "group" }, element("h2", null, causes.length === 1 ? "One cause" : `${causes.length} causes`), element("ol", { class: "causes" }, causes.map(cause)));
 }

@@ -85,7 +85,7 @@ function row(line) {
     line.skipped > 0 && element("i", { class: "soft" }, `${plural(line.skipped, "line")} of ${line.log.node} left out`),
     element("button", { type: "button", class: "link", title: `Go to line ${grouped(line.number)}`, onclick: go },
       `${line.log.node} ${moment(line.at, 100)}`),
-    element("span", null, highlighted(line.text)));
+    element("span", { tabindex: -1 }, highlighted(line.text)));
 }
 
 /** @param {string} text */

@@ -42,8 +42,9 @@ function drawSpan(context, area, span, y, height, troubles) {
     nameSpan(context, span, x, y, width, height);
   const title = isLeader ? `${span.node}: ${span.text}` : `${span.node} ${Names[span.state]}: ${span.text}`;
   const about = isLeader && !span.group ? ", according to its log, which has a resolution of one second" : "";
+  const recovery = app.content.events.find(event => event.at === span.from && event.recovery)?.recovery;
   area.surface.spots.push({ x, y: isLeader ? top - (span.group ? 0 : 2) : y, width, height: isLeader ? tall + (span.group ? 1 : 4) : height,
-    title, text: `${moment(span.from)} – ${moment(to)}${about}`, go: { from: span.from, to } });
+    title, text: `${moment(span.from)} – ${moment(to)}${about}${recovery ? `, ${recovery}` : ""}`, go: { from: span.from, to } });
 }
 
 /** Says who leads at the beginning of the line, unless something else has to be said there. */

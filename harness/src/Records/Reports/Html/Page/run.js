@@ -1,15 +1,18 @@
 import { app } from "./app.js";
 import { element } from "./element.js";
-import { grouped, plural } from "./words.js";
+import { grouped, moment, plural } from "./words.js";
 
 const Keys = { "← →": "earlier, later", "+ −": "zoom in, zoom out", 0: "the whole run", "n p": "next, previous finding", "1 2 3": "latency, calls, keys", "/": "filter by key", t: "light or dark", Esc: "back" };
 
 /** What kind of run it was, what was looked at, how to do it again, and the keys of this page. */
 export function runFacts() {
   const { about, replay, omitted, readable } = app.content;
+  const recoveries = app.content.events.filter(event => event.recovery)
+    .map(event => [moment(event.at), `${event.name} ${event.nodes.join(", ")}`, event.recovery]);
   return [
     section("Run", about.map(line => element("p", null, line)), omitted > 0 && element("p", null, `${plural(omitted, "operation")} are left out to keep this page small; history.jsonl has them all.`)),
     ...readable.length > 0 ? [section("Readable on a stolen disk", textTable(readable))] : [],
+    recoveries.length > 0 && section("Recovery times", textTable([["Began", "Fault", "After healing"], ...recoveries])),
     section("Checkers", checkerTable()),
     section("Replay", replay.map(line => element("p", { class: "code" }, line))),
     section("Keyboard shortcuts", element("dl", { class: "facts" }, Object.entries(Keys).flatMap(([key, what]) => [element("dt", null, element("kbd", null, key)), element("dd", null, what)]))),
