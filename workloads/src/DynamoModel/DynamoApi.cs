@@ -21,6 +21,13 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
         }
         """;
 
+    /// <summary>
+    /// Words of the errors that refuse a request for what it asks. elastickv also sends a failure to read the item as a
+    /// ValidationException: no leader, a locked key, a failed decryption.
+    /// </summary>
+    private static readonly string[] ValidationWords =
+        ["attribute", "expression", "operand", "document path", "parameter", "multiple operations", "duplicate"];
+
     private readonly JsonEndpoint _endpoint = new(server, "DynamoDB_20120810", limit);
 
     /// <summary>Creates the table, unless it exists.</summary>
@@ -34,9 +41,11 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
         _endpoint.AskAsync(request, isRead, IsReply, cancellationToken);
 
     /// <summary>A transaction may also be cancelled by a conflict, which says nothing about its items.</summary>
-    private static bool IsReply(AmazonServiceException error) => error.ErrorCode switch
+    internal static bool IsReply(AmazonServiceException error) => error.ErrorCode switch
     {
-        "ConditionalCheckFailedException" or "ValidationException" or "IdempotentParameterMismatchException" => true,
+        "ConditionalCheckFailedException" or "IdempotentParameterMismatchException" => true,
+        "ValidationException" =>
+            Array.Exists(ValidationWords, word => error.Message.Contains(word, StringComparison.OrdinalIgnoreCase)),
         "TransactionCanceledException" => error.Message.Contains("conditional", StringComparison.OrdinalIgnoreCase)
             || error.Message.Contains("ValidationError", StringComparison.Ordinal),
         _ => false,

@@ -17,7 +17,8 @@ internal sealed class ArgumentSource(SeededRandom random, ImmutableArray<string>
     /// <summary>Far less than a client's timeout.</summary>
     public const int BlockMilliseconds = 50;
 
-    private static readonly ImmutableArray<string> Names = ["f", "g", "h"];
+    public static readonly ImmutableArray<string> Names = ["f", "g", "h"];
+
     private static readonly ImmutableArray<string> Values = ["a", "b", "", "1", "-7"];
     private static readonly ImmutableArray<string> Scores = ["-1", "0", "1", "1.5", "2"];
 

@@ -119,6 +119,28 @@ internal static class RedisGrammar
         _ => ["TYPE", key],
     };
 
+    /// <summary>The command that tells the length of a key of this type.</summary>
+    public static string[] ReadLength(string key, string type) => type switch
+    {
+        List => ["LLEN", key],
+        Hash => ["HLEN", key],
+        Set => ["SCARD", key],
+        Sorted => ["ZCARD", key],
+        Stream => ["XLEN", key],
+        _ => [],
+    };
+
+    /// <summary>Commands that remove all that one drawn command can have put into a key.</summary>
+    public static string[][] Drain(string key, string type) => type switch
+    {
+        List => [["LPOP", key], ["RPOP", key], ["LPOP", key]],
+        Hash => [["HDEL", key, .. ArgumentSource.Names]],
+        Set => [["SREM", key, .. ArgumentSource.Names]],
+        Sorted => [["ZREM", key, .. ArgumentSource.Names]],
+        Stream => [["XTRIM", key, "MAXLEN", "0"]],
+        _ => [["GETDEL", key]],
+    };
+
     /// <summary>The name by which a known issue avoids a write only inside transactions.</summary>
     public static string InMulti(string command) => $"{command} in MULTI";
 

@@ -38,6 +38,8 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
     /// <summary>The type that each written shared key probably has; null after a deletion.</summary>
     private readonly SortedDictionary<string, string?> _types = new(StringComparer.Ordinal);
 
+    private readonly HashSet<string> _groupsWithSortedSets = new(StringComparer.Ordinal);
+
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, RedisHistory.ModelName)];
 
     public override ImmutableArray<Witness> Witnesses =>
@@ -102,7 +104,7 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
         < 73 => OnSharedKeys(slot, RedisHistory.Multi, 2 + tools.Random.Next(3)),
         < 80 => OnSharedKeys(slot, RedisHistory.Script, 2 + tools.Random.Next(3)),
         < 82 => OnPrivateKeys(slot, RedisHistory.Multi),
-        < 84 => OnPrivateKeys(slot, RedisHistory.Script),
+        < 86 => OnPrivateKeys(slot, RedisHistory.Script),
         _ => OnPrivateKeys(
             slot, RedisHistory.Sequence, size: tools.Random.Next(200) switch { 0 => Huge, < 6 => Large, _ => 0 }),
     };
@@ -170,6 +172,12 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
             var isLarge =
                 function == RedisHistory.Command && Fillers.Contains(rule.Name) && tools.Random.Next(100) == 0;
             program.Add(rule, key, type, isLarge ? Large : 0);
+            if (rule is { Type: RedisGrammar.Sorted, Effect: CommandEffect.Creates })
+                _groupsWithSortedSets.Add(group);
+
+            // A sorted set survives its deletion in a transaction of elastickv, and would mix with the key's next value.
+            if (function == RedisHistory.Multi && program.HasDeleted && _groupsWithSortedSets.Contains(group))
+                break;
         }
 
         return program.Build();
@@ -182,13 +190,27 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
     /// <param name="size">If positive, the number of elements that the key begins with.</param>
     private Invocation OnPrivateKeys(OperationSlot slot, string function, CommandRule? wanted = null, int size = 0)
     {
-        var program = new RedisProgram(tools, slot, function, _generations.Private(slot)) { IsPrivate = true };
+        var program = new RedisProgram(tools, slot, function, _generations.Private(slot))
+        {
+            IsPrivate = true,
+            Omitted = _omitted,
+        };
         var wantedType = wanted?.Type ?? tools.Random.Pick(RedisGrammar.Types);
         var first = size > 0
             ? RedisGrammar.ByName[tools.Random.Pick(Fillers)]
             : Draw(program, function, wantedType, rule => rule.Effect == CommandEffect.Creates);
         var type = first.Type ?? wantedType;
         program.Add(first, program.Keys[0], type, size);
+        if (wanted is null && function != RedisHistory.Multi && tools.Random.NextBoolean())
+        {
+            program.AddTtl();
+            if (tools.Random.Next(3) == 0)
+            {
+                program.AddDrain(type);
+                program.Add(first, program.Keys[0], type);
+            }
+        }
+
         for (var i = 0; i < (wanted is null ? PrivateCommands : 1); i++)
             program.Add(
                 wanted ?? Draw(program, function, Vary(type)), program.Keys[tools.Random.Next(5) == 0 ? 1 : 0], type);

@@ -18,6 +18,11 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
 
     public bool IsPrivate { get; init; }
 
+    /// <summary>The commands that must not be sent.</summary>
+    public IReadOnlySet<string> Omitted { get; init; } = ImmutableHashSet<string>.Empty;
+
+    public bool HasDeleted => _commands.Exists(words => words is ["DEL", ..] or ["PEXPIRE", _, "0"]);
+
     /// <summary>The two keys of the group.</summary>
     public ImmutableArray<string> Keys { get; } = [$"{group}.a", $"{group}.b"];
 
@@ -57,12 +62,41 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
                 Size = size,
                 Clock = 1 + _commands.Count + (IsPrivate ? 0 : slot.Index),
             };
-        _commands.Add([rule.Name, .. rule.Arguments(draw)]);
+        Send([rule.Name, .. rule.Arguments(draw)]);
         if (!IsPrivate || rule.IsRead || function == RedisHistory.Multi)
             return;
         foreach (var used in draw.UsedKeys)
-            _commands.AddRange([["TYPE", used], RedisGrammar.ReadAll(used, rule.Type ?? type)]);
+            Inspect(used, rule.Type ?? type);
+    }
+
+    /// <summary>Gives the first key a TTL, which later writes must keep or clear as in Redis.</summary>
+    public void AddTtl() => Send(["PEXPIRE", Keys[0], "1000000"]);
+
+    /// <summary>Removes all elements of the first key.</summary>
+    public void AddDrain(string type)
+    {
+        foreach (var words in RedisGrammar.Drain(Keys[0], type))
+            Send(words);
+        Inspect(Keys[0], type);
     }
 
     public Invocation Build() => Of(function, group, _commands);
+
+    /// <summary>The contents come last, because reading them clears the write of suspicion.</summary>
+    private void Inspect(string key, string type)
+    {
+        Send(["TYPE", key]);
+        Send(["PTTL", key]);
+        Send(RedisGrammar.ReadLength(key, type));
+        Send(RedisGrammar.ReadAll(key, type));
+    }
+
+    /// <summary>A script of elastickv that renames a key to itself deletes it, and keeps its TTL for the next value.</summary>
+    private void Send(string[] words)
+    {
+        var seesOldTtl = function == RedisHistory.Script && words is ["PTTL", _]
+            && _commands.Exists(earlier => earlier is ["RENAME", var from, var to] && from == to);
+        if (words is [var name, ..] && !seesOldTtl && (_commands.Count == 0 || !Omitted.Contains(name)))
+            _commands.Add(words);
+    }
 }

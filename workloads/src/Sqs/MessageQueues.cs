@@ -57,7 +57,8 @@ public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentD
     public Task<MessageAnswer> CountAsync(string queue, CancellationToken cancellationToken) => AtAsync(queue, isRead: true, async (address, stop) =>
     {
         var found = await _client.GetQueueAttributesAsync(new GetQueueAttributesRequest { QueueUrl = address, AttributeNames = [QueueAttributeName.All] }, stop);
-        var count = found.ApproximateNumberOfMessages + found.ApproximateNumberOfMessagesNotVisible;
+        var count = found.ApproximateNumberOfMessages + found.ApproximateNumberOfMessagesNotVisible
+            + found.ApproximateNumberOfMessagesDelayed;
         return count > 0 ? string.Create(CultureInfo.InvariantCulture, $"{count}") : null;
     }, cancellationToken);
 

@@ -30,6 +30,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
 
     private const string Send = "SendMessage", Delete = "DeleteMessage", Change = "ChangeMessageVisibility";
     private const string Receive = "ReceiveMessage", Count = "GetQueueAttributes", Batch = "Batch";
+    private const string Messages = "ApproximateNumberOfMessages";
     private const int RecentReceipts = 3;
 
     private static readonly ImmutableArray<int> Timeouts = [0, 0, 1, 5];
@@ -106,7 +107,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         new(Count, new JsonObject
         {
             ["QueueUrl"] = group,
-            ["AttributeNames"] = new JsonArray("ApproximateNumberOfMessages", "ApproximateNumberOfMessagesNotVisible"),
+            ["AttributeNames"] = new JsonArray(Messages, $"{Messages}NotVisible", $"{Messages}Delayed"),
         }),
     ];
 

@@ -45,7 +45,8 @@ internal sealed class FifoQueue
     private JsonObject Receive(JsonObject request, long now)
     {
         var free = _messages.GroupBy(message => message.Group, StringComparer.Ordinal)
-            .SelectMany(group => group.TakeWhile(message => message.HiddenUntil <= now));
+            .Where(group => group.All(message => message.HiddenUntil <= now))
+            .SelectMany(group => group);
         var received = new JsonArray();
         foreach (var message in free.Take((int)request["MaxNumberOfMessages"]!).ToList())
         {

@@ -45,7 +45,10 @@ internal sealed class ModelRedis
 
     private OperationValue Run(string[] words, long now)
     {
-        var outcome = new RedisCommand([.. words]).Run(_keys, new TimeRange(now, now))[^1];
+        var command = new RedisCommand([.. words]);
+        foreach (var key in command.Keys.Where(key => now >= _keys[key]?.Expiry?.Earliest))
+            _keys = _keys.With(key, null);
+        var outcome = command.Execute(_keys, new TimeRange(now, now));
         _keys = outcome.Keyspace;
         return outcome.Reply.Shape == ReplyShape.Between ? outcome.Reply.Value[0] : outcome.Reply.Value;
     }

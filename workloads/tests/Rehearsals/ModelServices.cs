@@ -18,6 +18,7 @@ internal sealed class ModelServices
 
     private readonly Dictionary<string, Rows> _rows = new(StringComparer.Ordinal);
     private readonly Dictionary<string, FifoQueue> _queues = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, ServiceExchange> _tables = new(StringComparer.Ordinal);
     private readonly S3Specification _objects = new();
 
     public static RespReply Reply(JsonObject reply) => RespReply.Bulk(Encoding.UTF8.GetBytes(reply.ToJsonString()));
@@ -32,10 +33,21 @@ internal sealed class ModelServices
             return Reply(_queues[name].Execute(operation, request, now));
         }
 
-        IServiceSpecification specification = protocol == ServiceHistory.S3Model ? _objects : new DynamoSpecification();
-        var step = specification.Parse(new ServiceExchange(operation, request, Reply: null)).Single();
-        var transition = step.Run(_rows.GetValueOrDefault(protocol, Rows.Empty), new TimeRange(now, now), false);
-        _rows[protocol] = transition.Next[0];
-        return Reply(transition.Expected!);
+        var exchange = new ServiceExchange(operation, request, Reply: null);
+        if (operation == "CreateTable")
+            _tables[request["TableName"].Text()] = exchange;
+        var definitions = _tables.Where(table => json.Contains(table.Key, StringComparison.Ordinal));
+        IServiceSpecification specification = protocol == ServiceHistory.S3Model
+            ? _objects
+            : new DynamoSpecification([exchange, .. definitions.Select(table => table.Value)]);
+        JsonObject reply = [];
+        foreach (var step in specification.Parse(exchange))
+        {
+            var context = new StepContext(new TimeRange(now, now), isAnswered: false);
+            var transition = step.Run(_rows.GetValueOrDefault(protocol, Rows.Empty), context);
+            (_rows[protocol], reply) = (transition.Next[0], transition.Expected!);
+        }
+
+        return Reply((int?)request["Segment"] > 0 ? new JsonObject { ["Items"] = new JsonArray() } : reply);
     }
 }

@@ -67,9 +67,12 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
 
         // Of a call that is wrong by itself, whatever the others did, what was found at first says more.
         var isTold = proof is { Core.Count: 1, Pattern: null } && wrong.Finding?.Operations.Contains(proof.Core.Full(0).Index) == true;
+        var proven = isTold ? wrong.Finding! : ProofFinding.Of(proof);
+        if (wrong.Finding is { Subject: not null } named)
+            proven = proven with { Subject = named.Subject, Message = named.Message };
         return result with
         {
-            Findings = [isTold ? wrong.Finding! : ProofFinding.Of(proof), .. result.Findings.Where(finding => !ReferenceEquals(finding, wrong.Finding))],
+            Findings = [proven, .. result.Findings.Where(finding => !ReferenceEquals(finding, wrong.Finding))],
             Explanation = new Explanation(new ProofText(proof).Write(), ProofPicture.Draw(proof)),
         };
     }

@@ -41,7 +41,7 @@ public static class HistoryModelCatalogue
         new SortedSetModel(),
         new MessageQueueModel(),
         new RedisHistoryModel(),
-        new ServiceHistoryModel(ServiceHistory.DynamoModel, "DynamoDB", _ => new DynamoSpecification()),
+        new ServiceHistoryModel(ServiceHistory.DynamoModel, "DynamoDB", all => new DynamoSpecification(all)),
         new ServiceHistoryModel(ServiceHistory.S3Model, "S3", _ => new S3Specification()),
         new ServiceHistoryModel(ServiceHistory.SqsModel, "SQS", exchanges => new SqsSpecification(exchanges)),
         new LinearizableHistoryModel("mutex", "acquire and release of a lock", _ => LinearizableModel.Mutex()),

@@ -1,19 +1,17 @@
-using Elastickv.Jepsen.Checker.Consistency.Linearizability;
 using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
 /// <summary>Checks a history against Redis.</summary>
-internal sealed class RedisCheck(CheckRequest request) : SpecificationCheck(RedisHistory.ModelName, "Redis", request)
+internal sealed class RedisCheck(CheckRequest request)
+    : SpecificationCheck<Keyspace>(RedisHistory.ModelName, "Redis", Keyspace.Empty, request)
 {
-    private readonly RedisModel _model = new();
-
-    protected override LinearizableModel Model => LinearizableModel.Of(_model);
-
-    protected override List<Call> CompareOrShare(CallTable table, CancellationToken cancellationToken)
+    protected override List<SharedCall<Keyspace>> CompareOrShare(CallTable table, CancellationToken cancellationToken)
     {
-        var shared = new List<Call>();
+        var shared = new List<SharedCall<Keyspace>>();
         foreach (var group in RedisGroups.Split([.. table.Select(call => RedisCall.Parse(call, ClocksUntil))]))
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -26,10 +24,32 @@ internal sealed class RedisCheck(CheckRequest request) : SpecificationCheck(Redi
             if (isSequential)
                 Compare(group.Key, calls);
             else
-                shared.AddRange(calls.Select(call => _model.Add(call, isTimed) with { Key = group.Key }));
+                shared.AddRange(calls.Select(call => Share(call, group.Key, isTimed)));
         }
 
         return shared;
+    }
+
+    /// <summary>
+    /// Shows a call to the search, such as <c>GET [k -> v]</c>. Where keys may expire, equal calls at different times
+    /// are not interchangeable, so each gets a value of its own.
+    /// </summary>
+    private static SharedCall<Keyspace> Share(RedisCall call, string group, bool isTimed)
+    {
+        var function = call.IsTransaction ? call.Call.Function.ToUpperInvariant() : call.Steps[0].Command.Name;
+        var parts = call.IsTransaction
+            ? call.Steps.Select(step => OperationValue.Of([.. Show(step, skip: 0)]))
+            : Show(call.Steps[0], skip: 1);
+        if (isTimed)
+            parts = parts.Append(OperationValue.Of(FormattableString.Invariant($"@{call.Call.Index}")));
+        return new SharedCall<Keyspace>(
+            call.Call with { Function = function, Value = OperationValue.Of([.. parts]), Key = group },
+            [.. call.Steps.Select((_, at) => new CommandStep(call, at) { IsShared = true })]);
+
+        IEnumerable<OperationValue> Show(RedisStep step, int skip) => step.Command.Words.Skip(skip)
+            .Append(call.Call.IsOk ? "->" : "->?")
+            .Select(word => OperationValue.Of(word))
+            .Concat(call.Call.IsOk ? [step.Reply] : []);
     }
 
     /// <summary>Reports what is outside the model. Only a sequential check can go on past an unknown command.</summary>

@@ -1,7 +1,8 @@
 using System.Text.Json;
-using Elastickv.Jepsen.Checker.Consistency.Linearizability;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
@@ -11,16 +12,13 @@ internal sealed class ServiceCheck(
     string name,
     string service,
     Func<IReadOnlyList<ServiceExchange>, IServiceSpecification> specify,
-    CheckRequest request) : SpecificationCheck(name, service, request)
+    CheckRequest request) : SpecificationCheck<Rows>(name, service, Rows.Empty, request)
 {
-    private readonly (string Model, string Service) _names = (name, service);
-    private readonly ServiceModel _model = new();
+    private int _shared;
 
-    protected override LinearizableModel Model => LinearizableModel.Of(_model);
-
-    protected override List<Call> CompareOrShare(CallTable table, CancellationToken cancellationToken)
+    protected override List<SharedCall<Rows>> CompareOrShare(CallTable table, CancellationToken cancellationToken)
     {
-        var shared = new List<Call>();
+        var shared = new List<SharedCall<Rows>>();
         var isKeyed = table.All(call => call.Key is not null || call.Outcome == OperationType.Fail);
         foreach (var group in table.GroupBy(call => isKeyed ? call.Key : null, StringComparer.Ordinal))
         {
@@ -32,20 +30,43 @@ internal sealed class ServiceCheck(
                 continue;
             if (isSequential)
             {
-                var comparison = new ServiceComparison($"{_names.Model}-incompatible", _names.Service, group.Key);
+                var comparison = new ServiceComparison(Incompatible, group.Key);
                 steps.FindAll(step => step.Call.IsOk).ForEach(comparison.Add);
                 AddComparison(comparison.Compared, comparison.Findings);
             }
             else
             {
-                shared.AddRange(steps.Select(step => _model.Add(step) with { Key = group.Key }));
+                shared.AddRange(steps.Select(step => Share(step, group.Key)));
             }
         }
 
         return shared;
     }
 
-    /// <summary>The steps of a group; null if any is outside the model, which is then reported.</summary>
+    private static bool IsOutsideModel(Exception e) => e is NotSupportedException or JsonException or FormatException
+        or InvalidOperationException or OverflowException or ArgumentException;
+
+    /// <summary>Each value ends with a number of its own, so that the search takes no two calls for equal.</summary>
+    private SharedCall<Rows> Share(ServiceCall call, string? group)
+    {
+        var value = OperationValue.Of(
+            OperationValue.Of(ServiceExchange.Show(call.Exchange.Request)),
+            OperationValue.Of("->"),
+            OperationValue.Of(ServiceExchange.Show(call.Exchange.Reply)),
+            _shared++);
+        var shown = call.Call with { Function = call.Exchange.Operation, Value = value, Key = group };
+        return new SharedCall<Rows>(shown, [call])
+        {
+            Split = call.Step.Split is { } split
+                ? () => split().Select(part => Share(call with { Step = part }, group))
+                : null,
+        };
+    }
+
+    /// <summary>
+    /// The steps of a group. A request outside the model is reported. If it may have changed anything, a sequential
+    /// group is checked up to it, and the result for any other is null.
+    /// </summary>
     private List<ServiceCall>? Parse(string? group, List<Call> calls, bool isSequential)
     {
         var (current, what) = (default(Call), "");
@@ -68,19 +89,33 @@ internal sealed class ServiceCheck(
             var steps = new List<ServiceCall>();
             foreach (var (call, exchange) in exchanges)
             {
-                (current, what) = (call, CallText.OfValue(OperationValue.Of(exchange.Operation)));
-                var time = TimeRange.During(call, ClocksUntil);
-                steps.AddRange(
-                    specification.Parse(exchange).Select(step => new ServiceCall(call, exchange, step, time)));
+                if (ParseRequest(specification, group, call, exchange) is { } parts)
+                    steps.AddRange(parts);
+                else if (!call.IsRead && !exchange.IsRefused)
+                    return isSequential ? steps : null;
             }
 
             return steps;
         }
-        catch (Exception e) when (e is NotSupportedException or JsonException or FormatException
-            or InvalidOperationException
-            or OverflowException or ArgumentException)
+        catch (Exception e) when (IsOutsideModel(e))
         {
             AddUncovered(group, current, what);
+            return null;
+        }
+    }
+
+    private List<ServiceCall>? ParseRequest(
+        IServiceSpecification specification, string? group, Call call, ServiceExchange exchange)
+    {
+        try
+        {
+            var time = TimeRange.During(call, ClocksUntil);
+            return [.. specification.Parse(exchange).Select(step => new ServiceCall(call, exchange, step, time, Store))];
+        }
+        catch (Exception e) when (IsOutsideModel(e))
+        {
+            var what = e is NotInModelException ? $"{exchange.Operation} with {e.Message}" : exchange.Operation;
+            AddUncovered(group, call, CallText.Shorten(PrintableText.Of(what)));
             return null;
         }
     }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Consistency.Limits;
 using Elastickv.Jepsen.Checker.Consistency.Linearizability;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Histories.Formats;
 using Elastickv.Jepsen.Checker.Histories.Parsing;
@@ -11,25 +12,30 @@ namespace Elastickv.Jepsen.Checker.Consistency.Models;
 /// <summary>
 /// Checks a history against the specification of a store's API. Keys that only one process used are compared reply by
 /// reply, and each kind of difference is reported once. All other keys are checked for linearizability: there a wrong
-/// reply may be a stale read or a lost write, even if no other operation overlaps it.
+/// reply may be a stale read or a lost write, even if no other operation overlaps it. In both, a reply that a
+/// <see cref="Deviation"/> explains exactly is reported under that name, and checking goes on.
 /// </summary>
 /// <param name="name">The name of the model.</param>
 /// <param name="store">What the store is called, such as Redis.</param>
+/// <param name="empty">The contents at the start.</param>
 /// <param name="request">How it is asked.</param>
-internal abstract class SpecificationCheck(string name, string store, CheckRequest request) : IFileHistoryCheck
+internal abstract class SpecificationCheck<T>(string name, string store, T empty, CheckRequest request)
+    : IFileHistoryCheck
+    where T : IEquatable<T>
 {
     private readonly CallTable _table = new();
-    private readonly CallTable _shared = new();
     private readonly List<Finding> _differences = [];
     private readonly List<Finding> _uncovered = [];
+    private List<SharedCall<T>> _shared = [];
     private long _compared;
 
     public CheckReport? Found { get; private set; }
 
     protected long? ClocksUntil => request.ClocksUntil;
 
-    /// <summary>The model of the calls that <see cref="CompareOrShare"/> returns.</summary>
-    protected abstract LinearizableModel Model { get; }
+    protected string Store => store;
+
+    protected string Incompatible => $"{name}-incompatible";
 
     public void Add(Operation operation) => _table.Add(operation);
 
@@ -37,27 +43,26 @@ internal abstract class SpecificationCheck(string name, string store, CheckReque
 
     public CheckReport Decide(SearchLimits limits, CancellationToken cancellationToken)
     {
-        var shared = CompareOrShare(_table, cancellationToken);
-        if (shared.Count == 0)
+        _shared = CompareOrShare(_table, cancellationToken);
+        if (_shared.Count == 0)
             return Report(linearizability: null);
         Found = Report(linearizability: null);
-        foreach (var call in shared.OrderBy(call => call.Start))
-            _shared.Add(call);
-        var checker = new LinearizabilityChecker(Model, limits, request.Clock) { StopsAtProof = !request.All };
-        return Report(request.Explains
-            ? checker.CheckAndExplain(_shared, cancellationToken, decided => Found = Report(decided))
-            : checker.Check(_shared, cancellationToken));
+        var budget = new SearchBudget(limits, request.Clock, cancellationToken);
+        var model = new SpecificationModel<T>(empty, _shared, _ => false);
+        var strict = CreateChecker(model, budget).Check(model.Table, cancellationToken);
+        return Report(strict.Verdict == Verdict.Invalid ? CheckWithDeviations(strict, budget) : strict);
     }
 
     /// <summary>
     /// Compares the replies on private keys, and returns the calls on shared ones, each with its group as key.
     /// </summary>
-    protected abstract List<Call> CompareOrShare(CallTable table, CancellationToken cancellationToken);
+    protected abstract List<SharedCall<T>> CompareOrShare(CallTable table, CancellationToken cancellationToken);
 
     protected void AddComparison(long replies, IEnumerable<Finding> differences)
     {
         _compared += replies;
-        _differences.AddRange(differences);
+        foreach (var finding in differences)
+            (finding.IsDoubt ? _uncovered : _differences).Add(finding);
     }
 
     protected void AddUncovered(string? group, in Call call, string what)
@@ -71,6 +76,40 @@ internal abstract class SpecificationCheck(string name, string store, CheckReque
             IsDoubt = true,
             Subject = what,
         });
+    }
+
+    private static bool IsProof(Finding finding) => finding.Kind == "not-linearizable";
+
+    private LinearizabilityChecker CreateChecker(SpecificationModel<T> model, SearchBudget budget) =>
+        new(LinearizableModel.Of(model), budget.ShortenTo(TimeSpan.MaxValue).Limits, request.Clock);
+
+    /// <summary>Checks the groups that are not linearizable again, as if the deviations were the rule.</summary>
+    private CheckResult CheckWithDeviations(CheckResult strict, SearchBudget budget)
+    {
+        Found = Report(strict);
+        var groups = _shared.ToLookup(call => call.Call.Key, StringComparer.Ordinal);
+        var search = new DeviationSearch<T>(empty, Incompatible, budget);
+        var unexplained = new List<Finding>();
+        foreach (var proof in strict.Findings.Where(IsProof).TakeWhile(_ => request.All || unexplained.Count == 0))
+        {
+            if (search.Explain([.. groups[proof.Key]]) is { } findings)
+                AddComparison(replies: 0, findings);
+            else
+                unexplained.Add(proof);
+        }
+
+        var undecided = strict.Findings.RemoveAll(IsProof);
+        if (unexplained.Count == 0)
+            return strict with { Verdict = undecided.IsEmpty ? Verdict.Valid : Verdict.Unknown, Findings = undecided };
+
+        // The first proof may blame a deviation. It stays only where the time does not suffice for a better one.
+        var model = new SpecificationModel<T>(empty, unexplained.SelectMany(proof => groups[proof.Key]), _ => true);
+        var checker = CreateChecker(model, budget);
+        var again = request.Explains
+            ? checker.CheckAndExplain(model.Table, budget.CancellationToken)
+            : checker.Check(model.Table, budget.CancellationToken);
+        var proofs = again.Findings.Where(IsProof).UnionBy(unexplained, proof => proof.Key, StringComparer.Ordinal);
+        return strict with { Findings = [.. proofs, .. undecided], Explanation = again.Explanation };
     }
 
     private CheckReport Report(CheckResult? linearizability)

@@ -1,12 +1,13 @@
 using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 
 /// <summary>
-/// Compares the replies that one process got, on keys of its own, with those of Redis. After a difference or a command
-/// outside the model, the keys involved are not compared until they are deleted or overwritten.
+/// Compares the replies that one process got, on keys of its own, with those of Redis. After a difference that no
+/// deviation explains, or a command outside the model, its keys are not compared until they are deleted or overwritten.
 /// </summary>
 /// <param name="group">The name of the keys.</param>
 internal sealed class CompatibilityCheck(string group)
@@ -16,10 +17,10 @@ internal sealed class CompatibilityCheck(string group)
     private readonly HashSet<string> _unknown = new(StringComparer.Ordinal);
     private readonly List<RedisCommand> _writes = [];
     private readonly Suspects _suspects = new();
-    private RedisState _state = new([Keyspace.Empty]);
+    private readonly SequentialRun<Keyspace> _run = new(Keyspace.Empty, RedisHistory.Incompatible, group);
 
     /// <summary>Every difference, in order.</summary>
-    public List<Finding> Findings { get; } = [];
+    public List<Finding> Findings => _run.Findings;
 
     /// <summary>How many replies were compared.</summary>
     public long Compared { get; private set; }
@@ -31,17 +32,17 @@ internal sealed class CompatibilityCheck(string group)
         {
             var message = $"MULTI; {string.Join("; ", call.Commands)}; EXEC failed as a whole with "
                 + $"{RedisReply.Describe(call.Steps[0].Reply)}, but Redis executes it.";
-            Report(call, "EXEC is rejected", message, write: null);
+            _run.Report(call.Call, "EXEC is rejected", message, write: null);
             Forget(call.Commands.SelectMany(command => command.Keys));
             return;
         }
 
-        foreach (var step in call.Steps)
+        foreach (var (at, step) in call.Steps.Index())
         {
             var command = step.Command;
             var isError = RedisReply.ErrorOf(step.Reply) is not null;
             if (command.IsCovered && (command.IsFlush || !command.Keys.Any(_unknown.Contains)))
-                Compare(call, step);
+                Compare(call, new CommandStep(call, at));
             else if (command.IsCovered && !isError && (command.Name == "DEL" || command.Form == "SET"))
                 Overwrite(call, command);
             else if (!command.IsReadOnly)
@@ -50,44 +51,38 @@ internal sealed class CompatibilityCheck(string group)
             if (!command.IsReadOnly)
                 _writes.Add(command);
         }
+
+        _run.State = _run.State.Change(keyspace => keyspace.DropAside());
     }
 
     private bool IsRejectedTransaction(RedisCall call) =>
         call is { Call.Function: RedisHistory.Multi, Steps.Length: > 1 }
         && call.Steps.All(step => step.Reply == call.Steps[0].Reply && RedisReply.ErrorOf(step.Reply) is not null)
         && call.Commands.All(command => command.IsCovered && !command.Keys.Any(_unknown.Contains))
-        && call.Commands.Any(command => !call.Run(command, _state.Candidates).Exists(outcome => outcome.Reply.IsError));
+        && call.Steps.Where((_, at) => !new CommandStep(call, at).Expect(_run.State.Likeliest).Reply.IsError).Any();
 
-    private void Compare(RedisCall call, RedisStep step)
+    private void Compare(RedisCall call, CommandStep step)
     {
-        var command = step.Command;
-        var outcomes = call.Run(command, _state.Candidates);
-        var matching = outcomes.FindAll(outcome => outcome.Reply.Matches(step.Reply));
+        var (command, before) = (step.Command, _run.State.Likeliest);
+        var keys = command.IsFlush ? [.. before.Keys] : command.Keys;
         Compared++;
-        if (matching.Count == 0)
+        if (_run.TryRun(call.Call, step))
         {
-            var (variant, write) = call.IsAborted
-                ? ("EXEC ignores a queueing error", null)
-                : _suspects.Blame(command, outcomes[0].Reply, step.Reply);
-            Report(call, variant, Describe(step, outcomes[0].Reply), write);
-            Forget(command.IsFlush ? [.. _state.Candidates.SelectMany(keyspace => keyspace.Keys)] : command.Keys);
+            _suspects.Record(command, keys, call.Call.Index);
             return;
         }
 
-        if (command.IsFlush && !matching[0].Reply.IsError)
-        {
-            var existing = _state.Candidates.SelectMany(keyspace => keyspace.Keys);
-            _suspects.RecordFlush(command, call.Call.Index, _unknown.Concat(existing));
-            _unknown.Clear();
-        }
-
-        _suspects.Record(command, call.Call.Index, matching[0]);
-        _state = new RedisState(matching.Select(outcome => outcome.Keyspace));
+        var mismatch = step.Describe(before);
+        var (variant, write) = call.IsAborted
+            ? ("EXEC ignores a queueing error", null)
+            : _suspects.Blame(command, mismatch.Rule);
+        _run.Report(call.Call, variant, mismatch.Message + DescribeWrites(command), write);
+        Forget(keys);
     }
 
     private void Overwrite(RedisCall call, RedisCommand command)
     {
-        _state = new RedisState(call.Run(command, _state.Candidates).Select(outcome => outcome.Keyspace));
+        _run.State = _run.State.Change(keyspace => command.Execute(keyspace, call.Time).Keyspace);
         foreach (var key in command.Keys)
         {
             _unknown.Remove(key);
@@ -100,29 +95,17 @@ internal sealed class CompatibilityCheck(string group)
         foreach (var key in keys)
         {
             _unknown.Add(key);
-            _state = new RedisState(_state.Candidates.Select(keyspace => keyspace.With(key, null)));
+            _run.State = _run.State.Change(keyspace => keyspace.With(key, null));
         }
     }
 
-    private string Describe(RedisStep step, RedisReply expected)
+    private string DescribeWrites(RedisCommand command)
     {
         var writes = Enumerable.Reverse(_writes)
-            .Where(write => write.IsFlush || write.Keys.Any(step.Command.Keys.Contains))
+            .Where(write => write.IsFlush || write.Keys.Any(command.Keys.Contains))
             .Take(ShownWrites)
             .Reverse()
             .ToList();
-        var difference = $"{step.Command} returned {RedisReply.Describe(step.Reply)}, but Redis returns {expected}.";
-        return writes.Count == 0 ? difference : $"{difference} Preceding writes: {string.Join("; ", writes)}.";
+        return writes.Count == 0 ? "" : $" Preceding writes: {string.Join("; ", writes)}.";
     }
-
-    private void Report(RedisCall call, string variant, string message, long? write) =>
-        Findings.Add(new Finding(RedisHistory.Incompatible, message)
-        {
-            Key = group,
-            Node = call.Call.Node,
-            Operations =
-                write is { } earlier && earlier != call.Call.Index ? [earlier, call.Call.Index] : [call.Call.Index],
-            Subject = variant,
-            Variant = variant,
-        });
 }

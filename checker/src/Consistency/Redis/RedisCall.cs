@@ -32,11 +32,6 @@ internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, Tim
     public static RedisCall Parse(Call call, long? clocksUntil) =>
         new(call, ParseSteps(call), TimeRange.During(call, clocksUntil));
 
-    /// <summary>Every way in which one of its commands may end.</summary>
-    public List<Outcome> Run(RedisCommand command, IEnumerable<Keyspace> candidates) => IsAborted
-        ? [.. candidates.Select(keyspace => new Outcome(keyspace, RedisReply.Error("EXECABORT")))]
-        : [.. candidates.SelectMany(keyspace => command.Run(keyspace, Time))];
-
     private static ImmutableArray<RedisStep> ParseSteps(Call call)
     {
         var isExpected = call.Function switch

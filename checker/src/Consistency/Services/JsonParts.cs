@@ -19,7 +19,7 @@ internal static class JsonParts
     /// </exception>
     public static void AllowOnly(this JsonObject request, params string[] members)
     {
-        if (request.Any(member => !members.Contains(member.Key, StringComparer.Ordinal)))
-            throw new NotSupportedException();
+        if (request.Select(member => member.Key).Except(members, StringComparer.Ordinal).FirstOrDefault() is { } other)
+            throw new NotInModelException(other);
     }
 }

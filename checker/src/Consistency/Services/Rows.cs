@@ -25,6 +25,8 @@ internal sealed class Rows : IEquatable<Rows>
     public IEnumerable<KeyValuePair<string, OperationValue>> Under(string prefix) =>
         _rows.Where(row => row.Key.StartsWith(prefix, StringComparison.Ordinal));
 
+    public Rows Without(string prefix) => new(_rows.RemoveRange(Under(prefix).Select(row => row.Key)));
+
     public bool Equals(Rows? other) =>
         other is not null && _rows.Count == other._rows.Count && _rows.All(row => row.Value == other[row.Key]);
 

@@ -1,25 +1,23 @@
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services;
 
 /// <summary>
 /// Compares the replies that one process got, on data of its own, with those of the service. A read that differs is
-/// blamed on the last write that no read has confirmed. After a difference, the rows involved are not compared until
-/// they are overwritten.
+/// blamed on the last write that no read has confirmed. After a difference that no deviation explains, the rows
+/// involved are not compared until they are overwritten.
 /// </summary>
 /// <param name="kind">The kind of its findings.</param>
-/// <param name="service">What the service is called.</param>
 /// <param name="group">The name of the data.</param>
-internal sealed class ServiceComparison(string kind, string service, string? group)
+internal sealed class ServiceComparison(string kind, string? group)
 {
-    private const int MaxText = 400;
-
     private readonly HashSet<string> _unknown = new(StringComparer.Ordinal);
-    private readonly List<(ServiceCall Write, string? EdgeCase)> _unconfirmed = [];
-    private ServiceState _state = new([Rows.Empty]);
+    private readonly List<ServiceCall> _unconfirmed = [];
+    private readonly SequentialRun<Rows> _run = new(Rows.Empty, kind, group);
 
     /// <summary>Every difference, in order.</summary>
-    public List<Finding> Findings { get; } = [];
+    public List<Finding> Findings => _run.Findings;
 
     /// <summary>How many replies were compared.</summary>
     public long Compared { get; private set; }
@@ -37,58 +35,29 @@ internal sealed class ServiceComparison(string kind, string service, string? gro
         }
 
         Compared++;
-        var transitions = call.Run(_state, isAnswered: true);
-        var next = new ServiceState(transitions.SelectMany(transition => transition.Next));
-        if (next.Candidates.Count == 0)
-        {
-            Report(call, transitions[0]);
-            _unknown.UnionWith(step.Scopes);
-            return;
-        }
-
-        _state = next;
-        if (step.IsReadOnly)
-            _unconfirmed.RemoveAll(earlier => Overlap(earlier.Write.Step.Scopes, step.Scopes));
+        if (!_run.TryRun(call.Call, call))
+            Report(call);
+        else if (step.IsReadOnly)
+            _unconfirmed.RemoveAll(write => Overlap(write.Step.Scopes, step.Scopes));
         else
-            _unconfirmed.Add((call, transitions[0].EdgeCase));
+            _unconfirmed.Add(call);
     }
 
     private static bool Overlap(IEnumerable<string> scopes, IEnumerable<string> others) =>
         scopes.Any(scope => others.Any(other =>
         scope.StartsWith(other, StringComparison.Ordinal) || other.StartsWith(scope, StringComparison.Ordinal)));
 
-    private static string Shorten(string text) => text.Length <= MaxText ? text : $"{text.AsSpan(0, MaxText)}…";
-
-    private static string NameDifference(ServiceExchange exchange, Transition transition) =>
-        (transition.Expected?[ServiceHistory.ErrorMember] is not null, exchange.IsRefused) switch
-        {
-            (true, true) => $"{exchange.Operation} returns the wrong error",
-            (true, false) => $"{exchange.Operation} is not rejected",
-            (false, true) => $"{exchange.Operation} is rejected",
-            _ => $"{exchange.Operation} returns the wrong reply",
-        };
-
-    private void Report(ServiceCall call, Transition transition)
+    private void Report(ServiceCall call)
     {
-        var (write, edgeCase) = call.Step.IsReadOnly
-            ? _unconfirmed.FindLast(earlier => Overlap(earlier.Write.Step.Scopes, call.Step.Scopes))
-            : default;
-        var variant = write is null
-            ? transition.EdgeCase ?? NameDifference(call.Exchange, transition)
-            : edgeCase ?? $"{write.Exchange.Operation} leaves the wrong contents";
-        var right = transition.Expected is null
-            ? $"which {service} does not"
-            : $"but {service} returns {Shorten(ServiceExchange.Show(transition.Expected))}";
-        var message =
-            $"{Shorten($"{call.Exchange}")} returned {Shorten(ServiceExchange.Show(call.Exchange.Reply))}, {right}."
-            + (write is null ? "" : $" Preceding write: {Shorten($"{write.Exchange}")}.");
-        Findings.Add(new Finding(kind, message)
+        var (variant, message) = call.Describe(_run.State.Likeliest);
+        var write = call.IsReadOnly ? _unconfirmed.FindLast(one => Overlap(one.Step.Scopes, call.Step.Scopes)) : null;
+        if (write is not null)
         {
-            Key = group,
-            Node = call.Call.Node,
-            Operations = [.. new[] { (write ?? call).Call.Index, call.Call.Index }.Distinct()],
-            Subject = variant,
-            Variant = variant,
-        });
+            variant = $"{write.Exchange.Operation} leaves the wrong contents";
+            message += $" Preceding write: {write.Exchange}.";
+        }
+
+        _run.Report(call.Call, variant, message, write?.Call.Index);
+        _unknown.UnionWith(call.Step.Scopes);
     }
 }

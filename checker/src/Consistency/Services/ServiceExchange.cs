@@ -6,6 +6,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services;
 /// <summary>A request with its reply, which is null if the outcome is unknown.</summary>
 internal sealed record ServiceExchange(string Operation, JsonObject Request, JsonObject? Reply)
 {
+    private const int MaxText = 400;
+
     public bool IsRefused => Reply?[ServiceHistory.ErrorMember] is not null;
 
     /// <exception cref="FormatException">It is not a step of <see cref="ServiceHistory"/>.</exception>
@@ -21,5 +23,8 @@ internal sealed record ServiceExchange(string Operation, JsonObject Request, Jso
     public static string Show(JsonObject? json) =>
         json is null ? "?" : ServiceHistory.Format(json).Text!.Replace("\"", "", StringComparison.Ordinal);
 
-    public override string ToString() => $"{Operation} {Show(Request)}";
+    public static string Abridge(JsonObject? json) =>
+        Show(json) is var text && text.Length <= MaxText ? text : $"{text.AsSpan(0, MaxText)}…";
+
+    public override string ToString() => $"{Operation} {Abridge(Request)}";
 }

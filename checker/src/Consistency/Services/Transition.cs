@@ -9,10 +9,10 @@ internal sealed record Transition(params IReadOnlyList<Rows> Next)
     /// <summary>A right reply, where the specification has a particular one.</summary>
     public JsonObject? Expected { get; init; }
 
-    /// <summary>
-    /// The name of a rule that applied and that stores commonly get wrong. A difference is named after it.
-    /// </summary>
-    public string? EdgeCase { get; init; }
+    /// <summary>What an impossible reply does wrong, to follow the name of its call.</summary>
+    public string? Rule { get; init; }
+
+    public static Transition Breaks(string rule) => new() { Rule = rule };
 
     /// <summary>Keeps the outcomes that a reply fits. Members that an outcome does not name are not compared.</summary>
     /// <param name="seen">The reply; null if there is none to compare.</param>

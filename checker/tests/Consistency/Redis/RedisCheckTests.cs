@@ -34,6 +34,13 @@ public sealed class RedisCheckTests
     [TestCase("command [[SET k a OK]]; command [[APPEND k b 2]]; read [[GET k ab]]", Verdict.Unknown)]
     [TestCase("0:command [[SET k a OK]]; 0:command [[SELECT 1 OK]]; 0:read [[GET k nil]]", Verdict.Unknown)]
     [TestCase("sequence [[SET k a OK] [GET k b]]; command [[SET k b OK]]", Verdict.Unknown)]
+    [TestCase("command [[SET k a PX 1000 OK]] @0-1; multi [[GET k a] [GET k nil]] @1000-1001", Verdict.Invalid)]
+    [TestCase("command [[SET k a PX 1000 OK]] @0-1; multi [[GET k nil] [GET k a]] @1000-1001", Verdict.Invalid)]
+    [TestCase("command [[SET k a PX 1000 OK]] @0-1; multi [[GET k nil] [GET k nil]] @1000-1001", Verdict.Valid)]
+    [TestCase("""command [[ZADD k 1 10 1]]; read [[ZRANGE k 0 -1 WITHSCORES ["1e1" "1"]]]""", Verdict.Invalid)]
+    [TestCase("""command [[ZADD k 1 10 1]]; read [[ZRANGE k 0 -1 WITHSCORES ["10" "1.0"]]]""", Verdict.Valid)]
+    [TestCase("command [[SET k a EX 9223372036854775 [[error ERR]]]]; read [[EXISTS k 0]]", Verdict.Valid)]
+    [TestCase("command [[SET k a EX 9000000000000000 OK]]; read [[TTL k 9000000000000000]]", Verdict.Unknown)]
     public void Shared_keys_are_checked_for_linearizability(string history, Verdict expected)
     {
         var result = CallScript.Check(RedisHistory.ModelName, history);
@@ -58,8 +65,17 @@ public sealed class RedisCheckTests
     [TestCase("[SADD k a b 2] [SREM k a a 2] [SCARD k 0]", "SREM with a repeated name")]
     [TestCase("[RPUSH k a b 2] [LTRIM k 0 0 OK] [LRANGE k 0 -1 [b]]", "LTRIM leaves the wrong contents")]
     [TestCase("[RPUSH k a 1] [LLEN k 2] [DEL k 1] [RPUSH k a 1] [LLEN k 2] [SET k 1 OK] [INCR k 3]",
-        "LLEN returns the wrong reply, INCR returns the wrong reply")]
+        "RPUSH leaves the wrong length, INCR returns the wrong reply")]
     [TestCase("[SADD k a 1] [INCR k 1]", "INCR is not rejected")]
+    [TestCase("[SET k a OK] [RENAME k k OK] [GET k b]", "RENAME leaves the wrong contents")]
+    [TestCase("[SADD k a b 2] [SREM k a a 3]", "SREM returns the wrong reply")]
+    [TestCase("[SADD k a b 2] [SREM k a a 2] [EXPIRE k 9 0] [SISMEMBER k b 0]",
+        "SREM with a repeated name, SISMEMBER returns the wrong reply")]
+    [TestCase("[SADD k a 1] [SREM k a 1] [SMEMBERS k [a]]", "SREM leaves the wrong contents")]
+    [TestCase("[SET k a OK] [FLUSHALL OK] [GET k a]", "FLUSHALL leaves the wrong contents")]
+    [TestCase("[SET k a OK] [SET k b NX GET b]", "SET NX GET returns the wrong reply in another case")]
+    [TestCase("[HSET k f a 1] [HINCRBY k f 1 1]", "HINCRBY is not rejected in another case")]
+    [TestCase("[SET k 1 EX 99 OK] [INCR k 2] [PTTL k -1]", "INCR leaves the wrong TTL")]
     public void A_difference_without_concurrency_is_named_once(string steps, string expected)
     {
         var result = CallScript.Check(RedisHistory.ModelName, $"sequence [{steps}]");
@@ -67,6 +83,21 @@ public sealed class RedisCheckTests
         Assert.That(result.Findings.Select(finding => finding.Kind), Has.All.EqualTo(RedisHistory.Incompatible));
         Assert.That(string.Join(", ", result.Findings.Select(finding => finding.Variant)), Is.EqualTo(expected));
     }
+
+    [TestCase($"command [[SET k a OK]]; script [[SADD k a {WrongType}] [SADD k b 1]]; read [[SMEMBERS k [b]]]",
+        "a script gets WRONGTYPE only once")]
+    [TestCase($"command [[SET k a OK]]; script [[SADD k a {WrongType}] [SADD k b 1]]; read [[SMEMBERS k [c]]]",
+        "SMEMBERS returns the wrong reply")]
+    [TestCase("command [[SET k a OK]]; script [[GET k a] [SADD k b 1]]", "SADD is not rejected")]
+    [TestCase($"multi [[RPUSH k a b 2] [SET s v OK]]; script [[RPOPLPUSH k s {WrongType}]]; read [[LLEN k 1]]",
+        "RPOPLPUSH in a script loses the element")]
+    [TestCase($"multi [[RPUSH k a b 2] [SET s v OK]]; command [[RPOPLPUSH k s {WrongType}]]; read [[LLEN k 1]]",
+        "LLEN returns the wrong reply")]
+    [TestCase("command [[ZADD k 1 a 1]]; multi [[DEL k 1]]; read [[ZCARD k 1]]", "a deletion in MULTI leaves a sorted set")]
+    [TestCase("command [[SADD k a 1]]; multi [[DEL k 1]]; read [[SCARD k 1]]", "SCARD returns the wrong reply")]
+    public void On_shared_keys_a_deviation_explains_only_its_own_effect(string history, string expected) => Assert.That(
+        CallScript.Check(RedisHistory.ModelName, history).Findings.Select(finding => finding.Subject),
+        Is.EqualTo(new[] { expected }));
 
     /// <summary>Both histories are the same requests, recorded from elastickv d9a031d and from Redis 8.8.0.</summary>
     [Test]

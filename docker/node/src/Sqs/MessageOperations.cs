@@ -102,15 +102,11 @@ internal static class MessageOperations
     /// <summary>Messages that may be received: those of groups of which nobody has any.</summary>
     public static IEnumerable<(ulong Number, JsonObject Message)> Free(ReadView view, string queue)
     {
-        var taken = new HashSet<string>(StringComparer.Ordinal);
-        foreach ((ulong number, JsonObject message, Flight? flight) in QueueRows.All(view, queue))
-        {
-            string group = message[Group]!.GetValue<string>();
-            if (flight is { } one && !one.IsOver(view.NowMs))
-                taken.Add(group);
-            else if (!taken.Contains(group))
-                yield return (number, message);
-        }
+        var all = QueueRows.All(view, queue).ToList();
+        var taken = all.Where(one => one.Flight?.IsOver(view.NowMs) == false)
+            .Select(one => $"{one.Message[Group]}")
+            .ToHashSet(StringComparer.Ordinal);
+        return all.Where(one => !taken.Contains($"{one.Message[Group]}")).Select(one => (one.Number, one.Message));
     }
 
     /// <summary>Does something to a message that the client has received last, and whose time is not over. One that is deleted is left alone.</summary>

@@ -70,8 +70,17 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
                 + $"{search.Longest.CertainCalls} of {CertainCalls()} completed operations, {CallText.Of(stuck)} "
                 + "cannot be linearized before it completed; the value at that point is "
                 + $"{CallText.Shorten(CallText.OfState(search.StuckState))}.";
+        var mismatch = (_model as IDescribesMismatch<TState>)?.Describe(search.StuckState, stuck);
+        if (mismatch is not null)
+        {
+            message = $"{_partition.Name}: not linearizable: {mismatch.Rule}. The longest valid order has "
+                + $"{search.Longest.CertainCalls} of {CertainCalls()} completed operations; after it, #{stuck.Index} "
+                + mismatch.Message;
+        }
+
         return new Finding("not-linearizable", message)
         {
+            Subject = mismatch?.Rule,
             Key = _partition.Key,
             Node = stuck.Node,
             Operations = Guilty(search.Longest),

@@ -11,6 +11,9 @@ internal sealed record CommandSpec(string Name, int Arity, Func<Execution, Redis
 {
     public bool IsReadOnly { get; init; }
 
+    /// <summary>The type of key that it is for; null for any.</summary>
+    public string? Type { get; init; }
+
     /// <summary>Which words are keys.</summary>
     public Range Keys { get; init; } = 1..2;
 

@@ -7,7 +7,10 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 /// <summary>One command while it runs on a keyspace from which expired keys have been removed.</summary>
 internal sealed class Execution(ImmutableArray<string> words, Keyspace keyspace, TimeRange now)
 {
-    private const long LongestTtl = TimeRange.Far / 2;
+    public const long LongestTtl = TimeRange.Far / 2;
+
+    /// <summary>From here on, a TTL overflows when any date since 2001 is added to it.</summary>
+    public const long OverflowingTtl = long.MaxValue - 1_000_000_000_000;
 
     public ImmutableArray<string> Words => words;
 
@@ -35,9 +38,9 @@ internal sealed class Execution(ImmutableArray<string> words, Keyspace keyspace,
     public long Ttl(int index, long unit, bool mustBePositive)
     {
         var ttl = (Int128)Integer(index) * unit;
-        return ttl >= long.MaxValue || ttl < long.MinValue || (mustBePositive && ttl <= 0)
+        return ttl >= OverflowingTtl || ttl < long.MinValue || (mustBePositive && ttl <= 0)
             ? throw new RedisErrorException("ERR invalid expire time")
-            : Math.Min((long)ttl, LongestTtl);
+            : (long)ttl;
     }
 
     /// <summary>The elements from one index to another, inclusive; negative indexes count from the end.</summary>
@@ -65,7 +68,7 @@ internal sealed class Execution(ImmutableArray<string> words, Keyspace keyspace,
         var old = Keyspace[key];
         if (items.Count == 0 && old is not null)
             Emptied = (key, old with { Items = items });
-        Put(key, items.Count == 0 ? null : new RedisEntry(type, items, old?.Expiry));
+        Put(key, items.Count == 0 ? null : new RedisEntry(type, items, old?.Expiry) { Miscount = old?.Miscount ?? 0 });
     }
 
     public void Put(string key, RedisEntry? entry) => Keyspace = Keyspace.With(key, entry);

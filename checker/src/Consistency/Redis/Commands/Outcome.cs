@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 
@@ -6,4 +8,10 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 /// <param name="Keyspace">The contents afterwards.</param>
 /// <param name="Reply">The reply.</param>
 /// <param name="Emptied">The key whose last element it removed, if any.</param>
-internal sealed record Outcome(Keyspace Keyspace, RedisReply Reply, (string Key, RedisEntry Entry)? Emptied = null);
+internal sealed record Outcome(Keyspace Keyspace, RedisReply Reply, (string Key, RedisEntry Entry)? Emptied = null)
+{
+    /// <summary>The deviations from Redis that it needs.</summary>
+    public ImmutableArray<Deviation> Deviations { get; init; } = [];
+
+    public Outcome Needing(Deviation deviation) => this with { Deviations = Deviations.Add(deviation) };
+}

@@ -9,12 +9,13 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 /// <summary>A command with its arguments, and what Redis does with it.</summary>
 internal sealed class RedisCommand(ImmutableArray<string> words)
 {
-    private static readonly FrozenDictionary<string, CommandSpec> Specs = new[]
+    private static readonly FrozenDictionary<string, CommandSpec> Specs = new (string? Type, CommandSpec[] All)[]
         {
-            KeyCommands.All, StringCommands.All, ListCommands.All, HashCommands.All, SetCommands.All,
-            SortedSetCommands.All, StreamCommands.All,
+            (null, KeyCommands.All), (RedisEntry.Text, StringCommands.All), (RedisEntry.List, ListCommands.All),
+            (RedisEntry.Hash, HashCommands.All), (RedisEntry.Set, SetCommands.All),
+            (RedisEntry.SortedSet, SortedSetCommands.All), (RedisEntry.Stream, StreamCommands.All),
         }
-        .SelectMany(group => group)
+        .SelectMany(group => group.All, (group, spec) => spec with { Type = group.Type })
         .ToFrozenDictionary(spec => spec.Name, StringComparer.OrdinalIgnoreCase);
 
     private readonly CommandSpec? _spec = Specs.GetValueOrDefault(words[0]);
@@ -29,7 +30,10 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
     public string Form => string.Join(
         ' ', (_spec?.Options ?? []).Intersect(words.Skip(2), StringComparer.OrdinalIgnoreCase).Prepend(Name));
 
-    public bool IsCovered => _spec is not null && (HasWrongArity || _spec.Covers(words));
+    public bool IsCovered => _spec is not null && (HasWrongArity || (_spec.Covers(words) && !HasVastTtl()));
+
+    /// <summary>The type of key that it is for; null for any.</summary>
+    public string? Type => _spec?.Type;
 
     public bool IsReadOnly => _spec?.IsReadOnly == true;
 
@@ -45,32 +49,15 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
     /// <summary>The keys that it names. Any argument of an unknown command may be one.</summary>
     public ImmutableArray<string> Keys => HasWrongArity ? [] : words[_spec?.Keys ?? 1..];
 
-    /// <summary>
-    /// Every way in which a covered command may end. There are several if it names a key that may or may not have
-    /// expired, or an emptied collection. The first is the one in which such keys are still there.
-    /// </summary>
-    public List<Outcome> Run(Keyspace before, TimeRange now)
-    {
-        if (HasWrongArity)
-            return [new Outcome(before, RedisReply.Error("ERR wrong number of arguments"))];
-
-        List<Keyspace> views = [before];
-        foreach (var key in Keys.Distinct())
-        {
-            if (before[key] is not { } entry || !(entry.Items.Count == 0 || now.Latest >= entry.Expiry?.Earliest))
-                continue;
-            var without = views.ConvertAll(view => view.With(key, null));
-            views = now.Earliest > entry.Expiry?.Latest ? without : [.. views, .. without];
-        }
-
-        return views.ConvertAll(view => RestoreExpired(Execute(view, now), view, before));
-    }
-
     public override string ToString() => CallText.Shorten(PrintableText.Of(string.Join(
         ' ', words.Select(word => word.Length == 0 || word.Contains(' ', StringComparison.Ordinal) ? $"\"{word}\"" : word))));
 
-    private Outcome Execute(Keyspace view, TimeRange now)
+    /// <summary>Runs a covered command on a keyspace from which expired keys have been removed.</summary>
+    public Outcome Execute(Keyspace view, TimeRange now)
     {
+        if (HasWrongArity)
+            return new Outcome(view, RedisReply.Error("ERR wrong number of arguments"));
+
         var call = new Execution(words, view, now);
         try
         {
@@ -83,12 +70,16 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
         }
     }
 
-    /// <summary>
-    /// Seeing a key as expired does not delete it: a node whose clock is a little behind may still serve it.
-    /// </summary>
-    private Outcome RestoreExpired(Outcome outcome, Keyspace view, Keyspace before) => outcome with
+    /// <summary>Whether a TTL is beyond the model's clock, and yet not certain to overflow.</summary>
+    private bool HasVastTtl() => MaySetExpiry && Enumerable.Range(2, words.Length - 2).Any(at =>
     {
-        Keyspace = Keys.Where(key => view[key] is null && before[key] is not null && outcome.Keyspace[key] is null)
-            .Aggregate(outcome.Keyspace, (keyspace, key) => keyspace.With(key, before[key])),
-    };
+        Int128 unit = (at == 2 ? Name : words[at - 1].ToUpperInvariant()) switch
+        {
+            "EXPIRE" or "SETEX" or "EX" => KeyCommands.Second,
+            "PEXPIRE" or "PX" => 1,
+            _ => 0,
+        };
+        var ttl = unit * (RedisNumbers.ParseInteger(words[at]) ?? 0);
+        return ttl > Execution.LongestTtl && ttl < Execution.OverflowingTtl;
+    });
 }

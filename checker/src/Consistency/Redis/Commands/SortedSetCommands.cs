@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
 using Member = (string Name, double Score);
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
@@ -42,7 +43,7 @@ internal static class SortedSetCommands
     private static void Store(Execution call, string key, IEnumerable<Member> members) => call.Store(
         key,
         RedisEntry.SortedSet,
-        WithScores(members.OrderBy(one => one.Score).ThenBy(one => one.Name, StringComparer.Ordinal)));
+        WithScores(members.OrderBy(one => one.Score).ThenBy(one => one.Name, Utf8Order.Instance)));
 
     private static IEnumerable<string> WithScores(IEnumerable<Member> members) =>
         members.SelectMany(one => new[] { one.Name, RedisNumbers.Format(one.Score) });

@@ -11,7 +11,7 @@ internal static class StringCommands
         new("SET", -3, Set)
         {
             Options = ["NX", "XX", "GET", "EX", "PX", "KEEPTTL"],
-            Covers = CommandSpec.Without(3, "EXAT", "PXAT"),
+            Covers = CommandSpec.Without(3, "EXAT", "PXAT", "IFEQ", "IFNE", "IFDEQ", "IFDNE"),
         },
         new("SETNX", 3, SetIfMissing),
         new("SETEX", 4, SetWithTtl),

@@ -6,9 +6,11 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 internal sealed class Keyspace : IEquatable<Keyspace>
 {
     private readonly ImmutableSortedDictionary<string, RedisEntry> _entries;
+    private readonly Keyspace? _aside;
     private int? _hash;
 
-    private Keyspace(ImmutableSortedDictionary<string, RedisEntry> entries) => _entries = entries;
+    private Keyspace(ImmutableSortedDictionary<string, RedisEntry> entries, Keyspace? aside = null) =>
+        (_entries, _aside) = (entries, aside);
 
     public static Keyspace Empty { get; } =
         new(ImmutableSortedDictionary.Create<string, RedisEntry>(StringComparer.Ordinal));
@@ -20,10 +22,19 @@ internal sealed class Keyspace : IEquatable<Keyspace>
     /// <param name="key">The key.</param>
     /// <param name="entry">Its new value; null deletes it.</param>
     public Keyspace With(string key, RedisEntry? entry) =>
-        new(entry is null ? _entries.Remove(key) : _entries.SetItem(key, entry));
+        new(entry is null ? _entries.Remove(key) : _entries.SetItem(key, entry), _aside);
+
+    /// <summary>An entry that the running transaction has set aside, and that commands do not see.</summary>
+    public RedisEntry? GetAside(string label, string key) => _aside?[$"{label} {key}"];
+
+    public Keyspace SetAside(string label, string key, RedisEntry? entry) =>
+        new(_entries, (_aside ?? Empty).With($"{label} {key}", entry) is { _entries.Count: > 0 } aside ? aside : null);
+
+    public Keyspace DropAside() => _aside is null ? this : new Keyspace(_entries);
 
     public bool Equals(Keyspace? other) =>
         other is not null
+        && Equals(_aside, other._aside)
         && (ReferenceEquals(_entries, other._entries)
             || (_entries.Count == other._entries.Count && _entries.All(one => one.Value == other[one.Key])));
 

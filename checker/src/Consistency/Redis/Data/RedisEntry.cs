@@ -11,5 +11,11 @@ internal sealed record RedisEntry(string Type, OperationValue Items, TimeRange? 
     public const string Text = "string", List = "list", Hash = "hash", Set = "set", SortedSet = "zset";
     public const string Stream = "stream";
 
+    /// <summary>By how much the stored length is too small, after a name was counted twice.</summary>
+    public long Miscount { get; init; }
+
+    /// <summary>Whether it only marks a collection that was emptied, which a store may have failed to delete.</summary>
+    public bool IsEmptied => Items.Count == 0;
+
     public override string ToString() => $"{Type} {Items}{(Expiry is null ? "" : " with a TTL")}";
 }

@@ -17,6 +17,8 @@ internal readonly record struct RedisReply(OperationValue Value, ReplyShape Shap
 
     public bool IsError => ErrorOf(Value) is not null;
 
+    public bool IsTypeError => ErrorOf(Value) is { } error && IsWrongType(error);
+
     public static implicit operator RedisReply(long number) => new(OperationValue.Of(number));
 
     public static RedisReply Of(string? text) => text is null ? Nil : new(OperationValue.Of(text));
@@ -54,11 +56,13 @@ internal readonly record struct RedisReply(OperationValue Value, ReplyShape Shap
 
     private static bool IsWrongType(string error) => error.StartsWith(WrongType, StringComparison.Ordinal);
 
+    /// <summary>In a list, every other element from the end is a score. The first one never is.</summary>
     private static bool HasSameScores(OperationValue expected, OperationValue seen) => expected.Count < 0
         ? expected == seen
             || (RedisNumbers.ParseScore(expected.Text) is { } score && score == RedisNumbers.ParseScore(seen.Text))
         : expected.Count == seen.Count
-            && Enumerable.Range(0, expected.Count).All(i => HasSameScores(expected[i], seen[i]));
+            && Enumerable.Range(0, expected.Count).All(i =>
+                i > 0 && (expected.Count - i) % 2 == 1 ? HasSameScores(expected[i], seen[i]) : expected[i] == seen[i]);
 
     /// <summary>The expected elements are distinct.</summary>
     private bool IsPermutation(OperationValue seen, int width)

@@ -11,7 +11,7 @@ internal sealed class ConditionParser(ExpressionScanner words)
     {
         var words = new ExpressionScanner(text, request);
         var condition = new ConditionParser(words).Disjunction();
-        return words.IsAtEnd ? condition : throw new NotSupportedException();
+        return words.IsAtEnd ? condition : throw words.Unexpected();
     }
 
     private static bool Compares(string comparator, JsonObject? left, JsonObject? right) => comparator switch
@@ -97,7 +97,7 @@ internal sealed class ConditionParser(ExpressionScanner words)
         return InParentheses(() => Separated(",", words.Operand)) is [var path, var operand]
             ? input =>
                 path(input.Item) is { } value && operand(input.Item) is { } argument && Holds(function, value, argument)
-            : throw new NotSupportedException();
+            : throw words.Unexpected();
     }
 
     private Condition Comparison(Operand left)
@@ -113,17 +113,22 @@ internal sealed class ConditionParser(ExpressionScanner words)
             var low = Value();
             words.Expect("AND");
             var high = Value();
+            if (Compares(">", low([]), high([])))
+                throw new InvalidDataException("the bounds of BETWEEN are reversed");
             return input =>
                 Compares(">=", left(input.Item), low(input.Item)) && Compares("<=", left(input.Item), high(input.Item));
         }
 
-        var comparator = words.AcceptAny("=", "<>", "<", "<=", ">", ">=") ?? throw new NotSupportedException();
+        var comparator = words.AcceptAny("=", "<>", "<", "<=", ">", ">=") ?? throw words.Unexpected();
         var right = Value();
+        if (comparator is not ("=" or "<>") && right([]) is { } bound && DynamoValues.Compare(bound, bound) is null)
+            throw new NotInModelException($"{comparator} on the type {DynamoValues.TypeOf(bound)}");
         return input =>
         {
             var (one, other) = (left(input.Item), right(input.Item));
-            input.ComparedMissing |= one is null || other is null;
-            return Compares(comparator, one, other);
+            return (one is null || other is null) && input.Context.Follows(DynamoDeviations.MissingEqualsAll)
+                ? comparator is "=" or "<=" or ">="
+                : Compares(comparator, one, other);
         };
     }
 

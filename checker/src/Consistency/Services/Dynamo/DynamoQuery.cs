@@ -2,54 +2,148 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
-/// <summary>One page of a Query without a filter. Its key condition begins with the partition key.</summary>
+/// <summary>One page of a Query or Scan, of a table or of an index.</summary>
 internal sealed class DynamoQuery
 {
-    private readonly Predicate<ConditionInput> _condition;
-    private readonly JsonObject? _start;
-    private readonly int _direction;
-    private readonly int _limit;
+    /// <summary>The segments that an item may belong to are the bits of a number.</summary>
+    private const int MaxSegments = 62;
 
-    public DynamoQuery(JsonObject request)
+    private readonly DynamoTable _table;
+    private readonly ItemSelection _selection;
+    private readonly JsonObject? _reply;
+    private readonly List<JsonObject>? _seen;
+    private readonly JsonObject? _start;
+    private readonly int _limit;
+    private readonly int _segment;
+    private readonly int _segments;
+    private readonly bool _onlyCounts;
+
+    public DynamoQuery(bool isScan, JsonObject request, JsonObject? reply, DynamoTable table)
     {
+        string[] own = isScan ? ["Segment", "TotalSegments"] : ["KeyConditionExpression", "ScanIndexForward"];
         request.AllowOnly(
-            "TableName", "KeyConditionExpression", "ExpressionAttributeNames", "ExpressionAttributeValues",
-            "ScanIndexForward", "Limit", "ExclusiveStartKey", "ConsistentRead");
-        var text = request["KeyConditionExpression"].Text();
-        var words = new ExpressionScanner(text, request);
-        Partition = words.Attribute() == DynamoRows.PartitionKey && words.Accept("=")
-            ? DynamoRows.Partition(request, words.Operand()([]))
-            : throw new NotSupportedException();
-        _condition = ConditionParser.Parse(text, request);
+        [
+            "TableName", "IndexName", "ExpressionAttributeNames", "ExpressionAttributeValues", "FilterExpression",
+            "ProjectionExpression", "Select", "Limit", "ExclusiveStartKey", "ConsistentRead", .. own,
+        ]);
+        (_table, _reply, _selection) = (table, reply, new ItemSelection(request, table));
+        _seen = reply?[DynamoSpecification.Malformed] is null
+            ? reply?["Items"]?.Elements().Select(item => item.Members()).ToList()
+            : null;
         _start = request["ExclusiveStartKey"] is { } start ? DynamoValues.Map(start) : null;
-        _direction = (bool?)request["ScanIndexForward"] == false ? -1 : 1;
-        _limit = ((int?)request["Limit"] ?? int.MaxValue) is > 0 and var limit
-            ? limit
-            : throw new NotSupportedException();
+        _limit = (int?)request["Limit"] ?? int.MaxValue;
+        (_segment, _segments) = ((int?)request["Segment"] ?? 0, (int?)request["TotalSegments"] ?? 1);
+        _onlyCounts = (string?)request["Select"] == "COUNT";
+        if (_limit < 1 || _segment < 0 || _segment >= _segments
+            || (isScan ? request.ContainsKey(own[0]) != request.ContainsKey(own[1]) : request[own[0]] is null))
+            throw new InvalidDataException("a parameter is missing or out of range");
+        if (request["Select"] is { } select && !(_selection.ReturnsKeys && select.Text() is "COUNT" or "ALL_ATTRIBUTES"))
+            throw new NotInModelException($"Select {select}");
+        if (_segments > 1 && (_segments > MaxSegments || IsPaged || _onlyCounts || !_selection.ReturnsKeys))
+            throw new NotInModelException("such a Segment");
+        if (_start is not null && !table.RowOf(_start).StartsWith(_selection.Scope, StringComparison.Ordinal))
+            throw new NotInModelException("an ExclusiveStartKey in another partition");
     }
 
-    /// <summary>The prefix of the rows that it reads.</summary>
-    public string Partition { get; }
+    private bool IsPaged => _start is not null || _limit < int.MaxValue;
+
+    /// <param name="written">All rows that the group writes.</param>
+    public ServiceStep ToStep(IEnumerable<string> written) => _segments > 1
+        ? new ServiceStep([_selection.Scope], ReadSegment)
+        : new ServiceStep([_selection.Scope], Read)
+        {
+            IsReadOnly = true,
+            Split = _seen is not null && _selection.ReturnsKeys && IsWellFormed(_seen) ? () => Split(written) : null,
+        };
+
+    /// <summary>Whether each item is among the others, as often as it occurs.</summary>
+    private static bool IsPartOf(List<JsonObject> items, List<JsonObject> others)
+    {
+        var available = others.ToLookup(item => item.ToJsonString(), StringComparer.Ordinal);
+        return items.CountBy(item => item.ToJsonString(), StringComparer.Ordinal)
+            .All(item => item.Value <= available[item.Key].Count());
+    }
+
+    private bool IsWellFormed(List<JsonObject> items) => items.Count <= _limit
+        && (_reply!["Count"] is not { } count || JsonNode.DeepEquals(count, items.Count))
+        && (!_selection.ReturnsKeys || items.DistinctBy(_table.RowOf, StringComparer.Ordinal).Count() == items.Count)
+        && !items.Zip(items.Skip(1)).Any(pair => _selection.MustPrecede(pair.Second, pair.First));
+
+    private bool FollowsStart(JsonObject item) => _start is null || _selection.Compare(item, _start) > 0;
+
+    private List<JsonObject> Reach(Rows rows, StepContext context) =>
+    [
+        .. rows.Under(_selection.Scope)
+            .Select(row => DynamoRows.Read(row.Value)!)
+            .Where(item => _selection.Reaches(item, context))
+            .Order(_selection),
+    ];
+
+    private List<JsonObject> Project(IEnumerable<JsonObject> items, StepContext context) =>
+        [.. items.Select(item => _selection.Project(item, context)).OfType<JsonObject>()];
 
     /// <summary>A full page that no item follows may or may not say where it ended.</summary>
-    public JsonObject Answer(Rows rows)
+    private Transition Read(Rows rows, StepContext context)
     {
-        var found = rows.Under(Partition)
-            .Select(row => DynamoRows.Read(row.Value)!)
-            .Where(item => _condition(new ConditionInput(item)) && (_start is null || Compare(item, _start) > 0))
-            .Order(Comparer<JsonObject>.Create(Compare))
-            .ToList();
-        var reply = new JsonObject { ["Items"] = new JsonArray([.. found.Take(_limit)]) };
-        if (found.Count != _limit)
-        {
-            reply["LastEvaluatedKey"] = DynamoRows.Select(
-                found.Count > _limit ? found[_limit - 1] : null, DynamoRows.PartitionKey, DynamoRows.SortKey);
-        }
+        var reached = Reach(rows, context);
+        var found = reached.FindAll(FollowsStart);
+        var items = Project(found.Take(_limit), context);
+        var expected = new JsonObject { ["Items"] = _onlyCounts ? null : new JsonArray([.. items]) };
+        if (_onlyCounts || _reply?["Count"] is not null)
+            expected["Count"] = items.Count;
+        if (_reply?["ScannedCount"] is not null)
+            expected["ScannedCount"] = Math.Min(found.Count, _limit);
+        if (found.Count != _limit || _reply?["LastEvaluatedKey"] is not null)
+            expected["LastEvaluatedKey"] = DynamoRows.Select(found.ElementAtOrDefault(_limit - 1), _selection.Keys);
 
-        return reply;
+        var transition = Transition.Of(context.Seen(_reply), (rows, expected));
+        if (transition.Next.Count > 0 || _seen is null || !IsWellFormed(_seen)
+            || reached.Zip(reached.Skip(1)).All(pair => _selection.MustPrecede(pair.First, pair.Second))
+            || !IsPartOf(_seen, Project(reached, context)))
+            return transition;
+        var fitsOtherOrder = IsPaged ? context.Follows(DynamoDeviations.OtherOrder) : _seen.Count == items.Count;
+        return fitsOtherOrder ? new Transition(rows) : transition;
     }
 
-    private int Compare(JsonObject one, JsonObject other) =>
-        _direction * DynamoValues.Compare((JsonObject?)one[DynamoRows.SortKey], (JsonObject?)other[DynamoRows.SortKey])
-            ?? 0;
+    /// <summary>Each item belongs to one segment. Rows remember which segments are still possible.</summary>
+    private Transition ReadSegment(Rows rows, StepContext context)
+    {
+        if (!context.IsAnswered || _seen is null || context.Follows(DynamoDeviations.SegmentIgnored))
+            return Read(rows, context);
+        var items = Project(Reach(rows, context), context);
+        if (!IsPartOf(_seen, items))
+            return Transition.Breaks("returns an item that the table does not hold");
+        var returned = _seen.Select(_table.RowOf).ToHashSet(StringComparer.Ordinal);
+        foreach (var item in items)
+        {
+            var name = FormattableString.Invariant(
+                $"\nsegment\n{_segments} {_table.Prefix}{DynamoRows.Select(item, _selection.Keys)!.ToJsonString()}");
+            var possible = (rows[name].Integer ?? ((1L << _segments) - 1))
+                & (returned.Contains(_table.RowOf(item)) ? 1L << _segment : ~(1L << _segment));
+            if (possible == 0)
+                return Transition.Breaks("has an item in two segments or in none");
+            rows = rows.With(name, possible);
+        }
+
+        return new Transition(rows);
+    }
+
+    /// <summary>DynamoDB reads each item at a moment of its own.</summary>
+    private IEnumerable<ServiceStep> Split(IEnumerable<string> written)
+    {
+        var seen = _seen!.ToDictionary(_table.RowOf, StringComparer.Ordinal);
+        var last = _limit < int.MaxValue ? _reply!["LastEvaluatedKey"] as JsonObject : null;
+        return written.Where(row => row.StartsWith(_selection.Scope, StringComparison.Ordinal))
+            .Union(seen.Keys, StringComparer.Ordinal)
+            .Select(row => new ServiceStep([row], (rows, context) => ReadItem(row, rows, context)) { IsReadOnly = true });
+
+        Transition ReadItem(string row, Rows rows, StepContext context)
+        {
+            var expected = DynamoRows.Read(rows[row]) is { } item && _selection.Reaches(item, context)
+                && FollowsStart(item) && (last is null || _selection.Compare(item, last) <= 0)
+                    ? _selection.Project(item, context)
+                    : null;
+            return JsonNode.DeepEquals(expected, seen.GetValueOrDefault(row)) ? new Transition(rows) : new Transition();
+        }
+    }
 }

@@ -3,21 +3,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
-/// <summary>
-/// Items as rows. Every table exists, and its key is the attribute <c>pk</c>, with or without <c>sk</c>.
-/// </summary>
+/// <summary>Items as rows.</summary>
 internal static class DynamoRows
 {
-    public const string PartitionKey = "pk", SortKey = "sk";
-
-    /// <summary>The prefix of the rows of a partition.</summary>
-    public static string Partition(JsonObject request, JsonNode? key) =>
-        $"{request["TableName"].Text()}\n{DynamoValues.Canonical(key).ToJsonString()}\n";
-
-    /// <summary>The row of the item that has these attributes.</summary>
-    public static string Name(JsonObject request, JsonObject attributes) =>
-        $"{Partition(request, attributes[PartitionKey])}{attributes[SortKey]?.ToJsonString()}\n";
-
     public static JsonObject? Read(OperationValue row) => row.Text is { } text ? JsonNode.Parse(text).Members() : null;
 
     public static OperationValue Write(JsonObject? item) =>

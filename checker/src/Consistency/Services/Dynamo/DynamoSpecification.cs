@@ -1,29 +1,78 @@
 using System.Collections.Immutable;
+using System.Text;
 using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
-/// <summary>DynamoDB's calls on items. Every read is taken to be strongly consistent.</summary>
-internal sealed class DynamoSpecification : IServiceSpecification
+/// <summary>DynamoDB's calls. Every read is taken to be strongly consistent, as it is in elastickv.</summary>
+/// <param name="exchanges">All requests of the group, which tell the definitions of its tables.</param>
+internal sealed class DynamoSpecification(IReadOnlyList<ServiceExchange> exchanges) : IServiceSpecification
 {
+    /// <summary>Marks a reply whose items are not valid.</summary>
+    public const string Malformed = "Malformed";
+
+    private const int MaxBatch = 25, MaxTransaction = 100;
+
+    /// <summary>Just below DynamoDB's limits on the size and nesting of an item, which the model leaves out.</summary>
+    private const int MaxBytes = 400_000, MaxDepth = 60;
+
+    private readonly DynamoTables _tables = new(exchanges);
+
     public IReadOnlyList<ServiceStep> Parse(ServiceExchange exchange)
     {
         var (request, reply) = (exchange.Request, Normalize(exchange.Reply));
-        return
-        [
-            exchange.Operation switch
-            {
-                "PutItem" or "UpdateItem" or "DeleteItem" =>
-                    Write(exchange.Operation[..^"Item".Length], request, reply),
-                "TransactWriteItems" => new DynamoTransaction(request).ToStep(reply),
-                "GetItem" => Get(RowToGet(request), reply),
-                "TransactGetItems" => GetAll(
-                    [.. request["TransactItems"].Elements().Select(item => RowToGet(item.Members()["Get"].Members()))],
-                        reply),
-                "Query" => Query(new DynamoQuery(request), reply),
-                _ => throw new NotSupportedException(),
-            },
-        ];
+        CheckCovered(request, (string?)reply?[ServiceHistory.ErrorMember]);
+        if (exchange.Operation == "CreateTable")
+            return [_tables.Create(request, reply)];
+        try
+        {
+            if (request["TransactItems"]?.Elements().Count is 0 or > MaxTransaction)
+                throw new InvalidDataException("too few or too many actions");
+            var steps = exchange.Operation == "BatchWriteItem"
+                ? WriteAll(request, reply)
+                : [AllowReservedWords(exchange, ParseSingle(exchange.Operation, request, reply))];
+            return steps.ConvertAll(step => _tables.Require(exchange, step));
+        }
+        catch (InvalidDataException)
+        {
+            // A store that accepts such a write may have changed any row.
+            var writes = !exchange.IsRefused && exchange.Operation is not ("GetItem" or "Query" or "Scan");
+            var refusal = Read(writes ? [""] : [], reply, _ => ServiceHistory.Error(ItemWrite.Invalid));
+            return [refusal with { IsReadOnly = !writes }];
+        }
+    }
+
+    private static void CheckCovered(JsonObject request, string? error)
+    {
+        if ((bool?)request["ConsistentRead"] == false)
+            throw new NotInModelException("ConsistentRead false");
+        if (DepthOf(request) > MaxDepth || Encoding.UTF8.GetByteCount(ServiceHistory.Format(request).Text!) > MaxBytes)
+            throw new NotInModelException("so large or deep an item");
+        if (error is "ProvisionedThroughputExceededException" or "ThrottlingException" or "RequestLimitExceeded"
+            or "TransactionConflictException" or "TransactionInProgressException")
+            throw new NotInModelException(error);
+    }
+
+    private static int DepthOf(JsonNode? node) => node switch
+    {
+        JsonObject members => 1 + members.Select(member => DepthOf(member.Value)).DefaultIfEmpty().Max(),
+        JsonArray elements => 1 + elements.Select(DepthOf).DefaultIfEmpty().Max(),
+        _ => 0,
+    };
+
+    private static ServiceStep AllowReservedWords(ServiceExchange exchange, ServiceStep step)
+    {
+        var words = DynamoTables.PartsOf(exchange.Request).SelectMany(ExpressionScanner.WordsOf);
+        if ((string?)exchange.Reply?[ServiceHistory.ErrorMember] != ItemWrite.Invalid
+            || !words.Any(ExpressionScanner.MayBeReserved))
+            return step;
+        return step with
+        {
+            Run = (rows, context) =>
+                step.Run(rows, context) is var usual && context.Follows(DynamoDeviations.ReservedWord)
+                    ? new Transition(rows)
+                    : usual,
+        };
     }
 
     /// <summary>
@@ -46,44 +95,98 @@ internal sealed class DynamoSpecification : IServiceSpecification
                 })));
         }
         catch (Exception e) when (e is FormatException or InvalidOperationException or NotSupportedException
-            or OverflowException)
+            or InvalidDataException)
         {
-            return reply!.DeepClone().AsObject();
+            var marked = reply!.DeepClone().AsObject();
+            marked[Malformed] = true;
+            return marked;
         }
     }
 
-    private static ServiceStep Write(string action, JsonObject request, JsonObject? reply)
+    private ServiceStep ParseSingle(string operation, JsonObject request, JsonObject? reply) => operation switch
     {
-        var write = new ItemWrite(action, request);
-        var returned = (string?)request["ReturnValues"] ?? "NONE";
-        if (returned is not ("NONE" or "ALL_OLD") && action != "Update")
-            throw new NotSupportedException();
-        return new ServiceStep([write.Row], (rows, _, isAnswered) =>
+        "PutItem" or "UpdateItem" or "DeleteItem" => Write(operation[..^"Item".Length], request, reply),
+        "TransactWriteItems" => new DynamoTransaction(request, _tables).ToStep(reply),
+        "GetItem" => Get(RowToGet(request), reply),
+        "TransactGetItems" => GetAll(
+            [.. request["TransactItems"].Elements().Select(item => RowToGet(item.Members()["Get"].Members()))], reply),
+        "Query" or "Scan" =>
+            new DynamoQuery(operation == "Scan", request, reply, _tables.Find(request)).ToStep(_tables.Written),
+        "DescribeTable" => Read([], reply, _ => []),
+        "DeleteTable" => _tables.Delete(request, reply),
+        _ => throw new NotSupportedException(),
+    };
+
+    /// <summary>A batch is validated as a whole. Its writes then take effect one by one.</summary>
+    private List<ServiceStep> WriteAll(JsonObject request, JsonObject? reply)
+    {
+        request.AllowOnly("RequestItems");
+        var writes = ReadBatch(request["RequestItems"].Members(), reply);
+        if (writes.Count is 0 or > MaxBatch
+            || writes.DistinctBy(write => write.Scopes[0], StringComparer.Ordinal).Count() < writes.Count)
+            throw new InvalidDataException("a batch is empty, is too long or repeats a key");
+        if (reply?[ServiceHistory.ErrorMember] is not null)
         {
-            var result = write.Run(rows);
+            return
+            [
+                new ServiceStep([], (rows, context) =>
+                    writes.Select(write => write.Run(rows, context)).MaxBy(one => one.Next.Count)!),
+            ];
+        }
+
+        var unprocessed = ReadBatch(reply?["UnprocessedItems"]?.Members() ?? [], reply);
+        return writes.FindAll(write => !unprocessed.Exists(other => other.Scopes[0] == write.Scopes[0]));
+    }
+
+    private List<ServiceStep> ReadBatch(JsonObject tables, JsonObject? reply) =>
+    [
+        .. tables.SelectMany(table => table.Value.Elements(), (table, entry) =>
+        {
+            if (entry.Members().ToList() is not [{ Key: "PutRequest" or "DeleteRequest" } action])
+                throw new InvalidDataException("an entry is neither a put nor a deletion");
+            var request = action.Value.Members().DeepClone().AsObject();
+            request.AllowOnly("Item", "Key");
+            request["TableName"] = table.Key;
+            return Write(action.Key[..^"Request".Length], request, reply);
+        }),
+    ];
+
+    private ServiceStep Write(string action, JsonObject request, JsonObject? reply)
+    {
+        var write = new ItemWrite(action, request, _tables);
+        var returned = (string?)request["ReturnValues"] ?? "NONE";
+        if (returned is not ("NONE" or "ALL_OLD")
+            && (action != "Update" || returned is not ("ALL_NEW" or "UPDATED_OLD" or "UPDATED_NEW")))
+            throw new InvalidDataException("no such ReturnValues");
+        if (request["ReturnValuesOnConditionCheckFailure"] is not null)
+            throw new NotInModelException("ReturnValuesOnConditionCheckFailure");
+        return new ServiceStep([write.Row], (rows, context) =>
+        {
+            var result = write.Run(rows, context);
             var expected = result.Error is { } error ? ServiceHistory.Error(error) : new JsonObject
             {
                 ["Attributes"] = returned switch
                 {
                     "ALL_OLD" => result.Old?.DeepClone(),
                     "ALL_NEW" => result.New?.DeepClone(),
-                    "UPDATED_OLD" => DynamoRows.Select(result.Old, write.UpdatedAttributes),
-                    "UPDATED_NEW" => DynamoRows.Select(result.New, write.UpdatedAttributes),
+                    "UPDATED_OLD" => DynamoRows.Select(result.Old, write.FindUpdated(result, context)),
+                    "UPDATED_NEW" => DynamoRows.Select(result.New, write.FindUpdated(result, context)),
                     _ => null,
                 },
             };
             var next = rows.With(write.Row, DynamoRows.Write(result.New));
-            return Transition.Of(isAnswered ? reply : null, (next, expected)) with { EdgeCase = result.EdgeCase };
+            return Transition.Of(context.Seen(reply), (next, expected));
         })
         {
             IsOverwrite = write.IsBlind && returned == "NONE",
         };
     }
 
-    private static string RowToGet(JsonObject request)
+    private string RowToGet(JsonObject request)
     {
         request.AllowOnly("TableName", "Key", "ConsistentRead");
-        return DynamoRows.Name(request, DynamoValues.Map(request["Key"]));
+        var table = _tables.Find(request);
+        return table.RowOf(table.Read(request, "Key"));
     }
 
     private static ServiceStep Get(string row, JsonObject? reply) =>
@@ -98,11 +201,8 @@ internal sealed class DynamoSpecification : IServiceSpecification
                 DynamoRows.Read(rows[name]) is { } item ? new JsonObject { ["Item"] = item } : [])]),
             });
 
-    private static ServiceStep Query(DynamoQuery query, JsonObject? reply) =>
-        Read([query.Partition], reply, query.Answer);
-
     private static ServiceStep Read(ImmutableArray<string> scopes, JsonObject? reply, Func<Rows, JsonObject> answer) =>
-        new(scopes, (rows, _, isAnswered) =>
-            Transition.Of(isAnswered ? reply : null, (rows, answer(rows))))
+        new(scopes, (rows, context) =>
+            Transition.Of(context.Seen(reply), (rows, answer(rows))))
         { IsReadOnly = true };
 }

@@ -7,41 +7,37 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 /// <summary>TransactWriteItems: all writes or none, and once for each <c>ClientRequestToken</c>.</summary>
 internal sealed class DynamoTransaction
 {
-    private const string Cancelled = "TransactionCanceledException", RepeatedToken = "a repeated ClientRequestToken";
+    private const string Cancelled = "TransactionCanceledException";
     private const long TokenLifetime = 10 * 60 * 1000;
 
     private readonly List<ItemWrite> _writes;
     private readonly OperationValue _text;
     private readonly string? _tokenRow;
 
-    public DynamoTransaction(JsonObject request)
+    public DynamoTransaction(JsonObject request, DynamoTables tables)
     {
         request.AllowOnly("TransactItems", "ClientRequestToken");
         _writes = [.. request["TransactItems"].Elements()
             .Select(item => item.Members().Single())
-            .Select(action => new ItemWrite(action.Key, action.Value.Members()))];
+            .Select(action => new ItemWrite(action.Key, action.Value.Members(), tables))];
         _text = ServiceHistory.Format(request);
         _tokenRow = request["ClientRequestToken"] is { } token ? $"\ntoken\n{token.Text()}\n" : null;
     }
 
     public ServiceStep ToStep(JsonObject? reply) => new(
         [.. _writes.Select(write => write.Row).Append(_tokenRow).OfType<string>()],
-        (rows, now, isAnswered) => Run(rows, now, isAnswered ? reply : null));
+        (rows, context) => Transition.Of(context.Seen(reply), Run(rows, context)));
 
-    private Transition Run(Rows rows, TimeRange now, JsonObject? reply)
+    private List<(Rows, JsonObject)> Run(Rows rows, StepContext context)
     {
-        var results = _writes.ConvertAll(write => write.Run(rows));
-        var edgeCase = results.Select(result => result.EdgeCase).FirstOrDefault(name => name is not null);
-        if (_tokenRow is null || rows[_tokenRow] is not { IsNil: false } token)
-            return Transition.Of(reply, Execute(rows, now, results)) with { EdgeCase = edgeCase };
+        var executed = Execute(rows, context.Now, _writes.ConvertAll(write => write.Run(rows, context)));
+        if (_tokenRow is null || rows[_tokenRow] is not { IsNil: false } token
+            || context.Follows(DynamoDeviations.TokenIgnored))
+            return executed;
 
         (Rows, JsonObject) ignored =
             (rows, token[0] == _text ? [] : ServiceHistory.Error("IdempotentParameterMismatchException"));
-        return now.Latest < token[1].Integer
-            ? Transition.Of(reply, ignored) with { EdgeCase = RepeatedToken }
-            : Transition.Of(
-                reply, [ignored, .. Execute(rows, now, results)]) with
-            { EdgeCase = edgeCase ?? RepeatedToken };
+        return context.Now.Latest < token[1].Integer ? [ignored] : [ignored, .. executed];
     }
 
     /// <summary>Where a transaction is both invalid and cancelled, either error is right.</summary>

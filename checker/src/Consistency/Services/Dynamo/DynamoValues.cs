@@ -6,7 +6,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
 /// <summary>
 /// Attribute values in DynamoDB's JSON. In their canonical form equal values have equal texts: numbers have no
-/// trailing zeros, and sets and maps are sorted. Numbers are limited to 28 digits.
+/// trailing zeros, and sets and maps are sorted. A value that DynamoDB refuses throws
+/// <see cref="InvalidDataException"/>.
 /// </summary>
 internal static class DynamoValues
 {
@@ -24,24 +25,29 @@ internal static class DynamoValues
         var (type, content) = value.Members().Single();
         return type switch
         {
-            "S" or "B" => Of(type, content.Text()),
-            "N" => Number(ParseNumber(content)),
+            "S" => Of(type, content.Text()),
+            "B" => Of(type, Binary(content)),
+            "N" => Of(type, DynamoNumber.Canonical(content.Text())),
+            "NULL" when (bool?)content == false => throw new InvalidDataException("NULL must be true"),
             "BOOL" or "NULL" => Of(type, (bool?)content ?? throw new FormatException("no truth value")),
-            "SS" or "BS" => Set(type, content.Elements().Select(member => member.Text())),
-            "NS" => Set(type, content.Elements().Select(member => Format(ParseNumber(member)))),
+            "BS" => Set(type, content.Elements().Select(Binary)),
+            "SS" => Set(type, content.Elements().Select(member => member.Text())),
+            "NS" => Set(type, content.Elements().Select(member => DynamoNumber.Canonical(member.Text()))),
             "L" => Of(type, new JsonArray([.. content.Elements().Select(Canonical)])),
             "M" => Of(type, Map(content)),
-            _ => throw new NotSupportedException(),
+            _ => throw new NotInModelException($"the type {type}"),
         };
     }
 
-    public static JsonObject Number(decimal number) => Of("N", Format(number));
+    public static JsonObject Number(int number) => Of("N", number.ToString(CultureInfo.InvariantCulture));
 
-    public static decimal ParseNumber(JsonNode? text) =>
-        decimal.Parse(text.Text(), NumberStyles.Float, CultureInfo.InvariantCulture);
-
-    public static JsonObject Set(string type, IEnumerable<string> members) =>
-        Of(type, new JsonArray([.. members.Order(StringComparer.Ordinal).Select(member => (JsonNode)member)]));
+    public static JsonObject Set(string type, IEnumerable<string> members)
+    {
+        var sorted = members.Order(StringComparer.Ordinal).ToList();
+        return sorted.Count == 0 || sorted.Distinct(StringComparer.Ordinal).Count() < sorted.Count
+            ? throw new InvalidDataException("a set is empty or repeats a member")
+            : Of(type, new JsonArray([.. sorted.Select(member => (JsonNode)member)]));
+    }
 
     /// <summary>The members of a set; null for any other value.</summary>
     public static IEnumerable<string>? MembersOf(JsonObject? value) =>
@@ -62,10 +68,9 @@ internal static class DynamoValues
         if (one is null || other is null || TypeOf(one) != TypeOf(other))
             return null;
         return one["N"] is { } number
-            ? ParseNumber(number).CompareTo(ParseNumber(other["N"]))
+            ? DynamoNumber.Parse(number.Text()).Units.CompareTo(DynamoNumber.Parse(other["N"].Text()).Units)
             : BytesOf(one)?.AsSpan().SequenceCompareTo(BytesOf(other));
     }
 
-    private static string Format(decimal number) =>
-        number.ToString("0.############################", CultureInfo.InvariantCulture);
+    private static string Binary(JsonNode? text) => Convert.ToBase64String(Convert.FromBase64String(text.Text()));
 }

@@ -13,9 +13,35 @@ internal sealed partial class ExpressionScanner(string text, JsonObject request)
 
     private readonly Queue<string> _words = Word().Matches(text) is { Count: <= MaxWords } words
         ? new Queue<string>(words.Select(word => word.Value))
-        : throw new NotSupportedException();
+        : throw new NotInModelException("so long an expression");
 
     public bool IsAtEnd => _words.Count == 0;
+
+    /// <summary>The words of all expressions of a request.</summary>
+    public static IEnumerable<string> WordsOf(JsonObject request) => request
+        .Where(member => member.Key.EndsWith("Expression", StringComparison.Ordinal))
+        .SelectMany(member => Word().Matches(member.Value.Text()))
+        .Select(word => word.Value);
+
+    /// <summary>Whether a word is a name without a placeholder that DynamoDB might reserve.</summary>
+    public static bool MayBeReserved(string word) => word.Length > 1
+        && word.All(char.IsAsciiLetter)
+        && word.ToUpperInvariant() is not ("PK" or "SK" or "SET" or "REMOVE" or "ADD" or "DELETE" or "AND" or "OR"
+            or "NOT" or "IN" or "BETWEEN" or "SIZE" or "CONTAINS");
+
+    /// <exception cref="InvalidDataException">A placeholder is not both defined and used.</exception>
+    public static void CheckPlaceholders(JsonObject request)
+    {
+        var maps = new[] { request["ExpressionAttributeNames"], request["ExpressionAttributeValues"] }
+            .OfType<JsonObject>()
+            .ToList();
+        var used = WordsOf(request).Where(word => word[0] is '#' or ':').ToHashSet(StringComparer.Ordinal);
+        if (maps.Exists(map => map.Count == 0) || !used.SetEquals(maps.SelectMany(map => map, (_, one) => one.Key)))
+            throw new InvalidDataException("a placeholder is undefined or unused");
+    }
+
+    public NotInModelException Unexpected() =>
+        new(IsAtEnd ? "such an expression" : $"'{_words.Peek()}' in an expression");
 
     public bool Accept(string word)
     {
@@ -29,14 +55,14 @@ internal sealed partial class ExpressionScanner(string text, JsonObject request)
     public void Expect(string word)
     {
         if (!Accept(word))
-            throw new NotSupportedException();
+            throw Unexpected();
     }
 
     public string Attribute() => _words.Dequeue() switch
     {
         ['#', ..] alias => request["ExpressionAttributeNames"]?[alias].Text() ?? throw new FormatException("no names"),
         var name when char.IsAsciiLetter(name[0]) => name,
-        _ => throw new NotSupportedException(),
+        _ => throw Unexpected(),
     };
 
     /// <summary>

@@ -8,75 +8,86 @@ internal sealed class ItemWrite
     public const string ConditionFailed = "ConditionalCheckFailedException", Invalid = "ValidationException";
 
     private readonly string _action;
+    private readonly DynamoTable _table;
     private readonly JsonObject _attributes;
     private readonly Predicate<ConditionInput>? _condition;
-    private readonly Dictionary<string, Func<JsonObject, JsonObject?>> _updates;
+    private readonly Dictionary<string, Func<ConditionInput, JsonObject?>> _updates;
 
     /// <param name="action">Put, Update, Delete or ConditionCheck.</param>
     /// <param name="request">Its parameters.</param>
-    public ItemWrite(string action, JsonObject request)
+    /// <param name="tables">The tables of its group.</param>
+    public ItemWrite(string action, JsonObject request, DynamoTables tables)
     {
         request.AllowOnly(
             "TableName", "Item", "Key", "ConditionExpression", "UpdateExpression", "ExpressionAttributeNames",
-            "ExpressionAttributeValues", "ReturnValues");
+            "ExpressionAttributeValues", "ReturnValues", "ReturnValuesOnConditionCheckFailure");
+        if (action != "Update" && request["UpdateExpression"] is not null)
+            throw new NotInModelException("UpdateExpression");
+        ExpressionScanner.CheckPlaceholders(request);
         _action = action is "Put" or "Update" or "Delete" or "ConditionCheck"
             ? action
-            : throw new NotSupportedException();
-        _attributes = DynamoValues.Map(request[action == "Put" ? "Item" : "Key"]);
+            : throw new NotInModelException(action);
+        _table = tables.Find(request);
+        _attributes = _table.Read(request, action == "Put" ? "Item" : "Key");
         _condition = request["ConditionExpression"] is { } condition
             ? ConditionParser.Parse(condition.Text(), request)
             : null;
         _updates = UpdateParser.Parse((string?)request["UpdateExpression"] ?? "", request);
-        Row = DynamoRows.Name(request, _attributes);
+        Row = _table.RowOf(_attributes);
+        tables.Written.Add(Row);
     }
 
     public string Row { get; }
 
-    public IEnumerable<string> UpdatedAttributes => _updates.Keys;
-
     public bool IsBlind => _condition is null && _action is "Put" or "Delete";
 
-    public Result Run(Rows rows)
+    public Result Run(Rows rows, StepContext context)
     {
         var old = DynamoRows.Read(rows[Row]);
-        var input = new ConditionInput(old ?? []);
-        var holds = _condition?.Invoke(input) != false;
-        var unchanged =
-            new Result(old, old, Error: null, input.ComparedMissing ? "a comparison with a missing attribute" : null);
+        if (_condition?.Invoke(new ConditionInput(old ?? [], context)) == false)
+            return new Result(old, old, ConditionFailed);
         try
         {
-            return holds ? unchanged with { New = Change(old) } : unchanged with { Error = ConditionFailed };
+            var item = _action switch
+            {
+                "Put" => _attributes,
+                "Update" => Update(old, context),
+                "Delete" => null,
+                _ => old,
+            };
+            _table.CheckIndexKeys(item ?? [], context);
+            return new Result(old, item, Error: null);
         }
-        catch (Exception e) when (e is InvalidDataException or OverflowException)
+        catch (InvalidDataException)
         {
-            return unchanged with { Error = Invalid };
+            return new Result(old, old, Invalid);
         }
     }
 
-    private JsonObject? Change(JsonObject? old) => _action switch
-    {
-        "Put" => _attributes,
-        "Update" => Update(old ?? _attributes),
-        "Delete" => null,
-        _ => old,
-    };
+    /// <summary>The attributes that <c>UPDATED_OLD</c> and <c>UPDATED_NEW</c> return.</summary>
+    public IEnumerable<string> FindUpdated(Result result, StepContext context) =>
+        context.Follows(DynamoDeviations.DifferenceReturned)
+            ? _updates.Keys.Concat(_table.Keys).Where(name => !JsonNode.DeepEquals(result.Old?[name], result.New?[name]))
+            : _updates.Keys;
 
-    private JsonObject Update(JsonObject old)
+    private JsonObject? Update(JsonObject? old, StepContext context)
     {
-        var item = old.DeepClone().AsObject();
+        var input = new ConditionInput(old ?? _attributes, context);
+        var item = input.Item.DeepClone().AsObject();
         foreach (var (name, update) in _updates)
         {
             if (_attributes.ContainsKey(name))
                 throw new InvalidDataException("a key attribute cannot be updated");
-            if (update(old) is { } value)
+            if (update(input) is { } value)
                 item[name] = value.DeepClone();
             else
                 item.Remove(name);
         }
 
-        return DynamoValues.Map(item);
+        var onlyRemoves = old is null && _updates.Count > 0 && item.Count == _attributes.Count;
+        return onlyRemoves && context.Follows(DynamoDeviations.NothingCreated) ? null : DynamoValues.Map(item);
     }
 
     /// <summary>The item before and after; they are the same if there is an error.</summary>
-    internal sealed record Result(JsonObject? Old, JsonObject? New, string? Error, string? EdgeCase);
+    internal sealed record Result(JsonObject? Old, JsonObject? New, string? Error);
 }

@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Text.Json.Nodes;
 using Operand = System.Func<System.Text.Json.Nodes.JsonObject, System.Text.Json.Nodes.JsonObject?>;
 
@@ -9,18 +10,19 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 /// </summary>
 internal sealed class UpdateParser(ExpressionScanner words)
 {
-    public static Dictionary<string, Operand> Parse(string text, JsonObject request)
+    public static Dictionary<string, Func<ConditionInput, JsonObject?>> Parse(string text, JsonObject request)
     {
         var words = new ExpressionScanner(text, request);
         var parser = new UpdateParser(words);
-        var actions = new Dictionary<string, Operand>(StringComparer.Ordinal);
+        var actions = new Dictionary<string, Func<ConditionInput, JsonObject?>>(StringComparer.Ordinal);
         while (!words.IsAtEnd)
         {
-            var clause = words.AcceptAny("SET", "REMOVE", "ADD", "DELETE") ?? throw new NotSupportedException();
+            var clause = words.AcceptAny("SET", "REMOVE", "ADD", "DELETE") ?? throw words.Unexpected();
             do
             {
                 var name = words.Attribute();
-                actions.Add(name, parser.Action(clause, name));
+                if (!actions.TryAdd(name, parser.Action(clause, name)))
+                    throw new NotInModelException("two updates of one attribute");
             }
             while (words.Accept(","));
         }
@@ -30,7 +32,10 @@ internal sealed class UpdateParser(ExpressionScanner words)
 
     private static InvalidDataException Invalid() => new("an operand is missing or has the wrong type");
 
-    private static decimal NumberIn(JsonObject? value) => DynamoValues.ParseNumber(value?["N"] ?? throw Invalid());
+    private static BigInteger NumberIn(JsonObject? value) =>
+        DynamoNumber.Parse((value?["N"] ?? throw Invalid()).Text()).Units;
+
+    private static JsonObject Number(BigInteger units) => DynamoValues.Of("N", new DynamoNumber(units).Format());
 
     private static IEnumerable<JsonNode> ElementsIn(JsonObject? value) =>
         (value?["L"] ?? throw Invalid()).Elements().Select(element => element!.DeepClone());
@@ -41,28 +46,34 @@ internal sealed class UpdateParser(ExpressionScanner words)
         if (old is not null && DynamoValues.TypeOf(old) != type)
             throw Invalid();
         if (clause == "ADD" && type == "N")
-            return DynamoValues.Number((old is null ? 0 : NumberIn(old)) + NumberIn(operand));
+            return Number((old is null ? 0 : NumberIn(old)) + NumberIn(operand));
         var (before, given) = (DynamoValues.MembersOf(old) ?? [], DynamoValues.MembersOf(operand) ?? throw Invalid());
         var members = (clause == "ADD" ? before.Union(given) : before.Except(given)).ToList();
         return members.Count == 0 ? null : DynamoValues.Set(type, members);
     }
 
-    private Operand Action(string clause, string name)
+    private Func<ConditionInput, JsonObject?> Action(string clause, string name)
     {
         if (clause == "REMOVE")
             return _ => null;
         if (clause != "SET")
         {
             var operand = words.Operand();
-            return item => Combine(clause, (JsonObject?)item[name], operand(item) ?? throw Invalid());
+            return input => Combine(clause, (JsonObject?)input.Item[name], operand(input.Item) ?? throw Invalid());
         }
 
         words.Expect("=");
         var first = Value();
         if (words.AcceptAny("+", "-") is not { } sign)
-            return item => first(item) ?? throw Invalid();
+            return input => first(input.Item) ?? throw Invalid();
         var second = Value();
-        return item => DynamoValues.Number(NumberIn(first(item)) + ((sign == "+" ? 1 : -1) * NumberIn(second(item))));
+        return input =>
+        {
+            var (one, other) = (NumberIn(first(input.Item)), NumberIn(second(input.Item)));
+            return sign == "-" && other < 0 && input.Context.Follows(DynamoDeviations.NegativeNotSubtracted)
+                ? throw Invalid()
+                : Number(sign == "+" ? one + other : one - other);
+        };
     }
 
     private Operand Value()

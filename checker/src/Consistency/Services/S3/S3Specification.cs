@@ -1,5 +1,7 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.S3;
@@ -9,8 +11,10 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services.S3;
 /// </summary>
 internal sealed class S3Specification : IServiceSpecification
 {
-    private const int MaxKeys = 1000, MaxSize = 64 << 20;
+    private const int MaxKeys = 1000, MaxKeyBytes = 1024, MaxSize = 64 << 20;
     private const string NoSuchKey = "NoSuchKey";
+
+    private static readonly Deviation CopiesNothing = new("CopyObject does not copy", "A copy stores an empty object.");
 
     /// <summary>The search reads the same large body in many states.</summary>
     private readonly Dictionary<(string Text, int Offset, int Length), JsonObject> _bodies = [];
@@ -37,7 +41,10 @@ internal sealed class S3Specification : IServiceSpecification
     private static string RowOf(JsonObject request, params string[] otherMembers)
     {
         request.AllowOnly(["Key", .. otherMembers]);
-        return $"{request["Key"].Text()}\0";
+        var key = request["Key"].Text();
+        return Encoding.UTF8.GetByteCount(key) is 0 or > MaxKeyBytes || key.Contains('\0', StringComparison.Ordinal)
+            ? throw new NotInModelException("such a Key")
+            : $"{key}\0";
     }
 
     private static ServiceStep Put(JsonObject request, JsonObject? reply)
@@ -46,9 +53,11 @@ internal sealed class S3Specification : IServiceSpecification
         var size = (int?)request["Size"] ?? text.Length;
         var isConditional = request["IfNoneMatch"] is not null;
         if (size is < 0 or > MaxSize || (isConditional && request["IfNoneMatch"].Text() != "*"))
-            throw new NotSupportedException();
-        return new ServiceStep([row], (rows, _, isAnswered) => Transition.Of(
-            isAnswered ? reply : null,
+            throw new NotInModelException("such a Size or IfNoneMatch");
+        if (text.Any(letter => letter > byte.MaxValue))
+            throw new NotInModelException("a Body beyond Latin-1");
+        return new ServiceStep([row], (rows, context) => Transition.Of(
+            context.Seen(reply),
             isConditional && !rows[row].IsNil
                 ? (rows, ServiceHistory.Error("PreconditionFailed"))
                 : (rows.With(row, OperationValue.Of(OperationValue.Of(text), size)), new JsonObject())))
@@ -60,8 +69,14 @@ internal sealed class S3Specification : IServiceSpecification
     private static ServiceStep Copy(JsonObject request, JsonObject? reply)
     {
         var (target, source) = (RowOf(request, "CopySource"), $"{request["CopySource"].Text()}\0");
-        return new ServiceStep([target, source], (rows, _, isAnswered) =>
+        return new ServiceStep([target, source], (rows, context) =>
         {
+            if (context.Follows(CopiesNothing))
+            {
+                var nothing = OperationValue.Of(OperationValue.Of(""), 0);
+                return Transition.Of(context.Seen(reply), (rows.With(target, nothing), new JsonObject()));
+            }
+
             var outcomes = new List<(Rows, JsonObject)>();
             if (rows[source].IsNil)
                 outcomes.Add((rows, ServiceHistory.Error(NoSuchKey)));
@@ -69,13 +84,13 @@ internal sealed class S3Specification : IServiceSpecification
                 outcomes.Add((rows, ServiceHistory.Error("InvalidRequest")));
             if (outcomes.Count == 0)
                 outcomes.Add((rows.With(target, rows[source]), []));
-            return Transition.Of(isAnswered ? reply : null, outcomes) with { EdgeCase = "CopyObject does not copy" };
+            return Transition.Of(context.Seen(reply), outcomes);
         });
     }
 
     private static ServiceStep Delete(string row, JsonObject? reply) =>
-        new([row], (rows, _, isAnswered) =>
-            Transition.Of(isAnswered ? reply : null, (rows.With(row, OperationValue.Nil), new JsonObject())))
+        new([row], (rows, context) =>
+            Transition.Of(context.Seen(reply), (rows.With(row, OperationValue.Nil), new JsonObject())))
         {
             IsOverwrite = true,
         };
@@ -87,17 +102,18 @@ internal sealed class S3Specification : IServiceSpecification
         var (prefix, after) = ((string?)request["Prefix"] ?? "", (string?)request["StartAfter"]);
         var limit = ((int?)request["MaxKeys"] ?? MaxKeys) is > 0 and <= MaxKeys and var most
             ? most
-            : throw new NotSupportedException();
-        return new ServiceStep([prefix], (rows, _, isAnswered) =>
+            : throw new NotInModelException("such a MaxKeys");
+        return new ServiceStep([prefix], (rows, context) =>
         {
             var found = rows.Under(prefix)
-                .Where(row => string.CompareOrdinal(row.Key[..^1], after) > 0)
+                .Where(row => Utf8Order.Instance.Compare(row.Key[..^1], after) > 0)
+                .OrderBy(row => row.Key, Utf8Order.Instance)
                 .Select(row => new JsonObject { ["Key"] = row.Key[..^1], ["Size"] = row.Value[1].Integer })
                 .ToList();
             var expected = new JsonObject { ["Contents"] = new JsonArray([.. found.Take(limit)]) };
             if (found.Count != limit)
                 expected["IsTruncated"] = found.Count > limit;
-            return Transition.Of(isAnswered ? reply : null, (rows, expected));
+            return Transition.Of(context.Seen(reply), (rows, expected));
         })
         {
             IsReadOnly = true,
@@ -105,10 +121,9 @@ internal sealed class S3Specification : IServiceSpecification
     }
 
     private static ServiceStep Read(string row, JsonObject? reply, Func<OperationValue, JsonObject> answer) =>
-        new([row], (rows, _, isAnswered) =>
-            Transition.Of(isAnswered
-                ? reply
-                : null, (rows, rows[row].IsNil ? ServiceHistory.Error(NoSuchKey) : answer(rows[row]))))
+        new([row], (rows, context) =>
+            Transition.Of(
+                context.Seen(reply), (rows, rows[row].IsNil ? ServiceHistory.Error(NoSuchKey) : answer(rows[row]))))
         {
             IsReadOnly = true,
         };
@@ -119,7 +134,7 @@ internal sealed class S3Specification : IServiceSpecification
     private static (int? First, int? Last) ParseRange(string range)
     {
         var (first, last) = range.Split('=', '-') is ["bytes", var from, var to] ? (Bound(from), Bound(to)) : default;
-        return (first ?? last) is null || first > last ? throw new NotSupportedException() : (first, last);
+        return (first ?? last) is null || first > last ? throw new NotInModelException("such a Range") : (first, last);
 
         static int? Bound(string digits) =>
             digits.Length == 0 ? null : int.Parse(digits, NumberStyles.None, CultureInfo.InvariantCulture);

@@ -1,165 +1,181 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Sqs;
 
 /// <summary>
-/// SQS's calls on FIFO queues. The entries of a batch take effect one by one, and so does a receive in each message
-/// group. A receive may return fewer messages than are visible, or none. A queue has a row for each group, and one for
-/// each deduplication id.
+/// SQS's calls. The entries of a batch take effect one by one, and so does a receive in each message group. A receive
+/// may return fewer messages than are visible, or none.
 /// </summary>
-internal sealed class SqsSpecification : IServiceSpecification
+/// <param name="exchanges">All requests of the group.</param>
+internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) : IServiceSpecification
 {
     private const long Second = 1000, DeduplicationInterval = 5 * 60 * Second;
     private const int DefaultTimeout = 30;
 
-    private readonly Dictionary<(string Queue, string Body), string> _groups = [];
-    private readonly Dictionary<(string Queue, string Receipt), string> _bodies = [];
-
-    /// <param name="exchanges">
-    /// All requests, which tell the group of each message and the message of each receipt.
-    /// </param>
-    public SqsSpecification(IEnumerable<ServiceExchange> exchanges)
-    {
-        foreach (var exchange in exchanges)
-        {
-            var queue = QueueOf(exchange);
-            foreach (var entry in EntriesOf(exchange).Where(entry => entry["MessageGroupId"] is not null))
-                _groups.TryAdd((queue, entry["MessageBody"].Text()), $"{queue}group {entry["MessageGroupId"].Text()}");
-            foreach (var (body, receipt) in MessagesIn(exchange.Reply))
-                _bodies.TryAdd((queue, receipt), body);
-        }
-    }
+    private readonly ILookup<string, ServiceExchange> _requests = exchanges.ToLookup(NameOf, StringComparer.Ordinal);
+    private readonly Dictionary<string, SqsQueue> _queues = new(StringComparer.Ordinal);
+    private readonly HashSet<(string Queue, string Id)> _attempts = [];
 
     public IReadOnlyList<ServiceStep> Parse(ServiceExchange exchange)
     {
-        var queue = QueueOf(exchange);
+        var name = NameOf(exchange);
+        if (!_queues.TryGetValue(name, out var queue))
+            _queues[name] = queue = new SqsQueue(name, [.. _requests[name]]);
+        if (exchange.Reply is not null && SqsEntries.Accepted(exchange).Any(one => SqsEntries.IsInvalid(exchange, one)))
+            return [Impossible(queue, "is not rejected")];
+        var isRetry = exchange.Request["ReceiveRequestAttemptId"] is { } id && !_attempts.Add((name, id.Text()));
+        var valid = SqsEntries.All(exchange).Where(entry => !SqsEntries.IsInvalid(exchange, entry)).ToList();
         return exchange.Operation switch
         {
-            "SendMessage" or "SendMessageBatch" => [.. Send(queue, exchange)],
-            "ReceiveMessage" => [.. Receive(queue, exchange)],
             "DeleteMessage" or "DeleteMessageBatch" or "ChangeMessageVisibility" or "ChangeMessageVisibilityBatch" =>
-                [.. EntriesOf(exchange).Select(entry => UseReceipt(queue, entry, IsRefused(exchange, entry)))],
-            "GetQueueAttributes" =>
-                exchange.Reply is null ? [] : [Count(queue, exchange.Reply["Attributes"].Members())],
+                valid.ConvertAll(entry => UseReceipt(queue, exchange, entry)),
+            _ when exchange.IsRefused || valid.Count == 0 => [],
+            "SendMessage" or "SendMessageBatch" => [.. Send(queue, exchange)],
+            "ReceiveMessage" => [.. Receive(queue, exchange, isRetry)],
+            "GetQueueAttributes" => exchange.Reply is null ? [] : [Count(queue, exchange.Reply)],
+            "CreateQueue" => Create(exchange.Request),
+            "PurgeQueue" => [new ServiceStep([queue.Prefix], (rows, _) => Purge(queue, rows))],
+            "DeleteQueue" => [new ServiceStep([queue.Prefix], (rows, _) => new Transition(rows.Without(queue.Prefix)))],
             _ => throw new NotSupportedException(),
         };
     }
 
-    /// <summary>The prefix of the queue's rows.</summary>
-    private static string QueueOf(ServiceExchange exchange) => $"{exchange.Request["QueueUrl"].Text()}\n";
+    private static string NameOf(ServiceExchange exchange) =>
+        $"{exchange.Request["QueueUrl"] ?? exchange.Request["QueueName"]}".Split('/')[^1];
 
-    private static IEnumerable<JsonObject> EntriesOf(ServiceExchange exchange) =>
-        exchange.Request["Entries"]?.Elements().Select(entry => entry.Members()) ?? [exchange.Request];
+    private static ServiceStep Impossible(SqsQueue queue, string rule) =>
+        new([queue.Prefix], (rows, context) => context.IsAnswered ? Transition.Breaks(rule) : new Transition(rows));
 
-    private static IEnumerable<(string Body, string Receipt)> MessagesIn(JsonObject? reply) =>
-        reply?["Messages"]?.Elements().Select(one => (one.Members()["Body"].Text(), one!["ReceiptHandle"].Text()))
-            ?? [];
+    private static ServiceStep Count(SqsQueue queue, JsonObject reply) =>
+        new([queue.Prefix], new MessageCounts(queue, reply["Attributes"].Members()).Run) { IsReadOnly = true };
 
-    private static bool IsRefused(ServiceExchange exchange, JsonObject entry) => exchange.IsRefused
-        || exchange.Reply?["Failed"]?.Elements()
-            .Any(failed => JsonNode.DeepEquals(failed.Members()["Id"], entry["Id"])) == true;
+    /// <summary>A queue starts empty, and <see cref="SqsQueue"/> has read its attributes.</summary>
+    private static List<ServiceStep> Create(JsonObject request)
+    {
+        request["Attributes"]?.Members().AllowOnly(
+            "FifoQueue", "ContentBasedDeduplication", "DeduplicationScope", "FifoThroughputLimit", "PartitionCount",
+            "VisibilityTimeout", "DelaySeconds", "ReceiveMessageWaitTimeSeconds");
+        return [];
+    }
+
+    /// <summary>A purge may or may not forget the deduplication ids.</summary>
+    private static Transition Purge(SqsQueue queue, Rows rows) => new(
+        rows.Under(queue.IdPrefix).Aggregate(rows.Without(queue.GroupPrefix), (all, id) => all.With(id.Key, -TimeRange.Far)));
 
     /// <summary>The entries of one group keep their order within a batch.</summary>
-    private static IEnumerable<ServiceStep> Send(string queue, ServiceExchange exchange)
+    private static IEnumerable<ServiceStep> Send(SqsQueue queue, ServiceExchange exchange)
     {
         var lastOfGroup = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var entry in EntriesOf(exchange).Where(entry => !IsRefused(exchange, entry)))
+        foreach (var entry in SqsEntries.Accepted(exchange))
         {
-            entry.AllowOnly("QueueUrl", "Id", "MessageBody", "MessageGroupId", "MessageDeduplicationId");
-            var (body, group) = (entry["MessageBody"].Text(), $"{queue}group {entry["MessageGroupId"].Text()}");
-            var sent = $"{queue}id {(string?)entry["MessageDeduplicationId"] ?? body}";
+            string[] own = queue.IsFifo ? ["MessageGroupId", "MessageDeduplicationId"] : ["DelaySeconds"];
+            entry.AllowOnly(["QueueUrl", "Id", "MessageBody", "MessageAttributes", .. own]);
+            if (queue.IsFifo && entry["MessageGroupId"] is null)
+                throw new NotInModelException("no MessageGroupId");
+            var (body, group) = (entry["MessageBody"].Text(), queue.GroupOfSent(entry));
+            var delay = ((int?)entry["DelaySeconds"] ?? queue.GetNumber("DelaySeconds") ?? 0) * Second;
+            var id = $"{queue.IdPrefix}{(string?)entry["MessageDeduplicationId"] ?? body}\0";
+            var sent = !queue.IsFifo ? queue.IdPrefix + group : queue.DeduplicatesByGroup ? id + group : id;
+            var mayIgnoreScope = queue is { IsFifo: true, DeduplicatesByGroup: true, IsPartitioned: false };
             var previous = lastOfGroup.GetValueOrDefault(group);
             lastOfGroup[group] = sent;
-            yield return new ServiceStep([queue], (rows, now, isAnswered) =>
+            yield return new ServiceStep([queue.Prefix], (rows, context) =>
             {
-                if (isAnswered && previous is not null && rows[previous].IsNil)
-                    return new Transition();
-                var added = rows.With(sent, now.Earliest + DeduplicationInterval)
-                    .With(group, QueuedMessage.Write([.. QueuedMessage.Read(rows[group]), new QueuedMessage(body)]));
+                if (context.IsAnswered && previous is not null && rows[previous].IsNil)
+                    return Transition.Breaks("reorders the entries of a group");
+                if (mayIgnoreScope && rows.Under(id).Any() && context.Follows(SqsDeviations.ScopeIgnored))
+                    return new Transition(rows);
+                var message = new QueuedMessage(body, context.Now.Add(delay));
+                var added = rows.With(sent, context.Now.Earliest + DeduplicationInterval)
+                    .With(group, QueuedMessage.Write([.. QueuedMessage.Read(rows[group]), message]));
                 return rows[sent].Integer is not { } forgotten ? new Transition(added)
-                    : now.Latest < forgotten ? new Transition(rows)
+                    : context.Now.Latest < forgotten ? new Transition(rows)
                     : new Transition(rows, added);
             });
         }
     }
 
-    /// <summary>Hides the first messages of a group; null if one of them is certainly hidden already.</summary>
-    private static Rows? Hide(Rows rows, string group, List<string> receipts, TimeRange now, long timeout)
+    /// <summary>A receive without a reply may have taken the first messages of any group.</summary>
+    private static IEnumerable<ServiceStep> Receive(SqsQueue queue, ServiceExchange exchange, bool isRetry)
+    {
+        var request = exchange.Request;
+        request.AllowOnly(
+            "QueueUrl", "VisibilityTimeout", "MaxNumberOfMessages", "WaitTimeSeconds", "ReceiveRequestAttemptId",
+            "AttributeNames", "MessageAttributeNames", "MessageSystemAttributeNames");
+        var timeout = ((int?)request["VisibilityTimeout"] ?? queue.GetNumber("VisibilityTimeout") ?? DefaultTimeout) * Second;
+        var most = (int?)request["MaxNumberOfMessages"] ?? 1;
+        if (SqsEntries.Received(exchange).Skip(most).Any())
+            return [Impossible(queue, "returns more than MaxNumberOfMessages")];
+        var received = SqsEntries.Received(exchange).ToLookup(queue.GroupOfReceived, StringComparer.Ordinal);
+        var groups = exchange.Reply is null ? queue.Groups : received.Select(group => group.Key);
+        return groups.Select(group => new ServiceStep([queue.Prefix], (rows, context) =>
+        {
+            var messages = QueuedMessage.Read(rows[group]);
+            if (!context.IsAnswered)
+            {
+                return new Transition([.. Enumerable.Range(1, Math.Min(most, messages.Count))
+                    .SelectMany(count => Hide(rows, group, [.. Enumerable.Repeat("", count)], context.Now, timeout).Next)]);
+            }
+
+            var wasDelivered = !rows[queue.IdPrefix + group].IsNil && messages.TrueForAll(one => one.Receipt is not null);
+            if (!queue.IsFifo && wasDelivered && context.Follows(SqsDeviations.DeliveredAgain))
+                return new Transition(rows);
+            var bodies = received[group].Select(one => one["Body"].Text()).ToList();
+            if (!bodies.TrueForAll(body => messages.Exists(message => message.Body == body)))
+                return Transition.Breaks("returns a message that the queue does not hold");
+            if (isRetry && context.Follows(SqsDeviations.ReceiveRetried))
+                return new Transition(rows);
+            return messages.Take(bodies.Count).Select(message => message.Body).SequenceEqual(bodies)
+                ? Hide(rows, group, [.. received[group].Select(one => one["ReceiptHandle"].Text())], context.Now, timeout)
+                : Transition.Breaks("skips an earlier message of the group");
+        }));
+    }
+
+    /// <summary>Hides the first messages of a group. A group gives out none while any of its own is in flight.</summary>
+    private static Transition Hide(Rows rows, string group, List<string> receipts, TimeRange now, long timeout)
     {
         var messages = QueuedMessage.Read(rows[group]);
-        if (receipts.Count > messages.Count || !messages.Take(receipts.Count).All(message => message.MayBeVisible(now)))
-            return null;
-        return rows.With(group, QueuedMessage.Write(messages.Select((message, at) =>
-            at < receipts.Count ? new QueuedMessage(message.Body, receipts[at], now.Add(timeout)) : message)));
-    }
-
-    /// <summary>elastickv counts exactly, although SQS only promises approximate numbers.</summary>
-    private static ServiceStep Count(string queue, JsonObject attributes)
-    {
-        var visible = int.Parse(attributes["ApproximateNumberOfMessages"].Text(), CultureInfo.InvariantCulture);
-        var hidden =
-            int.Parse(attributes["ApproximateNumberOfMessagesNotVisible"].Text(), CultureInfo.InvariantCulture);
-        return new ServiceStep([queue], (rows, now, isAnswered) =>
-        {
-            var messages = rows.Under($"{queue}group ").SelectMany(row => QueuedMessage.Read(row.Value)).ToList();
-            var fits = visible + hidden == messages.Count
-                && visible <= messages.Count(message => message.MayBeVisible(now))
-                && hidden <= messages.Count(message => message.MayBeHidden(now));
-            return fits || !isAnswered ? new Transition(rows) : new Transition();
-        })
-        {
-            IsReadOnly = true,
-        };
-    }
-
-    /// <summary>A receive without a reply may have taken the first messages of any group.</summary>
-    private IEnumerable<ServiceStep> Receive(string queue, ServiceExchange exchange)
-    {
-        var timeout = ((int?)exchange.Request["VisibilityTimeout"] ?? DefaultTimeout) * Second;
-        var most = Math.Clamp((int?)exchange.Request["MaxNumberOfMessages"] ?? 1, 1, 10);
-        var received = MessagesIn(exchange.Reply)
-            .ToLookup(one => _groups.GetValueOrDefault((queue, one.Body), ""), StringComparer.Ordinal);
-        var groups = exchange.Reply is null
-            ? _groups.Where(one => one.Key.Queue == queue).Select(one => one.Value).Distinct(StringComparer.Ordinal)
-            : received.Select(group => group.Key);
-        return groups.Select(group => new ServiceStep([queue], (rows, now, isAnswered) =>
-        {
-            var (bodies, receipts) =
-                (received[group].Select(one => one.Body), received[group].Select(one => one.Receipt).ToList());
-            IEnumerable<List<string>> choices = !isAnswered
-                ? Enumerable.Range(1, most).Select(count => Enumerable.Repeat("", count).ToList())
-                : QueuedMessage.Read(rows[group]).Take(receipts.Count).Select(message => message.Body)
-                    .SequenceEqual(bodies) ? [receipts]
-                : [];
-            return new Transition(
-                [.. choices.Select(choice => Hide(rows, group, choice, now, timeout)).OfType<Rows>()]);
-        }));
+        if (!messages.Take(receipts.Count).All(message => message.MayBeVisible(now)))
+            return Transition.Breaks("returns a message that is not visible");
+        if (messages.Exists(message => message.Receipt is not null && !message.MayBeVisible(now)))
+            return Transition.Breaks("returns a message while another of its group is in flight");
+        return new Transition(rows.With(group, QueuedMessage.Write(messages.Select((message, at) =>
+            at < receipts.Count ? message with { Receipt = receipts[at], HiddenUntil = now.Add(timeout) } : message))));
     }
 
     /// <summary>
     /// A deletion or a change of visibility. It may be refused unless its receipt is the latest and has not timed out.
     /// With a replaced receipt, SQS may acknowledge a deletion and keep the message.
     /// </summary>
-    private ServiceStep UseReceipt(string queue, JsonObject entry, bool isRefused)
+    private static ServiceStep UseReceipt(SqsQueue queue, ServiceExchange exchange, JsonObject entry)
     {
+        entry.AllowOnly("QueueUrl", "Id", "ReceiptHandle", "VisibilityTimeout");
         var (receipt, timeout) = (entry["ReceiptHandle"].Text(), (int?)entry["VisibilityTimeout"] * Second);
-        var body = _bodies.GetValueOrDefault((queue, receipt), "");
-        var group = _groups.GetValueOrDefault((queue, body), "");
-        return new ServiceStep([queue], (rows, now, isAnswered) =>
+        if (exchange.Operation.StartsWith("Delete", StringComparison.Ordinal) == timeout.HasValue)
+            throw new NotInModelException("a missing or needless VisibilityTimeout");
+        var isRefused = SqsEntries.IsRefused(exchange, entry);
+        var (body, group) = queue.FindReceived(receipt) is { } received
+            ? (received["Body"].Text(), queue.GroupOfReceived(received))
+            : ("", "");
+        return new ServiceStep([queue.Prefix], (rows, context) =>
         {
             var messages = QueuedMessage.Read(rows[group]);
             var current = messages.FindIndex(message => message.Receipt == receipt);
             var at = current >= 0 ? current : messages.FindIndex(message => message.Body == body);
-            if (isAnswered && isRefused)
-                return current < 0 || messages[current].MayBeVisible(now) ? new Transition(rows) : new Transition();
+            if (context.IsAnswered && isRefused)
+            {
+                return current < 0 || messages[current].MayBeVisible(context.Now)
+                    ? new Transition(rows)
+                    : Transition.Breaks("refuses a receipt that is still valid");
+            }
+
             if (at < 0 || (current < 0 && timeout is not null))
                 return new Transition(rows);
             if (timeout is null)
                 messages.RemoveAt(at);
             else
-                messages[at] = messages[at] with { HiddenUntil = now.Add(timeout.Value) };
+                messages[at] = messages[at] with { HiddenUntil = context.Now.Add(timeout.Value) };
             var changed = rows.With(group, QueuedMessage.Write(messages));
             return current >= 0 ? new Transition(changed) : new Transition(rows, changed);
         });

@@ -1,0 +1,142 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Redis;
+
+/// <summary>A command in its place in an operation, with all that expiry and deviations may make of it.</summary>
+/// <param name="call">The operation.</param>
+/// <param name="position">Which of its commands.</param>
+internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep<Keyspace>
+{
+    private const string Expired = "expired", Original = "original";
+
+    /// <summary>Deviations multiply with the keys, so those of a command on more keys get general names.</summary>
+    private const int MaxKeys = 4, MaxEnds = 64;
+
+    /// <summary>On shared keys, an emptied collection that still exists is not reported.</summary>
+    public bool IsShared { get; init; }
+
+    public RedisCommand Command { get; } = call.Steps[position].Command;
+
+    public bool IsReadOnly => Command.IsReadOnly;
+
+    private OperationValue Reply => call.Steps[position].Reply;
+
+    private IEnumerable<RedisCommand> Earlier => call.Commands.Take(call.IsTransaction ? position : 0);
+
+    public IEnumerable<(Keyspace Contents, ImmutableArray<Deviation> Deviations)> Run(
+        Keyspace contents, bool isAnswered, Func<Deviation, bool> admits) => FindOutcomes(contents)
+        .Where(outcome => !isAnswered || outcome.Reply.Matches(Reply))
+        .SelectMany(outcome => call.IsTransaction && position < call.Steps.Length - 1 ? [outcome] : Commit(outcome))
+        .Where(outcome => outcome.Deviations.All(admits))
+        .Select(outcome => (outcome.Keyspace, outcome.Deviations));
+
+    /// <summary>How it ends in Redis, if no key has expired that need not have.</summary>
+    public Outcome Expect(Keyspace contents) => FindOutcomes(contents).First();
+
+    public Mismatch Describe(Keyspace contents)
+    {
+        var expected = Expect(contents).Reply;
+        var kind = (expected.IsError, RedisReply.ErrorOf(Reply) is not null) switch
+        {
+            (true, true) => "returns the wrong error",
+            (true, false) => "is not rejected",
+            (false, true) => "is rejected",
+            _ => "returns the wrong reply",
+        };
+        return new Mismatch(
+            $"{Command.Form} {kind}", $"{Command} returned {RedisReply.Describe(Reply)}, but Redis returns {expected}.");
+    }
+
+    private static Outcome MarkEmptied(Outcome outcome) =>
+        outcome.Emptied is { Entry.Type: RedisEntry.List or RedisEntry.Hash or RedisEntry.Set } emptied
+            ? outcome with { Keyspace = outcome.Keyspace.With(emptied.Key, emptied.Entry) }
+            : outcome;
+
+    private IEnumerable<Outcome> FindOutcomes(Keyspace before)
+    {
+        if (call.IsAborted)
+            return [new Outcome(before, RedisReply.Error("EXECABORT"))];
+
+        if (!IsShared && Command.Keys.Length > MaxKeys)
+        {
+            foreach (var key in Command.Keys.Where(key => before[key] is { IsEmptied: true }))
+                before = before.With(key, null);
+        }
+
+        // Each key wraps the execution, and runs it on every view that the command may have of that key.
+        Func<Keyspace, IEnumerable<Outcome>> run = Execute;
+        foreach (var key in Command.Keys.Distinct(StringComparer.Ordinal).Where(key => IsOpen(before[key])))
+        {
+            var inner = run;
+            run = call.Call.Function == RedisHistory.Script
+                ? view => RunOnViews(view, key, seen => new ScriptTypes(Command, Earlier).Run(seen, key, inner))
+                : view => RunOnViews(view, key, inner);
+        }
+
+        return run(before);
+
+        bool IsOpen(RedisEntry? entry) =>
+            entry is not null && (Command.Keys.Length <= MaxKeys || call.Time.Latest >= entry.Expiry?.Earliest
+                || entry.IsEmptied);
+    }
+
+    private IEnumerable<Outcome> Execute(Keyspace view)
+    {
+        var right = Command.Execute(view, call.Time);
+        yield return MarkEmptied(right);
+        if (RedisDeviations.Find(call, Command, view, right) is { } deviant)
+            yield return MarkEmptied(deviant);
+    }
+
+    /// <summary>Time stands still in a transaction, so only its first use of a key can find it expired.</summary>
+    private IEnumerable<Outcome> RunOnViews(Keyspace before, string key, Func<Keyspace, IEnumerable<Outcome>> run)
+    {
+        var entry = before[key]!;
+        var isFirstUse = !Earlier.Any(one => one.Keys.Contains(key));
+        var mayLive = !(isFirstUse && call.Time.Earliest > entry.Expiry?.Latest);
+        if (entry.IsEmptied)
+        {
+            var deleted = run(before.With(key, null)).Select(outcome =>
+                outcome with { Keyspace = outcome.Keyspace.With(key, outcome.Keyspace[key] ?? entry) });
+            return deleted.Concat((mayLive ? run(before) : []).Select(outcome =>
+                IsShared ? outcome : outcome.Needing(RedisDeviations.EmptiedRemains(entry.Type))));
+        }
+
+        var maySurvive = isFirstUse && call.Call.Function == RedisHistory.Multi && entry.Type == RedisEntry.SortedSet;
+        var alive = mayLive ? run(maySurvive ? before.SetAside(Original, key, entry) : before) : [];
+        return isFirstUse && call.Time.Latest >= entry.Expiry?.Earliest
+            ? alive.Concat(run(before.With(key, null).SetAside(Expired, key, entry)))
+            : alive;
+    }
+
+    /// <summary>
+    /// Resolves what was set aside. Seeing a key as expired does not delete it: a node whose clock is a little behind
+    /// may still serve it.
+    /// </summary>
+    private List<Outcome> Commit(Outcome outcome)
+    {
+        var after = outcome.Keyspace;
+        List<Outcome> ends = [outcome with { Keyspace = after.DropAside() }];
+        foreach (var key in Earlier.Append(Command).SelectMany(one => one.Keys).Distinct(StringComparer.Ordinal))
+        {
+            if (after[key] is null && after.GetAside(Expired, key) is { } expired)
+                ends = Restore(key, expired);
+            else if (ScriptTypes.FindSurvivor(after, key) is { } survivor)
+                ends.AddRange(Restore(key, survivor));
+            else if (after[key] is null && after.GetAside(Original, key) is { } set && ends.Count < MaxEnds)
+                ends.AddRange(Restore(key, set).Concat(Restore(key, set with { Expiry = null })).Select(Survives));
+        }
+
+        return ends;
+
+        List<Outcome> Restore(string key, RedisEntry entry) =>
+            ends.ConvertAll(end => end with { Keyspace = end.Keyspace.With(key, entry) });
+
+        static Outcome Survives(Outcome end) => end.Needing(RedisDeviations.SortedSetSurvives);
+    }
+}

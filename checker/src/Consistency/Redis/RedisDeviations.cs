@@ -1,0 +1,126 @@
+using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Redis;
+
+/// <summary>The ways in which elastickv is known to depart from Redis, each with its exact reply and effect.</summary>
+internal static class RedisDeviations
+{
+    public static readonly Deviation TypeCheckedOnce = new(
+        "a script gets WRONGTYPE only once",
+        "A script that has used a key as one type goes on doing so, although the key holds another.");
+
+    public static readonly Deviation SortedSetSurvives = new(
+        "a deletion in MULTI leaves a sorted set", "A sorted set that a transaction deleted is still there.");
+
+    private static readonly Deviation ElementLost = new(
+        "RPOPLPUSH in a script loses the element", "RPOPLPUSH pops although its target is no list.");
+
+    private static readonly Deviation RenameDeletes =
+        new("RENAME of a key to itself", "Renaming a key to itself deletes it.");
+
+    private static readonly Deviation OldValueHidden =
+        new("SET NX GET returns the wrong reply", "SET with NX and GET answers nil for a key that exists.");
+
+    private static readonly Deviation FieldWraps = new("HINCRBY is not rejected", "HINCRBY wraps around.");
+
+    private static readonly Deviation CounterWraps = new("INCR in a script wraps around", "INCR wraps around.");
+
+    /// <summary>Whether a name of the general form is that of a deviation, and so cannot name anything else.</summary>
+    public static bool IsReserved(string variant) => variant == OldValueHidden.Variant || variant == FieldWraps.Variant;
+
+    public static Deviation EmptiedRemains(string type) =>
+        new($"an emptied {type} is not deleted", $"A {type} still exists after its last element was removed.");
+
+    /// <summary>How else a command may end; null if no deviation applies.</summary>
+    /// <param name="call">Its operation.</param>
+    /// <param name="command">The command.</param>
+    /// <param name="before">The contents that it sees.</param>
+    /// <param name="right">How it ends in Redis.</param>
+    public static Outcome? Find(RedisCall call, RedisCommand command, Keyspace before, Outcome right)
+    {
+        var (keys, isScript) = (command.Keys, call.Call.Function == RedisHistory.Script);
+        var entry = keys.IsEmpty ? null : before[keys[0]];
+        return (command.Name, right.Reply.IsError) switch
+        {
+            ("FLUSHDB" or "FLUSHALL", false) => KeepStreams(command, before),
+            ("DEL", false) when !call.IsTransaction =>
+                CountTwice(command, right, keys.Count(key => before[key] is not null)),
+            _ when entry is null => null,
+            ("HDEL" or "SREM", false) when !call.IsTransaction => RemoveTwice(command, entry, right),
+            ("HLEN" or "SCARD", false) when entry.Miscount > 0 => right with
+            {
+                Reply = new RedisReply(OperationValue.Of(StoredLength(entry), right.Reply.Value), ReplyShape.Between),
+            },
+            ("EXPIRE" or "PEXPIRE", false) when entry.Miscount > 0 && StoredLength(entry) == 0 =>
+                new Outcome(before, 0),
+            ("LTRIM", false) when !call.IsTransaction => DropTtl(right, keys[0], "LTRIM"),
+            ("RPOPLPUSH", false) when keys[0] == keys[1] && entry.Items.Count == 1 =>
+                DropTtl(right, keys[0], "RPOPLPUSH of the only element onto its own list"),
+            ("RENAME", false) when keys[0] == keys[1] =>
+                new Outcome(before.With(keys[0], null), right.Reply).Needing(RenameDeletes),
+            ("SET", _) when command.Form.StartsWith("SET NX GET", StringComparison.Ordinal)
+                && (right.Reply.IsTypeError || !right.Reply.IsError) =>
+                new Outcome(before, RedisReply.Nil).Needing(OldValueHidden),
+            ("HINCRBY", true) => WrapField(command, before, call.Time),
+            ("INCR", true) when isScript && entry.Type == RedisEntry.Text
+                && RedisNumbers.ParseInteger(entry.Items[0].Text!) == long.MaxValue =>
+                Run(before, call.Time, "SET", keys[0], RedisNumbers.Format(long.MinValue), "KEEPTTL")
+                    .Needing(CounterWraps) with { Reply = long.MinValue },
+            ("RPOPLPUSH", true) when isScript && entry.Type == RedisEntry.List =>
+                Run(before, call.Time, "RPOP", keys[0]).Needing(ElementLost) with { Reply = right.Reply },
+            _ => null,
+        };
+    }
+
+    private static Outcome Run(Keyspace before, TimeRange now, params string[] words) =>
+        new RedisCommand([.. words]).Execute(before, now);
+
+    /// <summary>The least length that the store may have on record. Rewriting a collection corrects it.</summary>
+    private static long StoredLength(RedisEntry entry) =>
+        Math.Max(0, (entry.Items.Count / (entry.Type == RedisEntry.Hash ? 2 : 1)) - entry.Miscount);
+
+    private static Outcome? DropTtl(Outcome right, string key, string what) =>
+        right.Keyspace[key] is { Expiry: not null } list
+            ? new Outcome(right.Keyspace.With(key, list with { Expiry = null }), right.Reply)
+                .Needing(new Deviation($"{what} drops the TTL", "A list loses its TTL."))
+            : null;
+
+    private static Outcome KeepStreams(RedisCommand command, Keyspace before)
+    {
+        var streams = before.Keys.Where(key => before[key]!.Type == RedisEntry.Stream)
+            .Aggregate(Keyspace.Empty, (kept, key) => kept.With(key, before[key]));
+        return new Outcome(streams, RedisReply.Ok)
+            .Needing(new Deviation($"{command.Name} leaves keys", "A flush leaves the streams."));
+    }
+
+    private static Outcome? CountTwice(RedisCommand command, Outcome right, long count) =>
+        count == right.Reply.Value.Integer
+            ? null
+            : (right with { Reply = count })
+                .Needing(new Deviation($"{command.Name} with a repeated name", "A repeated name is counted again."));
+
+    private static Outcome? RemoveTwice(RedisCommand command, RedisEntry old, Outcome right)
+    {
+        var names = old.Items.Items!.Value.Where((_, at) => old.Type == RedisEntry.Set || at % 2 == 0)
+            .Select(name => name.Text)
+            .ToHashSet(StringComparer.Ordinal);
+        var (key, count) = (command.Keys[0], command.Words.Skip(2).Count(names.Contains));
+        var left = (right.Keyspace[key] ?? right.Emptied!.Value.Entry) with
+        {
+            Miscount = old.Miscount + count - right.Reply.Value.Integer!.Value,
+        };
+        return CountTwice(command, new Outcome(right.Keyspace.With(key, left), right.Reply), count);
+    }
+
+    private static Outcome? WrapField(RedisCommand command, Keyspace before, TimeRange now)
+    {
+        var (key, field) = (command.Words[1], command.Words[2]);
+        var old = RedisNumbers.ParseInteger(Run(before, now, "HGET", key, field).Reply.Value.Text ?? "");
+        return unchecked(old + RedisNumbers.ParseInteger(command.Words[3])) is { } sum
+            ? Run(before, now, "HSET", key, field, RedisNumbers.Format(sum)).Needing(FieldWraps) with { Reply = sum }
+            : null;
+    }
+}

@@ -1,0 +1,79 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
+
+/// <summary>
+/// The tables of a group of requests. One that the group does not create exists from the start, unless every request
+/// for it is told that it does not.
+/// </summary>
+internal sealed class DynamoTables(IReadOnlyList<ServiceExchange> exchanges)
+{
+    private const string NotFound = "ResourceNotFoundException", InUse = "ResourceInUseException";
+
+    private readonly Dictionary<string, DynamoTable> _tables = new(StringComparer.Ordinal);
+
+    private readonly ILookup<string, ServiceExchange> _uses = exchanges
+        .SelectMany(exchange => NamesIn(exchange.Request), (exchange, name) => (exchange, name))
+        .ToLookup(use => use.name, use => use.exchange, StringComparer.Ordinal);
+
+    /// <summary>The rows that the requests parsed so far may write.</summary>
+    public HashSet<string> Written { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>A request, or the actions of a transaction.</summary>
+    public static IEnumerable<JsonObject> PartsOf(JsonObject request) => request["TransactItems"] is JsonArray items
+        ? items.OfType<JsonObject>().SelectMany(item => item, (_, action) => action.Value).OfType<JsonObject>()
+        : [request];
+
+    public DynamoTable Find(string name)
+    {
+        if (_tables.TryGetValue(name, out var table))
+            return table;
+        var definitions = _uses[name].Where(use => use is { Operation: "CreateTable", IsRefused: false }).ToList();
+        if (definitions.Exists(other => !JsonNode.DeepEquals(other.Request, definitions[0].Request)))
+            throw new NotInModelException("a table that has two definitions");
+        return _tables[name] = new DynamoTable(name, definitions.FirstOrDefault()?.Request);
+    }
+
+    public DynamoTable Find(JsonObject request) => Find(request["TableName"].Text());
+
+    public ServiceStep Create(JsonObject request, JsonObject? reply)
+    {
+        var name = request["TableName"].Text();
+        if ((string?)reply?[ServiceHistory.ErrorMember] is not (null or InUse))
+            throw new NotInModelException("a definition that is refused");
+        return new ServiceStep([Find(name).Prefix], (rows, context) => Transition.Of(
+            context.Seen(reply),
+            Exists(rows, name) ? (rows, ServiceHistory.Error(InUse)) : (Mark(rows, name, 1), new JsonObject())));
+    }
+
+    public ServiceStep Delete(JsonObject request, JsonObject? reply)
+    {
+        var (name, prefix) = (request["TableName"].Text(), Find(request).Prefix);
+        return new ServiceStep([prefix], (rows, context) =>
+            Transition.Of(context.Seen(reply), (Mark(rows.Without(prefix), name, 0), new JsonObject())));
+    }
+
+    /// <summary>Makes a step fail where a table of its request does not exist.</summary>
+    public ServiceStep Require(ServiceExchange exchange, ServiceStep step)
+    {
+        var names = NamesIn(exchange.Request).ToList();
+        names.ForEach(name => Find(name));
+        return step with
+        {
+            Run = (rows, context) => names.TrueForAll(name => Exists(rows, name))
+                ? step.Run(rows, context)
+                : Transition.Of(context.Seen(exchange.Reply), (rows, ServiceHistory.Error(NotFound))),
+        };
+    }
+
+    private static IEnumerable<string> NamesIn(JsonObject request) => request["RequestItems"] is JsonObject batch
+        ? batch.Select(table => table.Key)
+        : PartsOf(request).Select(part => part["TableName"]?.ToString()).OfType<string>();
+
+    private static Rows Mark(Rows rows, string name, OperationValue exists) => rows.With($"\ntable\n{name}", exists);
+
+    private bool Exists(Rows rows, string name) => rows[$"\ntable\n{name}"].Integer is { } mark
+        ? mark == 1
+        : !_tables[name].IsDeclared && _uses[name].Any(use => $"{use.Reply?[ServiceHistory.ErrorMember]}" != NotFound);
+}

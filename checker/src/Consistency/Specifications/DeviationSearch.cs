@@ -1,0 +1,59 @@
+using Elastickv.Jepsen.Checker.Consistency.Limits;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Specifications;
+
+/// <summary>Finds the deviations with which a group of calls that is not linearizable becomes so.</summary>
+/// <param name="empty">The contents at the start.</param>
+/// <param name="kind">The kind of its findings.</param>
+/// <param name="budget">For all groups together.</param>
+internal sealed class DeviationSearch<T>(T empty, string kind, SearchBudget budget)
+    where T : IEquatable<T>
+{
+    /// <summary>The findings that explain the whole group; null if something else is wrong with it.</summary>
+    public List<Finding>? Explain(List<SharedCall<T>> calls)
+    {
+        if (FindFewest(calls) is { } findings)
+            return findings;
+        if (calls.TrueForAll(call => call.Split is null)
+            || FindFewest([.. calls.SelectMany(call => call.Split?.Invoke() ?? [call])]) is not { } others)
+            return null;
+        const string Message = "A Query or Scan saw its items at different moments. DynamoDB allows that, but "
+            + "elastickv reads them from one snapshot.";
+        var doubt = new Finding("not-in-model", Message)
+        {
+            Key = calls[0].Call.Key,
+            IsDoubt = true,
+            Subject = "a read of several moments",
+        };
+        return [.. others, doubt];
+    }
+
+    /// <summary>The first order that is found may use a deviation that another order does without.</summary>
+    private List<Finding>? FindFewest(List<SharedCall<T>> calls)
+    {
+        if (Find(calls, _ => true) is not { } findings)
+            return null;
+        foreach (var variant in findings.Select(finding => finding.Variant).Distinct(StringComparer.Ordinal).ToList())
+        {
+            var others = findings.FindAll(finding => finding.Variant != variant);
+            findings = Find(calls, deviation => others.Exists(other => other.Variant == deviation.Variant)) ?? findings;
+        }
+
+        return findings;
+    }
+
+    private List<Finding>? Find(List<SharedCall<T>> calls, Func<Deviation, bool> admits, bool readsNarrow = false)
+    {
+        var model = new SpecificationModel<T>(empty, calls, admits) { ReadsNarrow = readsNarrow };
+        var search = LinearizableModel.Of(model);
+        var partition = Partitioner.Split(model.Table, KeyGroups.ByKey(model.Table), search.IsReadOnly).Single();
+        if (search.FindOrder(partition, budget) is not { } order)
+            return null;
+        var run = new SequentialRun<T>(empty, kind, partition.Key) { Admits = admits };
+        if (order.Calls.Select(partition.Full).All(call => model.StepsOf(call).All(step => run.TryRun(call, step))))
+            return run.Findings;
+        return readsNarrow ? null : Find(calls, admits, readsNarrow: true);
+    }
+}

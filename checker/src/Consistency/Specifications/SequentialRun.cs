@@ -1,0 +1,52 @@
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Specifications;
+
+/// <summary>Runs steps in one order, and reports each deviation as soon as the replies cannot do without it.</summary>
+/// <param name="empty">The contents at the start.</param>
+/// <param name="kind">The kind of its findings.</param>
+/// <param name="group">The name of the data.</param>
+internal sealed class SequentialRun<T>(T empty, string kind, string? group)
+    where T : IEquatable<T>
+{
+    public Candidates<T> State { get; set; } = new([new Candidate<T>(empty, [])]);
+
+    public Func<Deviation, bool> Admits { get; init; } = _ => true;
+
+    public List<Finding> Findings { get; } = [];
+
+    /// <summary>Returns false, and changes nothing, if not even a deviation explains the reply.</summary>
+    public bool TryRun(in Call call, ISpecifiedStep<T> step)
+    {
+        var next = State.After(step, call.Index, call.IsOk, Admits);
+        if (next.IsEmpty)
+            return false;
+        var needs = next.All[0].Needs;
+        foreach (var (deviation, operation) in needs.Distinct())
+        {
+            Report(call, deviation.Variant, $"{deviation.Summary} {step.Describe(State.Likeliest).Message}", operation);
+            if (deviation.Standing == Standing.Inconclusive)
+                Findings[^1] = Findings[^1] with { Kind = "not-in-model", IsDoubt = true };
+        }
+
+        State = needs.IsEmpty
+            ? next
+            : new Candidates<T>(next.All.Select(one => one with { Needs = one.Needs.RemoveRange(needs) }));
+        return true;
+    }
+
+    /// <param name="call">The operation whose reply is wrong.</param>
+    /// <param name="variant">The name of the difference.</param>
+    /// <param name="message">Its proof.</param>
+    /// <param name="write">The earlier operation that it is blamed on, if any.</param>
+    public void Report(in Call call, string variant, string message, long? write) =>
+        Findings.Add(new Finding(kind, message)
+        {
+            Key = group,
+            Node = call.Node,
+            Operations = write is { } earlier && earlier != call.Index ? [earlier, call.Index] : [call.Index],
+            Subject = variant,
+            Variant = variant,
+        });
+}
