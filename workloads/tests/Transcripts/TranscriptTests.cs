@@ -16,28 +16,32 @@ namespace Elastickv.Jepsen.Workloads.Tests.Transcripts;
 /// </summary>
 public sealed class TranscriptTests
 {
-    /// <summary>Options that elastickv lacks, and malformed numbers. No workload sends them.</summary>
+    /// <summary>Options that elastickv lacks, and malformed values. No workload sends them.</summary>
     private static readonly string[] NeverGenerated =
     [
         "INCR is not rejected", "SET KEEPTTL is rejected", "EXPIRE XX is rejected", "LPOP is rejected",
         "LPOS RANK returns the wrong reply", "ZADD CH is rejected", "ZADD is not rejected", "XADD is rejected",
+        "an empty or mistyped index key is accepted", "DeduplicationScope is ignored without partitions",
     ];
 
-    [TestCase("redis", "U-20")]
-    [TestCase("dynamodb", "U-21")]
-    [TestCase("s3", "U-22")]
-    public void Every_difference_that_a_workload_can_meet_is_a_shipped_known_issue(string model, string bug)
+    [TestCase("redis-elastickv", "C-01 C-01 C-01 C-02 C-03 U-20 U-20 U-20 U-20 U-20")]
+    [TestCase("redis-scripts", "U-35 U-36")]
+    [TestCase("dynamodb-elastickv", "U-21 U-21")]
+    [TestCase("dynamodb-more", "U-21 U-33 U-34")]
+    [TestCase("s3-elastickv", "U-22")]
+    [TestCase("sqs-more", "U-32")]
+    public void Every_difference_that_a_workload_can_meet_is_a_shipped_known_issue(string transcript, string bugs)
     {
-        var result = Check(model, $"{model}-elastickv");
+        var result = Check(transcript.Split('-')[0], transcript);
         var causes = CauseFinder.Find(new RunRecord { History = new History([]) }, [result])
             .RemoveAll(cause => NeverGenerated.Contains(cause.First.Variant));
         var issues = KnownIssueFile.ReadShipped();
 
+        Assert.That(result.Findings.Where(finding => finding.IsDoubt), Is.Empty);
         Assert.That(
-            causes.Where(cause => !issues.Any(issue => issue.Explains(cause))).Select(cause => cause.First), Is.Empty);
-        Assert.That(
-            issues.Single(issue => issue.Id == bug).Signature.Except(causes.Select(cause => cause.Signature)),
-                Is.Empty);
+            causes.Select(cause =>
+                issues.FirstOrDefault(issue => issue.Signature.Contains(cause.Signature!))?.Id ?? cause.Signature),
+            Is.EquivalentTo(bugs.Split(' ')));
     }
 
     [TestCase("redis", "redis-8.8")]

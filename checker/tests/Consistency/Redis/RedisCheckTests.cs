@@ -72,6 +72,7 @@ public sealed class RedisCheckTests
     [TestCase("[SADD k a b 2] [SREM k a a 2] [EXPIRE k 9 0] [SISMEMBER k b 0]",
         "SREM with a repeated name, SISMEMBER returns the wrong reply")]
     [TestCase("[SADD k a 1] [SREM k a 1] [SMEMBERS k [a]]", "SREM leaves the wrong contents")]
+    [TestCase("""[XADD k "1-1" f a "1-1"] [FLUSHALL OK] [XLEN k 1]""", "FLUSHALL leaves keys")]
     [TestCase("[SET k a OK] [FLUSHALL OK] [GET k a]", "FLUSHALL leaves the wrong contents")]
     [TestCase("[SET k a OK] [SET k b NX GET b]", "SET NX GET returns the wrong reply in another case")]
     [TestCase("[HSET k f a 1] [HINCRBY k f 1 1]", "HINCRBY is not rejected in another case")]
