@@ -27,16 +27,8 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// <summary>The runs that were not carried out.</summary>
     public ImmutableArray<CampaignRun> Left => [.. Campaign.Runs.Where(run => !Final.Any(outcome => outcome.Run.Id == run.Id))];
 
-    /// <summary>The known issues that should have shown and did not: each was given the runs that show it.</summary>
-    public ImmutableArray<KnownIssue> Mended =>
-    [
-        .. Campaign.KnownIssues
-            .Where(issue =>
-                issue.Scenario is { } scenario
-                    ? Final.Any(outcome => Tries(outcome, issue, scenario))
-                    : Campaign.IsComplete && Left.IsEmpty)
-            .Where(issue => !Final.Any(outcome => outcome.Judgement?.Causes.Any(cause => cause.Known == issue.ToString()) == true)),
-    ];
+    /// <summary>The known issues that may be fixed: they were triggered often enough, and never showed.</summary>
+    public ImmutableArray<KnownIssue> Mended => [.. Campaign.KnownIssues.Where(MayBeFixed)];
 
     /// <summary>Whether not one run could be judged, because the suite failed each time.</summary>
     public bool IsFailure => !Final.IsEmpty && Final.All(outcome => outcome.Judgement is null);
@@ -63,7 +55,23 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     private bool LacksSomething =>
         LacksRuns || (Campaign.IsComplete && !(Campaign.Impossible.IsEmpty && Gaps.All(gap => gap.IsWaived)));
 
-    private static bool Tries(CampaignOutcome outcome, KnownIssue issue, string scenario) =>
-        outcome.Run.Name == scenario && outcome.Judgement is { Verdict: not Verdict.Unknown }
-        && !outcome.Run.Plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id);
+    private bool MayBeFixed(KnownIssue issue)
+    {
+        var triggers = 0L;
+        foreach (var outcome in Outcomes)
+        {
+            if (outcome.Judgement is not { } verdict)
+                continue;
+            foreach (var found in verdict.Issues.Where(found => found.Id == issue.Id))
+            {
+                // What it declined to explain may be the same bug, beyond its bounds.
+                if (found.Showed || !found.Declined.IsEmpty)
+                    return false;
+                if (outcome.Run.Name == issue.Scenario && KnownCauses.Accept(verdict) == Verdict.Valid)
+                    triggers += found.Triggers;
+            }
+        }
+
+        return triggers >= Math.Max(1, issue.Tries);
+    }
 }

@@ -38,7 +38,7 @@ public static class ShardFile
             campaign.IsComplete,
             campaign.AcceptsKnown,
             [.. campaign.Waivers.Names],
-            [.. campaign.KnownIssues.Select(issue => new Issue(issue.Id, issue.Link, issue.Scenario))],
+            [.. campaign.KnownIssues.Select(issue => new Issue(issue.Id, issue.Link, issue.Scenario, issue.Tries))],
             campaign.Unsupported,
             [.. campaign.Runs.Select(run => Store(run, null)), .. campaign.Skipped.Select(run => Store(run.Run, run.Reason))],
             campaign.NeedsEveryRun);
@@ -68,7 +68,7 @@ public static class ShardFile
             Skipped = [.. content.Runs.Where(run => run.Skipped is not null).Select(run => new SkippedRun(Restore(run), run.Skipped!))],
             Unsupported = content.Unsupported,
             Waivers = new Waivers([.. content.Waivers]),
-            KnownIssues = [.. content.KnownIssues.Select(issue => new KnownIssue(issue.Id, issue.Link) { Scenario = issue.Scenario })],
+            KnownIssues = [.. content.KnownIssues.Select(issue => issue.Restore())],
             AcceptsKnown = content.AcceptsKnown,
             NeedsEveryRun = content.NeedsEveryRun,
         };
@@ -97,7 +97,10 @@ public static class ShardFile
         ImmutableArray<Run> Runs,
         bool NeedsEveryRun = false);
 
-    private sealed record Issue(string Id, string Link, string? Scenario);
+    private sealed record Issue(string Id, string Link, string? Scenario, int Tries = 1)
+    {
+        public KnownIssue Restore() => new(Id, Link) { Scenario = Scenario, Tries = Tries };
+    }
 
     private sealed record Run(string Name, string Driver, string Command, Untested? Skipped, JsonElement Plan);
 }
