@@ -155,6 +155,9 @@ bench: build ## Benchmark the node, the checkers, the disk scan, the check of a 
 	@$(JEPSEN) bench scan
 	@$(JEPSEN) bench checkers
 	@$(JEPSEN) bench judge
+	@$(JEPSEN) rollout --seed 1 --driver process --store artifacts/bench --known-issues elastickv --accept-known \
+	  --node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream || [ $$? -le 2 ]
+	@$(JEPSEN) bench second-check artifacts/bench/latest
 	@dotnet test workloads/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  history of\|^ *Failed' || true
 	@dotnet test harness/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  report of\|^  store of\|^ *Failed\|Chromium' || true
 

@@ -34,9 +34,9 @@ internal sealed class Leadership(ImmutableArray<RunEvent> timeline)
         !IsKnown
         || _groups.Exists(group => FindLeader(group, time) != node || FindLeader(group, time + PollingDelay) != node);
 
-    /// <summary>The first moment within a period at which a node may have led; null if it did not.</summary>
+    /// <summary>The first moment within a period at which a node was seen to lead; null if it was not.</summary>
     public long? FindFirstLead(string node, long begin, long end) =>
-        !IsKnown || _groups.Exists(group => FindLeader(group, begin) == node)
+        _groups.Exists(group => FindLeader(group, begin) == node)
             ? begin
             : _groups.SelectMany(group => group)
                 .Where(change => change.Time >= begin && change.Time <= end && LeaderAfter(change) == node)

@@ -45,7 +45,7 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
         foreach (var attempt in attempts)
         {
             var time = attempt.Completion.Time;
-            if (attempt.IsOk && attempt.Invocation.Time > outageBegan)
+            if (attempt.HasCommitted && attempt.Invocation.Time > outageBegan)
                 outageBegan = null;
             if (!attempt.HasFailed || !windows.Exists(window => IsAffected(window, attempt)))
                 continue;

@@ -63,7 +63,7 @@ internal sealed class NodeOutages
     {
         MechanismScope.Node => _outages.Exists(outage =>
             (outage.Stop.Node, outage.Stop.Time, outage.Stop.Variant) == (finding.Node, finding.Time, finding.Variant)),
-        MechanismScope.Service when finding.Kind != MechanismCatalogue.Unavailable =>
+        MechanismScope.Service when finding.Kind == "not-live" =>
             _lost.Contains(finding.Node ?? "")
             || (_lost.Count > 0 && _evidence.LostNodes.Count * 2 >= _evidence.Run.Nodes.Length),
         var scope => (scope == MechanismScope.Service || MechanismCatalogue.IsSidecarLag(finding))

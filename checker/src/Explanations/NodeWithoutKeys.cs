@@ -62,26 +62,29 @@ internal sealed partial class NodeWithoutKeys(RunEvidence evidence, string node,
     public bool Explains(Finding finding)
     {
         var time = evidence.TimeOf(finding);
-        var (isOwn, hasLed) = (finding.Node == node && time >= window.Begin, time >= _led);
+        var (isOwn, hasLed) = ((finding.Node == node || finding.OtherNode == node) && time >= window.Begin, time >= _led);
         if (MechanismCatalogue.IsSidecarLag(finding) || finding.Kind == JoinedWithoutKeys.Note)
             return isOwn && window.Covers(time);
         return evidence.SignatureOf(finding) switch
         {
             Signatures.ClearStore or Signatures.ClearSnapshots =>
-                Lacks(MissedChanges.StorageCutover) && (isOwn || hasLed) && WasWrittenMeanwhile(finding),
-            "retired-key: store" => Lacks(MissedChanges.StorageKey) && (isOwn || hasLed),
+                Lacks(MissedChanges.StorageCutover) && HasItsRows() && WasWrittenMeanwhile(finding),
+            "retired-key: store" => Lacks(MissedChanges.StorageKey) && HasItsRows(),
             Signatures.ClearLog or Signatures.CorruptEntry =>
                 Lacks(MissedChanges.RaftCutover) && hasLed && WasWrittenMeanwhile(finding),
             "retired-key: raft-log" => Lacks(MissedChanges.RaftKey) && hasLed,
             "snapshot-header" => Lacks(MissedChanges.RaftCutover) && isOwn,
             "registry-missing" or "registry-lost" => isOwn,
             "replicas-differ" or "log-not-applied" or MechanismCatalogue.WriteLost or MechanismCatalogue.StaleRead
-                when finding.Capture is not null => Lacks(MissedChanges.Raft) && (isOwn || hasLed),
+                when finding.Capture is not null => Lacks(MissedChanges.Raft) && HasItsRows(),
             _ when evidence.MechanismOf(finding).Name == MechanismCatalogue.KeepsFailing =>
                 (isOwn || hasLed) && IsAboutKeys(finding),
             _ when finding.Kind == MechanismCatalogue.Unavailable => (isOwn || hasLed) && window.Covers(time),
             _ => ExplainsClientResult(finding),
         };
+
+        bool HasItsRows() =>
+            isOwn || evidence.Snapshots.Exists(snapshot => snapshot.End >= _led && snapshot.Covers(finding.Node, time));
     }
 
     private static bool IsAboutKeys(Finding finding) => KeyError().IsMatch(finding.Variant ?? "");

@@ -40,6 +40,9 @@ internal sealed class RunEvidence(
             .OrderBy(finding => finding.Time),
     ];
 
+    /// <summary>The snapshots that nodes installed.</summary>
+    public List<TriggerWindow> Snapshots => field ??= [.. TriggerEvents.FindSnapshots(this)];
+
     /// <summary>The nodes that a known issue has left unable to serve at the end of the run.</summary>
     public HashSet<string> LostNodes { get; } = new(StringComparer.Ordinal);
 

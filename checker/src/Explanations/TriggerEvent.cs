@@ -19,7 +19,7 @@ public enum TriggerEvent
     /// <summary>A start other than a node's first, refused or not. Its name is the reason.</summary>
     Start,
 
-    /// <summary>A node needed or installed a snapshot from its leader.</summary>
+    /// <summary>A node installed a snapshot from its leader.</summary>
     Snapshot,
 
     /// <summary>A client's request, on the node that got it. Its name is the command.</summary>

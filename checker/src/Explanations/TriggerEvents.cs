@@ -35,7 +35,7 @@ internal static class TriggerEvents
                 .Where(entry => entry is { Name: not StartReason.First, Data: NodeStarted start }
                     && (HasError(start.Message) || (!start.Output.IsDefault && start.Output.Any(HasError))))
                 .Select(At),
-            TriggerEvent.Snapshot => FindSnapshots(evidence),
+            TriggerEvent.Snapshot => evidence.Snapshots,
             _ => evidence.Attempts
                 .Where(attempt => attempt.Node is not null && attempt.Request.Commands.Any(trigger.HasName))
                 .Select(attempt => new TriggerWindow([attempt.Node!], attempt.Invocation.Time, attempt.Completion.Time)),
@@ -59,10 +59,9 @@ internal static class TriggerEvents
     private static TriggerWindow At(RunEvent entry) => new(entry.Nodes, entry.Time, entry.Time);
 
     /// <summary>Polling misses a snapshot after which the node halts at once, so the nodes' logs are read too.</summary>
-    private static IEnumerable<TriggerWindow> FindSnapshots(RunEvidence evidence) => evidence.Run.Timeline
-        .Where(entry => entry.Data is SnapshotInstalled
-            or RaftObserved { Change: RaftChange.SnapshotDue or RaftChange.SnapshotInstalled })
-        .Select(At)
+    public static IEnumerable<TriggerWindow> FindSnapshots(RunEvidence evidence) => evidence.Run.Timeline
+        .Where(entry => entry.Data is SnapshotInstalled or RaftObserved { Change: RaftChange.SnapshotInstalled })
+        .Select(entry => At(entry) with { Begin = entry.Time - CauseFinder.LogPrecision })
         .Concat(
             from node in evidence.Run.Nodes
             from time in evidence.Logs.FindRestoredSnapshots(node)

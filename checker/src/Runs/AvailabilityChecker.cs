@@ -22,6 +22,9 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
     /// <summary>So many percent of so many attempts must fail, not counting the first seconds of a healthy stretch.</summary>
     private const int SharePercent = 80, ShareAttempts = 30, SettlingSeconds = 2;
 
+    /// <summary>The final reads give a key up sooner than a streak would show.</summary>
+    private const int FinalReadSeconds = 3;
+
     public string Name => "availability";
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -41,9 +44,9 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
                select FindStreak(what, route, healthy) ?? FindShare(what, route, healthy),
             .. from attempt in attempts
                where attempt.Invocation.Time >= finalReads && !attempt.Request.Writes
-               group attempt by attempt.Invocation.Key into key
+               group attempt by attempt.Key into key
                where key.Key is not null && key.All(attempt => attempt.HasFailed)
-               select FindStreak($"final reads of key {key.Key}", key, healthy),
+               select FindStreak($"final reads of key {key.Key}", key, healthy, FinalReadSeconds),
         ];
         var found = findings.OfType<Finding>().DistinctBy(finding => (finding.Node, finding.Variant)).ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
@@ -61,7 +64,8 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
             && !(attempt.Request.NeedsLeader && leadership.MayFollow(attempt.Node, attempt.Invocation.Time));
     }
 
-    private static Finding? FindStreak(string what, IEnumerable<Attempt> attempts, HealthyTime healthy)
+    private static Finding? FindStreak(
+        string what, IEnumerable<Attempt> attempts, HealthyTime healthy, int seconds = StreakSeconds)
     {
         var streak = new List<Attempt>();
         foreach (var attempt in attempts)
@@ -80,7 +84,7 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
 
         long Span() => healthy.Between(streak[0].Completion.Time, streak[^1].Completion.Time);
 
-        bool IsLong() => streak.Count >= StreakFailures && Span() >= StreakSeconds * Second;
+        bool IsLong() => streak.Count >= StreakFailures && Span() >= seconds * Second;
     }
 
     private static Finding? FindShare(string what, IEnumerable<Attempt> attempts, HealthyTime healthy)

@@ -27,18 +27,16 @@ internal sealed class HealthyTime
         var timeout = Math.Max(MinElectionTime, (long)(Elections * (measured?.ElectionMilliseconds ?? 0) * 1e6));
         var changes = run.Timeline.Where(Leadership.IsChange).ToList();
         var successes = attempts.FindAll(attempt => attempt.IsOk);
-        var gaps = FindDisturbances(run).ToList();
-        _elections.AddRange(
-            from gap in gaps.Prepend((Begin: 0, End: attempts.FirstOrDefault()?.Invocation.Time ?? 0))
-            where gap.End != long.MaxValue
-            select (gap.End, FindLeader(gap.End, needsWrite: false)));
+        var gaps =
+            from gap in FindDisturbances(run).Prepend((Begin: 0, End: attempts.FirstOrDefault()?.Invocation.Time ?? 0))
+            select gap.End == long.MaxValue ? gap : (gap.Begin, End: FindLeader(gap.End, needsWrite: false));
 
         // A deposed leader may still serve reads, so only a write shows that a lost leader has a successor.
         _elections.AddRange(
             from change in changes
             where Leadership.LeaderAfter(change) is null
             select (change.Time, FindLeader(change.Time, needsWrite: true)));
-        var (begin, last) = (_elections[0].End, attempts.LastOrDefault()?.Completion.Time ?? 0);
+        var (begin, last) = (0L, attempts.LastOrDefault()?.Completion.Time ?? 0);
         foreach (var gap in gaps.Concat(_elections).Append((Begin: last, End: long.MaxValue)).Order())
         {
             if (gap.Begin > begin)
@@ -49,12 +47,12 @@ internal sealed class HealthyTime
         long FindLeader(long time, bool needsWrite)
         {
             var seen = changes.Find(change => change.Time >= time && Leadership.LeaderAfter(change) is not null)?.Time;
-            var served = successes.Find(one => one.Invocation.Time >= time && (one.Request.Writes || !needsWrite));
+            var served = successes.Find(one => one.Invocation.Time >= time && (one.HasCommitted || !needsWrite));
             return Math.Min(time + timeout, Math.Min(seen ?? long.MaxValue, served?.Completion.Time ?? long.MaxValue));
         }
     }
 
-    /// <summary>Whether the cluster was still allowed to be without a leader.</summary>
+    /// <summary>Whether the cluster was seen without a leader, and still had time to elect one.</summary>
     public bool IsElection(long time) => _elections.Exists(election => time >= election.Begin && time < election.End);
 
     /// <summary>Whether an attempt lies within one stretch, and begins at least so many nanoseconds into it.</summary>

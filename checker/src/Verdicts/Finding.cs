@@ -47,6 +47,9 @@ public sealed record Finding(string Kind, string Message)
     /// <summary>Whether it stands for further findings that its checker did not list. No known issue excuses it.</summary>
     internal bool IsRemainder { get; init; }
 
+    /// <summary>Where two replicas differ, the one that is not <see cref="Node"/>.</summary>
+    internal string? OtherNode { get; init; }
+
     /// <summary>The checker that found it. Only <see cref="CheckResult.Violations"/> sets this.</summary>
     internal string? Checker { get; init; }
 }

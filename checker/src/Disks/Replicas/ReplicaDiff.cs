@@ -88,6 +88,7 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
         Finding Describe(string kind) => new(kind, $"the row of {name}{version} {what} {at}")
         {
             Node = where.Node,
+            OtherNode = where.Node == one.Node ? other.Node : one.Node,
             Capture = where.Label,
             File = where.File,
             Offset = row.Offset,

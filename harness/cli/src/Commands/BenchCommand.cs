@@ -20,7 +20,7 @@ internal static class BenchCommand
         new(
             "bench",
             "Run a benchmark. Results are given as ratios to a baseline measured in the same run.")
-            { CreateNode(), CreateCheckers(), ScanCommand(), CreateJudge(), CreateAudit() };
+            { CreateNode(), CreateCheckers(), ScanCommand(), CreateJudge(), CreateSecondCheck(), CreateAudit() };
 
     private static Command CreateNode()
     {
@@ -152,6 +152,21 @@ internal static class BenchCommand
             var count = InRange(parsed.GetRequiredValue(rows), MaxRows, rows.Name);
             await new AuditBench(parsed.InvocationConfiguration.Output).RunAsync(count, cancellationToken);
             return ExitCode.Valid;
+        });
+        return command;
+    }
+
+    private static Command CreateSecondCheck()
+    {
+        var folder = new Argument<string>("run") { Description = "Folder of a stored run that shows known issues." };
+        var command = new Command(
+            "second-check",
+            "Measure what the shipped known issues add to the time of checking a run. The run is checked again.")
+        { folder };
+        command.SetAction((parsed, cancellationToken) =>
+        {
+            SecondCheckBench.Run(parsed.GetRequiredValue(folder), parsed.InvocationConfiguration.Output, cancellationToken);
+            return Task.FromResult(ExitCode.Valid);
         });
         return command;
     }

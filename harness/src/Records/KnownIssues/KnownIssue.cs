@@ -63,7 +63,7 @@ public sealed record KnownIssue(string Id, string Link)
     public bool Explains(Cause cause) =>
         (Signature.IsEmpty || Signature.Contains(cause.Signature ?? ""))
         && (Mechanism is null || Mechanism == cause.Mechanism)
-        && Matches(Message, cause.First.Message)
+        && ReleasedWording.Spell(cause.First.Message).Any(message => Matches(Message, message))
         && Matches(After, cause.After ?? "");
 
     /// <summary>Its explanations; those that name no signature have the entry's.</summary>

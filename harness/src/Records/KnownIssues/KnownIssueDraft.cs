@@ -6,6 +6,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -18,6 +19,7 @@ public static class KnownIssueDraft
     private static readonly JsonSerializerOptions Options = new()
     {
         WriteIndented = true,
+        PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping
     };
 
@@ -28,10 +30,11 @@ public static class KnownIssueDraft
     public static string Format(IEnumerable<Cause> causes, string? scenario, ImmutableArray<RunEvent> timeline)
     {
         var dropped = timeline.Select(happened => happened.Data).OfType<RequestDropped>().Select(request => request.Command).ToList();
-        return new JsonArray([.. causes.Select(cause => Draft(cause, scenario, dropped))]).ToJsonString(Options);
+        return new JsonArray([.. causes.Select(cause => Draft(cause, scenario, dropped, timeline))])
+            .ToJsonString(Options);
     }
 
-    private static JsonObject Draft(Cause cause, string? scenario, List<string> dropped)
+    private static JsonObject Draft(Cause cause, string? scenario, List<string> dropped, ImmutableArray<RunEvent> timeline)
     {
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(cause.Signature!)));
         var entry = new JsonObject
@@ -41,6 +44,8 @@ public static class KnownIssueDraft
             ["summary"] = cause.What,
             ["signature"] = cause.Signature
         };
+        if (ExplanationDraft.Create(cause, timeline) is { IsEmpty: false } explanations)
+            entry["explains"] = RemoveDefaults(JsonSerializer.SerializeToNode(explanations, Options)!);
         if (!cause.Consequences.IsEmpty)
             entry["consequences"] = List(cause.Consequences);
         if (scenario is not null)
@@ -49,6 +54,16 @@ public static class KnownIssueDraft
             entry["avoid"] = new JsonObject { ["commands"] = List(dropped) };
         return entry;
     }
+
+    private static JsonNode RemoveDefaults(JsonNode node) => node switch
+    {
+        JsonArray items => new JsonArray([.. items.Select(item => RemoveDefaults(item!))]),
+        JsonObject fields => new JsonObject(
+            from pair in fields
+            where pair.Value?.ToJsonString() is not (null or "[]" or "false" or "\"any\"")
+            select KeyValuePair.Create(pair.Key, (JsonNode?)RemoveDefaults(pair.Value!))),
+        _ => node.DeepClone(),
+    };
 
     private static JsonArray List(IEnumerable<string> texts) => [.. texts.Select(text => JsonValue.Create(text))];
 }

@@ -5,12 +5,42 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>The known issues that should have shown and did not: somebody may have mended them. Those that showed stand beside their causes.</summary>
+/// <summary>What the known issues excused, what they declined to, and which of them may be fixed.</summary>
 internal static class KnownIssueSection
 {
     public static IEnumerable<string> Lines(StoredRun run, RunVerdict verdict) =>
+        Excused(verdict).Concat(NotExcused(run, verdict)).Concat(MayBeFixed(run, verdict));
+
+    public static IEnumerable<string> Excused(RunVerdict verdict) => verdict.Issues
+        .Where(issue => issue.Showed)
+        .Select(issue => $"{issue.Id} excused {string.Join(", ", issue.Excused)}")
+        .Concat(
+            from cause in verdict.Causes
+            where cause is { Known: not null, Explained: null }
+            select $"{cause.Known!.Split(' ')[0]} matched by its symptom alone, so it could hide a new bug")
+        .Distinct(StringComparer.Ordinal)
+        .Select(PrintableText.Of);
+
+    public static IEnumerable<string> NotExcused(StoredRun run, RunVerdict verdict) =>
         from issue in KnownCauses.Expected(run.KnownIssues, run.Timeline)
-        where issue.Scenario is { } scenario && scenario == run.Plan.Scenario?.Name && verdict.Verdict != Verdict.Unknown
-        where !verdict.Causes.Any(cause => cause.Known == issue.ToString())
-        select PrintableText.Of($"{issue} was not reproduced by its own scenario, so it may be fixed");
+        let declined = verdict.Issues.Where(outcome => outcome.Id == issue.Id).SelectMany(outcome => outcome.Declined).ToList()
+        where declined.Count > 0 || IsResembled(issue, verdict)
+        let isAvoided = run.Plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id)
+            && !issue.Explanations.Any(explanation => explanation.EvenIfAvoided)
+        let reason = declined.Count > 0 ? string.Join("; ", declined)
+            : isAvoided ? "this run avoided it, so it should not have shown"
+            : "a cause has its signature, but lacks its trigger or exceeds its bounds"
+        select PrintableText.Of($"{issue.Id}: {reason}");
+
+    public static IEnumerable<string> MayBeFixed(StoredRun run, RunVerdict verdict) =>
+        from issue in KnownCauses.Expected(run.KnownIssues, run.Timeline)
+        where issue.Scenario is { } scenario && scenario == run.Plan.Scenario?.Name
+        where KnownCauses.Accept(verdict) == Verdict.Valid
+        from outcome in verdict.Issues
+        where outcome.Id == issue.Id && !outcome.Showed && outcome.Triggers >= issue.Tries
+        select PrintableText.Of(
+            $"{issue} did not show after {TextLayout.Count(outcome.Triggers, "trigger")}, so it may be fixed");
+
+    private static bool IsResembled(KnownIssue issue, RunVerdict verdict) =>
+        verdict.Causes.Any(cause => cause.Known is null && issue.Signature.Contains(cause.Signature ?? ""));
 }

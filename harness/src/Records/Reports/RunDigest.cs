@@ -26,7 +26,9 @@ public static class RunDigest
         List<string> ending =
         [
             .. Label("Violated:", FindViolations(run, verdict), 1),
-            .. Label("Fixed?", KnownIssueSection.Lines(run, verdict), 1),
+            .. Label("Known:", KnownIssueSection.Excused(verdict), 2),
+            .. Label("Unexcused:", KnownIssueSection.NotExcused(run, verdict), 2),
+            .. Label("Fixed?", KnownIssueSection.MayBeFixed(run, verdict), 1),
             .. Label("Checked:", outcome == Verdict.Valid ? [ProofLine.Format(run, verdict)] : [], 1),
             .. Label("Not tested:", FindUntested(verdict), 2),
             PrintableText.Of($"Report:     {folder.Report} (as text: summary.txt)"),

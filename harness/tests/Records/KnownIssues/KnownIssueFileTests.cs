@@ -60,6 +60,30 @@ public sealed class KnownIssueFileTests : IDisposable
             Throws.TypeOf<MalformedInputException>().With.Message.Contains("unknown issue x"));
     }
 
+    [TestCase("is in clear, though", "the row of r1 on n1 is in cleartext, although it was written at index 9, after the storage cutover (5)")]
+    [TestCase("^n2 ended by itself at .* s: exit 1", "n2 exited unexpectedly at 3.7 s: exit 1: halt")]
+    [TestCase(
+        "stands in clear in the store of n2, which is sealed since",
+        "a value of key q1, written in phase1, is in cleartext in the store of n2, which must be encrypted since phase1")]
+    public void A_message_in_the_words_of_an_earlier_release_still_matches(string pattern, string message)
+    {
+        var issue = new KnownIssue("k1", "") { Message = pattern };
+
+        Assert.That(issue.Explains(new Cause("any", "", new Finding("any", message), 1)), Is.True);
+        Assert.That(issue.Explains(new Cause("any", "", new Finding("any", "n2 has no sidecar"), 1)), Is.False);
+    }
+
+    [TestCase("""{"kind": "findings"}""", "signature")]
+    [TestCase("""{"kind": "stale-reads", "when": {"event": "fault"}}""", "need a bound")]
+    [TestCase("""{"kind": "failures", "error": ".*"}""", "matches every text")]
+    [TestCase("""{"kind": "missing-keys", "when": {"event": "start", "name": ["wiped"]}}""", "wiped-sidecar")]
+    [TestCase("""{"kind": "everything"}""", "kind")]
+    [TestCase("""{"error": "x"}""", "kind")]
+    public void An_explanation_without_bounds_or_with_a_wrong_name_is_rejected(string explanation, string reason) =>
+        Assert.That(
+            () => Read($$"""[{"id": "k1", "link": "", "explains": [{{explanation}}]}]"""),
+            Throws.TypeOf<MalformedInputException>().With.Message.Contains(reason));
+
     [Test]
     public void A_draft_is_a_valid_file_that_covers_its_cause()
     {

@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using System.Text;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Tests.Causes;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Explanations;
+
+public sealed class MissingKeysTests
+{
+    private const string Store = "data/n2/fsm.db/000005.sst";
+
+    [TestCase("rotated-key-used", "n2", Store, "known")]
+    [TestCase("rotated-key-used", "n3", Store, "new")]
+    [TestCase("canary-leak", "n2", Store, "new")]
+    [TestCase("lost-version", "n2", Store, "new")]
+    [TestCase("nonce-reused", "n2", Store, "new")]
+    [TestCase("replica-stalled", "n2", null, "new")]
+    public void A_missed_rotation_explains_only_that_its_node_uses_the_old_key(string kind, string node, string? file, string labels) =>
+        Assert.That(Explain(hasCutover: true, snapshot: 10, kind, node, file), Is.EqualTo(labels));
+
+    [TestCase(Store, "known")]
+    [TestCase("node.log", "new")]
+    public void A_missed_cutover_explains_cleartext_in_the_store(string file, string labels) =>
+        Assert.That(Explain(hasCutover: false, snapshot: 10, "canary-leak", "n2", file), Is.EqualTo(labels));
+
+    [Test]
+    public void A_snapshot_does_not_explain_a_later_change_that_was_missed() =>
+        Assert.That(Explain(hasCutover: true, snapshot: 5, "rotated-key-used", "n2", Store), Is.EqualTo("new"));
+
+    private static string Explain(bool hasCutover, double snapshot, string kind, string node, string? file)
+    {
+        var wrapped = Convert.ToBase64String(new byte[60]);
+        var sidecar = $$$"""
+            {"version":1,"raft_applied_index":9,"storage_envelope_active":{{{(hasCutover ? "true" : "false")}}},
+             "storage_envelope_cutover_index":{{{(hasCutover ? 9 : 0)}}},"raft_envelope_cutover_index":0,"active":{"storage":1,"raft":2},
+             "keys":{"1":{"purpose":"storage","wrapped":"{{{wrapped}}}","created":"2026-01-01T00:00:00Z","local_epoch":0},
+                     "2":{"purpose":"raft","wrapped":"{{{wrapped}}}","created":"2026-01-01T00:00:00Z","local_epoch":0} } }
+            """;
+        var sketch = new RunSketch().Elect(1, "n1").Event(20, RunEventKind.Capture, CaptureLabel.Final)
+            .Event(snapshot, RunEventKind.Note, RunNote.SnapshotInstalled, "n2", new SnapshotInstalled(50, 9));
+        foreach (var (time, step, key) in new (int, string, uint?)[] { (2, "bootstrap", 1), (3, "enable-storage-envelope", null), (7, "rotate-storage", 3) })
+        {
+            sketch.Event(time, RunEventKind.RolloutBegin, step)
+                .Event(time + 0.1, RunEventKind.RolloutEnd, step, data: new RolloutEnded(RolloutResult.Done) { StorageKey = key });
+        }
+
+        var disk = new DiskImage("n2", CaptureLabel.Final, [DiskFile.Of("encryption/keys.json", Encoding.UTF8.GetBytes(sidecar))]);
+        var issue = new ExplainedIssue("K-1", "K-1", [new MissingKeysExplanation(new IssueTrigger(TriggerEvent.Snapshot))]);
+        var found = new Reporting(new Finding(kind, "") { Node = node, File = file, Capture = CaptureLabel.Final });
+        return Explaining.Explain(sketch.Run with { Disks = [disk] }, issue, found).Labels();
+    }
+
+    private sealed class Reporting(Finding finding) : IChecker
+    {
+        public string Name => "disks";
+
+        public CheckResult Check(RunRecord run, CancellationToken cancellationToken) =>
+            new(Name, Verdict.Invalid, [finding], ImmutableSortedDictionary<string, long>.Empty);
+    }
+}

@@ -1,0 +1,77 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Tests.Causes;
+
+namespace Elastickv.Jepsen.Checker.Tests.Explanations;
+
+public sealed class OutageExplanationTests
+{
+    private static readonly NodeDownExplanation Halt = new()
+    {
+        Signature = ["node-down: already bootstrapped"],
+        When = new IssueTrigger(TriggerEvent.Fault) { Name = ["admin-*"], AnyNode = true, Seconds = 5 },
+    };
+
+    private static readonly FailuresExplanation Barrier = new("barrier is shut")
+    {
+        StopsWrites = true,
+        When = new IssueTrigger(TriggerEvent.Fault) { Name = ["admin-cut-short"], Seconds = 20 },
+    };
+
+    [TestCase(3, "already bootstrapped", "known")]
+    [TestCase(30, "already bootstrapped", "new")]
+    [TestCase(3, "the log is corrupt", "known new")]
+    public void A_halt_needs_its_trigger_and_covers_only_refusals_with_its_error(int time, string refusal, string labels)
+    {
+        var sketch = new RunSketch().Fault(1, 2, "admin-twice", "n1").Exit(time, "n2", "already bootstrapped");
+
+        Assert.That(sketch.Refuse(60, "n2", refusal).Explain(Halt).Labels(), Is.EqualTo(labels));
+    }
+
+    [TestCase(1, "known new")]
+    [TestCase(2, "known")]
+    public void A_running_node_may_fail_to_serve_only_if_a_majority_is_down(int down, string labels)
+    {
+        var sketch = new RunSketch().Fault(1, 2, "admin-twice", "n1").Event(4, RunEventKind.Healed, "healed");
+        for (var node = 1; node <= down; node++)
+            sketch.Exit(3, $"n{node}", "already bootstrapped");
+        sketch.Calls(5, 8, "n3", "write", "no answer: timeout");
+
+        var verdict = Explaining.Explain(sketch.Run, new("K-1", "K-1", [Halt]), new LivenessChecker(TimeSpan.FromSeconds(2)));
+
+        Assert.That(verdict.Labels(), Is.EqualTo(labels));
+    }
+
+    [TestCase("n1", 20, false)]
+    [TestCase("n1", 40, true)]
+    [TestCase("n2", 20, true)]
+    public void An_outage_is_explained_while_its_node_leads_and_within_its_bound(string leader, int end, bool isNew)
+    {
+        var sketch = new RunSketch().Fault(1, 2, "admin-cut-short", "n1").Elect(2.5, leader).Calls(3, 4, "n3", "read")
+            .Calls(4, 10, "n3", "write", "barrier is shut").Calls(10, end, "n3", "write", "clock ceiling expired");
+
+        Assert.That(sketch.Explain(Barrier).Labels(), isNew ? Does.Contain("new") : Is.EqualTo("known"));
+    }
+
+    [Test]
+    public void An_outage_after_a_successful_write_is_another()
+    {
+        var sketch = new RunSketch().Fault(1, 2, "admin-cut-short", "n1").Elect(2.5, "n1").Calls(3, 4, "n3", "read")
+            .Calls(4, 10, "n3", "write", "barrier is shut").Calls(10, 11, "n3", "write")
+            .Calls(11, 20, "n3", "write", "disk is sad");
+
+        Assert.That(sketch.Explain(Barrier).Labels(), Is.EqualTo("known new"));
+    }
+
+    [TestCase("read", "n2", "known")]
+    [TestCase("write", "n2", "new")]
+    [TestCase("read", "n1", "new")]
+    public void Failures_are_explained_for_their_command_and_role(string command, string node, string labels)
+    {
+        var sketch = new RunSketch().Elect(0.5, "n1").Calls(1, 2, "n1", "read").Calls(2, 12, node, command, "invalid request");
+        var explanation = new FailuresExplanation("invalid request") { Commands = ["read"], Through = NodeRole.Follower };
+
+        Assert.That(sketch.Explain(explanation).Labels(), Is.EqualTo(labels));
+    }
+}

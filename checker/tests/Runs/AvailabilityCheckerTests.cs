@@ -1,0 +1,77 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Tests.Causes;
+using Elastickv.Jepsen.Checker.Tests.Explanations;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Runs;
+
+public sealed class AvailabilityCheckerTests
+{
+    [Test]
+    public void A_streak_is_invalid_whatever_the_error_says(
+        [Values("ERR decrypt value: unexpected EOF", "no answer: timeout", "BUSY server overloaded")] string error,
+        [Values("read", "write")] string function) =>
+        Assert.That(Check(Healthy().Calls(20, 26, "n2", function, error)), Is.EqualTo(Verdict.Invalid));
+
+    [Test]
+    public void A_short_streak_is_valid() =>
+        Assert.That(Check(Healthy().Calls(20, 24, "n2", "read", "EOF")), Is.EqualTo(Verdict.Valid));
+
+    [TestCase(22, Verdict.Valid)]
+    [TestCase(24, Verdict.Invalid)]
+    public void Healthy_time_adds_up_across_a_fault(int begin, Verdict verdict)
+    {
+        var sketch = Healthy().Fault(begin, 40, "pause", "n3").Elect(40, "n1").Calls(20, 42, "n2", "read", "EOF");
+
+        Assert.That(Check(sketch), Is.EqualTo(verdict));
+    }
+
+    [TestCase(29, Verdict.Valid)]
+    [TestCase(40, Verdict.Invalid)]
+    public void An_election_is_no_outage_unless_it_does_not_end(int elected, Verdict verdict)
+    {
+        var sketch = Healthy().Event(20, RaftObserved.Kind, "leader-lost", "n1", new RaftObserved(RaftChange.LeaderLost, 1))
+            .Calls(20, elected, "n2", "read", "internal error").Elect(elected, "n2");
+
+        Assert.That(Check(sketch), Is.EqualTo(verdict));
+        Assert.That(sketch.Check(new PersistentErrorChecker()).Verdict, Is.EqualTo(verdict));
+    }
+
+    [TestCase(2, Verdict.Valid)]
+    [TestCase(8, Verdict.Invalid)]
+    public void Rare_successes_do_not_hide_failures(int period, Verdict verdict)
+    {
+        var sketch = Healthy();
+        for (var attempt = 0; attempt < 80; attempt++)
+            sketch.Call(20 + (attempt / 10.0), "n3", "read", "k", attempt % period == 0 ? null : "EOF");
+
+        Assert.That(Check(sketch), Is.EqualTo(verdict));
+    }
+
+    [Test]
+    public void A_key_whose_final_reads_all_fail_is_invalid()
+    {
+        var sketch = Healthy().Event(20, RunEventKind.FinalReads, "final-reads");
+        for (var attempt = 0; attempt < 40; attempt++)
+            sketch.Call(20 + (attempt / 10.0), "n2", "read", $"k{attempt % 2}", attempt % 2 == 0 ? null : "EOF");
+
+        Assert.That(Check(sketch), Is.EqualTo(Verdict.Invalid));
+    }
+
+    [Test]
+    public void Recovery_ends_with_the_first_write_after_the_healing()
+    {
+        var sketch = Healthy().Fault(20, 22, "kill", "n1").Fault(30, 31, "pause", "n1")
+            .Calls(21, 22, "n2", "write").Calls(22, 25, "n2", "write", "EOF").Calls(25, 26, "n2", "write");
+
+        Assert.That(
+            RecoveryTimes.Measure(sketch.Run, ClientRequest.Of).Select(time => time.Seconds), Is.EqualTo(new double?[] { 3, null }));
+    }
+
+    private static RunSketch Healthy() => new RunSketch().Elect(0.5, "n1").Calls(1, 20, "n2", "read");
+
+    private static Verdict Check(RunSketch sketch) => sketch.Check(new AvailabilityChecker(ClientRequest.Of)).Verdict;
+}

@@ -1,0 +1,53 @@
+using System.Globalization;
+using System.Text.Json;
+
+namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+/// <summary>
+/// Words a finding as earlier releases did, so that a known issue's <c>message</c> keeps matching. For each release,
+/// <c>released-wording.json</c> pairs today's phrases, with <c>{}</c> for each value, with the phrases of that release.
+/// Whoever rewords a violation adds a pair.
+/// </summary>
+internal static class ReleasedWording
+{
+    private static readonly Lazy<List<List<(string[] Today, string Released)>>> Releases = new(Read);
+
+    /// <summary>Returns the message itself, and then as each release had it.</summary>
+    public static IEnumerable<string> Spell(string message)
+    {
+        yield return message;
+        foreach (var phrases in Releases.Value)
+            yield return phrases.Aggregate(message, (text, phrase) => Reword(text, phrase.Today, phrase.Released));
+    }
+
+    /// <summary>Long phrases come first, since their values may hold shorter ones.</summary>
+    private static List<List<(string[] Today, string Released)>> Read()
+    {
+        using var file = typeof(ReleasedWording).Assembly.GetManifestResourceStream("known-issues/released-wording.json")!;
+        return
+        [
+            .. from release in JsonSerializer.Deserialize<Dictionary<string, string[][]>>(file)!.Values
+               select release.OrderByDescending(pair => pair[0].Length).Select(pair => (pair[0].Split("{}"), pair[1])).ToList(),
+        ];
+    }
+
+    private static string Reword(string text, string[] today, string released)
+    {
+        var begin = text.IndexOf(today[0], StringComparison.Ordinal);
+        if (begin < 0)
+            return text;
+        var (values, end) = (new object[today.Length - 1], begin + today[0].Length);
+        for (var part = 1; part < today.Length; part++)
+        {
+            // A value may hold the full stop or bracket that ends the phrase.
+            var next = part == today.Length - 1 && text.AsSpan(end).EndsWith(today[part], StringComparison.Ordinal)
+                ? text.Length - today[part].Length
+                : text.IndexOf(today[part], end, StringComparison.Ordinal);
+            if (next < 0)
+                return text;
+            (values[part - 1], end) = (text[end..next], next + today[part].Length);
+        }
+
+        return $"{text[..begin]}{string.Format(CultureInfo.InvariantCulture, released, values)}{text[end..]}";
+    }
+}
