@@ -1,4 +1,6 @@
+using System.Text;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -7,12 +9,15 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// Collects corrections of a history. Events keep their recorded indices, so that findings still point into the stored
 /// history. An event that is moved or added shares the index of the event before which it is placed.
 /// </summary>
-internal sealed class HistoryEditor(History recorded)
+internal sealed class HistoryEditor(History recorded) : IHistoryEdits
 {
     private readonly Dictionary<long, Operation> _replaced = [];
     private readonly Dictionary<long, (long Completion, long Time)> _moved = [];
     private readonly List<(Operation Invocation, Operation Completion)> _added = [];
     private readonly HashSet<long> _failures = [];
+    private readonly HashSet<long> _removed = [];
+    private readonly HashSet<string> _unacknowledged = new(StringComparer.Ordinal);
+    private readonly List<(string Canary, long Invocation)> _repeats = [];
 
     /// <summary>Grows with every correction.</summary>
     public int Version { get; private set; }
@@ -39,6 +44,28 @@ internal sealed class HistoryEditor(History recorded)
         Version++;
     }
 
+    public void Remove(Attempt attempt)
+    {
+        _removed.UnionWith([attempt.Invocation.Index, attempt.Completion.Index]);
+        Weakened.Add(attempt.Completion.Index);
+        Version++;
+    }
+
+    /// <summary>Stops the disk checkers from requiring a version with this canary.</summary>
+    /// <returns>Whether they had required one so far.</returns>
+    public bool Unacknowledge(string canary)
+    {
+        Version++;
+        return _unacknowledged.Add(canary);
+    }
+
+    /// <summary>Tells the disk checkers that an added operation writes a canary again.</summary>
+    public void RepeatCanary(string canary, long invocation)
+    {
+        _repeats.Add((canary, invocation));
+        Version++;
+    }
+
     /// <summary>Lets an operation begin earlier, in a process of its own. Its result stays.</summary>
     /// <returns>Whether it had not been weakened before.</returns>
     public bool InvokeAt(Attempt attempt, long time)
@@ -61,15 +88,29 @@ internal sealed class HistoryEditor(History recorded)
     }
 
     /// <summary>Returns the run with every correction.</summary>
-    public RunRecord ApplyTo(RunRecord run) =>
-        Version == 0 ? run : run with { History = Build(), ExcusedFailures = [.. _failures] };
+    public RunRecord ApplyTo(RunRecord run) => Version == 0
+        ? run
+        : run with { History = Build(), Canaries = [.. Correct(run.Canaries)], ExcusedFailures = [.. _failures] };
+
+    private IEnumerable<Canary> Correct(IEnumerable<Canary> canaries)
+    {
+        var repeats = _repeats.ToLookup(repeat => repeat.Canary, repeat => repeat.Invocation, StringComparer.Ordinal);
+        foreach (var canary in canaries)
+        {
+            var text = Encoding.Latin1.GetString(canary.Value.Span);
+            var unanswered = canary with { Acked = false, Acknowledgement = null };
+            yield return _unacknowledged.Contains(text) ? unanswered : canary;
+            foreach (var invocation in repeats[text])
+                yield return unanswered with { Operation = invocation };
+        }
+    }
 
     private History Build()
     {
         var process = recorded.Max(operation => operation.Process);
-        var events = recorded.Select(operation => (Operation?)this[operation.Index]).ToArray();
+        var events = recorded.Select(operation => _removed.Contains(operation.Index) ? null : this[operation.Index]).ToArray();
         var placed = new List<Operation>();
-        foreach (var (index, (completion, time)) in _moved)
+        foreach (var (index, (completion, time)) in _moved.Where(move => !_removed.Contains(move.Key)))
         {
             var place = index;
             while (place > 0 && recorded[(int)place - 1].Time >= time)

@@ -12,6 +12,9 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 [JsonDerivedType(typeof(MissingKeysExplanation), "missing-keys")]
 [JsonDerivedType(typeof(StaleReadsExplanation), "stale-reads")]
 [JsonDerivedType(typeof(FailuresExplanation), "failures")]
+[JsonDerivedType(typeof(LostUpdatesExplanation), "lost-updates")]
+[JsonDerivedType(typeof(DroppedWritesExplanation), "dropped-writes")]
+[JsonDerivedType(typeof(RepeatedWritesExplanation), "repeated-writes")]
 public abstract record IssueExplanation
 {
     /// <summary>Whether it also applies in runs that avoid its issue, because only a part can be avoided.</summary>

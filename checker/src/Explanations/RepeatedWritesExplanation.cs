@@ -1,0 +1,18 @@
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>Explains Redis writes that were sent to a follower and that the Raft log applied more than once.</summary>
+public sealed record RepeatedWritesExplanation : IssueExplanation
+{
+    /// <summary>How often one write may be applied, for each Raft term that it lives through.</summary>
+    public int Times { get; init; }
+
+    internal override ExplanationStage Stage => ExplanationStage.Correct;
+
+    internal override void CheckParameters() =>
+        Parameters.Require(Times >= 2, "repeated writes need a bound: set \"times\" to 2 or more");
+
+    internal override void Apply(ExplanationContext context) =>
+        LogProofs.Apply(context, corrections => new RepeatedWrites(corrections, Times).Correct());
+}

@@ -1,0 +1,47 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.States;
+using Elastickv.Jepsen.Checker.Disks.Values;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Snapshots;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Replay;
+
+/// <summary>The decrypted versions in one replica of a group. Whether the replicas agree is another checker's job.</summary>
+/// <param name="Node">The replica.</param>
+/// <param name="Index">The last entry that it has applied.</param>
+/// <param name="RetentionMark">Versions up to this timestamp may have been compacted away.</param>
+/// <param name="Versions">Its rows, without locks and other transaction records.</param>
+internal sealed record GroupStore(
+    string Node, ulong Index, ulong RetentionMark, IReadOnlyList<(Mutation Row, ulong Timestamp)> Versions)
+{
+    /// <summary>The fullest store of the last capture that has one; null if none can be read.</summary>
+    public static GroupStore? Read(RunRecord run, KeyRing ring)
+    {
+        foreach (var capture in run.Disks.Reverse().GroupBy(image => image.Label, StringComparer.Ordinal))
+        {
+            var fullest = capture
+                .Select(image => image with { Files = image.Files.RemoveAll(file => SnapshotFile.IndexOf(file) is not null) })
+                .SelectMany(image => ReplicaStates.Of(image, new AuditNotes()))
+                .MaxBy(state => (state.Read().Count(IsData), state.Index));
+            if (fullest is null)
+                continue;
+            var versions = fullest.Read().Where(IsData).Select(row => (Open(row, ring), row.CommitTimestamp));
+            return new GroupStore(fullest.Node, fullest.Index, fullest.Meta.RetentionMark, [.. versions]);
+        }
+
+        return null;
+    }
+
+    private static bool IsData(StoredRow row) =>
+        row is { Kind: RowKind.Version, IsTransactionRecord: false, IsRouteCatalog: false };
+
+    /// <summary>A row that does not decrypt keeps its ciphertext, and so differs from what the log writes.</summary>
+    private static Mutation Open(StoredRow row, KeyRing ring)
+    {
+        var value = row.Header.IsSealed && OpenedRow.TryOpen(row, ring, out var plain) ? plain : row.Body.Span;
+        return new Mutation(Encoding.Latin1.GetString(row.UserKey.Span), row.Header.IsTombstone ? null : value.ToArray());
+    }
+}

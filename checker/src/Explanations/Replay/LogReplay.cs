@@ -1,0 +1,98 @@
+using Elastickv.Jepsen.Checker.Disks.Groups;
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Evidence;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Replay;
+
+/// <summary>
+/// The Raft logs of a run, replayed by elastickv's transaction rules. It proves the mechanism of a known bug; no checker
+/// uses it, so a mistake here cannot make a finding.
+/// </summary>
+/// <param name="groups">The groups that have a log and a store.</param>
+/// <param name="gaps">What could not be replayed, for people.</param>
+internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList<string> gaps)
+{
+    private readonly ILookup<ulong, LoggedRequest> _byCommit = groups.SelectMany(group => group.Requests)
+        .Where(request => request.Outcome == RequestOutcome.Applied && request.Phase != RequestPhase.Prepare)
+        .ToLookup(request => request.Commit);
+
+    public IReadOnlyList<GroupReplay> Groups => groups;
+
+    public IReadOnlyList<string> Gaps => gaps;
+
+    public IEnumerable<LoggedRequest> Requests => groups.SelectMany(group => group.Requests);
+
+    public static LogReplay Of(RunRecord run, CancellationToken cancellationToken)
+    {
+        var (replays, missing) = (new List<GroupReplay>(), new List<string>());
+        foreach (var group in new RaftGroups(run).All)
+        {
+            using var keys = new DiskKeys(group.Run, group.IsDefault);
+            var log = new GroupLog(group.Run, keys, cancellationToken);
+            var where = group.Id is null ? "" : $" in {group.Name}";
+            if (log.Gap is { } gap)
+                missing.Add(gap + where);
+            if (log.Requests.Count == 0)
+                continue;
+            if (GroupStore.Read(group.Run, keys.Ring) is { } store)
+                replays.Add(new GroupReplay(log.Requests, store) { Leaders = log.FindLeaders() });
+            else
+                missing.Add($"no captured store can be read{where}");
+        }
+
+        return new LogReplay(replays, missing);
+    }
+
+    public GroupReplay GroupOf(LoggedRequest request) =>
+        groups.First(group => group.Requests.ElementAtOrDefault(request.Order) == request);
+
+    /// <summary>The applied requests of a transaction in all groups.</summary>
+    public IEnumerable<LoggedRequest> PartsOf(LoggedRequest request) => request.Phase == RequestPhase.OnePhase
+        ? [request]
+        : _byCommit[CommitOf(request)?.Commit ?? 0].Where(part => part.Transaction == request.Transaction);
+
+    /// <summary>The COMMIT of a two-phase transaction's primary key; null if it has none.</summary>
+    public LoggedRequest? CommitOf(LoggedRequest request) => groups
+        .Select(group => group.Rules.DecisionOf(request))
+        .FirstOrDefault(decision => decision?.Phase == RequestPhase.Commit);
+
+    /// <summary>
+    /// Whether a commit was applied at or below the snapshot of a later request after that snapshot could be taken. A
+    /// snapshot is the timestamp of a third commit. If that one is in another group, its order is unknown and counts.
+    /// </summary>
+    public bool LandedBelow(LoggedRequest late, LoggedRequest reader) =>
+        late.Order < reader.Order
+        && late.Commit <= reader.Start
+        && reader.Start < reader.Commit
+        && late.Phase != RequestPhase.Commands
+        && _byCommit[reader.Start].Any(third =>
+            (third.Transaction, third.Commit) != (late.Transaction, late.Commit)
+            && (third.Order < late.Order || GroupOf(third) != GroupOf(late)));
+
+    /// <summary>The commits that their group applied after one with the same or a higher timestamp.</summary>
+    public IEnumerable<LoggedRequest> OutOfOrder()
+    {
+        foreach (var group in groups)
+        {
+            var highest = 0UL;
+            foreach (var request in group.Requests.Where(request => request.Outcome == RequestOutcome.Applied))
+            {
+                if (request.Commit <= highest && request.Written.Count > 0)
+                    yield return request;
+                highest = Math.Max(highest, request.Commit);
+            }
+        }
+    }
+
+    /// <summary>The rows that a committed transaction asked to lock, and that its group never wrote.</summary>
+    public List<Mutation> DroppedRows(LoggedRequest prepare)
+    {
+        if (prepare is not { Phase: RequestPhase.Prepare, Outcome: not RequestOutcome.Refused }
+            || CommitOf(prepare) is not { } commit)
+            return [];
+        var rules = GroupOf(prepare).Rules;
+        return prepare.Rows.FindAll(row =>
+            (prepare.Outcome == RequestOutcome.Skipped || rules.UnlockerOf(prepare, row.Key)?.Phase == RequestPhase.Abort)
+            && !rules.VersionsOf(row.Key).Any(version => version.Timestamp == commit.Commit && version.Row.HasValue(row.Value)));
+    }
+}

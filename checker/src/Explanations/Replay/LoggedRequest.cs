@@ -1,0 +1,37 @@
+namespace Elastickv.Jepsen.Checker.Explanations.Replay;
+
+/// <summary>A request in a committed log entry, and what the replay made of it.</summary>
+internal sealed class LoggedRequest
+{
+    public ulong Index { get; init; }
+
+    public ulong Term { get; init; }
+
+    public RequestPhase Phase { get; set; }
+
+    /// <summary>The timestamp of the snapshot that it read. Outside a transaction it equals <see cref="Commit"/>.</summary>
+    public ulong Start { get; set; }
+
+    /// <summary>The version of the rows that it writes. Two requests can have the same.</summary>
+    public ulong Commit { get; set; }
+
+    /// <summary>The commit timestamp of the attempt that it repeats, or 0.</summary>
+    public ulong PreviousCommit { get; set; }
+
+    public string Primary { get; set; } = "";
+
+    /// <summary>What the phases of one transaction share. Concurrent writes of a key can share it too.</summary>
+    public (string Primary, ulong Start) Transaction => (Primary, Start);
+
+    public List<Mutation> Rows { get; init; } = [];
+
+    public List<string> Reads { get; init; } = [];
+
+    /// <summary>Its position among the requests of its group.</summary>
+    public int Order { get; set; }
+
+    public RequestOutcome Outcome { get; set; }
+
+    /// <summary>The versions that it wrote, without locks and other transaction records.</summary>
+    public List<RowVersion> Written { get; } = [];
+}

@@ -1,0 +1,13 @@
+namespace Elastickv.Jepsen.Checker.Explanations.Replay;
+
+internal enum RequestOutcome
+{
+    Refused,
+    Applied,
+
+    /// <summary>It succeeded without writing, because all its rows had a version at its timestamp.</summary>
+    Skipped,
+
+    /// <summary>It is a retry, and the attempt that it names had been applied.</summary>
+    AlreadyDone,
+}

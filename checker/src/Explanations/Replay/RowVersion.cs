@@ -1,0 +1,24 @@
+namespace Elastickv.Jepsen.Checker.Explanations.Replay;
+
+/// <summary>A version that the replay has written.</summary>
+internal sealed class RowVersion(Mutation row, ulong timestamp, LoggedRequest writer, RowVersion? previous)
+{
+    public Mutation Row => row;
+
+    public ulong Timestamp => timestamp;
+
+    public LoggedRequest Writer => writer;
+
+    /// <summary>The version of the same row that was written before it.</summary>
+    public RowVersion? Previous => previous;
+
+    /// <summary>The version of the same row that was written after it.</summary>
+    public RowVersion? Next { get; set; }
+
+    /// <summary>This version and the earlier ones, newest first.</summary>
+    public IEnumerable<RowVersion> AndEarlier()
+    {
+        for (var version = this; version is not null; version = version.Previous)
+            yield return version;
+    }
+}

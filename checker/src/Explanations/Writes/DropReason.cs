@@ -1,0 +1,20 @@
+using System.Text.Json.Serialization;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Writes;
+
+/// <summary>How a request succeeds without writing its rows.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<DropReason>))]
+public enum DropReason
+{
+    /// <summary>Its PREPARE is taken for a repeat, because its lock rows have versions at its start timestamp.</summary>
+    [JsonStringEnumMemberName("prepare-skipped")]
+    PrepareSkipped,
+
+    /// <summary>An ABORT removes its lock in one group, and it still commits.</summary>
+    [JsonStringEnumMemberName("lock-aborted")]
+    LockAborted,
+
+    /// <summary>It is taken for a repeat of another write that has the same commit timestamp.</summary>
+    [JsonStringEnumMemberName("same-timestamp")]
+    SameTimestamp,
+}

@@ -1,0 +1,126 @@
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Writes;
+
+/// <summary>Finds the rows that a successful request never wrote, and takes just those out of its operation.</summary>
+internal sealed class DroppedWrites(Corrections corrections)
+{
+    private readonly ListCorrections _lists = new(corrections);
+    private readonly ModelCorrections _models = new(corrections);
+
+    private LoggedWrites Log => corrections.Log;
+
+    /// <summary>Returns how often the log shows the mechanism.</summary>
+    public int Correct(IReadOnlyCollection<DropReason> reasons)
+    {
+        var drops = 0;
+        foreach (var request in corrections.Replay.Requests)
+        {
+            if (ReasonOf(request) is not { } reason || !reasons.Contains(reason))
+                continue;
+            var rows = reason == DropReason.SameTimestamp ? request.Rows : corrections.Replay.DroppedRows(request);
+            drops += Math.Sign(rows.Count);
+            if (rows.Count > 0 && corrections.Confirm(request))
+                rows.ForEach(row => Correct(request, row));
+        }
+
+        return drops;
+    }
+
+    private static DropReason? ReasonOf(LoggedRequest request) => (request.Phase, request.Outcome) switch
+    {
+        (RequestPhase.OnePhase, RequestOutcome.Skipped) => DropReason.SameTimestamp,
+        (RequestPhase.Prepare, RequestOutcome.Skipped) => DropReason.PrepareSkipped,
+        (RequestPhase.Prepare, RequestOutcome.Applied) => DropReason.LockAborted,
+        _ => null,
+    };
+
+    private void Correct(LoggedRequest request, Mutation row)
+    {
+        var name = RowName.Of(row);
+        if (!name.IsData && name.Family != RowFamily.Size)
+            return;
+        var stored = corrections.Replay.GroupOf(request).Rules.VersionsOf(row.Key)
+            .FirstOrDefault(version => version.Writer.Order < request.Order && version.Timestamp <= request.Commit);
+        var canaries = Log.CanariesIn(row);
+        var lost = canaries.FindAll(canary => !Log.Versions.Contains(canary));
+        if (row.HasValue(stored?.Row.Value))
+        {
+            // It may be one request that was sent twice. Only two equal replies show that it was not.
+            if (stored is not null && request.Phase == RequestPhase.OnePhase)
+                new EqualResults(corrections).Correct(stored, isAppliedTwice: false);
+        }
+        else if (_models.Covers(row))
+        {
+            CorrectModel(request, row, lost.Select(Log.WriterOf).FirstOrDefault());
+        }
+        else if (name.Family == RowFamily.Size)
+        {
+            CorrectUncounted(request, name);
+        }
+        else if (canaries.Count > 0)
+        {
+            lost.ForEach(canary => TakeBack(request, row, canary));
+        }
+        else if (corrections.AcknowledgedOn(row).Where(Log.SpanOf(request).Overlaps)
+            .FirstOrDefault(attempt => RowValues.IsMadeBy(row, attempt.Completion)) is { } writer
+            && !IsWrittenLater(request, row, writer))
+        {
+            corrections.Fail(writer);
+        }
+    }
+
+    /// <summary>Whether a retry stored an element that only this operation adds.</summary>
+    private bool IsWrittenLater(LoggedRequest request, Mutation row, Attempt writer) =>
+        writer.Invocation.Function is FunctionName.Add or FunctionName.Enqueue
+        && corrections.Replay.GroupOf(request).Rules.VersionsOf(row.Key).Any(version => version.Row.HasValue(row.Value));
+
+    private void TakeBack(LoggedRequest request, Mutation row, string canary)
+    {
+        if (!corrections.History.Unacknowledge(canary))
+            return;
+        foreach (var writer in Log.WritersOf(canary).Where(one => one.Completion.Type != OperationType.Fail))
+        {
+            if (corrections.Bank.AmountOf(row) is { } amount)
+            {
+                corrections.Bank.Book(corrections, row, -amount, corrections.Replay.CommitOf(request) ?? request);
+                corrections.RemoveArgument(writer, canary);
+            }
+            else if (writer.Invocation.Function is FunctionName.Txn or FunctionName.Enqueue)
+            {
+                _lists.RemoveElement(row, canary, _ => false);
+            }
+            else
+            {
+                corrections.Fail(writer);
+            }
+        }
+    }
+
+    /// <summary>Without its change of length, a pushed item lies outside its list, and a popped one leaves a hole.</summary>
+    private void CorrectUncounted(LoggedRequest request, RowName list)
+    {
+        foreach (var item in corrections.Replay.PartsOf(request).SelectMany(part => part.Written))
+        {
+            if (RowName.Of(item.Row) is not { Family: RowFamily.ListItem } slot || slot.Name != list.Name)
+                continue;
+            if (item.Row.Value is null)
+                _lists.RemovePopsOfHole(item.Row);
+            else
+                Log.AddedBy(item).ForEach(canary => _lists.RemoveElement(item.Row, canary, _ => false));
+        }
+    }
+
+    private void CorrectModel(LoggedRequest request, Mutation row, Attempt? writer)
+    {
+        var isTorn = corrections.Replay.PartsOf(request).SelectMany(part => part.Written).Any(version =>
+            RowName.Of(version.Row) is { IsData: true } or { Family: RowFamily.Size }
+            && version.Row.Key != row.Key
+            && !version.Row.HasValue(version.Previous?.Row.Value));
+        if (isTorn)
+            _models.Abandon(row, request);
+        else
+            _models.Doubt(row, request, writer);
+    }
+}

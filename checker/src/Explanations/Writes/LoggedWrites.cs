@@ -1,0 +1,118 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Writes;
+
+/// <summary>Links the replayed log with the history. An entry names no client, so the links are the canaries.</summary>
+internal sealed class LoggedWrites
+{
+    /// <summary>All canaries of a run have one length and begin with the same so many bytes.</summary>
+    private const int MarkLength = 4;
+
+    private readonly ReadOnlyMemory<byte> _sample;
+    private readonly ILookup<string, Attempt> _writers;
+    private readonly ILookup<string, Attempt> _byKey;
+    private readonly ILookup<string, RowVersion> _versions;
+    private readonly Dictionary<LoggedRequest, HistorySpan> _spans = [];
+
+    public LoggedWrites(RunRecord run, List<Attempt> attempts, LogReplay replay)
+    {
+        (Replay, Canaries) = (replay, run.Canaries);
+        _sample = run.Canaries.FirstOrDefault()?.Value ?? default;
+        _writers = run.Canaries
+            .Join(attempts, canary => canary.Operation, attempt => attempt.Invocation.Index, (canary, attempt) =>
+                (Text: Encoding.Latin1.GetString(canary.Value.Span), Attempt: attempt))
+            .DistinctBy(write => (write.Text, write.Attempt.Invocation.Index))
+            .ToLookup(write => write.Text, write => write.Attempt, StringComparer.Ordinal);
+        _byKey = attempts.SelectMany(KeysOf, (attempt, key) => (attempt, key))
+            .ToLookup(use => use.key, use => use.attempt, StringComparer.Ordinal);
+        _versions = replay.Requests.SelectMany(request => request.Written)
+            .SelectMany(version => CanariesIn(version.Row), (version, canary) => (version, canary))
+            .ToLookup(held => held.canary, held => held.version, StringComparer.Ordinal);
+
+        var finalReads = run.Timeline.LastOrDefault(entry => entry.Kind == RunEventKind.FinalReads)?.Time;
+        var end = run.History.FirstOrDefault(operation => operation.Time >= finalReads)?.Index ?? run.History.Count - 1;
+        var firsts = _versions.ToLookup(held => held.First().Writer, held => WriterOf(held.Key));
+        foreach (var group in replay.Groups)
+            FindSpans(group.Requests, firsts, end);
+    }
+
+    public LogReplay Replay { get; }
+
+    public IReadOnlyList<Canary> Canaries { get; }
+
+    /// <summary>The versions that hold each canary, in log order.</summary>
+    public ILookup<string, RowVersion> Versions => _versions;
+
+    public List<string> CanariesIn(Mutation? row)
+    {
+        var found = new List<string>();
+        if (row?.Value is not { Length: > 0 } || _sample.Length < MarkLength)
+            return found;
+        ReadOnlySpan<byte> rest = RowValues.ContentOf(row);
+        while (rest.IndexOf(_sample.Span[..MarkLength]) is >= 0 and var at && at + _sample.Length <= rest.Length)
+        {
+            var text = Encoding.Latin1.GetString(rest.Slice(at, _sample.Length));
+            if (_writers.Contains(text) && !found.Contains(text))
+                found.Add(text);
+            rest = rest[(at + 1)..];
+        }
+
+        return found;
+    }
+
+    /// <summary>The canaries of a version that the one before it lacks.</summary>
+    public List<string> AddedBy(RowVersion version) =>
+        [.. CanariesIn(version.Row).Except(CanariesIn(version.Previous?.Row), StringComparer.Ordinal)];
+
+    public IEnumerable<Attempt> WritersOf(string canary) => _writers[canary];
+
+    /// <summary>Null unless exactly one operation sent the canary.</summary>
+    public Attempt? WriterOf(string canary) => _writers[canary].Count() == 1 ? _writers[canary].First() : null;
+
+    /// <summary>The operation whose canary a request was the first to store; null if there is none.</summary>
+    public Attempt? OperationOf(LoggedRequest request) => request.Written
+        .SelectMany(version => CanariesIn(version.Row).Where(canary => _versions[canary].First() == version))
+        .Select(WriterOf)
+        .FirstOrDefault();
+
+    public IEnumerable<Attempt> OperationsOn(string key) => _byKey[key];
+
+    /// <summary>The operations on a row's key, or on the group that it is in, as <c>y3.a</c> is in <c>y3</c>.</summary>
+    public IEnumerable<Attempt> OperationsOn(Mutation row)
+    {
+        var key = RowName.Of(row).Name;
+        while (!_byKey.Contains(key) && key.AsSpan().LastIndexOfAny('.', '/') is > 0 and var end)
+            key = key[..end];
+        return _byKey[key];
+    }
+
+    /// <summary>When a request was applied.</summary>
+    public HistorySpan SpanOf(LoggedRequest request) => _spans[request];
+
+    private static IEnumerable<string> KeysOf(Attempt attempt) => attempt.Invocation.Key is { } key
+        ? [key]
+        : (attempt.Invocation.Value.Items ?? []).Where(step => step.Count > 1)
+            .Select(step => step[1].ToString()).Distinct(StringComparer.Ordinal);
+
+    /// <summary>An entry follows the invocations of earlier entries, and precedes the replies to later ones.</summary>
+    private void FindSpans(List<LoggedRequest> requests, ILookup<LoggedRequest, Attempt?> operations, long end)
+    {
+        var (after, before) = (0L, end);
+        foreach (var request in requests)
+        {
+            after = Math.Max(after, operations[request].Max(attempt => attempt?.Invocation.Index) ?? 0);
+            _spans[request] = new HistorySpan(after, after + 1);
+        }
+
+        foreach (var request in Enumerable.Reverse(requests))
+        {
+            // A secondary group may commit after the reply.
+            if (request.Phase != RequestPhase.Commit || Replay.CommitOf(request) == request)
+                before = Math.Min(before, operations[request].Min(one => one is { IsOk: true } ? one.Completion.Index : (long?)null) ?? end);
+            _spans[request] = _spans[request] with { Before = Math.Max(before, _spans[request].Before) };
+        }
+    }
+}

@@ -1,0 +1,78 @@
+using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Writes;
+
+/// <summary>
+/// Corrects the histories that are compared with a model of Redis, DynamoDB, S3 or SQS. Their requests are arbitrary, so
+/// most corrections only demand less of the one group of keys that was hit.
+/// </summary>
+internal sealed class ModelCorrections(Corrections corrections)
+{
+    public static bool IsModelled(Attempt attempt) => attempt.Invocation.Function
+        is RedisHistory.Command or RedisHistory.Multi or RedisHistory.Script or RedisHistory.Sequence or ServiceHistory.Request;
+
+    public bool Covers(Mutation row) => corrections.Log.OperationsOn(row).Any(IsModelled);
+
+    /// <summary>Makes a request's operation indeterminate or, if that is not known, the writes that were under way.</summary>
+    public void Doubt(Mutation row, LoggedRequest request, Attempt? operation)
+    {
+        var span = corrections.Log.SpanOf(request);
+        List<Attempt> writes = operation is null
+            ? [.. corrections.AcknowledgedOn(row).Where(attempt => IsModelled(attempt) && span.Overlaps(attempt))]
+            : [operation];
+        if (writes.Exists(IsSequence))
+            Abandon(row, request);
+        else
+            writes.ForEach(corrections.MakeIndeterminate);
+    }
+
+    public void RemoveReads(Mutation row, HistorySpan span)
+    {
+        foreach (var read in corrections.AcknowledgedOn(row).Where(one => !IsModelled(one) && span.Overlaps(one)))
+            corrections.Remove(read);
+    }
+
+    /// <summary>Stops checking a group at a request that left it in a state that the model does not have.</summary>
+    public void Abandon(Mutation row, LoggedRequest request)
+    {
+        var end = corrections.Log.SpanOf(request).After;
+        foreach (var attempt in corrections.Log.OperationsOn(row).Where(attempt => attempt.Completion.Index > end))
+        {
+            if (attempt.Invocation.Index <= end && !IsSequence(attempt))
+                corrections.MakeIndeterminate(attempt);
+            else
+                corrections.Remove(attempt);
+        }
+    }
+
+    /// <summary>Gives the send that stored a second message under one deduplication id an id of its own.</summary>
+    public void SeparateSend(Mutation deduplication, HistorySpan first)
+    {
+        var id = $"\"MessageDeduplicationId\":\"{RowName.Of(deduplication).Part}";
+        var message = $"\"{RowValues.Member(deduplication, "message_id")}\"";
+        var sends = corrections.Log.OperationsOn(deduplication)
+            .Where(send => send.Invocation.Index < first.Before && send.Invocation.Value.Count == 1 && Has(send.Invocation, id + '"'))
+            .ToList();
+        var second = sends.Find(send => Has(send.Completion, message))
+            ?? sends.Find(send => send.Completion.Type == OperationType.Info);
+        if (second is null)
+            return;
+        var history = corrections.History;
+        foreach (var part in new[] { history[second.Invocation.Index], history[second.Completion.Index] })
+        {
+            if (part.Value.Items is not [{ Items: [var name, { Text: { } request }, var reply] }])
+                continue;
+            var renamed = OperationValue.Of(request.Replace(id + '"', id + "-again\"", StringComparison.Ordinal));
+            history.Replace(part with { Value = OperationValue.Of([OperationValue.Of(name, renamed, reply)]) });
+        }
+
+        corrections.Count(second);
+
+        static bool Has(Operation operation, string text) => operation.Value.ToString().Contains(text, StringComparison.Ordinal);
+    }
+
+    private static bool IsSequence(Attempt attempt) => attempt.Invocation.Function == RedisHistory.Sequence;
+}

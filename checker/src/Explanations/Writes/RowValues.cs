@@ -1,0 +1,56 @@
+using System.Buffers.Binary;
+using System.Buffers.Text;
+using System.Globalization;
+using System.Text;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Writes;
+
+/// <summary>Reads the values of rows as a history would show them.</summary>
+internal static class RowValues
+{
+    /// <summary>A counter, the balance at the start of an account, or a score; null for anything else.</summary>
+    public static long? NumberIn(Mutation row)
+    {
+        if (RowName.Of(row).Family == RowFamily.Score)
+            return BinaryPrimitives.TryReadDoubleBigEndian(row.Value, out var score) ? (long)score : null;
+        return StringValue.TryValue(row.Value, out var text) && Utf8Parser.TryParse(text, out long number, out _)
+            ? number
+            : null;
+    }
+
+    /// <summary>A text member of the JSON in an SQS row. Its ids and bodies need no escapes.</summary>
+    public static string Member(Mutation row, string name) =>
+        Encoding.Latin1.GetString(row.Value ?? []).Split($"\"{name}\":\"", 2) is [_, var rest] ? rest.Split('"', 2)[0] : "";
+
+    /// <summary>The bytes in which a client's value stands verbatim.</summary>
+    public static byte[] ContentOf(Mutation row) =>
+        RowName.Of(row).Family == RowFamily.Message && Member(row, "body") is var body && Base64.IsValid(body)
+            ? Convert.FromBase64String(body)
+            : row.Value ?? [];
+
+    /// <summary>The member of a set or sorted set.</summary>
+    public static OperationValue MemberOf(RowName name) =>
+        long.TryParse(name.Part, CultureInfo.InvariantCulture, out var number) ? number : OperationValue.Of(name.Part);
+
+    /// <summary>Whether an operation on the row's key, with this result, makes this change. It needs no canary.</summary>
+    public static bool IsMadeBy(Mutation row, Operation completion)
+    {
+        var (name, value) = (RowName.Of(row), completion.Value);
+        return (name.Family, completion.Function, Puts: row.Value is not null) switch
+        {
+            (RowFamily.RedisString, FunctionName.Incr, true) => NumberIn(row) is { } sum && value == sum,
+            (RowFamily.RedisString, FunctionName.Write, true) =>
+                StringValue.TryValue(row.Value, out var text) && value.Text == Encoding.Latin1.GetString(text),
+            (RowFamily.RawValue, FunctionName.Write, false) => value.IsNil,
+            (RowFamily.Score, FunctionName.Add or FunctionName.Incr, true) =>
+                NumberIn(row) is { } score && value == OperationValue.Of(MemberOf(name), score),
+            (RowFamily.SetMember or RowFamily.Score, FunctionName.Add or FunctionName.Enqueue, true)
+                or (RowFamily.SetMember or RowFamily.Score, FunctionName.Remove or FunctionName.Dequeue, false) =>
+                value == MemberOf(name),
+            _ => false,
+        };
+    }
+}
