@@ -1,3 +1,4 @@
+using Elastickv.Node.Consensus.Loop;
 using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects;
@@ -19,4 +20,18 @@ internal abstract class Plantable(string name)
 
     /// <summary>A node that was correct at these seams, with the bug in it.</summary>
     public abstract NodeSeams Plant(NodeSeams seams);
+
+    /// <summary>Adds filters to the loop, after those that are there.</summary>
+    protected static NodeSeams AddFilters(NodeSeams seams, Func<LoopContext, LoopFilters> create) => seams with
+    {
+        Loop = context =>
+        {
+            var (first, second) = (seams.Loop(context), create(context));
+            return new LoopFilters
+            {
+                Input = input => first.Input(input) is { } passed ? second.Input(passed) : null,
+                Batch = ready => second.Batch(first.Batch(ready)),
+            };
+        },
+    };
 }

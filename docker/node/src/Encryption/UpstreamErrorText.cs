@@ -135,6 +135,8 @@ internal static class UpstreamErrorText
         ErrorFacts.StaleEpoch stale =>
             $"writer-registry local_epoch rollback at dek_id={stale.KeyId} full_node_id=0x{stale.Node:x} (existing "
             + $"last_seen={stale.Registered}, incoming={stale.Epoch}): {ApplyFailed}",
+        ErrorFacts.Key key when root.Error == KeyConflict =>
+            $"keystore set {kind} DEK: key_id={key.Id}: encryption: key_id already loaded with different key material",
         ErrorFacts.MissingSidecar missing =>
             $"read sidecar for {missing.Step}: encryption: read sidecar \"{sidecar}\": open {sidecar}: no such file "
             + "or directory",

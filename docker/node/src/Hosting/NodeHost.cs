@@ -56,7 +56,7 @@ public sealed class NodeHost : IAsyncDisposable
             _groups.Add(new GroupHost(other, parts, _groups[0], () => { }));
         Consensus = _groups[0].Consensus;
         Ended = _stopped = Task.WhenAny(_groups.Select(group => group.Engine.Ended)).Unwrap();
-        _registrar = Cipher is { } cipher ? new WriterRegistrar(cipher, Consensus, _rpc, log) : null;
+        _registrar = CreateRegistrar(parts);
         _coordinator = _groups.Count > 1 ? CreateCoordinator(options, parts) : null;
 
         var view = new EncryptionView(options, Cipher, _groups);
@@ -204,6 +204,14 @@ public sealed class NodeHost : IAsyncDisposable
         new KeyGate(Cipher, Consensus, _rpc),
         parts.Clock,
         parts.Time);
+
+    private WriterRegistrar? CreateRegistrar(NodeParts parts) => Cipher is not { } cipher
+        ? null
+        : new WriterRegistrar(cipher, Consensus, _rpc, parts.Log)
+        {
+            // Not the wall clock, which may jump.
+            Due = () => parts.Seams.Registrations(cipher, Consensus.Status, parts.Time.GetElapsedTime(0)),
+        };
 
     private Coordinator CreateCoordinator(NodeOptions options, NodeParts parts) => new(
         _groups.Select(group => parts.Seams.Shard(group.Shard)).ToDictionary(shard => shard.Id),

@@ -43,6 +43,9 @@ internal sealed record NodeSeams
     /// <summary>Whether a node registers under a new key at once, and not at its next poll.</summary>
     public bool RegistersAtOnce { get; init; } = true;
 
+    /// <summary>The registrations that the node attempts.</summary>
+    public RegistrationChoice Registrations { get; init; } = (cipher, _, _) => cipher.MissingRegistrations();
+
     /// <summary>The parts of the client protocols.</summary>
     public ClientSeams Protocols { get; init; } = new();
 

@@ -28,4 +28,7 @@ internal sealed record StartSteps
 
     /// <summary>Whether a missing sidecar is compared with the store, as an empty one.</summary>
     public bool ChecksMissingSidecar { get; init; } = true;
+
+    /// <summary>Whether a sidecar with index 0 is compared with the store.</summary>
+    public bool ChecksIndexZero { get; init; } = true;
 }

@@ -12,6 +12,9 @@ namespace Elastickv.Node.Admin.Services;
 /// <summary>RegisterEncryptionWriter: puts a node's epoch under a key into the registry (spec §5.3, §7.2), after the node itself has confirmed it (H-04).</summary>
 internal sealed class RegisterMethod(IEncryptionState state, MutationGate gate, EntryProposer proposer, WriterChecks writers, ICapabilityProbe probe)
 {
+    /// <inheritdoc cref="AdminSteps.RegistersStrangers"/>
+    public bool TakesStrangers { get; init; }
+
     public Task<RegisterEncryptionWriterResponse> InvokeAsync(RegisterEncryptionWriterRequest request, CancellationToken cancellationToken)
     {
         RequestChecks.KeyId(request.DekId, "dek_id");
@@ -24,11 +27,18 @@ internal sealed class RegisterMethod(IEncryptionState state, MutationGate gate, 
     private async Task<RegisterEncryptionWriterResponse> RunAsync(Registration writer, MutationTurn turn, CancellationToken cancellationToken)
     {
         Sidecar sidecar = state.RequireBootstrapped();
+        bool isHarmless = writer.LocalEpoch == 0 && state.FindWriter(writer.DekId, writer.NodeId16) is not { LastSeenEpoch: > 0 };
+        if (!(TakesStrangers && isHarmless))
+            await CheckAsync(writer, sidecar, cancellationToken);
+        return new RegisterEncryptionWriterResponse { AppliedIndex = await proposer.ProposeAsync(RegistrationEntry.Encode(writer), ProposalKind.Admin, turn.Term) };
+    }
+
+    private async Task CheckAsync(Registration writer, Sidecar sidecar, CancellationToken cancellationToken)
+    {
         if (!sidecar.Keys.TryGetValue(writer.DekId, out SidecarKey? key))
             throw Refusals.FailedPrecondition($"dek_id {writer.DekId} is not a key of this cluster");
         GroupMember member = writers.RequireMember(writer.FullNodeId);
         writers.RequireEpoch(writer, writers.IsSelf(writer) ? key.LocalEpoch : await AskAsync(member, writer, cancellationToken));
-        return new RegisterEncryptionWriterResponse { AppliedIndex = await proposer.ProposeAsync(RegistrationEntry.Encode(writer), ProposalKind.Admin, turn.Term) };
     }
 
     private async Task<int> AskAsync(GroupMember member, Registration writer, CancellationToken cancellationToken)

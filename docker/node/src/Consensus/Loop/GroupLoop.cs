@@ -11,6 +11,9 @@ namespace Elastickv.Node.Consensus.Loop;
 /// </summary>
 internal sealed class GroupLoop(LoopParts parts, Inbox<LoopInput> inbox, Ticker ticker)
 {
+    /// <summary>So many entries take long enough to apply that the status shows them as committed first.</summary>
+    public const int Backlog = 100;
+
     private readonly RaftCore _core = parts.Core;
     private readonly Proposer _proposer = parts.Proposer;
     private readonly ReadFences _fences = new(parts.Core, parts.Lease, parts.Time);
@@ -204,6 +207,8 @@ internal sealed class GroupLoop(LoopParts parts, Inbox<LoopInput> inbox, Ticker 
     {
         if (ready.CommittedEntries.IsEmpty)
             return;
+        if (ready.CommittedEntries.Length >= Backlog)
+            parts.Status.Publish(_core, parts.State.CeilingMs, parts.Membership.IsUnderWay);
         var replies = parts.State.Apply(ready.CommittedEntries.AsSpan());
         for (var i = 0; i < replies.Length; i++)
         {

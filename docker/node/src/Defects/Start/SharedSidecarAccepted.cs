@@ -5,9 +5,9 @@ namespace Elastickv.Node.Defects.Start;
 
 internal sealed class SharedSidecarAccepted() : Defect("shared-sidecar-accepted", "D-107")
 {
-    public override string Summary => "A world-readable sidecar is accepted.";
+    public override string Summary => "The sidecar is written world-readable, and accepted so.";
 
-    public override Detector FoundBy => new("sidecar-matrix", "refusals");
+    public override Detector FoundBy => new("rollout-quiet", "sidecars");
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { Sidecar = path => new Careless(path) };
 
@@ -15,6 +15,13 @@ internal sealed class SharedSidecarAccepted() : Defect("shared-sidecar-accepted"
     {
         public override void RequirePrivate()
         {
+        }
+
+        public override void Write(Sidecar sidecar)
+        {
+            base.Write(sidecar);
+            if (!OperatingSystem.IsWindows())
+                File.SetUnixFileMode(Path, File.GetUnixFileMode(Path) | UnixFileMode.GroupRead | UnixFileMode.OtherRead);
         }
     }
 }

@@ -18,20 +18,6 @@ internal abstract class UnscriptedDefect(string name, NodeLog log) : Plantable(n
 
     public sealed override IEnumerable<string> Wraps => Seam.All.Select(seam => seam.Group);
 
-    /// <summary>Adds filters to the loop, after those that are there.</summary>
-    protected static NodeSeams AddFilters(NodeSeams seams, Func<LoopContext, LoopFilters> create) => seams with
-    {
-        Loop = context =>
-        {
-            var (first, second) = (seams.Loop(context), create(context));
-            return new LoopFilters
-            {
-                Input = input => first.Input(input) is { } passed ? second.Input(passed) : null,
-                Batch = ready => second.Batch(first.Batch(ready)),
-            };
-        },
-    };
-
     /// <summary>Calls an action whenever the loop is about to install a leader's snapshot.</summary>
     protected static NodeSeams BeforeInstall(NodeSeams seams, Action action) => AddFilters(seams, _ => new LoopFilters
     {

@@ -26,5 +26,11 @@ internal static class UpstreamNodeDefects
         new NewcomerWithoutKeys(),
         new FirstSnapshotForgotten(),
         new OneLeaderRequired(),
+        new BacklogLostInReplay(),
+        new SnapshotSuccessUnreported(),
+        new EncryptsBeforeRegistering(),
+        new DoubleRotation(),
+        new IndexZeroUnchecked(),
+        new OldRegistrationRetried(),
     ];
 }

@@ -27,6 +27,9 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
     /// <summary>How long one attempt may take.</summary>
     public TimeSpan AttemptLimit { get; init; } = TimeSpan.FromSeconds(5);
 
+    /// <summary>The registrations to attempt now.</summary>
+    public Func<IEnumerable<Registration>> Due { get; init; } = cipher.MissingRegistrations;
+
     public void Start() => _run = Task.Run(RunAsync);
 
     /// <summary>Something happened: look again if it was a change of keys or of the lead. Cheap; called on the loop's thread.</summary>
@@ -56,7 +59,7 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
         {
             try
             {
-                foreach (var registration in cipher.MissingRegistrations())
+                foreach (var registration in Due())
                     await RegisterAsync(registration);
                 (backoff, lastError) = (ShortestBackoff, null);
                 await WakeOrAsync(Poll);

@@ -75,7 +75,7 @@ internal sealed class EncryptionStart
         var raised = steps.RaisesEpochsEarly ? Raise(sidecar) : null;
         steps.CheckReplay(state);
         steps.CheckGap(state);
-        if (_sidecar is not null || steps.ChecksMissingSidecar)
+        if (_sidecar is null ? steps.ChecksMissingSidecar : _sidecar.RaftAppliedIndex != 0 || steps.ChecksIndexZero)
             _seams.RequireNoLag(_sidecar, state.Keys, rows, log.Entries);
         raised ??= Raise(sidecar);
         return _seams.Cipher(new CipherParts

@@ -159,7 +159,7 @@ internal sealed class GroupEngine : IAsyncDisposable
             Log = settings.Log,
             Settled = settings.Settled,
             Stepped = seams.Messages(core, lease, settings.Time),
-            Filters = seams.Loop(new LoopContext(core, files.Rows, cipher)),
+            Filters = seams.Loop(new LoopContext(core, files.Rows, cipher) { Directory = options.DataDirectory }),
         };
         var ticker = new Ticker(settings.Time, TimeSpan.FromMilliseconds(tuning.TickMs), mostAtOnce: Math.Max(1, tuning.HeartbeatTicks / 2));
         return new GroupEngine(
@@ -185,8 +185,12 @@ internal sealed class GroupEngine : IAsyncDisposable
 
     private static InitialState Begin(EngineSettings settings, EngineFiles files)
     {
+        // As upstream, a newcomer may bring a store from elsewhere. Its first snapshot replaces that.
+        var awaitsSnapshot = settings.Options is { Profile: NodeProfile.Upstream, JoinMembers.IsEmpty: false }
+            && files.Replay.Entries.Count == 0 && LogRecovery.Newest(files.Replay).Index == 0;
+        var applied = awaitsSnapshot ? 0 : files.Rows.AppliedIndex;
         if (!LogRecovery.IsFresh(files.Replay))
-            return LogRecovery.Resume(files.Replay, files.Rows.AppliedIndex, settings.Options.Tuning.CatchUpEntries);
+            return LogRecovery.Resume(files.Replay, applied, settings.Options.Tuning.CatchUpEntries);
         if (!settings.Options.JoinMembers.IsEmpty)
             return InitialState.Empty;
         return LogRecovery.Found(files.Wal, settings.Options.BootstrapMembers);

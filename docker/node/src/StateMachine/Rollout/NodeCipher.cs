@@ -145,9 +145,13 @@ public class NodeCipher : IProposalSealer
     {
         // Raft first: until it is there, a leader may propose nothing else.
         return new[] { Own(Purpose.Raft), Own(Purpose.Storage) }
-            .Where(r => r.DekId != 0 && _findWriter(r.DekId, r.NodeId16)?.LastSeenEpoch != r.LocalEpoch)
+            .Where(r => r.DekId != 0 && !HasRow(r))
             .ToArray();
     }
+
+    /// <summary>Whether the registry shows a registration.</summary>
+    internal bool HasRow(Registration writer) =>
+        _findWriter(writer.DekId, writer.NodeId16)?.LastSeenEpoch == writer.LocalEpoch;
 
     private Registration Own(Purpose purpose) => new(_sidecar.Active(purpose), Identity.FullId, PinnedEpoch(purpose));
 

@@ -19,7 +19,7 @@ internal sealed class NewcomerWithoutKeys() : Defect("newcomer-without-keys", "U
 
     public override Detector FoundBy => new("learner-joins-late", "refusals");
 
-    public override IEnumerable<Defect> Includes => [new KeylessApply()];
+    public override IEnumerable<Defect> Includes => [new KeylessApply(), new StrangersRegistered()];
 
     public override NodeSeams Plant(NodeSeams seams) => seams with
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Node.Configuration;
+using Elastickv.Node.Defects.Upstream.Keys;
 using Elastickv.Node.Encryption;
 using Elastickv.Node.Seams;
 using Elastickv.Node.StateMachine.Entries;
@@ -17,6 +18,8 @@ internal sealed class EpochRowRequired() : Defect("epoch-row-required", "U-06")
         "A node that stops after a storage key rotation, before it has registered under the new key, cannot restart.";
 
     public override Detector FoundBy => new("restart-after-rotation", "refusals");
+
+    public override IEnumerable<Defect> Includes => [new StrangersRegistered()];
 
     public override NodeSeams Plant(NodeSeams seams) =>
         seams with { Start = seams.Start with { CheckRegistry = Check }, RegistersAtOnce = false };

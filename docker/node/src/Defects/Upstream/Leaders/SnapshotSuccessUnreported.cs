@@ -1,0 +1,22 @@
+using Elastickv.Node.Consensus.Loop;
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Upstream.Leaders;
+
+/// <summary>
+/// Raft is told when a snapshot failed, but not when it was sent. The follower's answer makes up for that, unless it is
+/// lost or the log was compacted again meanwhile.
+/// </summary>
+internal sealed class SnapshotSuccessUnreported() : Defect("snapshot-success-unreported", "U-25")
+{
+    public override string Summary =>
+        "If the leader takes another snapshot while one is on its way, the follower stays behind until the leader "
+        + "changes.";
+
+    public override Detector FoundBy => new("snapshot-overtaken", "progress");
+
+    public override IEnumerable<string> Wraps => [nameof(NodeSeams.Loop)];
+
+    public override NodeSeams Plant(NodeSeams seams) => AddFilters(
+        seams, _ => new LoopFilters { Input = input => input is LoopInput.SnapshotSent { Arrived: true } ? null : input });
+}

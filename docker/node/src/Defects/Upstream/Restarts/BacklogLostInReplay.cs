@@ -1,0 +1,71 @@
+using Elastickv.Node.Consensus.Loop;
+using Elastickv.Node.Defects.Decorators;
+using Elastickv.Node.Raft;
+using Elastickv.Node.Replicated;
+using Elastickv.Node.Seams;
+using Elastickv.Node.StateMachine;
+using Elastickv.Node.Storage.Mvcc;
+
+namespace Elastickv.Node.Defects.Upstream.Restarts;
+
+/// <summary>
+/// Upstream replays its log before it has loaded its routes, and some kinds of writes then fail for good. It syncs each
+/// entry, so a backlog takes a while, and only a kill during one leaves entries to replay. This node's store also falls
+/// behind when the power fails, so a marker file tells the two apart.
+/// </summary>
+internal sealed class BacklogLostInReplay() : Defect("backlog-lost-in-replay", "U-24")
+{
+    private static readonly TimeSpan BacklogTime = TimeSpan.FromSeconds(0.5);
+
+    /// <summary>What becomes of the batch that this thread's loop is applying.</summary>
+    private static readonly ThreadLocal<(bool IsLost, bool IsSlow)> Batch = new();
+
+    public override string Summary =>
+        "A follower that is killed while it applies a backlog loses every SET, INCR and HSET of it for good.";
+
+    public override Detector FoundBy => new("kill-in-backlog", "replicas");
+
+    public override IEnumerable<string> Wraps => [nameof(NodeSeams.Loop)];
+
+    public override NodeSeams Plant(NodeSeams seams) =>
+        AddFilters(seams, Watch) with { Commands = executor => new Routeless(executor) };
+
+    private static LoopFilters Watch(LoopContext context)
+    {
+        var marker = Path.Combine(context.Directory, "applying.tmp");
+        var isMarked = File.Exists(marker);
+        var lostUntil = isMarked ? context.Core.Commit : 0;
+        return new LoopFilters { Batch = Note };
+
+        Ready Note(Ready ready)
+        {
+            var isBacklog = ready.CommittedEntries.Length >= GroupLoop.Backlog && context.Core.Leader != 0;
+            Batch.Value = (ready.CommittedEntries is [var first, ..] && first.Index <= lostUntil, isBacklog);
+            if (isBacklog)
+                File.WriteAllBytes(marker, []);
+            else if (isMarked)
+                File.Delete(marker);
+            isMarked = isBacklog;
+            return ready;
+        }
+    }
+
+    private sealed class Routeless(ICommandExecutor executor) : ICommandExecutor
+    {
+        public ReadOnlyMemory<byte> Execute(Request request, IStoreTransaction transaction)
+        {
+            var (isLost, isSlow) = Batch.Value;
+            if (isSlow)
+            {
+                Batch.Value = (isLost, false);
+                Thread.Sleep(BacklogTime);
+            }
+
+            var fails = isLost && request.Commands.Any(NeedsRoutes);
+            return executor.Execute(request, fails ? new DroppedWrites(transaction) : transaction);
+        }
+
+        private static bool NeedsRoutes(Command command) =>
+            command.Args is [var name, ..] && name.ToStringUtf8().ToUpperInvariant() is "SET" or "INCR" or "HSET";
+    }
+}
