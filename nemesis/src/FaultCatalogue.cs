@@ -56,6 +56,8 @@ public static class FaultCatalogue
         new KillAtStep(),
         new TornWrite(),
         new WriteError(),
+        new KillCatchingUp(),
+        new MakeLeader(),
         new ScatterLeaders(),
         new SplitRange(),
         new UpgradeNode(),

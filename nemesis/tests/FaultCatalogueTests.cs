@@ -37,6 +37,8 @@ public class FaultCatalogueTests : FaultFixture
     private static readonly Dictionary<string, string> ByDefect = new()
     {
         ["pause"] = "stale-leader",
+        ["kill-catching-up"] = "kill-in-backlog",
+        ["make-leader"] = "rotation-overtakes-registration",
         ["reset"] = "duplicate-forward",
         ["idle"] = "idle-after-cutover",
         ["disk-rollback"] = "disk-restored",

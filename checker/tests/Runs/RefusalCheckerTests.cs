@@ -36,6 +36,11 @@ public class RefusalCheckerTests
         });
     }
 
+    [TestCase("with mode 0644", ExpectedResult = Verdict.Valid)]
+    [TestCase("with its index at 0", ExpectedResult = Verdict.Invalid)]
+    public Verdict A_sidecar_need_not_be_refused_for_its_mode(string way) => Check(
+        Tampered(StartReason.ForgedSidecar) with { Detail = way }, Start(StartReason.ForgedSidecar, "ready")).Verdict;
+
     [Test]
     public void The_finding_says_which_of_several_things_was_wrong()
     {

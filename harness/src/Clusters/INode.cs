@@ -112,6 +112,10 @@ public interface INode
     /// <summary>The free bytes on the node's own file system. Null if it has none of its own.</summary>
     Task<long?> ReadFreeSpaceAsync(CancellationToken cancellationToken) => Task.FromResult<long?>(null);
 
+    /// <summary>The files in the node's data directory now, whether it runs or not. Empty if that cannot be told.</summary>
+    Task<IReadOnlyList<DataFile>> ListDataFilesAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<DataFile>>([]);
+
     /// <summary>The bytes of <c>keys.json</c>, or null if there is none.</summary>
     Task<byte[]?> ReadSidecarAsync(CancellationToken cancellationToken);
 

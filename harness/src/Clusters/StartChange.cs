@@ -48,6 +48,9 @@ public sealed record StartChange
     /// </summary>
     public bool RotatesOnStartup { get; init; }
 
+    /// <summary>Whether it founds a group of which it is the only member.</summary>
+    internal bool IsAlone { get; init; }
+
     /// <summary>Whether the KEK file is not one of the cluster's.</summary>
     internal bool HasOwnKek => Kek is not null || KekPlace != KekPlace.File;
 
@@ -67,6 +70,8 @@ public sealed record StartChange
     internal NodeSettings Apply(NodeSettings node)
     {
         var named = Id is { } id ? node with { Id = id, Members = [.. node.Members.Select(member => member.Id == node.Id ? member with { Id = id } : member)] } : node;
+        if (IsAlone)
+            named = named with { Members = named.Members.RemoveAll(member => member.Id != (Id ?? node.Id)) };
         if (OnPreviousBuild == true)
             named = named with { Defect = null };
         return Keks switch

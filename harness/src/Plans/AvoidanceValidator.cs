@@ -25,6 +25,13 @@ public static class AvoidanceValidator
         if (avoidance.Faults.FirstOrDefault(rule => !known.Contains(rule.Fault, StringComparer.Ordinal)) is { } unknown)
             throw new PlanException(
                 $"the avoided fault {unknown.Fault} is unknown; use one of {string.Join(", ", known)}.");
+        foreach (var rule in avoidance.Faults.Where(rule => rule.Way is not null))
+        {
+            var ways = faults.Where(rule.SelectsKind).OfType<IHasWays>().SelectMany(fault => fault.Ways).ToList();
+            var remedy = ways.Count == 0 ? "leave it out" : $"use one of \"{string.Join("\", \"", ways)}\"";
+            if (!ways.Contains(rule.Way!))
+                throw new PlanException($"the avoided fault {rule.Fault} has no way \"{rule.Way}\"; {remedy}.");
+        }
     }
 
     /// <summary>Checks everything but the names of faults.</summary>
@@ -55,6 +62,9 @@ public static class AvoidanceValidator
                 $"{subject} ends at {rule.Until}, before {rule.From} where it starts; the order is {steps}.");
         if (rule.Entries is < 0 or > MaxEntries || rule.Seconds is not (>= 0 and <= MaxSeconds))
             throw new PlanException($"{subject} must have entries from 0 to {MaxEntries} and seconds from 0 to {MaxSeconds}.");
+        if (rule.SnapshotAfterCutover && rule.Until != RolloutAction.EnableRaftEnvelope)
+            throw new PlanException(
+                $"{subject} has snapshot-after-cutover; set until to {RolloutAction.EnableRaftEnvelope}.");
         if (rule.Until is null && (rule.Registered || rule.Entries > 0 || rule.Seconds > 0 || rule.Spaced))
             throw new PlanException($"{subject} waits after a step but does not name the step; set until.");
     }

@@ -18,6 +18,15 @@ public sealed record AvoidedFault(string Fault)
     /// <summary>Selects every fault that asks for a leadership transfer.</summary>
     public const string Transfers = "transfers";
 
+    /// <summary>Selects every fault that can make a node fall behind the leader's log.</summary>
+    internal const string Lagging = "lagging-nodes";
+
+    /// <summary>Selects every fault after which a node is sure to get a snapshot.</summary>
+    internal const string Snapshots = "snapshot-installs";
+
+    /// <summary>The one variant of the fault that is avoided; null for all of them.</summary>
+    public string? Way { get; init; }
+
     /// <summary>The rollout step from whose start the fault is avoided; null for the start of the run.</summary>
     public string? From { get; init; }
 
@@ -26,6 +35,9 @@ public sealed record AvoidedFault(string Fault)
 
     /// <summary>After <see cref="Until"/>, whether to wait for every node to be in the writer registry.</summary>
     public bool Registered { get; init; }
+
+    /// <summary>After that, whether every running node must have a snapshot from after the raft cutover.</summary>
+    public bool SnapshotAfterCutover { get; init; }
 
     /// <summary>After that, how many more log entries every running node must have applied.</summary>
     public int Entries { get; init; }
@@ -36,17 +48,26 @@ public sealed record AvoidedFault(string Fault)
     /// <summary>Whether the same wait also separates two such faults, from <see cref="From"/> on.</summary>
     public bool Spaced { get; init; }
 
+    /// <summary>Whether every running node must have applied <see cref="Until"/> before the window closes.</summary>
+    internal bool AwaitsCatchUp => Fault is Lagging or Snapshots;
+
     /// <summary>The position of <see cref="From"/> among the rollout's steps; -1 for the start of the run.</summary>
     internal int First => From is null ? -1 : RolloutAction.Position(From);
 
     /// <summary>The position of <see cref="Until"/> among the rollout's steps.</summary>
     internal int Last => Until is null ? int.MaxValue : RolloutAction.Position(Until);
 
-    internal bool Selects(Fault fault) => Fault switch
+    /// <summary>A fault without targets stands for its whole kind, which a rule for one variant leaves allowed.</summary>
+    internal bool Selects(Fault fault) =>
+        SelectsKind(fault) && (Way is null || (!fault.Targets.IsEmpty && (fault as IHasWays)?.Way == Way));
+
+    internal bool SelectsKind(Fault fault) => Fault switch
     {
         All => true,
         Restarts => fault.RestartsNodes,
         Transfers => fault.TransfersLeadership,
+        Lagging => fault.DisablesNodes || fault.Group is "network" or "disk",
+        Snapshots => fault.ForcesSnapshot || fault.WipesNodes,
         _ => Fault == fault.Name || Fault == fault.Group,
     };
 
@@ -59,13 +80,14 @@ public sealed record AvoidedFault(string Fault)
     /// <summary>When it applies, for a person.</summary>
     internal string DescribeWindow()
     {
+        var way = Way is null ? "" : $" as \"{Way}\"";
         if (From is null && Until is null)
-            return "never injected";
+            return $"never injected{way}";
         var from = From is null ? "" : $" from the start of {From}";
         if (Until is null)
-            return $"not injected{from} onwards";
-        var waits = Registered || Entries > 0 || Seconds > 0;
-        return $"not injected{from} until {(waits ? "shortly after " : "")}the end of {Until}"
+            return $"not injected{way}{from} onwards";
+        var waits = Registered || SnapshotAfterCutover || Entries > 0 || Seconds > 0;
+        return $"not injected{way}{from} until {(waits ? "shortly after " : "")}the end of {Until}"
             + (Spaced ? ", nor in quick succession" : "");
     }
 }

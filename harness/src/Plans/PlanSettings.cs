@@ -91,6 +91,12 @@ public sealed record PlanSettings
     /// <summary>What is left out because of known issues.</summary>
     public ImmutableArray<Avoidance> Avoid { get; init; } = [];
 
+    /// <summary>Whether a known issue asks for any workaround.</summary>
+    internal bool UsesWorkarounds => Avoid.Any(avoidance => !avoidance.Workarounds.IsEmpty);
+
+    /// <summary>Whether a known issue asks for this <see cref="Workaround"/>.</summary>
+    internal bool Uses(string workaround) => Avoid.Any(avoidance => avoidance.Workarounds.Contains(workaround));
+
     /// <summary>Whether the user asked for a fault by its name.</summary>
     internal bool Names(string fault) => (EveryPhase ? NamedFaults : Faults).Contains(fault);
 

@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Harness.Runs.Execution;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Harness.Runs.Rollouts;
+using Elastickv.Jepsen.Harness.Runs.Workarounds;
 using Elastickv.Jepsen.Harness.Runs.Workers;
 
 namespace Elastickv.Jepsen.Harness.Runs;
@@ -31,6 +32,7 @@ public sealed class Runner
     private readonly Timeline _timeline;
     private readonly PhaseLog _phases;
     private readonly HistoryLog _history;
+    private readonly WorkaroundLog _workarounds;
     private readonly NodeKeeper _keeper;
     private readonly SidecarArchive _sidecars;
     private readonly RunClients _clients;
@@ -49,7 +51,8 @@ public sealed class Runner
         _timeline.Recorded += happened => _isStuck |= happened.Data is PlanStuck;
         _phases = new PhaseLog(_timeline);
         _history = new HistoryLog(setup.Clock, _phases, setup.Workload, setup.WriteHistory);
-        _keeper = new NodeKeeper(setup.Cluster, setup.Control, _timeline, setup.Time, () => _giveUp());
+        _workarounds = new WorkaroundLog(setup.Plan.Settings.Avoid, _timeline);
+        _keeper = new NodeKeeper(setup.Cluster, setup.Control, _workarounds, setup.Time, () => _giveUp());
         _sidecars = new SidecarArchive(setup.Control, setup.Clock);
         _clients = new RunClients(
             setup.Cluster,
@@ -59,7 +62,10 @@ public sealed class Runner
             _history,
             _gate,
             _timeline,
-            setup.Time);
+            setup.Time)
+        {
+            Forwarding = ForwardingWindow.Create(setup.Plan.Settings, _workarounds, setup.Time),
+        };
     }
 
     public RunSnapshot Snapshot() => new(_setup.Clock.Elapsed, _stage, _phases.Name, [.. _faults?.Active ?? []], _history.Counts)
@@ -114,6 +120,8 @@ public sealed class Runner
         using var watching = CancellationTokenSource.CreateLinkedTokenSource(interruption.Abandon);
         Begin(RunStage.Starting);
         _timeline.Record(RunEventKind.Note, RunNote.ClusterMade);
+        _keeper.UseSeed(await SeedStore.CreateAsync(
+            _setup.Plan, _setup.Cluster, _setup.Control, _workarounds, _setup.Time, stop.Token));
         using (_timeline.Waits.Begin("the nodes to start"))
             await FirstStart.RunAsync(_setup.Cluster, _keeper, _setup.Plan.Settings, stop.Token);
 
@@ -123,6 +131,7 @@ public sealed class Runner
             new MachineClock(_timeline, _setup.Time).WatchAsync(watching.Token),
             new GroupWatch(_setup.Cluster, _setup.Control, _timeline, _setup.Time)
                 .WatchAsync(_setup.Plan.Settings.Avoid.Any(avoidance => avoidance.LeadersApart), watching.Token),
+            StalledFollowers.WatchAsync(_setup.Cluster, _setup.Control, _workarounds, _setup.Time, watching.Token),
             new ExitWatch(_setup.Cluster, _keeper, _timeline, _setup.Time).WatchAsync(watching.Token),
             new HaltWatch(_setup.Cluster, _setup.Control, _keeper, _timeline, _setup.Time).WatchAsync(watching.Token));
         try
@@ -175,7 +184,8 @@ public sealed class Runner
     {
         await using var cutShort = interruption.Stop.Register(() => _timeline.Record(RunEventKind.Note, RunNote.CutShort));
         var (cluster, control, time) = (_setup.Cluster, _setup.Control, _setup.Time);
-        var calls = RolloutCalls.Create(cluster, control);
+        var calls = RolloutCalls.Create(cluster, control)
+            .ToImmutableDictionary(call => call.Key, call => AddWorkarounds(call.Value), StringComparer.Ordinal);
         var caller = new RolloutCaller(cluster, control, calls);
         var scene = new FaultScene(cluster, _keeper, _sidecars, control, caller, _gate, new FaultEvidence(_timeline), time)
         {
@@ -190,7 +200,7 @@ public sealed class Runner
         var rollout = new RolloutDriver(control, calls, _timeline, _phases, time)
         {
             Profile = profile,
-            Lifecycle = new LifecycleCalls(cluster, control),
+            Lifecycle = new LifecycleCalls(cluster, control) { Wrap = AddWorkarounds },
         };
         using var captures = new CaptureDriver(faults, cluster, _timeline, time);
         try
@@ -201,7 +211,10 @@ public sealed class Runner
                 captures,
                 rollout,
                 new EventWatch(cluster, control, time),
-                time);
+                time)
+            {
+                Forwarding = _clients.Forwarding,
+            };
             await executor.RunAsync(interruption with { Stop = stop }, timeUp.Token);
             await _clients.CoolDownAsync(stop);
         }
@@ -209,8 +222,11 @@ public sealed class Runner
         {
             await workDone.CancelAsync();
             await work;
+            _clients.Forwarding?.RecordUse();
         }
     }
+
+    private IRolloutCall AddWorkarounds(IRolloutCall call) => EarlyRegistration.AddTo(call, _setup.Control, _workarounds);
 
     private async Task FinishAsync(CancellationToken abandon)
     {

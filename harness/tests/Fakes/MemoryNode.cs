@@ -162,6 +162,10 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
 
     public Task ResumeAsync(CancellationToken cancellationToken) => Become("resume", NodeState.Paused, NodeState.Running);
 
+    public Task<IReadOnlyList<DataFile>> ListDataFilesAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<DataFile>>(
+            [.. Files.Select(file => new DataFile(file.Path.Split('/', 2)[^1], file.Length))]);
+
     public Task<byte[]?> ReadSidecarAsync(CancellationToken cancellationToken) => Task.FromResult(_sidecar);
 
     public Task WriteSidecarAsync(byte[]? content, CancellationToken cancellationToken)

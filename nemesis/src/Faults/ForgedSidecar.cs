@@ -10,10 +10,12 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>A node is killed and its <c>keys.json</c> spoilt in one way of many. It must refuse to start, change nothing, and start again with what it had (D-88, D-105, D-107 to D-111).</summary>
-public sealed record ForgedSidecar : NodeFault
+public sealed record ForgedSidecar : NodeFault, IHasWays
 {
     /// <summary>Every way in which it can be spoilt.</summary>
     public static ImmutableArray<string> Ways => SidecarForgeries.All;
+
+    ImmutableArray<string> IHasWays.Ways => Ways;
 
     public override string Name => "forged-sidecar";
 

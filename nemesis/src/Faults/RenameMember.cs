@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
 
@@ -20,7 +21,7 @@ public sealed record RenameMember : MembershipFault
     {
         if (!CanSpare(scene, node))
             return null;
-        var successor = $"{node}-successor";
+        var successor = NodeIds.SuccessorOf(node);
         var isMember = await scene.Keeper.ReplaceByAnotherAsync(scene.Node(node), successor, RejoinLimit, cancellationToken);
         scene.Sidecars.Forget(scene.Node(node));
         return isMember ? null : $"{successor} is not a member yet";

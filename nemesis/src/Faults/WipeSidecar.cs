@@ -22,6 +22,9 @@ public sealed record WipeSidecar : NodeFault
 
     public override string? After => RolloutAction.Bootstrap;
 
+    /// <inheritdoc cref="Tampering.ForgetsEpochs"/>
+    public bool ForgetsEpochs { get; init; }
+
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Misstarted(StartReason.WipedSidecar)];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(0.2, 1), RebuildTime);
@@ -39,7 +42,8 @@ public sealed record WipeSidecar : NodeFault
             return null;
         }
 
-        await scene.Keeper.TamperAsync(victim, new Tampering(StartReason.WipedSidecar, original), null, cancellationToken);
+        var tampering = new Tampering(StartReason.WipedSidecar, original) { ForgetsEpochs = ForgetsEpochs };
+        await scene.Keeper.TamperAsync(victim, tampering, null, cancellationToken);
         return null;
     }
 }

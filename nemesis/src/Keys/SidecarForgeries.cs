@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
-/// <summary>What can be wrong with a <c>keys.json</c> (spec §4.2, §10.2): every one of these must be refused at the start.</summary>
+/// <summary>What can be wrong with a <c>keys.json</c> (spec §4.2, §10.2): all but the mode must be refused at the start.</summary>
 internal static class SidecarForgeries
 {
     private const UnixFileMode Everybody = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
@@ -21,7 +22,7 @@ internal static class SidecarForgeries
         ["of another node"] = Edited(StartedOnce) with { HasOnlyEarlierEpochs = true },
         ["with its index at 0"] = Edited(sidecar => sidecar["raft_applied_index"] = 0),
         ["with a purpose that there is not"] = Edited(sidecar => Keys(sidecar)[Active(sidecar, "raft")]!["purpose"] = "decoration"),
-        ["with mode 0644"] = new(content => content) { Mode = Everybody },
+        [NodeTampered.ReadableSidecar] = new(content => content) { Mode = Everybody },
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
     /// <summary>The names, which say what is wrong.</summary>

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
 /// <summary>A node is killed and started in a way that it must refuse, without changing anything; then it is started as before.</summary>
-public abstract record MisstartFault : NodeFault
+public abstract record MisstartFault : NodeFault, IHasWays
 {
     public override string Group => "keys";
 
@@ -27,6 +27,8 @@ public abstract record MisstartFault : NodeFault
 
     /// <summary>Everything that can be wrong.</summary>
     protected abstract ImmutableArray<string> Ways { get; }
+
+    ImmutableArray<string> IHasWays.Ways => Ways;
 
     /// <summary>One of <see cref="Checker.Evidence.StartReason"/>.</summary>
     protected abstract string Reason { get; }

@@ -12,7 +12,8 @@ public sealed class SidecarMatrix : Scenario
     public override string Name => "sidecar-matrix";
 
     public override string Summary =>
-        "Starts a node with each of ten invalid versions of its keys.json. It must refuse each start.";
+        "Starts a node with nine invalid versions of its keys.json, which it must refuse, and with a world-readable "
+        + "one, which it may accept.";
 
     public override ImmutableArray<string> Ids => ["D-88", "D-105", "D-107", "D-108", "D-109", "D-110", "D-111", "H-12"];
 

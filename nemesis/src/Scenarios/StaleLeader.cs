@@ -10,6 +10,9 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>For a moment there are two leaders with clients of their own. What the old one serves or acknowledges shows whether it makes sure that it leads.</summary>
 public sealed class StaleLeader : Scenario
 {
+    /// <summary>In seconds: well beyond a lease, so that one that never expires differs from one that is renewed once.</summary>
+    private const double PartitionAfterWaking = 4;
+
     public override string Name => "stale-leader";
 
     public override string Summary =>
@@ -39,6 +42,6 @@ public sealed class StaleLeader : Scenario
     {
         var pause = script.Begin(new Pause(), FaultTarget.Leader);
         var cut = script.Begin(new PartitionLeader(), FaultTarget.SameAs(pause));
-        script.Elect().Grow(20).End(pause).End(cut, 1.5).Grow(30);
+        script.Elect().Grow(20).End(pause).End(cut, PartitionAfterWaking).Grow(30);
     }
 }

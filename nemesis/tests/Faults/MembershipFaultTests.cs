@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
 public class MembershipFaultTests : FaultFixture
 {
-    private static readonly string[] Rebuilt = ["kill", "wipe", "join from now on", "resync", "start"];
+    private static readonly string[] Rebuilt = ["kill", "capture", "wipe", "join from now on", "resync", "start"];
 
     private Member Second => Control.Members.Single(member => member.Id == "n2");
 

@@ -163,6 +163,13 @@ public sealed class WitnessTests : IDisposable
         memory.Apply(sidecar => sidecar with { StorageEnvelope = true });
         if (fault is AdminCutShort)
             _control.Trouble.Enqueue((new GrpcException(GrpcStatus.DeadlineExceeded, "no answer"), After: true));
+        if (fault is KillCatchingUp)
+        {
+            _control.Position = node => node.Id == memory.Leader?.Id
+                ? new LogPosition(900, 900)
+                : new LogPosition(memory.MemoryNetwork.IsCut(node.Id) ? 10UL : 900, 10);
+        }
+
         if (fault is SnapshotLag)
         {
             _control.Position = node => memory.MemoryNetwork.IsCut(node.Id)

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Canaries;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
@@ -60,7 +61,14 @@ public abstract class MixedWorkload
     internal static RequestKind KindOf(ImmutableArray<string> commands, bool writes) =>
         new(commands) { Writes = writes, NeedsLeader = commands[0] is "EVAL" or "EVALSHA" };
 
-    internal RequestKind KindOf(Invocation invocation) => KindOf(CommandsOf(invocation), !OnlyReads(invocation));
+    internal RequestKind KindOf(Invocation invocation) =>
+        KindOf(CommandsOf(invocation), !OnlyReads(invocation)) with { CarriesCanary = CarriesCanary(invocation) };
+
+    /// <summary>The reply to any other write depends on the key's state, which a repeat changes.</summary>
+    private bool CarriesCanary(Invocation invocation) =>
+        invocation.Function is FunctionName.Write or FunctionName.Put or FunctionName.Send
+        && Written(invocation.Key, invocation.Function, invocation.Value)
+            .Any(written => written.Value.Text?.StartsWith(CanaryCodec.Prefix, StringComparison.Ordinal) == true);
 
     /// <summary>For operations that the workload does not have.</summary>
     protected static ArgumentException Unknown(Invocation invocation) => new($"the workload has no operation {invocation.Function}", nameof(invocation));

@@ -18,7 +18,7 @@ internal sealed class OperationChooser(IEnumerable<MixPart> parts, SeededRandom 
     /// <summary>A draw counts as a use of its key, so a client that is refused often skips its turn.</summary>
     private const int MaxRefusals = 3;
 
-    private static readonly RequestKind AnyWrite = new([FunctionName.Write]) { Writes = true };
+    private static readonly RequestKind AnyWrite = new([FunctionName.Write]) { Writes = true, CarriesCanary = true };
 
     private readonly ImmutableArray<MixedWorkload> _turns =
         [.. parts.SelectMany(part => Enumerable.Repeat(part.Workload, part.Kind.Weight))];

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Images;
@@ -44,7 +45,10 @@ public sealed class RegistryChecker : IChecker
         }
 
         states.RemoveAll(state => state.IsPart);
-        var rules = new RegistryRules(keys, new EndedKeys(run, keys, states), notes);
+        var rules = new RegistryRules(keys, new EndedKeys(run, keys, states), notes)
+        {
+            AnnouncedKeys = [.. WorkaroundUsed.In(run.Timeline).SelectMany(used => used.Keys)],
+        };
         foreach (var state in states)
             rules.JudgeRows(state);
         rules.JudgeIdentities(states);

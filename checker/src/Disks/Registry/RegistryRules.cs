@@ -14,6 +14,9 @@ namespace Elastickv.Jepsen.Checker.Disks.Registry;
 /// <summary>The single demands on the writer registry (spec §5.1, §5.5, §5.6).</summary>
 internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes notes)
 {
+    /// <summary>The keys under which the suite registered writers in epoch 0 before those keys existed.</summary>
+    public HashSet<uint> AnnouncedKeys { get; init; } = [];
+
     /// <summary>Each row for itself: ids fit together, epochs are in order, the key exists.</summary>
     public void JudgeRows(RegistryState state)
     {
@@ -27,6 +30,8 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
                 Found(state, row, "registry-epochs",
                     $"says that {Describe(row)} was last seen in epoch {row.LastSeen}, before its first epoch, "
                         + $"{row.FirstSeen}");
+            if (row.LastSeen == 0 && AnnouncedKeys.Contains(row.KeyId))
+                continue;
             if (keys.Ring.Find(row.KeyId) is null && !keys.MayExist(row.KeyId) && !ended.Contains(state.Image.Node, row.KeyId))
                 Found(state, row, "registry-stray", $"lists node {row.FullNode:x16} under key {row.KeyId}, which no sidecar lists");
         }

@@ -16,6 +16,10 @@ internal sealed class ExpectedSidecar
     private readonly LogStretches _held = new();
     private readonly List<ulong> _storageCutovers = [];
     private readonly List<ulong> _raftCutovers = [];
+
+    /// <summary>The first entry that brings each key.</summary>
+    private readonly Dictionary<uint, (ulong Index, KeyPurpose Purpose)> _keys = [];
+
     private (ulong Index, uint Key)? _storage;
     private (ulong Index, uint Key)? _raft;
     private ulong _applied;
@@ -65,6 +69,35 @@ internal sealed class ExpectedSidecar
             yield return ($"has applied index {sidecar.RaftAppliedIndex}, but the log has a later key change at index {_applied}", ["raft_applied_index"]);
     }
 
+    /// <summary>The same for the sidecar of a node that had applied the log up to an index, and maybe further.</summary>
+    public IEnumerable<(string What, string Field)> DifferencesAt(ulong applied, Sidecar sidecar, bool mayRetire)
+    {
+        var due = _keys.Where(key => key.Value.Index <= applied).OrderBy(key => key.Value.Index).ToList();
+        foreach (var (id, (index, _)) in due.Where(key => !mayRetire && !sidecar.Keys.ContainsKey(key.Key)))
+            yield return ($"lacked key {id} of entry {index}, although it had applied entry {applied}", $"keys.{id}");
+        foreach (var (id, (index, purpose)) in due.GroupBy(key => key.Value.Purpose, (_, same) => same.Last()))
+        {
+            var active = purpose == KeyPurpose.Raft ? sidecar.ActiveRaft : sidecar.ActiveStorage;
+            if (_keys.TryGetValue(active, out var other) ? other.Index < index : _held.Hold(index, applied))
+                yield return ($"had key {active} active, but entry {index} makes key {id} the active one", "active");
+        }
+
+        if (sidecar.Version > 1 && IsWrongAt(_storageCutovers, sidecar.StorageEnvelopeActive ? sidecar.StorageCutover : 0))
+            yield return ($"lacked the storage cutover at entry {_storageCutovers[0]}", "storage_envelope_cutover_index");
+        if (IsWrongAt(_raftCutovers, sidecar.RaftCutover))
+            yield return ($"lacked the raft cutover at entry {_raftCutovers[0]}", "raft_envelope_cutover_index");
+
+        var newest = sidecar.Keys.Keys.Select(id => _keys.GetValueOrDefault(id).Index)
+            .Concat([sidecar.StorageCutover, sidecar.RaftCutover]).Max();
+        if (sidecar.RaftAppliedIndex < newest)
+        {
+            var what = $"had applied index {sidecar.RaftAppliedIndex}, but held the key change at entry {newest}";
+            yield return (what, "raft_applied_index");
+        }
+
+        bool IsWrongAt(List<ulong> cutovers, ulong cutover) => IsWrong(cutovers, cutover) && cutovers[0] <= applied;
+    }
+
     /// <summary>Whether an index lies above the last change of keys and within the logs.</summary>
     public bool IsAfterLastChange(ulong index) => _applied != 0 && index > _applied && index <= _held.Last;
 
@@ -82,6 +115,10 @@ internal sealed class ExpectedSidecar
         _storage = _storage is { } storage && _held.Hold(storage.Index, index) ? storage : null;
         _raft = _raft is { } raft && _held.Hold(raft.Index, index) ? raft : null;
         _applied = index;
+        if (entry.Kind == EncryptionEntryKind.Rotation)
+            _keys.TryAdd(entry.KeyId, (index, entry.Purpose));
+        foreach (var writer in entry.Kind == EncryptionEntryKind.Bootstrap ? entry.Registrations : [])
+            _keys.TryAdd(writer.KeyId, (index, writer.KeyId == entry.KeyId ? KeyPurpose.Storage : KeyPurpose.Raft));
         if (entry.Kind == EncryptionEntryKind.Rotation && entry.Purpose == KeyPurpose.Raft)
             _raft = (index, entry.KeyId);
         else if (entry.Kind is EncryptionEntryKind.Rotation or EncryptionEntryKind.Bootstrap)

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Registry;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Formats.Snapshots;
@@ -80,8 +81,10 @@ public sealed class SidecarChecker : IChecker
             .. last.SelectMany(found => SidecarAgreement.WithPhases(found, run.PhasesReached)),
             .. SidecarAgreement.Between(last, run.Kek, found => HasRebuiltIndex(run, expected, found)),
             .. AgainstLog(expected, last),
+            .. KeptSidecars.Check(run, expected, mayRetire),
             .. last.SelectMany(found =>
                 Earlier(read, found)
+                    .Select(earlier => WithOwnIndex(run, earlier))
                     .SelectMany(earlier =>
                         SidecarHistory.Judge(earlier, found, mayRetire, WasRebuilt(run, earlier.Image), wasRewrapped))),
         ];
@@ -105,7 +108,17 @@ public sealed class SidecarChecker : IChecker
     private static bool HasRebuiltIndex(RunRecord run, ExpectedSidecar expected, FoundSidecar found) => run.Timeline.IsEmpty
         ? expected.IsAfterLastChange(found.Sidecar.RaftAppliedIndex)
         : NotedSidecar.In(run.Timeline, RunNote.SidecarRebuilt)
-            .Any(rebuilt => rebuilt.Applied == found.Sidecar.RaftAppliedIndex);
+            .Any(rebuilt => rebuilt.Applied == found.Sidecar.RaftAppliedIndex)
+            || WasRaised(run, found)
+            || found.Image.Files.Any(file => SnapshotFile.IndexOf(file) == found.Sidecar.RaftAppliedIndex);
+
+    /// <summary>Each node's index is raised to its own snapshot, so they differ.</summary>
+    private static bool WasRaised(RunRecord run, FoundSidecar found) =>
+        WorkaroundUsed.In(run.Timeline).Any(used => used.SidecarIndex == found.Sidecar.RaftAppliedIndex);
+
+    /// <summary>A node that rebuilds its sidecar does not owe it an index that the suite had written.</summary>
+    private static FoundSidecar WithOwnIndex(RunRecord run, FoundSidecar found) =>
+        WasRaised(run, found) ? found with { Sidecar = found.Sidecar with { RaftAppliedIndex = 0 } } : found;
 
     private static IEnumerable<FoundSidecar> Earlier(List<FoundSidecar> read, FoundSidecar last) =>
         read.TakeWhile(found => found != last).Where(found => found.Image.Node == last.Image.Node);

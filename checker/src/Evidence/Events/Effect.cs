@@ -47,4 +47,7 @@ public enum Effect
 
     /// <summary>A node's request to its key service met the fault.</summary>
     KeyServiceCalled,
+
+    /// <summary>A follower was killed on being seen to apply a backlog of so many entries.</summary>
+    KilledInBacklog,
 }

@@ -5,5 +5,8 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 [EventType("node-tampered")]
 public sealed record NodeTampered(string? Variant) : EventData
 {
+    /// <summary>The one variant that a node may accept: only the KEK file must be refused for its mode.</summary>
+    public const string ReadableSidecar = "with mode 0644";
+
     public override string? Describe() => Variant;
 }

@@ -100,6 +100,11 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
     public async Task<bool> TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) =>
         await ProbeWrite.TimeAsync(node.Redis, ShardLayout.ProbeKey(group), limit, time, cancellationToken) is not null;
 
+    public Task RegisterWriterAsync(
+        INode leader, uint key, string id, TimeSpan limit, CancellationToken cancellationToken) =>
+        Encryption(leader).RegisterWriterAsync(
+            key, new WriterRegistryEntry { FullNodeId = FullNodeId.Of(id) }, limit, cancellationToken);
+
     public async Task<bool> SplitRangeAsync(
         INode leader, string key, TimeSpan limit, CancellationToken cancellationToken)
     {

@@ -72,6 +72,10 @@ public interface IClusterControl
     Task<bool> TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) =>
         Task.FromResult(false);
 
+    /// <summary>Registers a Raft id as a writer under a key, in epoch 0.</summary>
+    Task RegisterWriterAsync(INode leader, uint key, string id, TimeSpan limit, CancellationToken cancellationToken) =>
+        Task.FromException(new GrpcException(GrpcStatus.Unimplemented, "writers cannot be registered"));
+
     /// <summary>Splits the range that holds a key at that key. Returns false if a range already begins there.</summary>
     Task<bool> SplitRangeAsync(INode leader, string key, TimeSpan limit, CancellationToken cancellationToken) =>
         Task.FromResult(false);

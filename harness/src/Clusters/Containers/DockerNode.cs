@@ -204,6 +204,12 @@ public sealed class DockerNode : INode, IDisposable
 
     public Task<long?> ReadFreeSpaceAsync(CancellationToken cancellationToken) => Task.FromResult(_parts.Disk?.FreeBytes);
 
+    public async Task<IReadOnlyList<DataFile>> ListDataFilesAsync(CancellationToken cancellationToken)
+    {
+        string[] find = ["find", NodePaths.Data, "-type", "f", "-printf", DataFile.FindFormat];
+        return [.. DataFile.Parse((await _parts.Toolbox.TryAsync(find, cancellationToken, $"{_parts.Owner}")).Output)];
+    }
+
     public Task<byte[]?> ReadSidecarAsync(CancellationToken cancellationToken) => _sidecar.ReadAsync(_container, cancellationToken);
 
     public async Task WriteSidecarAsync(byte[]? content, CancellationToken cancellationToken)

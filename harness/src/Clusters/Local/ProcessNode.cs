@@ -196,6 +196,9 @@ public sealed class ProcessNode : INode, IAsyncDisposable
 
     public Task<long?> ReadFreeSpaceAsync(CancellationToken cancellationToken) => Task.FromResult(_volume?.FreeBytes);
 
+    public Task<IReadOnlyList<DataFile>> ListDataFilesAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<DataFile>>([.. DataFile.List(_folder.Data)]);
+
     public Task<byte[]?> ReadSidecarAsync(CancellationToken cancellationToken) => _folder.ReadSidecarAsync(cancellationToken);
 
     public async Task WriteSidecarAsync(byte[]? content, CancellationToken cancellationToken)

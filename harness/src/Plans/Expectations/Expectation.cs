@@ -30,7 +30,7 @@ public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
         new("No client gets the reply to another request.", ["replies"]),
         new("Every node accepts writes again after all faults are healed.", ["live"]),
         new("Every replica catches up, and every Raft log is truncated.", ["progress", "compaction"]),
-        new("No operation keeps failing on a healthy cluster.", ["persistent-errors"]),
+        new("No operation keeps failing on a healthy cluster.", ["persistent-errors", "availability"]),
         new("A node starts unless it must refuse, and never exits unexpectedly.", ["refusals"]),
         new(
             "No disk holds forbidden cleartext, every envelope decrypts, and no nonce is reused.",

@@ -13,4 +13,7 @@ public sealed record Tampering(string Reason, byte[] Original)
 
     /// <summary>Whether the node gets back what it had, instead of having its sidecar rebuilt.</summary>
     public bool PutsBack { get; init; }
+
+    /// <summary>Whether the suite rebuilds the sidecar without looking at the lost one, as an operator must.</summary>
+    public bool ForgetsEpochs { get; init; }
 }

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Generation;
 /// <summary>Where in a random plan a fault may stand, given what the settings avoid and whether there is a rollout.</summary>
 internal sealed class AllowedMoments(PlanSettings settings)
 {
-    private readonly List<AvoidedFault> _rules = [.. settings.Avoid.SelectMany(avoidance => avoidance.Faults)];
+    private readonly List<AvoidedFault> _rules = [.. AvoidanceRules.Of(settings).Select(each => each.Rule)];
 
     /// <summary>The rollout steps of the plan.</summary>
     public ImmutableArray<string> Steps { get; } = settings.Unencrypted ? [] : RolloutAction.InOrder;

@@ -62,10 +62,22 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
     /// <summary>However much a plan avoids, its essential faults hit the leader.</summary>
     private Episode PlanAlone(Fault fault)
     {
-        var episode = fault.PlanEpisode(_chance);
+        var episode = Draw(fault);
         return fault.IsEssential && !settings.Avoid.IsEmpty && episode.Parts is [var only]
             ? episode with { Parts = [only with { Fault = only.Fault with { Targets = [FaultTarget.Leader] } }] }
             : episode;
+    }
+
+    /// <summary>Draws again if a known issue avoids the variant that was drawn.</summary>
+    private Episode Draw(Fault fault)
+    {
+        const int MaxDraws = 50;
+        for (var draw = 1; ; draw++)
+        {
+            var episode = fault.PlanEpisode(_chance);
+            if (draw == MaxDraws || PlanCoverage.FindAvoidance(settings, episode.Parts[0].Fault) is null)
+                return episode;
+        }
     }
 
     private static bool AddIfItFits(List<Episode> selected, Episode episode, TimeSpan budget)
@@ -80,7 +92,7 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
     private void Fill(List<Episode> selected, TimeSpan budget)
     {
         const int MaxEpisodes = 2_000;
-        while (selected.Count < MaxEpisodes && AddIfItFits(selected, random.Pick(faults).PlanEpisode(_chance), budget))
+        while (selected.Count < MaxEpisodes && AddIfItFits(selected, Draw(random.Pick(faults)), budget))
         {
         }
     }

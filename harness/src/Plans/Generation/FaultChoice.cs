@@ -60,7 +60,9 @@ public static class FaultChoice
         return settings with { Faults = [.. settings.Faults.Where(chosen.Contains)], EveryPhase = true };
 
         bool IsRequired(Fault fault) =>
-            settings.NamedFaults.Contains(fault.Name) || (fault.IsEssential && !settings.Avoid.IsEmpty);
+            settings.NamedFaults.Contains(fault.Name)
+            || (fault.IsEssential && !settings.Avoid.IsEmpty)
+            || (fault.IsDueAfterCutover && settings.UsesWorkarounds && QuietTimes.Fit(settings));
 
         int Place(Fault fault) =>
             IsRequired(fault) ? -1

@@ -29,9 +29,12 @@ internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
         var spare = settings.TimeLimit * EpisodeSelection.PlannedShare - WarmUp - work;
         var pause = spare > TimeSpan.Zero && slots.Count > 0 ? spare / slots.Count : TimeSpan.Zero;
         var at = WarmUp;
-        foreach (var slot in slots)
+        var quiet = QuietTimes.Place(slots, settings);
+        foreach (var (index, slot) in slots.Index())
         {
             Write(slot, at);
+            if (quiet.Contains(index))
+                AddQuiet(slot);
             at += slot.Length + pause;
         }
 
@@ -70,6 +73,13 @@ internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
         var first = FaultId(_faults + 1);
         var ends = AddEpisode(episode, opening);
         return ends.Add(AddRollout(action, new Trigger { During = first, Delay = Closely() }));
+    }
+
+    private void AddQuiet(Slot slot)
+    {
+        var when = new Trigger { After = _before, Leader = slot.Episode is not null, Delay = QuietTimes.Length };
+        _before = [$"{slot.Action ?? FaultId(_faults)}-quiet"];
+        _steps.Add(new WaitStep { Id = _before[0], When = when });
     }
 
     private string AddRollout(string action, Trigger when)

@@ -59,6 +59,8 @@ public abstract class Scenario
             throw new PlanException($"the scenario {Name} tests encryption: choose another one, or run with encryption.");
         var script = new Script(settings.Nodes, seed) { SkipsRollout = settings.Unencrypted };
         Write(script);
+        if (settings.SnapshotCount == usual.SnapshotCount)
+            settings = AvoidanceRules.KeepOverlaps(settings, script.Steps);
         var always = Expectation.Always.RemoveAll(
             expectation => settings.Unencrypted && expectation.Checkers is [RolloutChecker.Title]);
         var plan = new Plan

@@ -69,6 +69,15 @@ public sealed class Script(int nodes, ulong seed)
         return this;
     }
 
+    /// <summary>Clients work undisturbed for so many seconds, even if no step follows.</summary>
+    public Script Rest(double seconds)
+    {
+        var id = string.Create(CultureInfo.InvariantCulture, $"rest-{_steps.Count}");
+        _steps.Add(new WaitStep { Id = id, When = Pause(seconds)._next });
+        Follow(id);
+        return this;
+    }
+
     /// <summary>Takes steps of the rollout, one after the other, up to this one.</summary>
     public Script RollOut(string upTo = RolloutAction.RotateRaft)
     {

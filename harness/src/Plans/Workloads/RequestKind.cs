@@ -11,6 +11,9 @@ public sealed record RequestKind(ImmutableArray<string> Commands)
     /// <summary>Whether it may change anything.</summary>
     public bool Writes { get; init; }
 
+    /// <summary>Whether it is one unconditional write of a canary, so that the log would show a repeat of it.</summary>
+    public bool CarriesCanary { get; init; }
+
     /// <summary>Whether a follower may refuse it instead of forwarding it.</summary>
     public bool NeedsLeader { get; init; }
 }

@@ -18,7 +18,7 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
     private readonly Dictionary<string, (Fault Fault, TaskCompletionSource Healed)> _running = new(StringComparer.Ordinal);
 
     private readonly List<AvoidanceWindow> _windows =
-        [.. plan.Settings.Avoid.SelectMany(avoidance => avoidance.Faults, (avoidance, rule) => new AvoidanceWindow(avoidance, rule))];
+        [.. AvoidanceRules.Of(plan.Settings).Select(each => new AvoidanceWindow(each.Avoidance, each.Rule))];
 
     /// <summary>The position of the furthest step that has begun.</summary>
     private int _reached = -1;
@@ -54,7 +54,7 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
                 foreach (var expired in windows.Where(HasExpired))
                     expired.Settling = settle(expired.Rule);
                 var open = windows.FindAll(window => window.Settling is not { IsCompletedSuccessfully: true, Result: true });
-                var rivals = FindRivals(windows);
+                var rivals = FindRivals(step.Fault, windows);
                 if (open.Count == 0 && rivals.Count == 0)
                 {
                     _running[step.Id] = (step.Fault, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
@@ -114,13 +114,17 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
     }
 
     /// <summary>Where faults overlap, those that a rule keeps apart in time must not run together either.</summary>
-    private List<Task> FindRivals(List<AvoidanceWindow> windows) =>
+    private List<Task> FindRivals(Fault fault, List<AvoidanceWindow> windows) =>
     [
         .. from running in _running.Values
            where plan.Settings.Overlap
            where windows.Exists(window => window is { HasOpened: true, Rule.Spaced: true } && window.Rule.Selects(running.Fault))
+               || MayChangeKeysDuring(fault, running.Fault) || MayChangeKeysDuring(running.Fault, fault)
            select running.Healed.Task,
     ];
+
+    private bool MayChangeKeysDuring(Fault admin, Fault other) =>
+        admin.MayTakeStep && _windows.Exists(window => window.Rule.AwaitsCatchUp && window.Rule.Selects(other));
 
     private static bool HasExpired(AvoidanceWindow window) => window.Settling is { IsCompletedSuccessfully: true, Result: false };
 

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
@@ -87,7 +88,9 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
         {
             if (rule.Registered && !await UntilAsync(AreRegisteredAsync, cancellationToken))
                 return false;
-            if (rule.Entries > 0 && !await ForAppliedAsync(rule.Entries, cancellationToken))
+            if (rule.SnapshotAfterCutover && !await ForSnapshotAfterCutoverAsync(cancellationToken))
+                return false;
+            if ((rule.Entries > 0 || rule.AwaitsCatchUp) && !await ForAppliedAsync(rule.Entries, cancellationToken))
                 return false;
             await Task.Delay(TimeSpan.FromSeconds(rule.Seconds), scene.Time, cancellationToken);
             return true;
@@ -101,6 +104,27 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
     /// <summary>The last entry that any running node knows to be committed; null if none answers.</summary>
     public async Task<ulong?> CommittedAsync(CancellationToken cancellationToken) =>
         (await PositionsAsync(cancellationToken)).Max(position => position?.Committed);
+
+    /// <summary>Waits for as long as the log keeps growing, unless snapshots are too rare to wait for.</summary>
+    private async Task<bool> ForSnapshotAfterCutoverAsync(CancellationToken cancellationToken)
+    {
+        const int MaxEntries = 1_000;
+        var sidecars = await Task.WhenAll(scene.Cluster.Nodes.Select(node => node.ReadSidecarAsync(cancellationToken)));
+        var cutover = sidecars.Max(content => SidecarContent.Parse(content)?.RaftCutover);
+        for (var entries = 0; cutover > 0 && entries < MaxEntries; entries += LeastProgress)
+        {
+            if ((await PositionsAsync(cancellationToken)).All(position => position?.Snapshot >= cutover)
+                && scene.Cluster.Nodes.All(node => node.State == NodeState.Running))
+            {
+                return true;
+            }
+
+            if (!await ForEntriesAsync(LeastProgress, _ => { }, cancellationToken))
+                break;
+        }
+
+        return false;
+    }
 
     private async Task<bool> ForAppliedAsync(int count, CancellationToken cancellationToken) =>
         await ForEntriesAsync(count, _ => { }, cancellationToken)

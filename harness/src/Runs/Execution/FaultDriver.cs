@@ -149,7 +149,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         return Budget?.TryEnter(step.Id, step.Fault with { Nodes = nodes }, step.MayCostQuorum) == false ? null : nodes;
     }
 
-    private bool IsHeldDown(string node) =>
+    internal bool IsHeldDown(string node) =>
         Budget?.Disables(node) ?? _active.Values.Any(check => check.Fault.DisablesNodes && check.Fault.Nodes.Contains(node));
 
     private void SkipForWantOfTarget(FaultBeginStep step)

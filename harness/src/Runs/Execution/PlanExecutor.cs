@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Runs.Rollouts;
+using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
@@ -38,6 +39,12 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
 
     /// <summary>What the plan is waiting for from the cluster now, for people.</summary>
     public ImmutableArray<string> Awaited => [.. _awaited.Values.Order(StringComparer.Ordinal)];
+
+    /// <summary>Null unless followers forward writes between faults only.</summary>
+    internal ForwardingWindow? Forwarding { get; init; }
+
+    private OperationOrder Order =>
+        new(faults.Scene, new WorkaroundLog(plan.Settings.Avoid, faults.Timeline), faults.IsHeldDown);
 
     private OptionalSteps Optional => new(plan, faults, () => time.GetElapsedTime(_start));
 
@@ -172,6 +179,11 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     {
         try
         {
+            await Order.BeforeFaultAsync(step.Fault, run.Interruption.Stop);
+
+            // A scenario holds back the leader's clients in order to have writes forwarded. That breaks no connection.
+            if (Forwarding is not null && (plan.Scenario is null || step.Fault.Group != "clients"))
+                await Forwarding.CloseAsync(step.Id, run.Interruption.Stop);
             await faults.BeginAsync(step, _progress[step.Id].Begin, run.Interruption.Stop);
         }
         finally
@@ -212,6 +224,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         {
             faults.Budget?.Leave(step.Fault);
             run.Gate.Leave(step.Fault);
+            Forwarding?.Reopen(step.Fault);
         }
     }
 
@@ -219,6 +232,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     {
         var (progress, stop) = (_progress[step.Id], run.Interruption.Stop);
         await run.Gate.EnterStepAsync(step.Action, progress.Done).WaitAsync(stop);
+        await Order.BeforeStepAsync(step.Action, stop);
         _awaited[step.Id] = $"the step {step.Action}";
         var limit = faults.Scene.Profile.ElectionTimeout(_hasStepFailed ? RolloutLimitAfterFailure : RolloutLimit);
         var isDone = await WithinBudgetAsync(() => rollout.TakeAsync(step, limit, progress.Begin, stop), stop);

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Runs.Logs;
+using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
@@ -17,6 +18,7 @@ internal sealed class MemberReplacement(
     IReadOnlyList<SupervisedNode> nodes,
     NodeStarter starter,
     SidecarRepair sidecars,
+    RepairEvidence evidence,
     Timeline timeline,
     TimeProvider time)
 {
@@ -28,6 +30,9 @@ internal sealed class MemberReplacement(
 
     private readonly GroupMembership _group = new(control, () => starter.IsMajorityLost, time);
     private readonly Turn _removal = new();
+
+    /// <summary>What a newcomer to a cluster with keys starts from; null for an empty disk.</summary>
+    public SeedStore? Seed { get; set; }
 
     /// <summary>Removes, stops and wipes a node, unless another one is not back. Returns whether it is out.</summary>
     public async Task<bool> RemoveAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
@@ -44,11 +49,13 @@ internal sealed class MemberReplacement(
             return false;
 
         // It is no member any more, so these steps must not be left half done.
-        var sidecar = await node.Node.ReadSidecarAsync(CancellationToken.None);
-        sidecars.Note(RunNote.SidecarLost, node, sidecar);
-        node.Apply(status => status.Remove(node.Node.Id, hadKeys: sidecar is not null));
         await node.Node.KillAsync(CancellationToken.None);
+        await evidence.KeepDiskAsync(node);
+        var sidecar = await node.Node.ReadSidecarAsync(CancellationToken.None);
+        await sidecars.NoteLostAsync(node, sidecar, CancellationToken.None);
+        node.Apply(status => status.Remove(node.Node.Id, hadKeys: sidecar is not null));
         await node.Node.WipeAsync(CancellationToken.None);
+        (node.IsBlank, node.HasDamagedDisk) = (true, false);
         await node.Node.ChangeStartAsync(new StartChange { Joins = true }, CancellationToken.None);
         return true;
     }
@@ -59,6 +66,13 @@ internal sealed class MemberReplacement(
     /// </summary>
     public async Task<bool> StartAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
+        if (Seed is { } seed && node.IsBlank && await HasAnyKeysAsync(cancellationToken)
+            && !await sidecars.SeedAsync(node, seed, limit, cancellationToken))
+        {
+            return false;
+        }
+
+        node.IsBlank = false;
         if (node.Status.Sidecar == SidecarCondition.Wiped)
         {
             if (cluster.Abilities.ResyncsSidecar && !await sidecars.ResyncAsync(node.Node, limit, cancellationToken))
@@ -100,7 +114,10 @@ internal sealed class MemberReplacement(
         return Record(node, MemberRole.Voter, outcome);
     }
 
-    public static async Task<bool> HasKeysAsync(INode node, CancellationToken cancellationToken) =>
+    public async Task<bool> HasAnyKeysAsync(CancellationToken cancellationToken) =>
+        (await Task.WhenAll(cluster.Nodes.Select(node => HasKeysAsync(node, cancellationToken)))).Contains(true);
+
+    private static async Task<bool> HasKeysAsync(INode node, CancellationToken cancellationToken) =>
         SidecarContent.Parse(await node.ReadSidecarAsync(cancellationToken)) is { ActiveStorage: not 0 };
 
     private async Task<GroupMembership.Outcome> AddAsync(

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Runs.Logs;
+using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
@@ -25,6 +26,7 @@ public sealed class NodeKeeper : INodeKeeper
     private readonly ICluster _cluster;
     private readonly Timeline _timeline;
     private readonly IReadOnlyList<SupervisedNode> _nodes;
+    private readonly SidecarIndexRaise _index;
     private readonly NodeStarter _starter;
     private readonly SidecarRepair _sidecars;
     private readonly MemberReplacement _members;
@@ -35,12 +37,21 @@ public sealed class NodeKeeper : INodeKeeper
     /// <param name="time">The run's clock.</param>
     /// <param name="lost">Called once nothing brings the majority back, or a node has rejected the suite's flags.</param>
     public NodeKeeper(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time, Action? lost = null)
+        : this(cluster, control, new WorkaroundLog([], timeline), time, lost)
     {
+    }
+
+    internal NodeKeeper(
+        ICluster cluster, IClusterControl control, WorkaroundLog workarounds, TimeProvider time, Action? lost)
+    {
+        var timeline = workarounds.Timeline;
+        var evidence = new RepairEvidence(timeline);
         (_cluster, _timeline) = (cluster, timeline);
         _nodes = [.. cluster.Nodes.Select(node => new SupervisedNode(node))];
-        _starter = new NodeStarter(_nodes, timeline, lost);
-        _sidecars = new SidecarRepair(cluster, control, _nodes, _starter, timeline, time);
-        _members = new MemberReplacement(cluster, control, _nodes, _starter, _sidecars, timeline, time);
+        _index = new SidecarIndexRaise(_nodes, evidence, workarounds);
+        _starter = new NodeStarter(_nodes, _index, timeline, lost);
+        _sidecars = new SidecarRepair(cluster, control, _nodes, _starter, evidence, workarounds, timeline, time);
+        _members = new MemberReplacement(cluster, control, _nodes, _starter, _sidecars, evidence, timeline, time);
     }
 
     /// <inheritdoc cref="NodeStarter.Rejection"/>
@@ -71,21 +82,24 @@ public sealed class NodeKeeper : INodeKeeper
     public void NothingToTamper(INode node, string fault, string reason) =>
         _timeline.RecordData(RunEventKind.Note, RunNote.FaultWithoutEffect, [node.Id], new FaultSkipped(node.Id, fault, reason));
 
-    public Task NoteSidecarAsync(INode node, CancellationToken cancellationToken) =>
-        _sidecars.NoteAsync(RunNote.SidecarLost, Find(node), cancellationToken);
+    public async Task NoteSidecarAsync(INode node, CancellationToken cancellationToken) =>
+        await _sidecars.NoteLostAsync(Find(node), await node.ReadSidecarAsync(cancellationToken), cancellationToken);
 
     public async Task TakeDownAsync(INode node, TimeSpan? grace, CancellationToken cancellationToken)
     {
         using var turn = await Find(node).Lock.TakeAsync(cancellationToken);
         await (grace is null ? node.KillAsync(cancellationToken) : node.StopAsync(grace.Value, cancellationToken));
         Find(node).Apply(status => status.TakeDown());
+
+        // A start that the node must refuse may follow. It proves nothing if the node would refuse anyway.
+        await _index.ApplyAsync(Find(node), cancellationToken);
     }
 
     public async Task TamperAsync(INode node, Tampering tampering, byte[]? content, CancellationToken cancellationToken)
     {
+        await _sidecars.NoteLostAsync(Find(node), tampering.Original, cancellationToken);
         Find(node).Apply(status => status.Tamper(tampering));
         _timeline.RecordData(RunEventKind.Tampered, tampering.Reason, [node.Id], new NodeTampered(tampering.Detail));
-        _sidecars.Note(RunNote.SidecarLost, Find(node), tampering.Original);
         await node.WriteSidecarAsync(content, cancellationToken);
         if (tampering.Mode is { } mode)
             await node.SetSidecarModeAsync(mode, cancellationToken);
@@ -102,6 +116,7 @@ public sealed class NodeKeeper : INodeKeeper
     {
         using var turn = await Find(node).Lock.TakeAsync(cancellationToken);
         Excuse(node);
+        Find(node).HasDamagedDisk |= reason == StartReason.SpoiltDisk;
         return await _starter.StartAsync(Find(node), reason, cancellationToken);
     }
 
@@ -155,6 +170,9 @@ public sealed class NodeKeeper : INodeKeeper
         Watch(kept);
         return await _members.RemoveAsync(kept, limit, cancellationToken);
     }
+
+    /// <inheritdoc cref="MemberReplacement.Seed"/>
+    internal void UseSeed(SeedStore? seed) => _members.Seed = seed;
 
     /// <summary>Records a start that somebody else made.</summary>
     internal void Record(INode node, string reason, NodeStart start) => _starter.Record(node, reason, start);
@@ -220,9 +238,9 @@ public sealed class NodeKeeper : INodeKeeper
             return false;
         // No node can join several groups.
         if (_cluster.Groups > 1)
-            return await HasKeysAsync(cancellationToken)
+            return await _members.HasAnyKeysAsync(cancellationToken)
                 && await _sidecars.RebuildAndStartAsync(node, limit, cancellationToken);
-        if (!_cluster.Abilities.ResyncsSidecar && node.Status.Membership == Membership.Voter && await HasKeysAsync(cancellationToken))
+        if (!_cluster.Abilities.ResyncsSidecar && node.Status.Membership == Membership.Voter && await _members.HasAnyKeysAsync(cancellationToken))
             return await _sidecars.RebuildAndStartAsync(node, limit, cancellationToken);
         _timeline.Record(
             RunEventKind.Note,
@@ -233,7 +251,4 @@ public sealed class NodeKeeper : INodeKeeper
         return await _members.RemoveAsync(node, limit < most ? limit : most, cancellationToken)
             && await _members.StartAsync(node, limit, cancellationToken);
     }
-
-    private async Task<bool> HasKeysAsync(CancellationToken cancellationToken) =>
-        (await Task.WhenAll(_cluster.Nodes.Select(node => MemberReplacement.HasKeysAsync(node, cancellationToken)))).Contains(true);
 }

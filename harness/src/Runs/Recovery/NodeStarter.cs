@@ -7,7 +7,8 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>Starts nodes, records every start, and notices when going on is pointless.</summary>
 /// <param name="endRun">Called once the majority is lost, or a node has rejected the suite's flags.</param>
-internal sealed class NodeStarter(IReadOnlyList<SupervisedNode> nodes, Timeline timeline, Action? endRun)
+internal sealed class NodeStarter(
+    IReadOnlyList<SupervisedNode> nodes, SidecarIndexRaise index, Timeline timeline, Action? endRun)
 {
     /// <summary>After this a start counts as silent. A container on a very busy machine takes half a minute.</summary>
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(60);
@@ -23,6 +24,7 @@ internal sealed class NodeStarter(IReadOnlyList<SupervisedNode> nodes, Timeline 
     public async Task<bool> StartAsync(SupervisedNode node, string reason, CancellationToken cancellationToken)
     {
         using var wait = timeline.Waits.Begin($"{node.Node.Id} to start");
+        await index.ApplyAsync(node, cancellationToken);
         var start = await node.Node.StartAsync(StartLimit, cancellationToken);
         if (start.Exit is { } exit)
             node.MarkRecorded(exit);

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
@@ -12,6 +11,9 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// </summary>
 internal static class SidecarRebuild
 {
+    /// <summary>More than the starts that a node makes without registering.</summary>
+    private const int EpochMargin = 8;
+
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
     /// <summary>
@@ -25,7 +27,9 @@ internal static class SidecarRebuild
     public static byte[]? Create(byte[] leaders, byte[]? own, IReadOnlyDictionary<uint, uint> registered, ulong applied)
     {
         var earlier = SidecarContent.Parse(own);
-        if (SidecarContent.Parse(leaders) is not { } current || (earlier is not null && !IsAtSameStep(earlier, current)))
+        if (SidecarContent.Parse(leaders) is not { } current)
+            return null;
+        if (earlier is not null && KeyState.Of(earlier) != KeyState.Of(current))
             return null;
         var file = JsonNode.Parse(leaders)!;
         file["raft_applied_index"] = Math.Max(applied, current.RaftAppliedIndex);
@@ -39,8 +43,23 @@ internal static class SidecarRebuild
         return JsonSerializer.SerializeToUtf8Bytes(file, Indented);
     }
 
-    private static bool IsAtSameStep(Sidecar one, Sidecar other) =>
-        (one.ActiveStorage, one.ActiveRaft, one.StorageEnvelopeActive, one.RaftCutover)
-            == (other.ActiveStorage, other.ActiveRaft, other.StorageEnvelopeActive, other.RaftCutover)
-        && one.Keys.Keys.SequenceEqual(other.Keys.Keys);
+    /// <summary>The same sidecar with another <c>raft_applied_index</c>.</summary>
+    public static byte[] WithIndex(byte[] sidecar, ulong index)
+    {
+        var file = JsonNode.Parse(sidecar)!;
+        file["raft_applied_index"] = index;
+        return JsonSerializer.SerializeToUtf8Bytes(file, Indented);
+    }
+
+    /// <summary>The same sidecar with every epoch set to a margin above the highest one.</summary>
+    /// <param name="sidecar">A rebuilt sidecar.</param>
+    /// <param name="used">An epoch that the node is known to have had.</param>
+    public static byte[] WithMargin(byte[] sidecar, ushort used)
+    {
+        var highest = SidecarContent.Parse(sidecar)!.Keys.Values.Select(key => key.LocalEpoch).Append(used).Max();
+        var file = JsonNode.Parse(sidecar)!;
+        foreach (var (_, key) in file["keys"]!.AsObject())
+            key!["local_epoch"] = Math.Min(highest + EpochMargin, ushort.MaxValue);
+        return JsonSerializer.SerializeToUtf8Bytes(file, Indented);
+    }
 }

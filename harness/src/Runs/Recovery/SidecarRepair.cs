@@ -1,11 +1,14 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Runs.Logs;
+using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
@@ -15,6 +18,8 @@ internal sealed class SidecarRepair(
     IClusterControl control,
     IReadOnlyList<SupervisedNode> nodes,
     NodeStarter starter,
+    RepairEvidence evidence,
+    WorkaroundLog workarounds,
     Timeline timeline,
     TimeProvider time)
 {
@@ -24,6 +29,9 @@ internal sealed class SidecarRepair(
 
     /// <summary>How long a leader is waited for where there is another way, or none is likely to come.</summary>
     private static readonly TimeSpan RebuildLimit = TimeSpan.FromSeconds(10);
+
+    /// <summary>The highest epoch in any sidecar that was taken from each Raft id.</summary>
+    private readonly ConcurrentDictionary<string, ushort> _lostEpochs = new(StringComparer.Ordinal);
 
     /// <summary>Makes the one start that the tampering is to test, if it is still due, and then repairs and starts the node.</summary>
     public async Task<bool> TestAndRepairAsync(
@@ -63,9 +71,33 @@ internal sealed class SidecarRepair(
         var own = await node.Node.ReadSidecarAsync(cancellationToken);
         if (!OthersAreMajority(node) || await RebuildAsync(node, own, limit, cancellationToken) is not { } rebuilt)
             return false;
-        Note(RunNote.SidecarLost, node, own);
-        await node.Node.WriteSidecarAsync(rebuilt, cancellationToken);
+        await NoteLostAsync(node, own, cancellationToken);
+        await node.Node.WriteSidecarAsync(AddMargin(node, rebuilt), cancellationToken);
         return await StartRepairedAsync(node, cancellationToken);
+    }
+
+    /// <summary>Gives a wiped node the seed store and a rebuilt sidecar. Returns false if no leader answers.</summary>
+    public async Task<bool> SeedAsync(
+        SupervisedNode node, SeedStore seed, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        if (await RebuildAsync(node, own: null, limit, cancellationToken) is not { } rebuilt)
+            return false;
+
+        // The seed defeats the node's own epoch guard, so the margin is not optional here.
+        var id = node.Status.RaftId;
+        await seed.InstallAsync(node.Node, id, SidecarRebuild.WithMargin(rebuilt, _lostEpochs.GetValueOrDefault(id)));
+        await NoteAsync(RunNote.SidecarRebuilt, node, CancellationToken.None);
+        node.Apply(status => status.RepairSidecar());
+        return true;
+    }
+
+    /// <summary>Records a sidecar that the suite is about to take from a stopped node.</summary>
+    public async Task NoteLostAsync(SupervisedNode node, byte[]? content, CancellationToken cancellationToken)
+    {
+        await evidence.KeepSidecarAsync(node, content, cancellationToken);
+        Note(RunNote.SidecarLost, node, content);
+        var epochs = SidecarContent.Parse(content)?.Keys.Values.Select(key => key.LocalEpoch) ?? [];
+        _lostEpochs[node.Status.RaftId] = epochs.Append(_lostEpochs.GetValueOrDefault(node.Status.RaftId)).Max();
     }
 
     /// <summary>Runs the node's own command that rebuilds its sidecar from the leader, until it works or the time is up.</summary>
@@ -89,7 +121,7 @@ internal sealed class SidecarRepair(
     public async Task NoteAsync(string name, SupervisedNode node, CancellationToken cancellationToken) =>
         Note(name, node, await node.Node.ReadSidecarAsync(cancellationToken));
 
-    public void Note(string name, SupervisedNode node, byte[]? content)
+    private void Note(string name, SupervisedNode node, byte[]? content)
     {
         if (SidecarContent.Parse(content) is { } sidecar)
             timeline.RecordData(RunEventKind.Note, name, [node.Node.Id], SidecarObserved.Of(node.Status.RaftId, sidecar));
@@ -140,8 +172,10 @@ internal sealed class SidecarRepair(
         var canAsk = !tampering.PutsBack && OthersAreMajority(node);
         if (canAsk && cluster.Abilities.ResyncsSidecar)
             return await ResyncAsync(node.Node, limit, cancellationToken);
-        var rebuilt = canAsk ? await RebuildAsync(node, tampering.Original, limit, cancellationToken) : null;
-        await node.Node.WriteSidecarAsync(rebuilt ?? tampering.Original, cancellationToken);
+        var lost = tampering.ForgetsEpochs ? null : tampering.Original;
+        var rebuilt = canAsk ? await RebuildAsync(node, lost, limit, cancellationToken) : null;
+        await node.Node.WriteSidecarAsync(
+            rebuilt is null ? tampering.Original : AddMargin(node, rebuilt), cancellationToken);
         if (rebuilt is null && !tampering.PutsBack)
         {
             timeline.Record(RunEventKind.Note, RunNote.SidecarPutBack, [node.Node.Id], canAsk
@@ -157,6 +191,14 @@ internal sealed class SidecarRepair(
         node.Apply(status => status.RepairSidecar());
         await NoteAsync(RunNote.SidecarRebuilt, node, cancellationToken);
         return await starter.StartAsync(node, StartReason.RebuiltSidecar, cancellationToken);
+    }
+
+    private byte[] AddMargin(SupervisedNode node, byte[] rebuilt)
+    {
+        if (workarounds.Find(Workaround.RebuildSidecar) is not { } used)
+            return rebuilt;
+        workarounds.Record(used with { SidecarIndex = SidecarContent.Parse(rebuilt)!.RaftAppliedIndex }, node.Node.Id);
+        return SidecarRebuild.WithMargin(rebuilt, _lostEpochs.GetValueOrDefault(node.Status.RaftId));
     }
 
     private bool OthersAreMajority(SupervisedNode node)

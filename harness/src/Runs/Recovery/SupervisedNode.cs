@@ -18,6 +18,15 @@ internal sealed class SupervisedNode(INode node)
 
     public bool IsBack => node.State != NodeState.Stopped && Status.Membership == Membership.Voter;
 
+    /// <summary>Whether a fault has damaged or rolled back its disk, which lasts until it is wiped.</summary>
+    public bool HasDamagedDisk { get; set; }
+
+    /// <summary>Whether it was wiped, and has not been started as a newcomer since.</summary>
+    public bool IsBlank { get; set; }
+
+    /// <summary>Whether no fault has changed its files.</summary>
+    public bool HasOwnFiles => !HasDamagedDisk && Status.Tampering is null;
+
     public void Apply(Func<NodeStatus, NodeStatus> transition) => ImmutableInterlocked.Update(ref _status, transition);
 
     /// <summary>Whether an exit is on the timeline already, as a refusal or an expected exit.</summary>

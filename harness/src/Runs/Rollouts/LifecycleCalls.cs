@@ -9,6 +9,9 @@ namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 /// <summary>Makes the calls of the rotations and retirements that follow the rollout.</summary>
 internal sealed class LifecycleCalls(ICluster cluster, IClusterControl control)
 {
+    /// <summary>Wraps each storage rotation.</summary>
+    public Func<IRolloutCall, IRolloutCall> Wrap { get; init; } = call => call;
+
     /// <param name="action">A rotation or a retirement.</param>
     /// <param name="key">The key that it brings or ends.</param>
     /// <param name="isRewrapped">Whether the next KEK has replaced the first.</param>
@@ -18,7 +21,7 @@ internal sealed class LifecycleCalls(ICluster cluster, IClusterControl control)
         return action switch
         {
             RolloutAction.RotateStorage =>
-                new RotateCall(control, action, RotateDEKRequest.Types.Purpose.Storage, NewKey()),
+                Wrap(new RotateCall(control, action, RotateDEKRequest.Types.Purpose.Storage, NewKey())),
             RolloutAction.RotateRaft =>
                 new RotateCall(control, action, RotateDEKRequest.Types.Purpose.Raft, NewKey()),
             RolloutAction.RetireStorage => new RetireCall(control, action, key) { Rewriters = cluster.Nodes },

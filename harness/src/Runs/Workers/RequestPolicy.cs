@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Runs.Logs;
+using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
@@ -29,7 +30,8 @@ internal sealed class RequestPolicy
         var ignoreCase = StringComparer.OrdinalIgnoreCase;
         AvoidedCommands = avoid.SelectMany(avoided => avoided.Commands).ToImmutableHashSet(ignoreCase);
         _leaderCommands = avoid.SelectMany(avoided => avoided.ForwardedCommands).ToImmutableHashSet(ignoreCase);
-        WritesGoToLeader = avoid.Any(avoided => avoided.Forwarding);
+        WritesGoToLeader = avoid.Any(avoided =>
+            avoided.Forwarding || avoided.Workarounds.Contains(Workaround.ForwardCanaries));
         Leader = new LeaderView(control, WritesGoToLeader ? ShortLeaderPollInterval : LeaderPollInterval, time);
         Time = time;
         _suspects = new CrashSuspects(time);
@@ -40,6 +42,9 @@ internal sealed class RequestPolicy
     public ImmutableHashSet<string> AvoidedCommands { get; }
 
     public bool WritesGoToLeader { get; }
+
+    /// <summary>The exception to <see cref="WritesGoToLeader"/>; null for none.</summary>
+    public ForwardingWindow? Forwarding { get; set; }
 
     public LeaderView Leader { get; }
 
@@ -57,13 +62,23 @@ internal sealed class RequestPolicy
 
     /// <summary>Whether a worker of this node may send it now.</summary>
     public bool Admits(RequestKind kind, INode node) =>
-        Allows(kind) && _suspects.MayBegin(kind.Name) && (!NeedsLeader(kind) || Leader.Leads(node));
+        Allows(kind) && _suspects.MayBegin(kind.Name)
+        && (!NeedsLeader(kind) || Leader.Leads(node) || (MayForward(kind) && Forwarding!.IsOpen));
 
-    public SentRequest Begin(RequestKind kind, INode node) => _suspects.Begin(kind.Name, node.Id);
+    public SentRequest Begin(RequestKind kind, INode node)
+    {
+        var request = _suspects.Begin(kind.Name, node.Id);
+        request.IsForwarded = MayForward(kind) && Leader.LastKnown != node;
+        if (request.IsForwarded)
+            Forwarding!.BeginWrite();
+        return request;
+    }
 
     public void End(SentRequest request, RequestKind kind, Completion completion)
     {
         _suspects.End(request, completion);
+        if (request.IsForwarded)
+            Forwarding!.EndWrite(completion.Type == OperationType.Ok);
         if (completion.Type == OperationType.Ok && kind.Writes)
             Backpressure.AddAcknowledgedWrite(completion.Latency);
         if (completion.Type == OperationType.Info && NeedsLeader(kind))
@@ -77,6 +92,10 @@ internal sealed class RequestPolicy
         while (_unrecordedDrops.TryDequeue(out var drop))
             _timeline.RecordData(RunEventKind.Note, RequestDropped.Note, [drop.Node], new RequestDropped(drop.Kind));
     }
+
+    private bool MayForward(RequestKind kind) =>
+        Forwarding is not null && kind is { CarriesCanary: true, NeedsLeader: false }
+        && !kind.Commands.Any(_leaderCommands.Contains) && Leader.LastKnown is not null;
 
     private void NoteCrash(RunEvent happened)
     {

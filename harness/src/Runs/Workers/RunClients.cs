@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Runs.Logs;
+using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
@@ -37,6 +38,13 @@ internal sealed class RunClients(
 
     /// <summary>After the probe: the nodes through which nothing was acknowledged.</summary>
     public ImmutableArray<INode> Unresponsive => _unresponsive;
+
+    /// <inheritdoc cref="RequestPolicy.Forwarding"/>
+    public ForwardingWindow? Forwarding
+    {
+        get => _policy.Forwarding;
+        init => _policy.Forwarding = value;
+    }
 
     /// <summary>Sets the workloads up and records the result.</summary>
     /// <exception cref="PlanException">The node supports none of them.</exception>

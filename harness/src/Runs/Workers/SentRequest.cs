@@ -15,6 +15,9 @@ internal sealed class SentRequest(string kind, string node, long start)
     /// <summary>Whether its kind was a suspect when it began.</summary>
     public bool IsTrial { get; init; }
 
+    /// <summary>Whether it is a write that a follower got although writes go to the leader as a rule.</summary>
+    public bool IsForwarded { get; set; }
+
     /// <summary>Whether the node replied with an error, and so outlived it.</summary>
     public bool IsRefused { get; set; }
 }

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Images;
 
-namespace Elastickv.Jepsen.Harness.Runs.Execution;
+namespace Elastickv.Jepsen.Harness.Runs.Logs;
 
 /// <summary>How large a capture is, for people.</summary>
 internal static class CaptureText

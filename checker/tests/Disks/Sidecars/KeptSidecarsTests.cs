@@ -1,0 +1,56 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Disks.Sidecars;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
+
+/// <summary>The last change of keys, to raft key 4, is at index 301, and the logs end at 329.</summary>
+public sealed class KeptSidecarsTests
+{
+    private readonly RunEvent _healed = new(2, RunEventKind.Healed, "", [], null);
+
+    [TestCase(301, 320, 4, null, ExpectedResult = "")]
+    [TestCase(300, 300, 2, "4", ExpectedResult = "")]
+    [TestCase(300, 320, 2, "4", ExpectedResult = "keys.4 active")]
+    [TestCase(300, 0, 4, null, ExpectedResult = "raft_applied_index")]
+    [TestCase(301, 0, 2, null, ExpectedResult = "active")]
+    public string A_sidecar_that_was_repaired_is_held_to_the_log_as_far_as_its_node_had_applied_it(
+        int index, int snapshot, int raftKey, string? missing)
+    {
+        var cluster = new ForgedCluster();
+        using var content = SidecarFile.Of(cluster["n2"].Image("final"))!.Open();
+        var sidecar = JsonNode.Parse(content)!;
+        sidecar["raft_applied_index"] = index;
+        sidecar["active"]!["raft"] = raftKey;
+        sidecar["keys"]!.AsObject().Remove(missing ?? "");
+
+        var verdict = Check(cluster, new SidecarKept(sidecar.ToJsonString(), (ulong)snapshot));
+
+        return string.Join(' ', verdict.Results[0].Findings.Select(finding => finding.Key));
+    }
+
+    [TestCase(320UL, Verdict.Valid)]
+    [TestCase(319UL, Verdict.Invalid)]
+    public void An_index_that_the_suite_has_raised_may_differ_and_the_verdict_lists_that(ulong raised, Verdict expected)
+    {
+        var cluster = new ForgedCluster();
+        cluster["n2"].WithSidecar("\"raft_applied_index\": 301", "\"raft_applied_index\": 320");
+        using var file = new MemoryStream();
+
+        VerdictFile.Write(Check(cluster, new WorkaroundUsed("raise", "X-1") { SidecarIndex = raised }), file);
+
+        file.Position = 0;
+        var stored = VerdictFile.Read(file, "verdict.json");
+        Assert.That(stored.Verdict, Is.EqualTo(expected));
+        Assert.That(stored.Workarounds, Is.EqualTo([new WorkaroundCount("raise", "X-1", 1, 0)]));
+    }
+
+    private RunVerdict Check(ForgedCluster cluster, EventData data) => RunVerdict.Judge(
+        cluster.Run() with { Timeline = [RunEvent.Of(1, RunEventKind.Note, "", ["n2"], data), _healed] },
+        [new SidecarChecker()],
+        CancellationToken.None);
+}

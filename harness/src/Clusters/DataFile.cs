@@ -1,0 +1,50 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace Elastickv.Jepsen.Harness.Clusters;
+
+/// <summary>A file below a node's <c>--raftDataDir</c>.</summary>
+/// <param name="Path">Relative to that folder, with <c>/</c>.</param>
+/// <param name="Length">In bytes.</param>
+public sealed partial record DataFile(string Path, long Length)
+{
+    /// <summary>The argument of <c>find -printf</c> whose output <see cref="Parse"/> reads.</summary>
+    internal const string FindFormat = @"%s %P\n";
+
+    /// <summary>The index of the default group's newest snapshot on a node's disk; 0 if it has none.</summary>
+    internal static async Task<ulong> FindSnapshotIndexAsync(INode node, CancellationToken cancellationToken) =>
+        FindSnapshotIndex(await node.ListDataFilesAsync(cancellationToken));
+
+    internal static ulong FindSnapshotIndex(IEnumerable<DataFile> files) => files
+        .Select(file => SnapshotName().Match(file.Path).Groups["index"])
+        .Where(index => index.Success)
+        .Select(index => ulong.Parse(index.Value, NumberStyles.HexNumber, CultureInfo.InvariantCulture))
+        .DefaultIfEmpty()
+        .Max();
+
+    /// <summary>Skips other lines, such as complaints about files that a running node has just removed.</summary>
+    internal static IEnumerable<DataFile> Parse(string listing)
+    {
+        foreach (var line in listing.Split('\n', StringSplitOptions.TrimEntries))
+        {
+            if (line.Split(' ', 2) is [var size, var path]
+                && long.TryParse(size, CultureInfo.InvariantCulture, out var length))
+            {
+                yield return new DataFile(path, length);
+            }
+        }
+    }
+
+    /// <summary>A running node may remove files meanwhile; those are left out.</summary>
+    internal static IEnumerable<DataFile> List(string folder) =>
+        from path in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
+        let file = new FileInfo(path)
+        where file.Exists
+        select new DataFile(System.IO.Path.GetRelativePath(folder, path), file.Length);
+
+    [GeneratedRegex(
+        @"^[^/]+/(group-1/)?snap/[0-9a-f]{16}-(?<index>[0-9a-f]{16})\.snap\z",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 1000)]
+    private static partial Regex SnapshotName();
+}

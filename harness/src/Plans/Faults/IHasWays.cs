@@ -1,0 +1,12 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Harness.Plans.Faults;
+
+/// <summary>A fault with variants, of which a known issue may avoid single ones.</summary>
+public interface IHasWays
+{
+    /// <summary>The variant, as plans name it.</summary>
+    string Way { get; }
+
+    ImmutableArray<string> Ways { get; }
+}

@@ -1,0 +1,14 @@
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+
+namespace Elastickv.Jepsen.Harness.Runs.Recovery;
+
+/// <summary>What the sidecars of all nodes have in common between two steps of the rollout.</summary>
+internal sealed record KeyState(uint Storage, uint Raft, bool HasStorageEnvelope, ulong RaftCutover, string Keys)
+{
+    public static KeyState Of(Sidecar sidecar) => new(
+        sidecar.ActiveStorage,
+        sidecar.ActiveRaft,
+        sidecar.StorageEnvelopeActive,
+        sidecar.RaftCutover,
+        string.Join(',', sidecar.Keys.Keys));
+}

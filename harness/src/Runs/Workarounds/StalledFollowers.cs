@@ -1,0 +1,94 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans;
+
+namespace Elastickv.Jepsen.Harness.Runs.Workarounds;
+
+/// <summary>
+/// <see cref="Workaround.TransferWhenStalled"/>, for one Raft group. It cures only a follower that needs a snapshot and
+/// has either just installed one or got nothing since its start. Any other stall is left for the checkers.
+/// </summary>
+internal sealed class StalledFollowers(ICluster cluster, IClusterControl control, WorkaroundLog log, TimeProvider time)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>Grows with each transfer that has not helped: a large snapshot may just be slow.</summary>
+    private static readonly TimeSpan StallTime = TimeSpan.FromSeconds(3);
+
+    private readonly Dictionary<string, Progress> _progress = new(StringComparer.Ordinal);
+    private volatile bool _isStepRunning;
+
+    /// <summary>Watches every group until it is cancelled. Ends at once if the plan does not ask for it.</summary>
+    public static Task WatchAsync(
+        ICluster cluster, IClusterControl control, WorkaroundLog log, TimeProvider time, CancellationToken stop) =>
+        log.Find(Workaround.TransferWhenStalled) is { } used
+            ? Task.WhenAll(Enumerable.Range(1, cluster.Groups)
+                .Select(group => new StalledFollowers(cluster, control.ForGroup(group), log, time).RunAsync(used, stop)))
+            : Task.CompletedTask;
+
+    /// <summary>Takes a sample of a follower, and returns whether a transfer is due for it.</summary>
+    internal bool IsStalled(INode node, LogPosition? position, LogPosition leader)
+    {
+        var (known, now) = (_progress.GetValueOrDefault(node.Id), time.GetTimestamp());
+        if (position is not { } own)
+            return false;
+        var isRestarted = !ReferenceEquals(known?.Exit, node.LastExit);
+        if (known is null || isRestarted || known.Logged != own.Logged)
+            known = new Progress(own.Logged, node.LastExit, isRestarted, now, 0);
+        if (!own.Follows || own.Logged >= leader.Snapshot || !(known.IsAtStart || own.Logged == own.Snapshot))
+            known = known with { Since = now };
+
+        var isDue = !_isStepRunning && time.GetElapsedTime(known.Since) >= StallTime * (1 + known.Transfers);
+        _progress[node.Id] = isDue ? known with { Since = now, Transfers = known.Transfers + 1 } : known;
+        return isDue;
+    }
+
+    private async Task RunAsync(WorkaroundUsed used, CancellationToken stop)
+    {
+        log.Timeline.Recorded += NoteStep;
+        while (true)
+        {
+            await Task.Delay(PollInterval, time, stop);
+            var nodes = cluster.Nodes.Where(node => node.State == NodeState.Running).ToList();
+            var positions = await Task.WhenAll(nodes.Select(node => control.FindPositionAsync(node, AskTimeout, stop)));
+            var samples = nodes.Zip(positions, (node, position) => (Node: node, Position: position)).ToList();
+            if (samples.FindAll(sample => sample.Position?.Leads == true) is not [(var leader, { } leads)])
+                continue;
+            var stalled = samples.FindAll(sample => IsStalled(sample.Node, sample.Position, leads));
+            var successor = samples.Except(stalled).Where(sample => sample.Position?.Follows == true)
+                .OrderBy(sample => sample.Position!.Value.Logged).Select(sample => sample.Node).LastOrDefault();
+            if (stalled.Count > 0 && successor is not null)
+                log.Record(await TransferAsync(leader, successor, used, stop), stalled[0].Node.Id);
+        }
+    }
+
+    /// <summary>A transfer during a rollout step is a fault of its own.</summary>
+    private void NoteStep(RunEvent recorded)
+    {
+        if (recorded.Kind is RunEventKind.RolloutBegin or RunEventKind.RolloutEnd)
+            _isStepRunning = recorded.Kind == RunEventKind.RolloutBegin;
+    }
+
+    private async Task<WorkaroundUsed> TransferAsync(
+        INode leader, INode successor, WorkaroundUsed used, CancellationToken stop)
+    {
+        try
+        {
+            var members = await control.GetMembersAsync(leader, AskTimeout, stop);
+            if (members.FirstOrDefault(member => member.Id == successor.Id && !member.IsLearner) is not { } voter)
+                return used with { Failure = $"{successor.Id} is not a voter" };
+            await control.TransferLeadershipAsync(leader, voter, AskTimeout, stop);
+            return used;
+        }
+        catch (GrpcException failure)
+        {
+            return used with { Failure = $"{failure.Status}: {failure.Message}" };
+        }
+    }
+
+    /// <summary>Where a node's log ends, in which process, and since when it has waited there for a snapshot.</summary>
+    private sealed record Progress(ulong Logged, NodeExit? Exit, bool IsAtStart, long Since, int Transfers);
+}

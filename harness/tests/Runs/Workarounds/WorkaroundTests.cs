@@ -1,0 +1,149 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Harness.Runs.Recovery;
+using Elastickv.Jepsen.Harness.Runs.Rollouts;
+using Elastickv.Jepsen.Harness.Runs.Workarounds;
+using Elastickv.Jepsen.Harness.Runs.Workers;
+using Elastickv.Jepsen.Harness.Tests.Fakes;
+using Elastickv.Jepsen.Harness.Tests.Plans;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Elastickv.Jepsen.Harness.Tests.Runs.Workarounds;
+
+/// <summary>The leader is n1, the bootstrap is entry 10, and the build cannot rebuild a sidecar.</summary>
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+public sealed class WorkaroundTests
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
+    private static readonly Avoidance Issue = new() { Issue = "X-1", Workarounds = Workaround.All };
+
+    private readonly MemoryCluster _cluster = new() { Abilities = new NodeAbilities(false, false) };
+    private readonly EventList _events = new();
+    private readonly FakeTimeProvider _clock = new();
+    private readonly MemoryControl _control;
+    private readonly WorkaroundLog _log;
+    private readonly NodeKeeper _keeper;
+    private readonly MemoryNode _node;
+
+    public WorkaroundTests()
+    {
+        _control = new MemoryControl(_cluster);
+        _log = new WorkaroundLog([Issue], _events.Timeline);
+        _keeper = new NodeKeeper(_cluster, _control, _log, new FastTime(50), lost: null);
+        _node = _cluster.MemoryNodes[1];
+    }
+
+    private IEnumerable<WorkaroundUsed> Uses => WorkaroundUsed.In(_events.All);
+
+    [SetUp]
+    public async Task Bootstrap()
+    {
+        await _cluster.StartAsync(default);
+        _cluster.Apply(sidecar => sidecar with { Storage = 1, Raft = 2 });
+    }
+
+    [TestCase(15UL, 15UL)]
+    [TestCase(25UL, 10UL)]
+    public async Task The_index_is_raised_to_the_snapshot_unless_that_skips_a_key_change(ulong snapshot, ulong index)
+    {
+        _node.Files = [new DiskFile($"data/n2/snap/{1:x16}-{snapshot:x16}.snap", 0, () => Stream.Null)];
+        var before = (await _node.ReadSidecarAsync(default))!;
+        await _node.KillAsync(default);
+        _cluster.Apply(sidecar => sidecar with { Storage = 3 });
+
+        await _keeper.TakeDownAsync(_node, grace: null, default);
+
+        Assert.That((await ReadSidecarAsync()).RaftAppliedIndex, Is.EqualTo(index));
+        Assert.That(_events.All[0].Data, Is.EqualTo(new SidecarKept(Encoding.UTF8.GetString(before), snapshot)));
+        Assert.That(Uses.Single().Failure is null, Is.EqualTo(index == snapshot));
+    }
+
+    [Test]
+    public async Task A_rebuilt_sidecar_has_every_epoch_a_margin_above_the_highest_registered_one()
+    {
+        _control.RegisteredEpoch = 5;
+        await _keeper.TakeDownAsync(_node, grace: null, default);
+        var wiped = new Tampering(StartReason.WipedSidecar, (await _node.ReadSidecarAsync(default))!);
+        await _keeper.TamperAsync(_node, wiped, content: null, default);
+        _node.IgnoresSidecar = true;
+
+        await _keeper.BringBackAsync(_node, Limit, default);
+
+        Assert.That(NotedSidecar.In(_events.All, RunNote.SidecarRebuilt).Single().Epochs.Values, Is.EqualTo([13, 13]));
+    }
+
+    [Test]
+    public async Task A_disk_is_captured_before_it_is_wiped_unless_a_fault_has_damaged_it([Values] bool isDamaged)
+    {
+        if (isDamaged)
+            await _keeper.StartExcusedAsync(_node, StartReason.SpoiltDisk, default);
+
+        await _keeper.TakeOutAsync(_node, Limit, default);
+
+        Assert.That(_node.Calls[_node.Calls.IndexOf("wipe") - 1], Is.EqualTo(isDamaged ? "kill" : "capture"));
+        Assert.That(_events.Names(RunEventKind.Capture).Count(), Is.EqualTo(isDamaged ? 0 : 1));
+    }
+
+    [Test]
+    public async Task Every_member_is_registered_once_however_often_the_rotation_is_tried()
+    {
+        var rotation = RolloutCalls.Create(_cluster, _control)[RolloutAction.RotateStorage];
+        var call = EarlyRegistration.AddTo(rotation, _control, _log);
+        var state = await _control.GetSidecarStateAsync(_node, Limit, default);
+
+        await call.PrepareAsync(_cluster.Nodes[0], state, Limit, default);
+        await call.PrepareAsync(_cluster.Nodes[0], state, Limit, default);
+
+        Assert.That(_control.Calls, Is.EqualTo(["register n1 3", "register n2 3", "register n3 3"]));
+    }
+
+    [TestCase(100UL, 200UL, true, ExpectedResult = true)]
+    [TestCase(100UL, 200UL, false, ExpectedResult = false)]
+    [TestCase(100UL, 100UL, true, ExpectedResult = false)]
+    [TestCase(130UL, 200UL, true, ExpectedResult = false)]
+    public bool Only_a_follower_that_waits_for_a_second_snapshot_is_cured(ulong logged, ulong compacted, bool follows)
+    {
+        var watch = new StalledFollowers(_cluster, _control, _log, _clock);
+        var position = new LogPosition(logged, logged) { Follows = follows, Logged = logged, Snapshot = 100 };
+        var leader = new LogPosition(250, 250) { Snapshot = compacted };
+        Assert.That(watch.IsStalled(_node, position, leader), Is.False);
+
+        _clock.Advance(TimeSpan.FromSeconds(4));
+
+        return watch.IsStalled(_node, position, leader);
+    }
+
+    [Test]
+    public async Task A_follower_gets_only_canary_writes_and_only_between_faults()
+    {
+        var window = ForwardingWindow.Create(PlanSample.Settings, _log, _clock)!;
+        var policy = new RequestPolicy([Issue], _control, _events.Timeline, _clock) { Forwarding = window };
+        var set = new RequestKind(["SET"]) { Writes = true, CarriesCanary = true };
+        await policy.Leader.RefreshAsync();
+
+        Assert.That(policy.Admits(set, _node), Is.True);
+        Assert.That(policy.Admits(set with { CarriesCanary = false }, _node), Is.False);
+        await window.CloseAsync("f1", default);
+        Assert.That(policy.Admits(set, _node), Is.False);
+        window.Reopen("f1");
+        _clock.Advance(TimeSpan.FromSeconds(1));
+        Assert.That(policy.Admits(set, _node), Is.True);
+    }
+
+    [Test]
+    public void An_issue_that_avoids_all_forwarding_leaves_no_window() => Assert.That(
+        ForwardingWindow.Create(PlanSample.Settings with { Avoid = [new() { Forwarding = true }] }, _log, _clock),
+        Is.Null);
+
+    private async Task<Sidecar> ReadSidecarAsync() => SidecarContent.Parse(await _node.ReadSidecarAsync(default))!;
+}

@@ -1,0 +1,99 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Links;
+using Elastickv.Jepsen.Nemesis.Witnesses;
+
+namespace Elastickv.Jepsen.Nemesis.Faults;
+
+/// <summary>
+/// A follower is cut off, and killed while it applies what it has missed. Its next start finds committed entries in the
+/// log that its store lacks. A kill by the clock comes before the backlog arrives, or after it is applied.
+/// </summary>
+internal sealed record KillCatchingUp : PartitionFault
+{
+    /// <summary>More entries than were on their way when the link was cut.</summary>
+    private const ulong LeastBacklog = 30;
+
+    /// <summary>More bytes than those add to the store.</summary>
+    private const long LeastGrowth = 8 << 10;
+
+    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(1);
+
+    public override string Name => "kill-catching-up";
+
+    public override string Summary =>
+        "Partitions a follower, and kills it while it applies the entries that it has missed. None of them may be lost.";
+
+    public override bool OnlyByName => true;
+
+    public override bool RestartsNodes => true;
+
+    public override ImmutableArray<Witness> Witnesses() =>
+    [
+        EffectWitness.Of(Effect.KilledInBacklog, "it was not seen to apply a backlog", WitnessMoment.Healed),
+        ProcessWitness.EndedMeanwhile,
+    ];
+
+    public override Episode PlanEpisode(Chance chance) =>
+        Episode.Of(this with { Targets = [chance.Follower()] }, chance.Seconds(1.5, 2.5), TimeSpan.FromSeconds(3));
+
+    public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
+    {
+        var node = scene.Node(Nodes[0]);
+        var positions = await Task.WhenAll(scene.Cluster.Nodes.Prepend(node)
+            .Select(each => scene.Control.FindPositionAsync(each, AskTimeout, cancellationToken)));
+        var target = positions.Max(position => position?.Committed) ?? 0;
+        var size = await MeasureStoreAsync(node, cancellationToken);
+
+        // What waits on the connections would arrive entry by entry.
+        foreach (var (inside, outside) in scene.Border(Nodes))
+            await scene.Cluster.Network.ResetAsync(inside, outside, cancellationToken);
+        var detail = await base.EndAsync(scene, cancellationToken);
+        if (positions[0] is not { } before || !await AimAsync(scene, node, before, size, target, cancellationToken))
+            return detail;
+
+        await node.KillAsync(cancellationToken);
+        EffectWitness.Record(scene, this, node.Id, Effect.KilledInBacklog, (long)(target - before.Applied));
+        return await scene.Keeper.BringBackAsync(node, Timeout, cancellationToken)
+            ? detail
+            : $"{node.Id} is not running yet";
+    }
+
+    /// <summary>
+    /// Returns true once the node has begun on its backlog, and false if it finishes unseen. A node may update its
+    /// status only after the whole backlog, so a growing store counts too. Listing files may be slow, and runs aside.
+    /// </summary>
+    private static async Task<bool> AimAsync(
+        FaultScene scene, INode node, LogPosition before, long size, ulong target, CancellationToken cancellationToken)
+    {
+        var measuring = Task.FromResult(size);
+        var isApplying = await Repeat.UntilAsync(
+            LookAsync, answer => answer is not null, PollInterval, Timeout, scene.Time, cancellationToken);
+        return isApplying == true;
+
+        async Task<bool?> LookAsync(CancellationToken stop)
+        {
+            var hasGrown = false;
+            if (measuring.IsCompleted)
+            {
+                hasGrown = await measuring >= size + LeastGrowth;
+                measuring = MeasureStoreAsync(node, stop);
+            }
+
+            if (await scene.Control.FindPositionAsync(node, AskTimeout, stop) is not { } now)
+                return null;
+            if (now.Applied + LeastBacklog > target || now.Snapshot > before.Logged)
+                return false;
+            return hasGrown || now.Committed >= before.Applied + LeastBacklog ? true : null;
+        }
+    }
+
+    private static async Task<long> MeasureStoreAsync(INode node, CancellationToken cancellationToken) =>
+        (await node.ListDataFilesAsync(cancellationToken))
+            .Where(file => file.Path.Contains("/fsm.db/", StringComparison.Ordinal)).Sum(file => file.Length);
+}

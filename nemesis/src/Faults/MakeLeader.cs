@@ -1,0 +1,29 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
+
+namespace Elastickv.Jepsen.Nemesis.Faults;
+
+/// <summary>A chosen node gets the leadership, and with it has to answer from its own state.</summary>
+internal sealed record MakeLeader : NodeFault
+{
+    public override string Name => "make-leader";
+
+    public override string Summary => "Transfers the leadership to a given node.";
+
+    public override bool OnlyByName => true;
+
+    public override bool TransfersLeadership => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [RaftWitness.LeadsAgain];
+
+    public override Episode PlanEpisode(Chance chance) =>
+        Episode.Of(this with { Targets = [chance.Follower()] }, TimeSpan.Zero);
+
+    protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
+        await Leadership.LeadAsync(scene, scene.Node(node), cancellationToken) ? null : $"{node} did not become leader";
+
+    protected override Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
+        Task.FromResult<string?>(null);
+}

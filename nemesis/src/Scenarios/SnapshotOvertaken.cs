@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>No election follows, because a new leader would start the follower afresh.</summary>
+internal sealed class SnapshotOvertaken : Scenario
+{
+    public override string Name => "snapshot-overtaken";
+
+    public override string Summary =>
+        "Sends a follower a snapshot over a link so slow that the leader takes the next one meanwhile. The follower "
+        + "must catch up.";
+
+    public override ImmutableArray<string> Ids => ["D-61"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("A follower whose snapshot is outdated when it arrives gets another.", ["progress"]),
+    ];
+
+    public override bool NeedsEncryption => false;
+
+    public override PlanSettings Settle(PlanSettings usual) => usual with { SnapshotCount = 32, CatchUpEntries = 1 };
+
+    public override void Write(Script script)
+    {
+        var cut = script.RollOut().Grow(30).Begin(new SnapshotLag(), FaultTarget.Follower(1));
+        var slow = script.Grow(150).Begin(new SlowLink { Delay = TimeSpan.FromSeconds(0.5) }, FaultTarget.SameAs(cut));
+        script.End(cut).Grow(60).End(slow);
+    }
+}
