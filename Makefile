@@ -33,12 +33,13 @@ subject = $(call option,--defect,DEFECT) $(call option,--node-binary,NODE_BINARY
   $(call option,--commit,COMMIT) $(call each,--node-arg,$(value NODE_ARG)) $(call each,--node-env,$(node_env)) $(call switch,--no-encryption,NO_ENCRYPTION) \
   $(call option,--groups,GROUPS) $(call option,--kek-service,KEK_SERVICE) $(call option,--upgrade-from,UPGRADE_FROM) $(call switch,--keys-in-scope,KEYS_IN_SCOPE) \
   $(known_issues) $(call each,--drop-known,$(value DROP_KNOWN)) \
-  $(call switch,--accept-known,ACCEPT_KNOWN) $(call option,--store,STORE) $(call option,--archive,ARCHIVE)
+  $(call switch,--accept-known,ACCEPT_KNOWN) $(call option,--store,STORE) $(call option,--archive,ARCHIVE) \
+  $(call option,--against,AGAINST) $(call option,--against-budget,AGAINST_BUDGET)
 
 # Options of a single run.
 run = $(call option,--seed,SEED) $(call each,--engine,$(value ENGINE)) $(call option,--base-port,BASE_PORT) $(call option,--client,CLIENT) \
   $(call switch,--keep,KEEP) $(call switch,--discard-disks,DISCARD_DISKS) $(call switch,--verbose,VERBOSE) \
-  $(call switch,--no-compact,NO_COMPACT) $(subject)
+  $(call switch,--no-compact,NO_COMPACT) $(call option,--repeat,REPEAT) $(call option,--cause,CAUSE) $(call switch,--bisect,BISECT) $(subject)
 
 options = $(call option,--time-limit,TIME_LIMIT) $(call option,--rate,RATE) $(call option,--concurrency,CONCURRENCY) $(call option,--workload,WORKLOAD) \
   $(call option,--value-size,VALUE_SIZE) $(call option,--value-shape,VALUE_SHAPE) $(call option,--nodes,NODES) $(call option,--faults,FAULTS) \
@@ -85,7 +86,7 @@ repro: build ## List the scenarios and planted defects that make repro-NAME can 
 	@$(JEPSEN) defects
 
 repro-%: build ## Run one scenario, or one planted defect in its scenario; NODE_BINARY or IMAGE tests your node for that bug
-	@$(JEPSEN) scenario $* $(call option,--repeat,REPEAT) $(run)
+	@$(JEPSEN) scenario $* $(run)
 
 # Options of a campaign: SEED, GENERATOR and NO_SCENARIOS are for nightly only.
 campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) \

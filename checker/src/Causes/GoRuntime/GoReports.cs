@@ -9,6 +9,8 @@ namespace Elastickv.Jepsen.Checker.Causes.GoRuntime;
 /// <summary>What Go's runtime wrote to the nodes' logs: reports of the race detector, and goroutine dumps.</summary>
 public static class GoReports
 {
+    public const string CheckerName = "races";
+
     internal const string DataRace = "data-race";
 
     private const int MaxRaces = 200;
@@ -79,7 +81,7 @@ public static class GoReports
 
     private sealed class RaceChecker : IChecker
     {
-        public string Name => "races";
+        public string Name => CheckerName;
 
         public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
         {

@@ -17,7 +17,13 @@ internal static class CampaignSession
     private const string Stopping = "\nStopping: the running clusters are removed, which takes a few seconds. "
         + "Finished runs are kept, and the same command resumes the campaign.";
 
-    public static async Task<int> RunAsync(CampaignOrder order, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
+    /// <param name="compare">Records how the invalid runs compare with a base build.</param>
+    public static async Task<int> RunAsync(
+        CampaignOrder order,
+        Func<CampaignResult, CampaignFolder, Task> compare,
+        ImmutableArray<Fault> faults,
+        TextWriter output,
+        Signals signals)
     {
         // The number of jobs is no part of the identity: a campaign can be resumed with another.
         var identity = await CampaignIdentity.OfAsync(order.ChooseFor?.Invoke(1) ?? order, signals.Stop);
@@ -48,6 +54,9 @@ internal static class CampaignSession
         var result = await runner.RunAsync(campaign, order.Budget, signals.Stop);
         if (campaign.FillsBudget)
             ShardFile.Write(folder, result.Campaign, order.Shard, shared);
+        await compare(result, folder);
+        result = result.WithComparisons(folder);
+
         // A campaign that lacks runs which it needs goes on where it ended; any other begins anew.
         if (!signals.Stop.IsCancellationRequested && (result.Left.IsEmpty || !campaign.NeedsEveryRun))
             folder.Close();

@@ -39,7 +39,7 @@ internal sealed class SubjectOptions
             throw new BadInputException($"--node-binary {binary}: there is no such file.");
         var subjects = ImmutableArray.CreateBuilder<CampaignSubject>();
         if (binary is null && image is null)
-            drivers ??= recorded?.Driver ?? _upgrade.ImpliedDriver(parsed);
+            drivers ??= recorded?.Driver ?? _upgrade.ImpliedDriver(parsed) ?? DriverRequest.ImpliedByBase(parsed);
         foreach (var driver in drivers?.Split(',').Distinct(StringComparer.Ordinal) ?? [null])
         {
             var choice = await DriverFinder.FindAsync(new DriverRequest(driver, binary, image), stop);

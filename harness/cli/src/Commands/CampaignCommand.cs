@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
@@ -32,9 +33,17 @@ internal static class CampaignCommand
     {
         var options = new CampaignOptions(faults);
         var command = new DetailedCommand("campaign", Summary, Details) { options.Argument };
-        foreach (var option in options.All)
+        var against = new AgainstOptions();
+        foreach (var option in options.All.Concat(against.All))
             command.Add(option);
-        command.SetAction(async (parsed, stop) => await CampaignSession.RunAsync(await options.ReadAsync(parsed, stop), faults, parsed.InvocationConfiguration.Output, signals));
+        command.SetAction(async (parsed, stop) =>
+        {
+            var (order, output) = (await options.ReadAsync(parsed, stop), parsed.InvocationConfiguration.Output);
+            var other = against.Read(parsed, [.. order.Subjects.Select(one => one.Driver.Driver)], repeats: false);
+            var comparison = new CampaignComparison(order, faults, output, signals);
+            return await CampaignSession.RunAsync(
+                order, (result, folder) => comparison.RunAsync(other, result, folder), faults, output, signals);
+        });
         return command;
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
@@ -16,10 +17,17 @@ internal static class RolloutCommand
     {
         var options = new RolloutOptions(faults);
         var command = new Command("rollout", Summary);
-        foreach (var option in options.All)
+        var repeat = new RepeatOption("Number of runs of the same plan.");
+        var series = new SeriesOptions(repeat);
+        foreach (var option in options.All.Append(repeat.Option).Concat(series.All))
             command.Add(option);
-        command.SetAction(async (parsed, stop) =>
-            await RolloutRun.RunAsync(await options.ReadAsync(parsed, stop), faults, parsed.InvocationConfiguration.Output, signals));
+        command.SetAction((parsed, stop) => new SeriesSession(parsed, faults, signals).RunAsync(series, async () =>
+        {
+            if (series.Bisects(parsed) && parsed.GetValue<string?>("--plan") is null)
+                throw new BadInputException("--bisect replays a run: add --plan with its plan.json.");
+            var count = repeat.Read(parsed);
+            return [.. Enumerable.Repeat(await options.ReadAsync(parsed, stop), count)];
+        }));
         return command;
     }
 }

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
@@ -17,23 +17,11 @@ internal static class ScenarioCommand
     {
         var options = new ScenarioOptions();
         var command = new Command("scenario", Summary) { options.Argument };
-        foreach (var option in options.All)
+        var series = new SeriesOptions(options.Repeat);
+        foreach (var option in options.All.Concat(series.All))
             command.Add(option);
-        command.SetAction(async (parsed, stop) =>
-        {
-            var worst = 0;
-            foreach (var request in await options.ReadAsync(parsed, stop))
-            {
-                worst = Worst(worst, await RolloutRun.RunAsync(request, faults, parsed.InvocationConfiguration.Output, signals));
-                if (stop.IsCancellationRequested)
-                    break;
-            }
-
-            return worst;
-        });
+        command.SetAction((parsed, stop) =>
+            new SeriesSession(parsed, faults, signals).RunAsync(series, () => options.ReadAsync(parsed, stop)));
         return command;
     }
-
-    /// <summary>Proven wrong counts more than unknown, and that more than valid.</summary>
-    private static int Worst(int one, int other) => one == ExitCode.Invalid || other == ExitCode.Invalid ? ExitCode.Invalid : Math.Max(one, other);
 }

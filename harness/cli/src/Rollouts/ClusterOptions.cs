@@ -84,7 +84,9 @@ internal sealed class ClusterOptions
     public Task<DriverChoice> FindDriverAsync(ParseResult parsed, CancellationToken stop) =>
         DriverFinder.FindAsync(
             new DriverRequest(
-                parsed.GetValue(_driver) ?? _upgrade.ImpliedDriver(parsed), parsed.GetValue(_nodeBinary), parsed.GetValue(_image))
+                parsed.GetValue(_driver)
+                    ?? _upgrade.ImpliedDriver(parsed)
+                    ?? (NamesNode(parsed) ? null : DriverRequest.ImpliedByBase(parsed)), parsed.GetValue(_nodeBinary), parsed.GetValue(_image))
             {
                 Engines = EngineList.Parse(parsed.GetRequiredValue(_engines)),
             },

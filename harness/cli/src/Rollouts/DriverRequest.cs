@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.CommandLine;
+using System.CommandLine.Parsing;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
@@ -12,9 +14,17 @@ internal sealed record DriverRequest(string? Driver, string? NodeBinary, string?
 {
     public const string Process = "process";
     public const string Docker = "docker";
+    public const string AgainstOption = "--against";
 
     /// <summary>The Engine of each node, for a cluster on several hosts; empty for one Engine.</summary>
     public ImmutableSortedDictionary<string, EngineAddress> Engines { get; init; } = ImmutableSortedDictionary<string, EngineAddress>.Empty;
+
+    /// <summary>The driver that the base of a comparison implies: a file can only be run as a process.</summary>
+    public static string? ImpliedByBase(ParseResult parsed) =>
+        parsed.CommandResult.Children.OfType<OptionResult>()
+            .Any(given => given is { Option.Name: AgainstOption, Tokens: [var build] } && File.Exists(build.Value))
+            ? Process
+            : null;
 
     /// <exception cref="BadInputException">It contradicts itself.</exception>
     public void Check()

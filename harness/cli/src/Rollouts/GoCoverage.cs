@@ -28,7 +28,7 @@ internal static class GoCoverage
             var metadata = source.GetFiles("covmeta.*");
             var counters = Array.FindAll(source.GetFiles("covcounters.*"), IsWhole);
             foreach (var file in metadata.Concat(counters))
-                file.MoveTo(Path.Combine(Directory.CreateDirectory(target).FullName, file.Name), overwrite: true);
+                file.MoveTo(Path.Combine(OutputFolder.Create(target), file.Name), overwrite: true);
             source.Delete(recursive: true);
             if (metadata.Length > 0)
             {

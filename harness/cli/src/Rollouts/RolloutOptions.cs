@@ -35,7 +35,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         var name = parsed.GetRequiredValue(_name);
         if (parsed.GetValue(_plan) is not { } file)
             return _cluster.Read(parsed, driver, await MakePlanAsync(parsed, driver, stop), name);
-        var request = _cluster.Read(parsed, driver, ReadPlan(parsed, file), name);
+        var request = _cluster.Read(parsed, driver, ReadPlan(parsed, file), name) with { PlanPath = file };
         return request with { Recorded = new RunFolder(Path.GetDirectoryName(Path.GetFullPath(file))!).ReadSubject() };
     }
 

@@ -22,6 +22,9 @@ internal sealed record RolloutRequest
     /// <summary>What the run whose plan is replayed tested; null for a new plan.</summary>
     public RunSubject? Recorded { get; init; }
 
+    /// <summary>The file that the plan was read from; null for a new plan.</summary>
+    public string? PlanPath { get; init; }
+
     /// <summary>What processes run.</summary>
     public string NodeBinary => Subject.Node;
 

@@ -12,8 +12,6 @@ namespace Elastickv.Jepsen.Cli.Scenarios;
 /// <summary>The options of <c>scenario</c>, and how they become requests.</summary>
 internal sealed class ScenarioOptions
 {
-    private const int MaxRepeats = 1_000;
-
     /// <summary>As short as nodes on a busy machine can live with; a node that does not take it keeps its own.</summary>
     private static readonly TimeSpan ElectionTimeout = TimeSpan.FromSeconds(0.3);
 
@@ -21,11 +19,12 @@ internal sealed class ScenarioOptions
     private readonly ClusterOptions _cluster = new();
     private readonly NodeSetupOptions _setup = new();
     private readonly Option<ulong?> _seed = new("--seed") { Description = "Seeds the choices of the clients and the scenario. [default: the file's seed, otherwise random]" };
-    private readonly Option<int> _repeat = new("--repeat") { Description = "Number of runs, each with the next seed. The worst verdict counts.", DefaultValueFactory = _ => 1 };
+
+    public RepeatOption Repeat { get; } = new("Number of runs, each with the next seed.");
 
     public Argument<string> Argument => _scenario;
 
-    public IEnumerable<Option> All => [_seed, _repeat, .. _setup.All, .. _cluster.All];
+    public IEnumerable<Option> All => [_seed, Repeat.Option, .. _setup.All, .. _cluster.All];
 
     private static string Names => string.Join(", ", ScenarioCatalogue.All.Select(scenario => scenario.Name));
 
@@ -47,9 +46,7 @@ internal sealed class ScenarioOptions
     public async Task<IReadOnlyList<RolloutRequest>> ReadAsync(ParseResult parsed, CancellationToken stop)
     {
         var (scenario, defect) = await FindAsync(parsed.GetRequiredValue(_scenario), stop);
-        var repeat = parsed.GetValue(_repeat);
-        if (repeat is < 1 or > MaxRepeats)
-            throw new BadInputException($"--repeat {repeat} is out of range: give 1 to {MaxRepeats}.");
+        var repeat = Repeat.Read(parsed);
         var driver = await _cluster.FindDriverAsync(parsed, stop);
         var first = parsed.GetValue(_seed) ?? scenario.Seed ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
         var setup = _setup.Read(parsed).Avoiding(_cluster.Avoidances(parsed, driver, scenario.Name));

@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -32,11 +34,24 @@ internal static class ShrinkSession
         var store = Path.GetFullPath(Path.Combine(order.Folder.Root, "..", ".."));
         Tries.RemoveOf(order.Journal, store);
         var launcher = new CampaignLauncher(store, new NoArchive(), faults);
-        var shrinker = new Shrinker(TryAsync, journal, new ShrinkProgress(order.Smallest, output), TimeProvider.System);
+        var shrinker = new Shrinker(TryAsync, journal, new ShrinkProgress(order.Smallest, output), TimeProvider.System)
+        {
+            Timeline = File.Exists(order.Folder.Timeline) ? [.. TimelineReader.ReadFile(order.Folder.Timeline)] : [],
+        };
         var result = await shrinker.RunAsync(order.Plan, Moment(order.Cause), order.Budget, signals.Stop);
         PlanFile.Write(result.Plan, order.Smallest);
         await output.WriteLineAsync($"\n{order.Smallest}: {PlanSize.Of(result.Plan)}");
         await output.WriteLineAsync(Rate(result));
+        if (result.IsCutShort)
+        {
+            var why = signals.Stop.IsCancellationRequested ? "it was stopped" : "the budget ran out";
+            await output.WriteLineAsync($"not finished: {why}; the same command continues the search");
+        }
+
+        // A resumed search reports the same runs again.
+        var (rates, name) = (new CauseRates(order.Folder, result.Plan), order.Cause.Signature ?? order.Cause.Mechanism);
+        if (result.Shown > 0 && rates.Read(name).Runs == 0)
+            rates.Add(name, result.Shown, result.Runs);
         await output.WriteLineAsync($"replay: {ReplayCommand.Rollout(order.Smallest, order.Subject.Node)}");
         if (order.ScenarioPath is { } path && !signals.Stop.IsCancellationRequested)
             await SaveAsync(order, result, path, output);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -22,7 +23,10 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
     /// <summary>The shard that made the run; null unless shards were merged.</summary>
     internal Shard? Shard { get; init; }
 
-    public Verdict Verdict => Counted switch
+    /// <summary>How this invalid run compares with a base build, which then decides its verdict.</summary>
+    public BuildComparison? Comparison { get; init; }
+
+    public Verdict Verdict => Comparison?.Verdict ?? Counted switch
     {
         null => Verdict.Unknown,
         _ when IsAcceptedReproduction => Verdict.Valid,
@@ -63,5 +67,13 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
             var lasting = Judgement?.NotTested.Where(item => item.Reason != UntestedReason.NotReached).Select(item => item.Name) ?? [];
             return (this with { Waivers = new Waivers(Waivers.Names.Union(lasting)) }).Verdict == Verdict.Unknown;
         }
+    }
+
+    /// <summary>Whether the campaign would pass a run of this plan if all its causes were accepted.</summary>
+    public bool IsTestedBy(RunVerdict run)
+    {
+        var accepted = run.Causes.Select(cause => cause with { Known = cause.Known ?? "", NotAccepted = [] });
+        var other = this with { Judgement = run with { Causes = [.. accepted] } };
+        return other.IsAcceptedReproduction || KnownCauses.Accept(other.Counted!) == Verdict.Valid;
     }
 }

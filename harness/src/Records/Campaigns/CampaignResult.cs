@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -54,6 +55,17 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
 
     private bool LacksSomething =>
         LacksRuns || (Campaign.IsComplete && !(Campaign.Impossible.IsEmpty && Gaps.All(gap => gap.IsWaived)));
+
+    /// <summary>The same runs, the invalid ones with the comparisons that the campaign's folder has for them.</summary>
+    public CampaignResult WithComparisons(CampaignFolder folder)
+    {
+        var comparisons = ComparisonFile.ReadAll(folder.Root);
+        return new CampaignResult(Campaign, [.. Outcomes.Select(Compare)]);
+
+        CampaignOutcome Compare(CampaignOutcome outcome) => outcome.Verdict == Verdict.Invalid
+            ? outcome with { Comparison = comparisons.GetValueOrDefault(outcome.Run.Id) }
+            : outcome;
+    }
 
     private bool MayBeFixed(KnownIssue issue)
     {

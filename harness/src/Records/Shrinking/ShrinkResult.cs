@@ -8,6 +8,9 @@ namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 /// <param name="Runs">How many of them there were: those that made it the smallest do not count, for they were chosen.</param>
 public sealed record ShrinkResult(Plan Plan, int Shown, int Runs)
 {
+    /// <summary>Whether the budget or a stop ended the search or the measurement before it was done.</summary>
+    public bool IsCutShort { get; init; }
+
     /// <summary>The part of the runs that showed the cause, from 0 to 1.</summary>
     public double Share => Runs == 0 ? 0 : (double)Shown / Runs;
 }

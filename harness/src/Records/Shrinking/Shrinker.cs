@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using System.Security.Cryptography;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -34,6 +36,11 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
     private readonly Dictionary<string, Queue<Showing>> _recorded = journal.Entries
         .GroupBy(showing => showing.Plan, StringComparer.Ordinal).ToDictionary(showings => showings.Key, showings => new Queue<Showing>(showings), StringComparer.Ordinal);
 
+    private bool _isCutShort;
+
+    /// <summary>The events of the run that showed the cause. What it began later is cut without a run.</summary>
+    public ImmutableArray<RunEvent> Timeline { get; init; } = [];
+
     /// <param name="plan">What showed the cause.</param>
     /// <param name="shown">When it did, since the run began; null if nobody knows.</param>
     /// <param name="budget">How long all of it may take.</param>
@@ -46,6 +53,14 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
         using var search = CancellationTokenSource.CreateLinkedTokenSource(stop, searchTime.Token);
         var found = new Stack<Plan>();
         var tried = new HashSet<string>(StringComparer.Ordinal) { Digest(plan) };
+        if (!Timeline.IsEmpty && LateSteps.Remove(plan, Timeline, shown) is var cut && cut.Steps.Length < plan.Steps.Length)
+        {
+            // A later step may have been needed to see the cause. The measurement then goes back to the whole plan.
+            found.Push(plan);
+            found.Push(cut);
+            observer.Shrunk(cut);
+        }
+
         while (await NextAsync(found.TryPeek(out var smallest) ? smallest : plan, shown, tried, search.Token) is var (smaller, moment))
         {
             found.Push(smaller);
@@ -53,7 +68,8 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
             observer.Shrunk(smaller);
         }
 
-        return await SettleAsync(plan, found, all.Token);
+        var result = await SettleAsync(plan, found, all.Token);
+        return result with { IsCutShort = _isCutShort };
     }
 
     /// <summary>
@@ -122,6 +138,7 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
         var digest = Digest(plan);
         if (_recorded.TryGetValue(digest, out var before) && before.TryDequeue(out var known))
             return known;
+        _isCutShort |= end.IsCancellationRequested;
         if (end.IsCancellationRequested)
             return null;
         observer.Tries(plan);
@@ -134,6 +151,7 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
         }
         catch (OperationCanceledException) when (end.IsCancellationRequested)
         {
+            _isCutShort = true;
             return null;
         }
     }

@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Generation;
 using Elastickv.Jepsen.Harness.Plans.Steps;
@@ -148,6 +150,36 @@ public sealed class ShrinkerTests : IDisposable, IShrinkObserver
             Assert.That(_runs, Is.EqualTo(runs - 12));
             Assert.That(PlanSize.Of(resumed.Plan), Is.EqualTo(PlanSize.Of(whole.Plan)));
         });
+    }
+
+    [TestCase("f2", 2)]
+    [TestCase("f5", null)]
+    public async Task Steps_after_the_cause_are_cut_without_a_run_and_return_if_needed(string needed, int? mostFaults)
+    {
+        var sizes = new List<int>();
+        _shows = plan =>
+        {
+            sizes.Add(PlanSize.Of(plan).Faults);
+            return plan.Steps.Any(step => step.Id == needed);
+        };
+        using var journal = new Journal<Showing>(_folder.At("shrink.jsonl"));
+        var timeline = Enumerable.Range(1, 8)
+            .Select(n => RunEvent.Of(n * 1_000_000_000L, RunEventKind.FaultBegin, "kill", [], new FaultBegan($"f{n}")));
+
+        var result = await new Shrinker(TryAsync, journal, this, _time) { Timeline = [.. timeline] }
+            .RunAsync(Long, TimeSpan.FromSeconds(2.5), TimeSpan.FromHours(1), CancellationToken.None);
+
+        Assert.That(sizes.Max(), Is.LessThanOrEqualTo(mostFaults ?? PlanSize.Of(Long).Faults));
+        Assert.That((result.Shown, result.IsCutShort), Is.EqualTo((10, false)));
+    }
+
+    [Test]
+    public async Task A_search_without_time_says_that_it_is_not_finished()
+    {
+        using var journal = new Journal<Showing>(_folder.At("shrink.jsonl"));
+        var result = await new Shrinker(TryAsync, journal, this, _time)
+            .RunAsync(Long, shown: null, TimeSpan.Zero, CancellationToken.None);
+        Assert.That((result.IsCutShort, _runs), Is.EqualTo((true, 0)));
     }
 
     public void Tries(Plan plan) => _runs++;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -22,12 +23,17 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
            let beyond = string.Join(',', cause.NotAccepted.Order(StringComparer.Ordinal))
            group (Cause: cause, Outcome: outcome) by (Bug: Identify(cause), cause.Known, Beyond: beyond) into shown
            let found = Create([.. shown], result)
-           orderby shown.Key is { Known: not null, Beyond: "" }, found.Status != New, found.Runs descending
+           orderby found.Compared?.Status ?? CauseStatus.Shared,
+               shown.Key is { Known: not null, Beyond: "" }, found.Status != New, found.Runs descending
            select found,
     ];
 
+    /// <summary>The gravest result of comparing it with a base build; null if it was not compared.</summary>
+    public ComparedCause? Compared { get; init; }
+
     /// <summary>One line.</summary>
     public string Title => (Status is null ? "" : $"[{Status}] ")
+        + (Compared is null ? "" : $"[{Compared.FormatStatus()}] ")
         + ShortText.Of(Cause.What)
         + (Runs == 1 ? "" : $", in {Runs} runs")
         + (Cause.Known is { } issue ? $"; known issue {ShortText.Of(issue)}" : "")
@@ -36,12 +42,16 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     /// <summary>Its first evidence, and what preceded it.</summary>
     public string Evidence => $"{(Cause.After is { } after ? $"after {ShortText.Of(after)}: " : "")}{ShortText.Of(Cause.First.Message)}";
 
+    private static ComparedCause? FindComparison(Cause cause, CampaignOutcome outcome) =>
+        outcome.Comparison?.Causes.FirstOrDefault(compared => compared.Signature == cause.Signature);
+
     private static string Identify(Cause cause) =>
         cause.Known ?? cause.Signature ?? (cause.Mechanism == CauseRecord.NoMechanism ? cause.What : cause.Mechanism);
 
     private static CampaignCause Create(List<(Cause Cause, CampaignOutcome Outcome)> shown, CampaignResult result)
     {
-        var (cause, quickest) = shown.MinBy(entry => entry.Outcome.Entry.Seconds);
+        var (cause, quickest) = shown.MinBy(entry =>
+            (FindComparison(entry.Cause, entry.Outcome)?.Status ?? CauseStatus.Shared, entry.Outcome.Entry.Seconds));
         var outcomes = shown.Select(entry => entry.Outcome).DistinctBy(outcome => outcome.Run.Id, StringComparer.Ordinal).ToList();
         var record = new CauseRecord(cause.What, cause.Mechanism)
         {
@@ -52,6 +62,9 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         };
         var status = result.Baseline is not { } baseline ? null
             : baseline.Causes.Any(earlier => record.Continues(earlier, result.Campaign)) ? "still there" : New;
-        return new CampaignCause(cause, quickest, outcomes.Count, record, status);
+        return new CampaignCause(cause, quickest, outcomes.Count, record, status)
+        {
+            Compared = FindComparison(cause, quickest),
+        };
     }
 }

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -17,6 +18,9 @@ public static class CampaignConclusion
     {
         List<string> rest =
         [
+            .. Shorten(
+                [.. OutcomeText.Comparisons(result, Verdict.Invalid).Select(line => $"Regression: {line}")],
+                MaxListLines),
             .. Changes(result),
             .. Shorten([.. result.Undecided.Select(outcome => $"Undecided: {OutcomeText.Describe(outcome)}")], MaxListLines),
             .. Untested(result),

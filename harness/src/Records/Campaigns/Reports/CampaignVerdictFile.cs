@@ -49,6 +49,7 @@ public static class CampaignVerdictFile
                 Verdict = VerdictName.Of(outcome.Verdict),
                 outcome.Entry.Seconds,
                 outcome.Entry.Folder,
+                outcome.Comparison,
             }),
             result.Situations,
             NotRun = result.Left.Concat(result.Campaign.Skipped.Select(skipped => skipped.Run)).Select(run => run.Id),

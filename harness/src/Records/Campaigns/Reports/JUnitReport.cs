@@ -80,9 +80,17 @@ public static class JUnitReport
                 CarriedOut(subject, seconds, outcomes.Where(outcome => outcome.Judgement is null).Take(1).Select(Error)),
                 .. checkers.Select(checker => Case(subject, checker, [.. outcomes.Where(outcome => outcome.Judgement is not null)])),
                 .. Expectations(subject, outcomes),
+                .. Comparisons(subject, outcomes),
             ],
             seconds);
     }
+
+    /// <summary>The worst result of comparing these runs with a base build, if any was compared.</summary>
+    private static IEnumerable<XElement> Comparisons(string subject, ImmutableArray<CampaignOutcome> outcomes) =>
+        from worst in outcomes.Where(run => run.Comparison is not null).OrderByDescending(run => run.Verdict).Take(1)
+        let kind = worst.Verdict == Verdict.Valid ? "skipped" : Kind(worst.Verdict, worst)
+        let message = new XAttribute("message", Legal(OutcomeText.Reason(worst)))
+        select Named(subject, "against-base", new XElement(kind, message));
 
     /// <summary>The runs themselves. It has their time, for readers add up that of the cases, whatever the suite says.</summary>
     private static XElement CarriedOut(string subject, double seconds, IEnumerable<XElement> problem) =>

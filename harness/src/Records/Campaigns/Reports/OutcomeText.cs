@@ -12,6 +12,12 @@ public static class OutcomeText
     {
         if (outcome.Counted is not { } judgement)
             return $"the suite failed: {ShortText.Of(outcome.Entry.Error ?? "")}";
+        if (outcome.Comparison is { } comparison)
+        {
+            var causes = comparison.Causes.Where(cause => cause.Verdict == comparison.Verdict);
+            return string.Join("; ", causes.Select(cause => $"{cause}").Prepend(comparison.Reason).Select(ShortText.Of));
+        }
+
         if (judgement.Verdict == Verdict.Valid)
             return "";
         if (judgement.Verdict == Verdict.Invalid && !judgement.Causes.IsEmpty)
@@ -29,6 +35,14 @@ public static class OutcomeText
 
     internal static string PortableReplay(CampaignOutcome outcome) =>
         PortableCommand.Format(outcome.Run.Command, Environment.CurrentDirectory);
+
+    /// <summary>One line for each cause that was compared with a base build and has at least this verdict.</summary>
+    internal static IEnumerable<string> Comparisons(CampaignResult result, Verdict least) =>
+        from outcome in result.Final
+        from cause in outcome.Comparison?.Causes ?? []
+        where cause.Verdict >= least
+        orderby cause.Status
+        select $"{outcome.Run.Id}: {cause}";
 
     /// <summary>One line for each run that was attempted more than once.</summary>
     internal static IEnumerable<string> Repeats(CampaignResult result) => result.Outcomes

@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 /// <summary>The lists that follow the causes in <c>summary.txt</c> and <c>summary.md</c>.</summary>
@@ -10,6 +12,7 @@ internal static class SummarySections
         (string Title, List<string> Lines)[] sections =
         [
             ("Since the baseline", change is null ? [] : [$"{change.Counts} (baseline: {result.Baseline!.Path})", .. change.Lines]),
+            ("Against the base", [.. OutcomeText.Comparisons(result, Verdict.Valid)]),
             ("Incomplete", [.. result.Incomplete]),
             ("Undecided", [.. result.Undecided.Select(outcome => $"{OutcomeText.Describe(outcome)}; {Replay(outcome)}")]),
             ("Not run", [.. result.Left.Select(run => run.Id)]),

@@ -1,0 +1,13 @@
+namespace Elastickv.Jepsen.Cli.Rollouts;
+
+/// <summary>Folders for what the suite writes outside a run.</summary>
+internal static class OutputFolder
+{
+    /// <summary>Makes a folder that git ignores, and returns its path. One that exists is left as it is.</summary>
+    public static string Create(string path)
+    {
+        if (!Directory.Exists(path))
+            File.WriteAllText(Path.Combine(Directory.CreateDirectory(path).FullName, ".gitignore"), "*\n");
+        return path;
+    }
+}

@@ -1,0 +1,52 @@
+using System.CommandLine;
+using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Terminal;
+
+namespace Elastickv.Jepsen.Cli.Series;
+
+/// <summary><c>--against</c> and its budget.</summary>
+internal sealed class AgainstOptions
+{
+    private static readonly TimeSpan DefaultBudget = TimeSpan.FromMinutes(30);
+
+    private readonly Option<string?> _base = new(DriverRequest.AgainstOption)
+    {
+        Description = "The base build. If a run has a cause that is not accepted, its plan runs on both builds in turn. "
+            + "Exit codes: 1 the candidate is worse, 0 the base shows the same, 2 undecided.",
+        HelpName = "BINARY|IMAGE",
+    };
+
+    private readonly Option<string?> _budget = new("--against-budget")
+    {
+        Description = "Time limit for the extra runs of --against, such as 90s or 1h. [default: 30m; none with --repeat]",
+    };
+
+    public IEnumerable<Option> All => [_base, _budget];
+
+    /// <summary>Null if no base is given.</summary>
+    /// <exception cref="BadInputException">The base does not fit a driver, or the budget is no duration.</exception>
+    public BaseBuild? Read(ParseResult parsed, IReadOnlyList<Driver> drivers, bool repeats)
+    {
+        var budget = parsed.GetValue(_budget) is { } text ? Budget.Parse(text, _budget.Name) : (TimeSpan?)null;
+        if (parsed.GetValue(_base) is not { } name)
+            return budget is null ? null : throw new BadInputException("--against-budget needs a base: add --against.");
+        if (drivers is not [var driver])
+            throw new BadInputException("--against takes one driver: name only one with --driver.");
+        Check(name, driver);
+        return new BaseBuild(
+            Subjects.Name(driver, name, name, commit: null),
+            budget ?? (repeats ? Timeout.InfiniteTimeSpan : DefaultBudget));
+    }
+
+    private static void Check(string name, Driver driver)
+    {
+        const UnixFileMode Execute = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
+        if (driver == Driver.Docker && (File.Exists(name) || name is "" or ['.' or '/', ..]))
+            throw new BadInputException($"--against {name} is not an image: name one, or use --driver process.");
+        if (driver == Driver.Process && !File.Exists(name))
+            throw new BadInputException($"--against {name} is not a file: name a binary, or use --driver docker.");
+        if (driver == Driver.Process && (File.GetUnixFileMode(name) & Execute) == UnixFileMode.None)
+            throw new BadInputException($"--against {name} is not executable: run chmod +x on it.");
+    }
+}

@@ -1,0 +1,53 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Archives;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Series;
+
+/// <summary>
+/// Carries out the extra runs of one build without output. They are not archived and do not become <c>latest</c>. Only
+/// a run that is not valid, and differs from all before it, stays in the store.
+/// </summary>
+/// <param name="name">The name of their folders.</param>
+/// <param name="faults">Every fault that there is.</param>
+internal sealed class QuietRuns(string name, ImmutableArray<Fault> faults)
+{
+    private readonly HashSet<string> _kept = new(StringComparer.Ordinal);
+
+    /// <summary>Whether a run is conclusive enough for its campaign; null outside one.</summary>
+    public Func<RunVerdict, bool>? IsTested { get; init; }
+
+    /// <summary>Whether a run failed because its build is missing, does not start, or cannot run the plan.</summary>
+    public static bool IsUnusableBuild(Exception failure) =>
+        failure is ClusterException or NodeFlagsException or PlanException;
+
+    public async Task<RunSample> RunAsync(RolloutRequest request, CancellationToken end)
+    {
+        end.ThrowIfCancellationRequested();
+        var folder = new RunStore(request.Store).Create(name, DateTimeOffset.UtcNow);
+        var isKept = false;
+        try
+        {
+            using var signals = new Signals(end);
+            var quiet = request with { Folder = folder, Archive = new NoArchive(), Compacts = false };
+            await RolloutRun.RunAsync(quiet, faults, TextWriter.Null, signals);
+            end.ThrowIfCancellationRequested();
+            var sample = RunSample.Read(folder, request.KnownIssues, IsTested);
+            isKept = sample.Verdict != Verdict.Valid && _kept.Add(sample.ToString());
+            if (isKept && request.Compacts)
+                await new RunEnding(folder, faults, request.KnownIssues, TextWriter.Null).CompactAsync(end);
+            return isKept ? sample : sample with { Folder = null };
+        }
+        finally
+        {
+            if (!isKept && Directory.Exists(folder.Root))
+                RunStore.Discard(folder);
+        }
+    }
+}

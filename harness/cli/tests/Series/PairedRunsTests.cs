@@ -1,0 +1,127 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Series;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using static Elastickv.Jepsen.Cli.Tests.Series.Samples;
+
+namespace Elastickv.Jepsen.Cli.Tests.Series;
+
+internal sealed class PairedRunsTests
+{
+    private const int Trials = 4000;
+
+    [Test]
+    public void An_unchanged_build_is_blamed_for_at_most_2_percent_of_causes(
+        [Values(0.1, 0.2, 0.3, 0.4, 0.5, 0.7, 1)] double rate, [Values(1, 4)] int repeat) =>
+        Assert.That(Simulate(rate, rate, repeat), Is.LessThanOrEqualTo(0.02));
+
+    [TestCase(0.5, 0, 0.97)]
+    [TestCase(1, 0.1, 0.95)]
+    public void A_worse_build_is_blamed(double rate, double baseRate, double least) =>
+        Assert.That(Simulate(rate, baseRate, repeat: 1), Is.GreaterThanOrEqualTo(least));
+
+    [Test]
+    public void A_certain_bug_takes_four_pairs_and_is_the_only_one_blamed()
+    {
+        var result = Compare(_ => Showing(Crash, Stale), _ => Showing(Crash));
+
+        Assert.That(result.Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That(
+            result.Causes.Select(cause => $"{cause}"),
+            Is.EqualTo(["new, 4 of 4 against 0 of 4: stale-read", "also in the base, 2 of 2 against 2 of 2: node-down: panic"]));
+    }
+
+    [TestCase(true, Verdict.Valid)]
+    [TestCase(false, Verdict.Unknown)]
+    public void A_bug_of_both_builds_passes_only_if_the_plan_was_tested(bool isConclusive, Verdict verdict) => Assert.That(
+        Compare(_ => Showing(Crash) with { IsConclusive = isConclusive }, _ => Showing(Crash)).Verdict,
+        Is.EqualTo(verdict));
+
+    [TestCase(300, CauseStatus.MoreDamage)]
+    [TestCase(6, CauseStatus.Shared)]
+    public void Only_far_more_damage_is_blamed(int findings, CauseStatus status) => Assert.That(
+        Compare(_ => Showing(Stale with { Findings = findings }), _ => Showing(Stale)).Causes.Single().Status,
+        Is.EqualTo(status));
+
+    [Test]
+    public void A_new_consequence_of_a_shared_cause_is_blamed() => Assert.That(
+        Compare(_ => Showing(Crash, Stale with { IsConsequence = true }), _ => Showing(Crash)).Verdict,
+        Is.EqualTo(Verdict.Invalid));
+
+    [Test]
+    public void A_cause_that_first_shows_during_the_comparison_is_decided_too() => Assert.That(
+        Compare(run => run == 0 ? Showing(Crash) : Showing(Crash, Stale), _ => Showing(Crash)).Verdict,
+        Is.EqualTo(Verdict.Invalid));
+
+    [Test]
+    public void An_accepted_cause_of_the_base_excuses_nothing() => Assert.That(
+        Compare(_ => Showing(Stale), _ => Showing(Stale with { IsAccepted = true })).Verdict,
+        Is.EqualTo(Verdict.Invalid));
+
+    [Test]
+    public void A_cause_that_never_returns_is_undecided()
+    {
+        var result = Compare(run => run == 0 ? Showing(Stale) : Clean, _ => Clean);
+        Assert.That((result.Verdict, $"{result.Causes[0].Candidate}"), Is.EqualTo((Verdict.Unknown, "0 of 20")));
+    }
+
+    [Test]
+    public void A_base_that_misses_the_trigger_proves_nothing()
+    {
+        var result = Compare(_ => Showing(Stale), _ => Unreached);
+        Assert.That((result.Verdict, result.Causes[0].Base.Runs), Is.EqualTo((Verdict.Unknown, 0)));
+    }
+
+    [TestCase(2, Verdict.Unknown)]
+    [TestCase(3, Verdict.Valid)]
+    public void An_interrupted_comparison_is_unknown_until_the_base_has_shown_the_cause(int count, Verdict verdict)
+    {
+        var runs = new PairedRuns(repeat: 1, fix: null);
+        for (var run = 0; run < count; run++)
+            runs.Add(Showing(Stale));
+        Assert.That(runs.Conclude("the budget ended").Verdict, Is.EqualTo(verdict));
+    }
+
+    [Test]
+    public void A_fix_needs_enough_clean_runs_that_reached_the_trigger_and_a_base_with_the_bug() => Assert.Multiple(() =>
+    {
+        Assert.That(Prove(4, Clean, Showing(Stale)), Is.EqualTo((Verdict.Valid, CauseStatus.Fixed)));
+        Assert.That(Prove(3, Clean, Showing(Stale)), Is.EqualTo((Verdict.Unknown, CauseStatus.Undecided)));
+        Assert.That(Prove(9, Unreached, Showing(Stale)), Is.EqualTo((Verdict.Unknown, CauseStatus.Undecided)));
+        Assert.That(Prove(9, Clean, Clean), Is.EqualTo((Verdict.Unknown, CauseStatus.Undecided)));
+        Assert.That(Prove(4, Showing(Stale), Showing(Stale)), Is.EqualTo((Verdict.Invalid, CauseStatus.NotFixed)));
+        Assert.That(Prove(4, Showing(Crash), Showing(Stale)), Is.EqualTo((Verdict.Invalid, CauseStatus.New)));
+    });
+
+    [Test]
+    public void Repeats_find_a_fix_that_was_not_named() => Assert.That(
+        Compare(_ => Clean, _ => Showing(Stale), repeat: 4).Causes.Single().Status, Is.EqualTo(CauseStatus.Fixed));
+
+    private static (Verdict, CauseStatus) Prove(int repeat, RunSample candidate, RunSample other)
+    {
+        var result = Compare(_ => candidate, _ => other, repeat, SoughtCause.Of(Stale));
+        return (result.Verdict, result.Causes[0].Status);
+    }
+
+    /// <summary>The share of comparisons that blame the candidate. The damage of a run varies a hundredfold.</summary>
+    private static double Simulate(double rate, double baseRate, int repeat)
+    {
+        var random = new Random(52);
+        var blamed = Enumerable.Range(0, Trials).Count(_ =>
+            Compare(run => Draw(run == 0 ? 1 : rate), _ => Draw(baseRate), repeat).Verdict == Verdict.Invalid);
+        TestContext.Out.WriteLine($"blamed {blamed} of {Trials} at {rate} against {baseRate}, repeat {repeat}");
+        return (double)blamed / Trials;
+
+        RunSample Draw(double chance) => random.NextDouble() < chance
+            ? Showing(Stale with { Findings = (int)Math.Pow(100, random.NextDouble()) })
+            : Clean;
+    }
+
+    private static BuildComparison Compare(
+        Func<int, RunSample> candidate, Func<int, RunSample> other, int repeat = 1, SoughtCause? fix = null)
+    {
+        var runs = new PairedRuns(repeat, fix);
+        while (!runs.IsDone)
+            runs.Add(runs.IsTurnOfBase ? other(runs.Base.Count) : candidate(runs.Candidate.Count));
+        return runs.Conclude(interruption: null);
+    }
+}

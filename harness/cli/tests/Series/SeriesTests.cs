@@ -1,0 +1,173 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Series;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Tests;
+using static Elastickv.Jepsen.Cli.Tests.Series.Samples;
+
+namespace Elastickv.Jepsen.Cli.Tests.Series;
+
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+internal sealed class SeriesTests : IDisposable
+{
+    private static readonly Finding StaleRead = new("stale-read", "A read was stale.");
+
+    private readonly TestFolder _folder = new();
+
+    private RolloutRequest Request => new CampaignLauncher(_folder.Path, archive: null, []).Request(
+        new CampaignSubject(new DriverChoice(Driver.Process, ""), MachineAbilities.OfProcesses, new RunSubject("process", "node")),
+        NodeSupport.EmptyPlan(ScenarioOptions.Usual),
+        "test",
+        folder: null);
+
+    public void Dispose() => _folder.Dispose();
+
+    [Test]
+    public void Fisher_has_the_value_of_the_tea_tasting_experiment() =>
+        Assert.That(Statistics.Fisher(new Tally(3, 4, 0), new Tally(1, 4, 0)), Is.EqualTo(17 / 70.0).Within(1e-9));
+
+    [Test]
+    public void A_run_counts_if_the_fault_before_the_cause_had_its_effect_and_the_check_was_decided()
+    {
+        ImmutableArray<RunEvent> timeline =
+        [
+            RunEvent.Of(1, RunEventKind.FaultBegin, "kill", [], new FaultBegan("f1")),
+            RunEvent.Of(2, FaultWitnessed.Kind, "kill", [], new FaultWitnessed("f1", FaultOutcome.Witnessed, "")),
+            RunEvent.Of(9, RunEventKind.FaultBegin, "pause", [], new FaultBegan("f2")),
+        ];
+        var sought = SoughtCause.Of(Run(Verdict.Invalid, events: 3).Symptoms.Single());
+
+        RunSample[] runs = [Run(Verdict.Valid, 2), Run(Verdict.Valid, 1), Run(Verdict.Unknown, 3)];
+
+        Assert.That(runs.Select(sought.Counts), Is.EqualTo([true, false, false]));
+
+        RunSample Run(Verdict verdict, int events) =>
+            RunSample.Of(Judged(verdict), timeline[..events], KnownIssueChoice.Nothing);
+    }
+
+    [Test]
+    public void Repeats_end_with_the_count_of_runs_that_reached_the_trigger()
+    {
+        var clean = SeriesText.Summarize([Unreached, .. Enumerable.Repeat(Clean, 10)], SoughtCause.Of(Stale), "").ToList();
+        var flaky = SeriesText.Summarize([Showing(Stale), Clean], sought: null, "");
+
+        Assert.That(clean, Has.One.Contains("26%"));
+        Assert.That(clean[^1], Does.EndWith(" 0 of 10 invalid"));
+        Assert.That(flaky.Single(), Does.EndWith(" 1 of 2 invalid"));
+    }
+
+    [TestCase(4, 4, 4)]
+    [TestCase(0, 0, 13)]
+    [TestCase(4, 20, 29)]
+    public async Task Bisect_repeats_as_the_rate_needs_and_ignores_other_causes(int shown, int runs, int needed)
+    {
+        var rates = new CauseRates(new RunFolder(_folder.Path), Request.Plan);
+        rates.Add(Stale.Signature, shown, runs);
+        Assert.That(await BisectAsync(Showing(Crash), rates), Is.EqualTo((0, needed)));
+    }
+
+    [Test]
+    public async Task Bisect_skips_a_build_that_misses_the_trigger() =>
+        Assert.That(await BisectAsync(Unreached, rates: null), Is.EqualTo((125, 3)));
+
+    [Test]
+    public void A_result_of_the_base_is_used_once_and_only_for_the_same_build_plan_and_list()
+    {
+        var request = Request with { KnownIssues = new KnownIssueChoice(KnownIssueFile.ReadShipped(), Accepts: true) };
+        var shorter = request.KnownIssues with { Issues = request.KnownIssues.Issues.RemoveAt(0) };
+        new BaseResults("sha256:aa").Keep(request, Showing(Stale));
+        var stored = new BaseResults("sha256:aa");
+
+        Assert.That(new BaseResults("sha256:bb").Take(request), Is.Null);
+        Assert.That(stored.Take(request with { Plan = request.Plan with { Seed = 2 } }), Is.Null);
+        Assert.That(stored.Take(request with { KnownIssues = shorter }), Is.Null);
+        Assert.That(stored.Take(request)?.Symptoms.Single().Findings, Is.EqualTo(Stale.Findings));
+        Assert.That(stored.Take(request), Is.Null);
+    }
+
+    [TestCase(CauseStatus.New, Verdict.Invalid)]
+    [TestCase(CauseStatus.Shared, Verdict.Valid)]
+    [TestCase(CauseStatus.Undecided, Verdict.Unknown)]
+    public void A_comparison_decides_a_campaign_also_after_a_merge(CauseStatus status, Verdict verdict)
+    {
+        var run = new CampaignRun("random", "process", Request.Plan, "replay");
+        var folder = CampaignFolder.Open(
+            _folder.Path, ImmutableDictionary<string, string>.Empty, DateTimeOffset.UnixEpoch);
+        var stored = new RunStore(_folder.Path).Create(run.Name, DateTimeOffset.UnixEpoch);
+        using (var file = File.Create(stored.Verdict))
+            VerdictFile.Write(Judged(Verdict.Invalid), file);
+        using (var journal = new Journal<CampaignEntry>(folder.Journal))
+            journal.Append(new CampaignEntry(run.Id, 1, stored.Root, Error: null));
+        var campaign = new Campaign("test", IsComplete: false, [run]);
+        ShardFile.Write(folder, campaign, new Shard(1, 1), ImmutableDictionary<string, string>.Empty);
+        var cause = new ComparedCause("stale-read", status, new Tally(4, 4, 1), new Tally(1, 4, 1));
+        ComparisonFile.WriteAll(folder.Root, [new(run.Id, new BuildComparison(verdict, "why", [cause]))]);
+        folder.Close();
+
+        var merged = CampaignMerge.Read([folder.Root], []);
+
+        Assert.That(merged.Verdict, Is.EqualTo(verdict));
+        Assert.That(CampaignConclusion.Of(merged, ""), Does.Contain("4 of 4 against 1 of 4"));
+    }
+
+    [TestCase("rollout --against missing", "is not a file")]
+    [TestCase("rollout --against-budget 1m", "add --against")]
+    [TestCase("rollout --against /bin/true --against-budget soon", "--against-budget soon")]
+    [TestCase("rollout --against /bin/true --keep", "--keep")]
+    [TestCase("rollout --bisect", "add --plan")]
+    [TestCase("rollout --repeat 0", "out of range")]
+    [TestCase("rollout --cause stale-read", "add --repeat")]
+    [TestCase("scenario rollout-quiet --bisect --cause stale-raed", "is unknown")]
+    [TestCase("scenario rollout-quiet --bisect --against /bin/true", "leave out --against")]
+    public async Task Bad_options_are_refused_before_any_run(string line, string reason) =>
+        (await CommandLineRun.OfAsync([.. line.Split(' '), "--driver", "process", "--store", _folder.Path]))
+            .IsBadInput(reason);
+
+    [Test]
+    public void Coverage_of_several_runs_is_gathered_without_truncated_counters()
+    {
+        foreach (var run in (string[])["1", "2"])
+        {
+            var files = Directory.CreateDirectory(_folder.At(run, GoRuntime.CoverFolder)).FullName;
+            File.WriteAllText($"{files}/covmeta.a", "metadata");
+            File.WriteAllText($"{files}/covcounters.a.{run}", $"counters\0cwm{new string('\0', 12)}");
+            File.WriteAllText($"{files}/covcounters.a.cut", "counters without their footer");
+            GoCoverage.Collect(new RunFolder(_folder.At(run)), _folder.At("all"), TextWriter.Null);
+        }
+
+        Assert.That(
+            Directory.GetFiles(_folder.At("all"), "cov*").Select(Path.GetFileName),
+            Is.EquivalentTo(["covmeta.a", "covcounters.a.1", "covcounters.a.2"]));
+    }
+
+    private static RunVerdict Judged(Verdict verdict) =>
+        new([new CheckResult("linearizable", verdict, [StaleRead], ImmutableSortedDictionary<string, long>.Empty)])
+        {
+            Causes = [new Cause("stale-read", "a stale read", StaleRead, 1) { Signature = "stale-read", Time = 5 }],
+        };
+
+    private async Task<(int Code, int Runs)> BisectAsync(RunSample result, CauseRates? rates)
+    {
+        var runs = 0;
+        var series = new SeriesRequest([Request]) { Sought = SoughtCause.Of(Stale), Rates = rates };
+        return (await Bisection.RunAsync(series, RunAsync, TextWriter.Null), runs);
+
+        Task<RunSample> RunAsync(RolloutRequest _)
+        {
+            runs++;
+            return Task.FromResult(result);
+        }
+    }
+}

@@ -1,0 +1,16 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.Comparisons;
+
+/// <summary>What the runs of one plan on a candidate build and on its base showed.</summary>
+/// <param name="Verdict">Invalid if the candidate is worse, valid if it is not, and unknown if that is open.</param>
+/// <param name="Reason">Why, as a clause.</param>
+/// <param name="Causes">The gravest first.</param>
+public sealed record BuildComparison(Verdict Verdict, string Reason, ImmutableArray<ComparedCause> Causes)
+{
+    /// <summary>The base's binary or image.</summary>
+    public string? Base { get; init; }
+
+    public string? BaseDigest { get; init; }
+}

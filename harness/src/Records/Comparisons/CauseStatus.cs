@@ -1,0 +1,26 @@
+namespace Elastickv.Jepsen.Harness.Records.Comparisons;
+
+/// <summary>What a comparison of two builds says about a cause. Reports list causes in this order.</summary>
+public enum CauseStatus
+{
+    /// <summary>Only the candidate shows it.</summary>
+    New,
+
+    /// <summary>The candidate shows it significantly more often.</summary>
+    MoreFrequent,
+
+    /// <summary>The candidate shows it with far more findings.</summary>
+    MoreDamage,
+
+    /// <summary>The candidate was meant to fix it, and shows it.</summary>
+    NotFixed,
+
+    /// <summary>The runs do not tell.</summary>
+    Undecided,
+
+    /// <summary>Only the base shows it.</summary>
+    Fixed,
+
+    /// <summary>The base shows it too.</summary>
+    Shared,
+}

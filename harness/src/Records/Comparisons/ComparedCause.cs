@@ -1,0 +1,34 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.Comparisons;
+
+/// <summary>One cause in a comparison of two builds.</summary>
+public sealed record ComparedCause(string Signature, CauseStatus Status, Tally Candidate, Tally Base)
+{
+    /// <summary>The folder of the first run that showed it.</summary>
+    public string? Run { get; init; }
+
+    public Verdict Verdict => Status switch
+    {
+        CauseStatus.Fixed or CauseStatus.Shared => Verdict.Valid,
+        CauseStatus.Undecided => Verdict.Unknown,
+        _ => Verdict.Invalid,
+    };
+
+    private string Words => Status switch
+    {
+        CauseStatus.New => "new",
+        CauseStatus.MoreFrequent => "more frequent",
+        CauseStatus.MoreDamage => $"more damage ({Candidate.Findings} findings against {Base.Findings})",
+        CauseStatus.NotFixed => "not fixed",
+        CauseStatus.Fixed => "fixed",
+        CauseStatus.Shared => "also in the base",
+        _ => "undecided",
+    };
+
+    /// <summary>The status and the counts, as in <c>new, 4 of 4 against 0 of 4</c>.</summary>
+    public string FormatStatus() => $"{Words}, {Candidate} against {Base}";
+
+    public override string ToString() => $"{FormatStatus()}: {PrintableText.Of(Signature)}";
+}
