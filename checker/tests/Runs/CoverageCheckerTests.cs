@@ -76,7 +76,7 @@ public class CoverageCheckerTests
     }
 
     [TestCase(RunNote.CutShort, "stopped the run after 12.3 s, before its plan had finished")]
-    [TestCase(RunNote.Abandoned, "aborted the run after 12.3 s, in stage healing")]
+    [TestCase(RunNote.Abandoned, "aborted the run after 12.3 s")]
     public void A_run_that_a_person_ended_is_unknown_and_says_so(string note, string expected)
     {
         var result = Check(new RunEvent(12_300_000_000, RunEventKind.Note, note, [], "healing"));
@@ -145,7 +145,7 @@ public class CoverageCheckerTests
             capture-lost at n2 of no key by : Capture early of n2 is missing from the stored run: restore it, or check a complete run.
             fault-dropped at n3 of no key by : A planned fault was not injected: f7 kill: no time.
             cut-short at no node of no key by : The user stopped the run after 0.0 s, before its plan had finished.
-            abandoned at no node of no key by : The user aborted the run after 0.0 s, in stage healing, so its disks were not captured.
+            abandoned at no node of no key by : The user aborted the run after 0.0 s, so its disks were not captured.
 
             """));
     }

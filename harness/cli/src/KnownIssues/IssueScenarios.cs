@@ -13,7 +13,8 @@ internal static class IssueScenarios
     private static readonly ImmutableArray<string> BuiltIn = [.. ScenarioCatalogue.All.Select(one => one.Name)];
 
     public static ImmutableArray<string> AllowedIn(IEnumerable<KnownIssue> issues) =>
-        [.. BuiltIn.Union(issues.Select(issue => issue.Scenario).OfType<string>().Where(IsAllowed), StringComparer.Ordinal)];
+        [.. BuiltIn.Union(
+            issues.Select(issue => issue.Scenario).OfType<string>().Where(IsAllowed), StringComparer.Ordinal)];
 
     public static bool IsAllowed(string name) => BuiltIn.Contains(name) || !BuiltIn.Any(other => IsNear(name, other));
 
@@ -24,6 +25,7 @@ internal static class IssueScenarios
         (one, other) = (one[same..], other[same..]);
         while (one.Length > 0 && other.Length > 0 && one[^1] == other[^1])
             (one, other) = (one[..^1], other[..^1]);
-        return (one.Length <= 1 && other.Length <= 1) || (one is [var first, var second] && other == $"{second}{first}");
+        return (one.Length <= 1 && other.Length <= 1)
+            || (one is [var first, var second] && other == $"{second}{first}");
     }
 }

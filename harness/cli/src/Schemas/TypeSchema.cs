@@ -25,7 +25,8 @@ internal static class TypeSchema
     public static JsonObject Define(Type type) => ConfigFile.Options.GetTypeInfo(type) switch
     {
         { PolymorphismOptions: { } family } => Family(family),
-        { Kind: JsonTypeInfoKind.Object } record => Record(record.Properties.Where(property => property.Set is not null)),
+        { Kind: JsonTypeInfoKind.Object } record =>
+            Record(record.Properties.Where(property => property.Set is not null)),
         { Kind: JsonTypeInfoKind.Enumerable } names when names.ElementType == typeof(string) =>
             new() { ["type"] = List(["array", "string"]), ["items"] = Typed("string") },
         { Kind: JsonTypeInfoKind.Enumerable } list => ListOf(Of(list.ElementType!)),

@@ -32,14 +32,16 @@ public sealed class ConfigFilesTests : IDisposable
     [TestCase(Known, """{"id": "a", "link": "", "avoid": []}""", "\"avoid\" must be an object")]
     [TestCase(Known, """{"id": "a", "link": "", "nodes": 3}""", "\"nodes\" must be a string or a list")]
     [TestCase(Known, """{"id": "a", "link": "", "explains": [{"kind": "x"}]}""", "\"explains[0].kind\" must be one of")]
-    [TestCase("scenario", """{"version": 1, "steps": [{"wait": {"on": "x"}}]}""", "\"wait.on\" must be one of election")]
+    [TestCase(
+        "scenario", """{"version": 1, "steps": [{"wait": {"on": "x"}}]}""", "\"wait.on\" must be one of election")]
     public async Task A_mistake_is_named(string command, string text, string reason) =>
         (await CommandLineRun.OfAsync([.. command.Split(' '), Write(text)])).IsBadInput(reason);
 
     [Test]
     public void Other_spellings_are_accepted_where_the_meaning_is_plain()
     {
-        var issue = KnownIssueFile.Read(Write("""{"id": 1201, "link": "", "signature": "a", "nodes": "d9a"}""")).Single();
+        var issue = KnownIssueFile.Read(Write("""{"id": 1201, "link": "", "signature": "a", "nodes": "d9a"}"""))
+            .Single();
         var part = CampaignFile.Read(Write("""
             {"$schema": "x", "description": "y", "parts": {"scenarios": "random", "seeds": "7", "time-limit": "1.5m"}}
             """)).Parts.Single();

@@ -36,7 +36,8 @@ public sealed class KnownIssueCommandTests : IDisposable
     [TestCase("stale-leadr")]
     [TestCase("stale-laeder")]
     public void A_misspelled_built_in_scenario_is_refused(string name) => Assert.That(
-        () => Choose("--known-issues", Write($$"""{"id": "a", "link": "", "signature": "b", "scenario": "{{name}}"}""")),
+        () => Choose(
+            "--known-issues", Write($$"""{"id": "a", "link": "", "signature": "b", "scenario": "{{name}}"}""")),
         Throws.Exception.With.Message.Contains("unknown scenario"));
 
     [TestCase("judge run --known-issues elastickv --drop-known U-0", "U-0 is in no list")]
@@ -49,13 +50,15 @@ public sealed class KnownIssueCommandTests : IDisposable
 
     [Test]
     public async Task The_printed_list_is_a_valid_file_with_the_shipped_issues() => Assert.That(
-        Choose("--known-issues", Write((await CommandLineRun.OfAsync("known-issue", "--shipped")).Output)).Issues.Length,
+        Choose("--known-issues", Write((await CommandLineRun.OfAsync("known-issue", "--shipped")).Output))
+            .Issues.Length,
         Is.EqualTo(KnownIssueFile.ReadShipped().Length));
 
     [Test]
     public async Task The_new_causes_of_a_moved_campaign_are_explained_and_added_once()
     {
-        await Checkout.RunAsync("tar", "-xzf", "harness/cli/tests/Fixtures/store-529d455-invalid.tar.gz", "-C", _folder);
+        await Checkout.RunAsync(
+            "tar", "-xzf", "harness/cli/tests/Fixtures/store-529d455-invalid.tar.gz", "-C", _folder);
         var (store, latest) = (Path.Combine(_folder, "store"), Path.Combine(_folder, "store/latest"));
         var run = new RunStore(store).Runs.Single();
         await CommandLineRun.OfAsync("judge", run.Root);

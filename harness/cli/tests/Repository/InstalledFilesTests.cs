@@ -17,7 +17,8 @@ public sealed class InstalledFilesTests : IDisposable
     {
         Assert.That(await Checkout.RunAsync("bash", "harness/packaging/manual", _folder), Is.EqualTo((0, "")));
 
-        var links = ManualPage.Names.SelectMany(name => new ManualPage(name, File.ReadAllText(At(name))).Links).ToList();
+        var links = ManualPage.Names.SelectMany(name => new ManualPage(name, File.ReadAllText(At(name))).Links)
+            .ToList();
 
         Assert.That(links, Has.Count.GreaterThan(50));
         Assert.That(links.Where(link => !Path.Exists(At(link.File))), Is.Empty);

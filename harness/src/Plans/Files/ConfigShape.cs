@@ -57,7 +57,8 @@ internal static class ConfigShape
         foreach (var (name, value) in fields.Where(item => !fitted.ContainsKey(item.Key)))
         {
             var property = known.Find(candidate => candidate.Name == name) ?? throw new JsonException(
-                $"unknown field \"{Join(path, name)}\"; use one of {string.Join(", ", known.Select(one => one.Name))}.");
+                $"unknown field \"{Join(path, name)}\"; "
+                + $"use one of {string.Join(", ", known.Select(one => one.Name))}.");
             var isTextList = property.CustomConverter is not null && property.PropertyType == typeof(string);
             fitted[name] = value is null && property.IsSetNullable
                 ? null

@@ -34,7 +34,8 @@ internal sealed class OverlapChecker(Plan plan) : IChecker
                 IsDoubt = true,
             }),
         ];
-        var witnessed = pairs.ToImmutableSortedDictionary(pair => pair.Name, pair => pair.Late < 0 ? 1L : 0, StringComparer.Ordinal);
+        var witnessed = pairs.ToImmutableSortedDictionary(
+            pair => pair.Name, pair => pair.Late < 0 ? 1L : 0, StringComparer.Ordinal);
         return new CheckResult(Name, missed.IsEmpty ? Verdict.Valid : Verdict.Unknown, missed, witnessed);
     }
 
@@ -49,7 +50,8 @@ internal sealed class OverlapChecker(Plan plan) : IChecker
         }
 
         // Events name the action, which a plan may repeat.
-        var turn = plan.Steps.OfType<RolloutStep>().TakeWhile(one => one.Id != step.Id).Count(one => one.Action == action);
+        var turn = plan.Steps.OfType<RolloutStep>().TakeWhile(one => one.Id != step.Id)
+            .Count(one => one.Action == action);
         return (Find(RunEventKind.RolloutBegin), Find(RunEventKind.RolloutEnd));
 
         long? Find(string kind) =>

@@ -31,6 +31,7 @@ internal static partial class PortableCommand
         return $"{word[..^path.Length]}.{path[start..]}";
     }
 
-    [GeneratedRegex(@"(\$'([^'\\]|\\.)*'|'[^']*'|\\.|[^ ])+", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(
+        @"(\$'([^'\\]|\\.)*'|'[^']*'|\\.|[^ ])+", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Word();
 }

@@ -18,7 +18,8 @@ public sealed class OverlapCheckerTests
     public void A_fault_must_begin_before_the_other_step_ends(string during, long begins, Verdict expected)
     {
         var rotation = Rollout("rotate-storage");
-        var plan = Of(rotation, rotation with { Id = "again" }, Kill("first", "n1"), Kill("k", "n2", new Trigger { During = during }));
+        var plan = Of(
+            rotation, rotation with { Id = "again" }, Kill("first", "n1"), Kill("k", "n2", new Trigger { During = during }));
         var run = new RunRecord
         {
             History = new History([]),

@@ -9,7 +9,8 @@ public sealed class PortableCommandTests
     [TestCase("--known-issues", "/ci/repo/a\n' b.json", "./a\n' b.json")]
     [TestCase("--against", "ghcr.io/o/node:1", "ghcr.io/o/node:1")]
     [TestCase("--node-arg", "/etc/x --plan /y", "/etc/x --plan /y")]
-    public void Only_the_paths_of_the_suites_own_inputs_change(string option, string value, string expected) => Assert.That(
+    public void Only_the_paths_of_the_suites_own_inputs_change(
+        string option, string value, string expected) => Assert.That(
         PortableCommand.Format(ShellWords.Join(["/ci/my temp/elastickv-jepsen", option, value]), "/ci/repo"),
         Is.EqualTo(ShellWords.Join(["elastickv-jepsen", option, expected])));
 }

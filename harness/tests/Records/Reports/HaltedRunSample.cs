@@ -20,7 +20,8 @@ internal static class HaltedRunSample
     public static RunVerdict Result { get; } =
         new([new CheckResult("refusals", Verdict.Invalid, [Died], ImmutableSortedDictionary<string, long>.Empty)])
         {
-            Causes = [new Cause("node-died", "a halt", Died, 1) { Signature = "node-down: x", Time = Died.Time, Nodes = ["n1"] }],
+            Causes =
+                [new Cause("node-died", "a halt", Died, 1) { Signature = "node-down: x", Time = Died.Time, Nodes = ["n1"] }],
         };
 
     public static StoredRun Run(string folder) => FailedRunSample.Run(folder) with
@@ -45,6 +46,7 @@ internal static class HaltedRunSample
     private static DiskImage Disk(string node, string[] lines)
     {
         var log = Encoding.UTF8.GetBytes(string.Join('\n', lines));
-        return new DiskImage(node, CaptureLabel.Final, [new DiskFile("node.log", log.Length, () => new MemoryStream(log))]);
+        return new DiskImage(
+            node, CaptureLabel.Final, [new DiskFile("node.log", log.Length, () => new MemoryStream(log))]);
     }
 }

@@ -32,7 +32,8 @@ public static class NewCauses
                 var run = new RunFolder(RunPlaces.Locate(campaign, recorded));
                 var file = Array.Find([run.Verdict, RunPlaces.VerdictCopy(campaign, recorded)], File.Exists);
                 using var stream = File.OpenRead(file ?? throw Missing(recorded));
-                if (OfRun(VerdictFile.Read(stream, file)) is { Verdict: Verdict.Invalid, Causes.IsEmpty: false } verdict)
+                if (OfRun(VerdictFile.Read(stream, file))
+                    is { Verdict: Verdict.Invalid, Causes.IsEmpty: false } verdict)
                     found.Add((File.Exists(run.Plan) ? run : throw Missing(recorded), verdict));
             }
 
@@ -41,14 +42,15 @@ public static class NewCauses
         catch (Exception exception) when (exception is not StoreException && ShardSearch.IsDamage(exception))
         {
             throw new StoreException(
-                $"cannot read the campaign in {path}: {exception.Message} Name the folder of one of its runs.", exception);
+                $"cannot read the campaign in {path}: {exception.Message} Name one of its runs.", exception);
         }
     }
 
     private static List<string> ListRuns(CampaignFolder campaign)
     {
         if (File.Exists(campaign.Order))
-            return [.. RunPlaces.Entries(campaign).OrderBy(run => run.Seconds).Select(run => run.Folder).OfType<string>()];
+            return [.. RunPlaces.Entries(campaign).OrderBy(run => run.Seconds)
+                .Select(run => run.Folder).OfType<string>()];
         using var merged = JsonDocument.Parse(File.ReadAllBytes(campaign.Verdict));
         return
         [
@@ -60,5 +62,5 @@ public static class NewCauses
     }
 
     private static StoreException Missing(string run) => new(
-        $"the campaign's run {RunPlaces.Label(run)} is not here: unpack the store of its shard, and name STORE/latest.");
+        $"the campaign's run {RunPlaces.Label(run)} is not here: unpack its shard's store, and name STORE/latest.");
 }

@@ -21,7 +21,8 @@ internal static class AdminCallExcerpt
     {
         if (cause.Time is not { } time || cause.Signature?.StartsWith(Cause.NodeDown, StringComparison.Ordinal) != true)
             return;
-        var calls = run.Timeline.Where(entry => IsCall(entry) && entry.Time >= time - Before && entry.Time <= time + After)
+        var calls = run.Timeline
+            .Where(entry => IsCall(entry) && entry.Time >= time - Before && entry.Time <= time + After)
             .ToLookup(call => call.Time <= time);
         if (calls.Count == 0)
             return;
@@ -37,11 +38,13 @@ internal static class AdminCallExcerpt
         string Format(RunEvent call) => $"| {Seconds(call.Time)} | {Escape(string.Join(", ", call.Nodes))} "
             + $"| {Escape(call.Name)} | {Escape(call.Detail)} |";
 
-        string Escape(string? cell) => Markdown.Text(TextLayout.Shorten(RunPaths.Strip(cell ?? "", run.Folder), MaxWidth));
+        string Escape(string? cell) =>
+            Markdown.Text(TextLayout.Shorten(RunPaths.Strip(cell ?? "", run.Folder), MaxWidth));
     }
 
     /// <summary>The admin faults record the calls that may be accepted in a note with their own name.</summary>
-    private static bool IsCall(RunEvent entry) => entry.Kind is RunEventKind.ForbiddenCall or RunEventKind.RolloutAttempt
+    private static bool IsCall(RunEvent entry) =>
+        entry.Kind is RunEventKind.ForbiddenCall or RunEventKind.RolloutAttempt
         || (entry.Kind == RunEventKind.Note && entry.Name.StartsWith("admin-", StringComparison.Ordinal));
 
     private static string Seconds(long time) => string.Create(CultureInfo.InvariantCulture, $"{time / 1e9:0.000} s");

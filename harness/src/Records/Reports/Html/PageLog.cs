@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Reports.Logs;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>A node's log in a report. Of a long one it has the start, the end and the lines around each cause.</summary>
+/// <summary>A node's log in a report. A long one keeps the start, the end and the lines around each cause.</summary>
 /// <param name="Node">The node.</param>
 /// <param name="File">Its path on the node's disk, as findings name it.</param>
 /// <param name="Location">Where the whole log is in the run's folder.</param>
@@ -25,7 +25,8 @@ internal sealed record PageLog(string Node, string File, string Location, bool I
         var nearCauses = marks
             .SelectMany(mark => Enumerable.Range(mark.Index - LinesAroundCause, 2 * LinesAroundCause))
             .ToHashSet();
-        var (kept, tail, isCut) = (new List<(int Index, LogLine Line)>(), new Queue<(int Index, LogLine Line)>(), false);
+        var (kept, tail, isCut) =
+            (new List<(int Index, LogLine Line)>(), new Queue<(int Index, LogLine Line)>(), false);
         foreach (var (index, line) in log.Read().Index())
         {
             tail.Enqueue((index, line with { Text = TextLayout.Shorten(line.Text, MaxWidth) }));
