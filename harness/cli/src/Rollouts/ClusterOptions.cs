@@ -86,7 +86,9 @@ internal sealed class ClusterOptions
             new DriverRequest(
                 parsed.GetValue(_driver)
                     ?? _upgrade.ImpliedDriver(parsed)
-                    ?? (NamesNode(parsed) ? null : DriverRequest.ImpliedByBase(parsed)), parsed.GetValue(_nodeBinary), parsed.GetValue(_image))
+                    ?? (NamesNode(parsed) ? null : DriverRequest.ImpliedByBase(parsed)),
+                parsed.GetValue(_nodeBinary),
+                parsed.GetValue(_image))
             {
                 Engines = EngineList.Parse(parsed.GetRequiredValue(_engines)),
             },

@@ -8,7 +8,9 @@ namespace Elastickv.Jepsen.Cli.Series;
 /// <param name="Budget">How long all comparisons of the command may take.</param>
 internal sealed record BaseBuild(RunSubject Node, TimeSpan Budget)
 {
-    /// <summary>The same run on this build. A planted defect stands for the candidate's change, and is left out.</summary>
+    /// <summary>
+    /// The same run on this build. A planted defect stands for the candidate's change, and is left out.
+    /// </summary>
     public RolloutRequest Repeat(RolloutRequest request) => request with
     {
         Plan = request.Plan with { Settings = request.Plan.Settings with { Defect = null } },

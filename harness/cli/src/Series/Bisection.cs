@@ -36,7 +36,7 @@ internal static class Bisection
             for (var clean = 0; clean < needed; clean = runs.Count(sought.Counts))
             {
                 if (runs.Count - clean >= clean + MaxExcessMisses)
-                    return await EndAsync(Skip, $"SKIP: this build does not reach {sought.FindMissing(runs[^1]).First()}");
+                    return await EndAsync(Skip, $"SKIP: runs do not reach {sought.FindMissing(runs[^1]).First()}");
                 var request = series.Runs[runs.Count % series.Runs.Count];
                 runs.Add(await SeriesText.ShowAsync($"run {runs.Count + 1}", () => run(request), output));
                 if (!sought.IsShownBy(runs[^1]))

@@ -78,7 +78,9 @@ internal sealed class BuildComparer : IDisposable
             var label = $"pair {runs.Base.Count + 1}, {(runs.IsTurnOfBase ? "base" : "candidate")}";
             runs.Add(await SeriesText.ShowAsync(
                 label,
-                () => runs.IsTurnOfBase ? RunBaseAsync(_against.Repeat(request)) : candidate.RunAsync(request, _end.Token),
+                () => runs.IsTurnOfBase
+                    ? RunBaseAsync(_against.Repeat(request))
+                    : candidate.RunAsync(request, _end.Token),
                 _output));
         }
 

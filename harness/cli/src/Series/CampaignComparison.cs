@@ -17,7 +17,9 @@ namespace Elastickv.Jepsen.Cli.Series;
 internal sealed class CampaignComparison(
     CampaignOrder order, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
 {
-    /// <summary>Records the comparisons in the campaign's folder. A resumed campaign keeps those that were decided.</summary>
+    /// <summary>
+    /// Records the comparisons in the campaign's folder. A resumed campaign keeps those that were decided.
+    /// </summary>
     /// <param name="against">Null if nothing is compared, which removes the comparisons of an earlier attempt.</param>
     public async Task RunAsync(BaseBuild? against, CampaignResult result, CampaignFolder folder)
     {
@@ -56,7 +58,8 @@ internal sealed class CampaignComparison(
     {
         var causes = done.Values.SelectMany(comparison => comparison.Causes).ToList();
         var verdicts = run.Symptoms.Where(symptom => !symptom.IsAccepted && !symptom.IsConsequence)
-            .Select(symptom => causes.Where(one => one.Signature == symptom.Signature).Max(one => (Verdict?)one.Verdict))
+            .Select(symptom =>
+                causes.Where(one => one.Signature == symptom.Signature).Max(one => (Verdict?)one.Verdict))
             .ToList();
         return verdicts.Contains(Verdict.Invalid) && !verdicts.Contains(null);
     }
@@ -65,7 +68,8 @@ internal sealed class CampaignComparison(
         BaseBuild against, CampaignFolder folder)
     {
         var decided = ComparisonFile.ReadAll(folder.Root).Where(run => run.Value.Verdict != Verdict.Unknown).ToList();
-        var digest = decided.Count == 0 ? null : await Subjects.DigestAsync(against.Node, engine: null, signals.Abandon);
+        var digest =
+            decided.Count == 0 ? null : await Subjects.DigestAsync(against.Node, engine: null, signals.Abandon);
         return decided.Where(run => run.Value.BaseDigest == digest).ToImmutableDictionary(StringComparer.Ordinal);
     }
 }

@@ -13,9 +13,11 @@ internal static class CauseChoice
     /// <summary>A cause of which only the name is known.</summary>
     /// <exception cref="BadInputException">No cause can have that name, so every build would pass.</exception>
     public static SoughtCause FromName(string name) =>
-        name.Split(": ")[0] is var mechanism && (mechanism == Cause.NodeDown || CauseFinder.Mechanisms.Contains(mechanism))
+        name.Split(": ")[0] is var mechanism
+        && (mechanism == Cause.NodeDown || CauseFinder.Mechanisms.Contains(mechanism))
             ? new SoughtCause(name, symptom => symptom.IsCalled(name), [Milestones.WholePlan])
-            : throw new BadInputException($"--cause {name} is unknown: copy a signature or mechanism from verdict.json.");
+            : throw new BadInputException(
+                $"--cause {name} is unknown: copy a signature or mechanism from verdict.json.");
 
     /// <summary>
     /// A cause of a stored run: the named one, or else one that its comparison blamed, or else the first that is not
@@ -36,7 +38,8 @@ internal static class CauseChoice
         if (symptoms.Find(one => name is null ? !one.IsAccepted : one.IsCalled(name)) is not { } seen)
         {
             return name is null || symptoms.Count == 0 ? null : throw new BadInputException(
-                $"--cause {name} is not in that run: name one of {string.Join("; ", symptoms.Select(one => one.Signature))}.");
+                $"--cause {name} is not in that run: "
+                + $"name one of {string.Join("; ", symptoms.Select(one => one.Signature))}.");
         }
 
         // A list that the run did not have must not hide the cause. What its own list accepted is another bug.

@@ -39,7 +39,8 @@ internal static class DecisionRule
                 && cause.MeasureDamage(candidateRuns)[0] > cause.MeasureDamage(baseRuns)[^1];
             if (seemsWorse && Statistics.Separation(ours.Shown, theirs.Shown) <= SharedSignificance)
                 return CauseStatus.MoreDamage;
-            var seemsFrequent = ours.Shown > 0 && ours.Shown * theirs.Runs >= FrequencyFactor * theirs.Shown * ours.Runs;
+            var seemsFrequent = ours.Shown > 0
+                && ours.Shown * theirs.Runs >= FrequencyFactor * theirs.Shown * ours.Runs;
             return (seemsWorse || seemsFrequent) && !isLast ? CauseStatus.Undecided : CauseStatus.Shared;
         }
     }

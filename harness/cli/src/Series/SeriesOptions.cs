@@ -13,7 +13,7 @@ internal sealed class SeriesOptions(RepeatOption repeat)
 
     private readonly Option<bool> _bisect = new("--bisect")
     {
-        Description = "For git bisect run: repeats the plan as often as the rate of the cause needs, or --repeat times. "
+        Description = "For git bisect run: repeats the plan as often as the cause's rate needs, or --repeat times. "
             + "Exit codes: 1 the cause shows, 0 it does not, 125 the build does not start or cannot be decided.",
     };
 
@@ -41,7 +41,7 @@ internal sealed class SeriesOptions(RepeatOption repeat)
         if (first.Keep && (Bisects(parsed) || series.Against is not null))
             throw new BadInputException("--keep ends after one run: leave it out with --against and --bisect.");
         if (!Bisects(parsed) && runs.Count == 1)
-            return name is null ? series : throw new BadInputException("--cause needs several runs: add --repeat or --bisect.");
+            return name is null ? series : throw new BadInputException("--cause: add --repeat or --bisect.");
 
         if (FindRun(first.PlanPath) is { } run)
         {
@@ -53,7 +53,9 @@ internal sealed class SeriesOptions(RepeatOption repeat)
         return series with { Sought = name is null ? null : CauseChoice.FromName(name) };
     }
 
-    /// <summary>The checked run in whose folder a plan is. A link is resolved now, because <c>latest</c> moves.</summary>
+    /// <summary>
+    /// The checked run in whose folder a plan is. A link is resolved now, because <c>latest</c> moves.
+    /// </summary>
     private static RunFolder? FindRun(string? plan) =>
         plan is not null
         && new RunFolder(Path.GetDirectoryName(Path.GetFullPath(plan))!) is var run

@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Series;
 
-/// <summary>Carries out <c>rollout</c> and <c>scenario</c>: one run, repeats, a comparison or a bisection step.</summary>
+/// <summary>
+/// Carries out <c>rollout</c> and <c>scenario</c>: one run, repeats, a comparison or a bisection step.
+/// </summary>
 internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> faults, Signals signals)
 {
     private readonly TextWriter _output = parsed.InvocationConfiguration.Output;

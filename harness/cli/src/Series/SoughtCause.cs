@@ -23,7 +23,9 @@ internal sealed record SoughtCause(string Name, Func<Symptom, bool> Matches, Imm
     /// <summary>Whether a run shows it, or could have.</summary>
     public bool Counts(RunSample run) => IsShownBy(run) || !FindMissing(run).Any();
 
-    /// <summary>What a run would have needed to show it. Under another cause it would have lost its signature.</summary>
+    /// <summary>
+    /// What a run would have needed to show it. Under another cause it would have lost its signature.
+    /// </summary>
     public IEnumerable<string> FindMissing(RunSample run) =>
         Trigger.Except(run.Reached, StringComparer.Ordinal).Concat(
             from symptom in run.Symptoms

@@ -27,12 +27,13 @@ internal sealed class PairedRunsTests
         Assert.That(result.Verdict, Is.EqualTo(Verdict.Invalid));
         Assert.That(
             result.Causes.Select(cause => $"{cause}"),
-            Is.EqualTo(["new, 4 of 4 against 0 of 4: stale-read", "also in the base, 2 of 2 against 2 of 2: node-down: panic"]));
+            Is.EqualTo(
+                ["new, 4 of 4 against 0 of 4: stale-read", "also in the base, 2 of 2 against 2 of 2: node-down: panic"]));
     }
 
     [TestCase(true, Verdict.Valid)]
     [TestCase(false, Verdict.Unknown)]
-    public void A_bug_of_both_builds_passes_only_if_the_plan_was_tested(bool isConclusive, Verdict verdict) => Assert.That(
+    public void A_bug_of_both_builds_passes_only_a_tested_plan(bool isConclusive, Verdict verdict) => Assert.That(
         Compare(_ => Showing(Crash) with { IsConclusive = isConclusive }, _ => Showing(Crash)).Verdict,
         Is.EqualTo(verdict));
 
@@ -82,7 +83,7 @@ internal sealed class PairedRunsTests
     }
 
     [Test]
-    public void A_fix_needs_enough_clean_runs_that_reached_the_trigger_and_a_base_with_the_bug() => Assert.Multiple(() =>
+    public void A_fix_needs_clean_runs_that_reached_the_trigger_and_a_base_with_the_bug() => Assert.Multiple(() =>
     {
         Assert.That(Prove(4, Clean, Showing(Stale)), Is.EqualTo((Verdict.Valid, CauseStatus.Fixed)));
         Assert.That(Prove(3, Clean, Showing(Stale)), Is.EqualTo((Verdict.Unknown, CauseStatus.Undecided)));

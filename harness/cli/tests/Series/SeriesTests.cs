@@ -27,7 +27,8 @@ internal sealed class SeriesTests : IDisposable
     private readonly TestFolder _folder = new();
 
     private RolloutRequest Request => new CampaignLauncher(_folder.Path, archive: null, []).Request(
-        new CampaignSubject(new DriverChoice(Driver.Process, ""), MachineAbilities.OfProcesses, new RunSubject("process", "node")),
+        new CampaignSubject(
+            new DriverChoice(Driver.Process, ""), MachineAbilities.OfProcesses, new RunSubject("process", "node")),
         NodeSupport.EmptyPlan(ScenarioOptions.Usual),
         "test",
         folder: null);
@@ -60,7 +61,8 @@ internal sealed class SeriesTests : IDisposable
     [Test]
     public void Repeats_end_with_the_count_of_runs_that_reached_the_trigger()
     {
-        var clean = SeriesText.Summarize([Unreached, .. Enumerable.Repeat(Clean, 10)], SoughtCause.Of(Stale), "").ToList();
+        var clean =
+            SeriesText.Summarize([Unreached, .. Enumerable.Repeat(Clean, 10)], SoughtCause.Of(Stale), "").ToList();
         var flaky = SeriesText.Summarize([Showing(Stale), Clean], sought: null, "");
 
         Assert.That(clean, Has.One.Contains("26%"));

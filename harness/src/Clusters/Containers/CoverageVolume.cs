@@ -36,7 +36,9 @@ internal sealed record CoverageVolume(NodeImage Image, string Holder)
         return new CoverageVolume(covered, holder);
     }
 
-    /// <summary>Copies the files to the run's folder. A failure is only reported, so that cleaning up goes on.</summary>
+    /// <summary>
+    /// Copies the files to the run's folder. A failure is only reported, so that cleaning up goes on.
+    /// </summary>
     public async Task CollectAsync(EngineClient engine, DockerClusterOptions options)
     {
         using var timeout = new CancellationTokenSource(CopyTimeout);

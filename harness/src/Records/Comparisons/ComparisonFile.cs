@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 
-/// <summary>A run's <c>comparison.json</c>, and a campaign's <c>comparisons.json</c> with one for each run id.</summary>
+/// <summary>
+/// A run's <c>comparison.json</c>, and a campaign's <c>comparisons.json</c> with one for each run id.
+/// </summary>
 public static class ComparisonFile
 {
     private const string OfRun = "comparison.json";

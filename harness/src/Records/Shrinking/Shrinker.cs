@@ -53,7 +53,8 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
         using var search = CancellationTokenSource.CreateLinkedTokenSource(stop, searchTime.Token);
         var found = new Stack<Plan>();
         var tried = new HashSet<string>(StringComparer.Ordinal) { Digest(plan) };
-        if (!Timeline.IsEmpty && LateSteps.Remove(plan, Timeline, shown) is var cut && cut.Steps.Length < plan.Steps.Length)
+        if (!Timeline.IsEmpty && LateSteps.Remove(plan, Timeline, shown) is var cut
+            && cut.Steps.Length < plan.Steps.Length)
         {
             // A later step may have been needed to see the cause. The measurement then goes back to the whole plan.
             found.Push(plan);

@@ -76,7 +76,8 @@ public static class ShardFile
             from entry in RunPlaces.Entries(folder)
             join run in campaign.Runs on entry.Id equals run.Id
             select RunPlaces.Outcome(folder, run, entry) with { AcceptsKnown = campaign.AcceptsKnown };
-        return new StoredShard(folder, content.Origin, new CampaignResult(campaign, [.. outcomes]).WithComparisons(folder));
+        return new StoredShard(
+            folder, content.Origin, new CampaignResult(campaign, [.. outcomes]).WithComparisons(folder));
 
         CampaignRun Restore(Run run) =>
             new(run.Name, run.Driver, PlanFile.Parse(JsonSerializer.SerializeToUtf8Bytes(run.Plan), path, faults), run.Command);

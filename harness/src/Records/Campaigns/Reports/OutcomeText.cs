@@ -15,7 +15,8 @@ public static class OutcomeText
         if (outcome.Comparison is { } comparison)
         {
             var causes = comparison.Causes.Where(cause => cause.Verdict == comparison.Verdict);
-            return string.Join("; ", causes.Select(cause => $"{cause}").Prepend(comparison.Reason).Select(ShortText.Of));
+            return string.Join(
+                "; ", causes.Select(cause => $"{cause}").Prepend(comparison.Reason).Select(ShortText.Of));
         }
 
         if (judgement.Verdict == Verdict.Valid)
