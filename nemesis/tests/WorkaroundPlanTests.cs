@@ -79,7 +79,7 @@ public sealed class WorkaroundPlanTests
         }
     }
 
-    [TestCase("rotation-overtakes-registration", ExpectedResult = false)]
+    [TestCase("cutover-inherited", ExpectedResult = false)]
     [TestCase("rolling-restart-each-phase", ExpectedResult = true)]
     public bool A_scenario_keeps_its_snapshots_unless_a_node_lags_during_a_key_change(string name) =>
         ScenarioCatalogue.All.Single(each => each.Name == name).PlanOf(1, Usual).Settings.SnapshotCount

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -23,11 +24,16 @@ internal sealed class RotationOvertakesRegistration : Scenario
         new("A new leader registers under the active raft key and accepts writes.", ["live", "availability"]),
     ];
 
+    /// <summary>The node must learn of the rotation from the log.</summary>
+    public override PlanSettings Settle(PlanSettings usual) => usual with { SnapshotCount = 1_000_000 };
+
     public override void Write(Script script)
     {
         // By then a backoff that doubles from 0.1 s has just begun its first pause of 5 s.
         const double BackoffSeconds = 6.5;
-        script.RollOut(RolloutAction.EnableRaftEnvelope).Grow(30);
+
+        // Enough writes that an outage leaves most of the workload tested.
+        script.RollOut(RolloutAction.EnableRaftEnvelope).Grow(800);
         var cut = script.Begin(new PartitionHalves(), FaultTarget.Follower(1));
         script.Do(new Kill(), 0, FaultTarget.SameAs(cut)).Pause(BackoffSeconds).RollOut().End(cut);
         script.Do(new MakeLeader(), 0, FaultTarget.SameAs(cut)).Rest(12);

@@ -23,6 +23,9 @@ public sealed record Tuning
     /// <summary>Whether the first founder campaigns without waiting for an election timeout.</summary>
     internal bool HastensFirstElection { get; init; } = true;
 
+    /// <summary>Whether each raft key begins a log segment. Upstream begins one only when the last is full.</summary>
+    internal bool SeparatesRaftKeys { get; init; } = true;
+
     internal bool PreVote { get; init; } = true;
 
     /// <summary>By how much a leader's lease is shorter than the election timeout: what clocks may drift apart meanwhile, with room to spare.</summary>
@@ -54,6 +57,7 @@ public sealed record Tuning
             CatchUpEntries = 0,
             SnapshotsMembershipChanges = true,
             HastensFirstElection = false,
+            SeparatesRaftKeys = false,
             PreVote = environment("ELASTICKV_RAFT_PRE_VOTE")?.Trim()
                 is not ("0" or "f" or "F" or "false" or "FALSE" or "False"),
         };

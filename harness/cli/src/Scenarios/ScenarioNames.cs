@@ -36,7 +36,8 @@ internal static class ScenarioNames
         using var workload = WorkloadCatalogue.Create(plan, TimeProvider.System);
         string[] ofRuns =
         [
-            "live", ProgressChecker.Title, CompactionChecker.Title, "persistent-errors", "refusals", "admin",
+            "live", ProgressChecker.Title, CompactionChecker.Title, "persistent-errors", "availability",
+            "refusals", "admin",
             ErrorCodeChecker.Title, ShardChecker.Title, CoverageChecker.Title, RolloutChecker.Title,
         ];
         return [.. workload.Checkers.Concat(DiskAudit.Checkers).Select(checker => checker.Name).Union(ofRuns, StringComparer.Ordinal).Order(StringComparer.Ordinal)];

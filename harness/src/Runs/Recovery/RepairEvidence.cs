@@ -28,16 +28,18 @@ internal sealed class RepairEvidence(Timeline timeline)
     public void KeepSidecar(SupervisedNode node, byte[] content, ulong snapshot) => timeline.RecordData(
         RunEventKind.Note, SidecarKept.Note, [node.Node.Id], new SidecarKept(Encoding.UTF8.GetString(content), snapshot));
 
-    /// <summary>Captures a stopped node. One that has not finished joining holds little but what the suite gave it.</summary>
+    /// <summary>Captures a stopped node. A newcomer without a snapshot may hold only the seed store.</summary>
     public async Task KeepDiskAsync(SupervisedNode node)
     {
-        if (!node.HasOwnFiles || node.Status.Membership == Membership.Joining)
+        var isEmpty = node.Status.Membership == Membership.Joining
+            && await DataFile.FindSnapshotIndexAsync(node.Node, CancellationToken.None) == 0;
+        if (isEmpty || !node.HasOwnFiles)
             return;
         var number = Interlocked.Increment(ref _captures);
-        var label = string.Create(CultureInfo.InvariantCulture, $"before_wipe-{number}");
+        var label = string.Create(CultureInfo.InvariantCulture, $"before_repair-{number}");
         if (number > MaxCaptures)
         {
-            Miss(RunNote.CaptureSkipped, $"only the first {MaxCaptures} wiped disks are kept");
+            Miss(RunNote.CaptureSkipped, $"only the first {MaxCaptures} such disks are kept");
             return;
         }
 

@@ -71,6 +71,7 @@ internal sealed class SidecarRepair(
         var own = await node.Node.ReadSidecarAsync(cancellationToken);
         if (!OthersAreMajority(node) || await RebuildAsync(node, own, limit, cancellationToken) is not { } rebuilt)
             return false;
+        await evidence.KeepDiskAsync(node);
         await NoteLostAsync(node, own, cancellationToken);
         await node.Node.WriteSidecarAsync(AddMargin(node, rebuilt), cancellationToken);
         return await StartRepairedAsync(node, cancellationToken);

@@ -20,7 +20,7 @@ internal sealed class SeedStore
     private const string Label = "seed-store";
 
     /// <summary>The rollout's four keys, and those that nodes may add by themselves.</summary>
-    private const uint SpareKeys = 12;
+    private const int FirstKeys = 12;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(250);
@@ -48,8 +48,8 @@ internal sealed class SeedStore
         }
 
         using var wait = log.Timeline.Waits.Begin("the seed store for joining nodes");
-        var lastKey = SpareKeys + (plan.Steps.OfType<RolloutStep>().Max(step => step.Key) ?? 0);
-        used = used with { Keys = [.. Enumerable.Range(1, (int)lastKey).Select(key => (uint)key)] };
+        var planned = plan.Steps.OfType<RolloutStep>().Select(step => step.Key).OfType<uint>();
+        used = used with { Keys = [.. Enumerable.Range(1, FirstKeys).Select(key => (uint)key).Union(planned)] };
         var node = cluster.Nodes[0];
         await node.ChangeStartAsync(new StartChange { IsAlone = true }, cancellationToken);
         used = await FillAsync(cluster, control, used, time, cancellationToken);

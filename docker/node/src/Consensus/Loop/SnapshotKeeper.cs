@@ -78,7 +78,8 @@ internal sealed class SnapshotKeeper(
         wal.Append(Marker(written.Metadata));
         wal.Sync();
         core.SnapshotTaken(written.Metadata);
-        SeparateKeys();
+        if (tuning.SeparatesRaftKeys)
+            SeparateKeys();
         Shorten();
     }
 
