@@ -15,6 +15,7 @@ public static class FaultCatalogue
         new PartitionHalves(),
         new PartitionLeader(),
         new PartitionOneWay(),
+        new PartitionRing(),
         new WipeSidecar(),
         new RollbackSidecar(),
         new SlowLink(),

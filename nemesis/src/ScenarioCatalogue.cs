@@ -48,6 +48,8 @@ public static class ScenarioCatalogue
         new SqsMessages(),
         new RedisCommands(),
         new DynamoRequests(),
+        new BulkOperations(),
+        new RingPartition(),
         new S3Requests(),
         new RewrapKek(),
         new RewriteAndRetire(),

@@ -56,6 +56,10 @@ public static class WorkloadCatalogue
         SqsModelWorkload.Kind,
         RawKvWorkload.Kind,
         KeyPartsWorkload.Kind,
+        ListAppendWorkload.LongKind,
+        ConditionalAppendWorkload.Kind,
+        DynamoTablesWorkload.Kind,
+        SqsWorkload.PartitionedKind,
     ];
 
     /// <summary>The mix of a run for which none is asked, as plans spell it.</summary>

@@ -57,6 +57,8 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
     {
         [_, var variant] when !first.Finding.Frames.IsEmpty => $"a node crashes with {variant}",
         [_, var variant] when HaltedFirst(mechanism, first) => $"a node halted and cannot restart: {variant}",
+        _ when first.Finding is { Kind: MechanismCatalogue.NotLinearizable, Subject: { } rule } =>
+            $"{mechanism.What}: {rule}",
         [_, var variant] => $"{mechanism.What}: {variant}",
         _ => mechanism.What,
     };

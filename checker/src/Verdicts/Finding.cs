@@ -31,7 +31,7 @@ public sealed record Finding(string Kind, string Message)
 
     /// <summary>
     /// For an inconclusive finding that only reports something untested: its <see cref="Untested.Name"/>. A waiver
-    /// of that name lifts the finding.
+    /// of that name lifts the finding. For a violation of a model: the command and the rule that it broke.
     /// </summary>
     public string? Subject { get; init; }
 

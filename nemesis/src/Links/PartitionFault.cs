@@ -33,7 +33,7 @@ public abstract record PartitionFault : LinkFault
         return _before is { } before ? HeldBack.By(scene.Cluster.Network).Since(before) : null;
     }
 
-    private IEnumerable<(string From, string To)> Links(FaultScene scene)
+    private protected virtual IEnumerable<(string From, string To)> Links(FaultScene scene)
     {
         foreach (var (inside, outside) in scene.Border(Nodes))
         {

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Amazon.Runtime;
+using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
@@ -31,14 +32,21 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
     private readonly JsonEndpoint _endpoint = new(server, "DynamoDB_20120810", limit);
 
     /// <summary>Creates the table, unless it exists.</summary>
-    public Task<ServiceAnswer> CreateTableAsync(CancellationToken cancellationToken) => _endpoint.AskAsync(
-        new ServiceRequest("CreateTable", JsonNode.Parse(Definition)!.AsObject()),
-        isRead: false,
-        error => error.ErrorCode == "ResourceInUseException",
-        cancellationToken);
+    public Task<ServiceAnswer> CreateTableAsync(CancellationToken cancellationToken) =>
+        CreateTableAsync(new ServiceRequest("CreateTable", JsonNode.Parse(Definition)!.AsObject()), cancellationToken);
 
-    public Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken) =>
-        _endpoint.AskAsync(request, isRead, IsReply, cancellationToken);
+    public Task<ServiceAnswer> CreateTableAsync(ServiceRequest request, CancellationToken cancellationToken) =>
+        _endpoint.AskAsync(
+            request, isRead: false, error => error.ErrorCode == "ResourceInUseException", cancellationToken);
+
+    /// <summary>elastickv calls an entry of a batch unprocessed after any error, so it may have been written.</summary>
+    public async Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken)
+    {
+        var answer = await _endpoint.AskAsync(request, isRead, IsReply, cancellationToken);
+        return answer.Reply?["UnprocessedItems"] is JsonObject { Count: > 0 }
+            ? new ServiceAnswer(OperationType.Info, Reply: null, "UnprocessedItems: an entry failed or timed out")
+            : answer;
+    }
 
     /// <summary>A transaction may also be cancelled by a conflict, which says nothing about its items.</summary>
     internal static bool IsReply(AmazonServiceException error) => error.ErrorCode switch

@@ -20,12 +20,40 @@ public sealed class ListAppendWorkload(WorkloadTools tools) : RedisWorkload
         Stores = CanaryType.ListItem,
     };
 
+    internal static readonly WorkloadKind LongKind = new(
+        "long-lists",
+        't',
+        "Like list-append, with two appends to one key in a transaction, and lists of about 250 elements.",
+        tools => new ListAppendWorkload(tools, "long-lists"))
+    {
+        Stores = CanaryType.ListItem,
+        IsUsual = false,
+    };
+
     private const int MostSteps = 4;
 
     /// <summary>Lists are read as a whole, so they stay short.</summary>
-    private const int UsesOfKey = 60;
+    private const int UsesOfKey = 60, UsesOfLongKey = 500;
 
     private readonly HotKeys _keys = new(tools.Random.Fork()) { MaxUses = UsesOfKey };
+
+    private readonly bool _appendsTwice;
+
+    private ListAppendWorkload(WorkloadTools tools, string name)
+        : this(tools)
+    {
+        _keys = new HotKeys(tools.Random.Fork()) { MaxUses = UsesOfLongKey };
+        _appendsTwice = true;
+        Checkers = [new TransactionChecker(TransactionModel.ListAppend) { Name = name }];
+        Witnesses = Witnesses.Add(Witness.Succeeded("EXEC", "MULTI") with
+        {
+            Absence = "no transaction appended to a list twice",
+            Applies = invocation => invocation.Value.Items!.Value
+                .Where(step => !ReadingCalls.IsRead(step))
+                .CountBy(step => step[1])
+                .Any(list => list.Value > 1),
+        });
+    }
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new TransactionChecker(TransactionModel.ListAppend)];
 
@@ -48,9 +76,11 @@ public sealed class ListAppendWorkload(WorkloadTools tools) : RedisWorkload
         var appended = new HashSet<int>();
         for (var i = 0; i < steps.Length; i++)
         {
-            // An operation writes a key once, for its values are told apart by their keys.
             var key = _keys.Next();
-            steps[i] = tools.Random.NextBoolean() && appended.Add(key) ? Append(slot, key) : Read(key);
+            steps[i] = !tools.Random.NextBoolean() ? Read(key)
+                : appended.Add(key) ? Append(slot, key)
+                : _appendsTwice ? Append(slot, key, number: -i)
+                : Read(key);
         }
 
         return Transaction(steps);
@@ -81,8 +111,13 @@ public sealed class ListAppendWorkload(WorkloadTools tools) : RedisWorkload
 
     private static Invocation Transaction(params ReadOnlySpan<OperationValue> steps) => new(FunctionName.Txn, Key: null, OperationValue.Of(steps));
 
-    private OperationValue Append(OperationSlot slot, int key) =>
-        OperationValue.Of(OperationValue.Of("append"), OperationValue.Of(tools.Keys.Name(key)), OperationValue.Of(tools.Value(slot, key)));
+    /// <summary>
+    /// The values of an operation differ by their keys, so a second one for a key needs another number.
+    /// </summary>
+    private OperationValue Append(OperationSlot slot, int key, int? number = null) => OperationValue.Of(
+        OperationValue.Of("append"),
+        OperationValue.Of(tools.Keys.Name(key)),
+        OperationValue.Of(tools.Value(slot, number ?? key)));
 
     private OperationValue Read(int key) => OperationValue.Of(OperationValue.Of("r"), OperationValue.Of(tools.Keys.Name(key)), OperationValue.Nil);
 

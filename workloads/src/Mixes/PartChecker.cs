@@ -93,7 +93,8 @@ internal sealed class PartChecker(MixPart part, IChecker checker, bool isRequest
             }
         }
 
-        return missing;
+        return missing.FindAll(witness => !witness.IsDueOnceTried || history.Any(one =>
+            one.Type == OperationType.Invoke && witness.Matches(part.Workload, new(one.Function, one.Key, one.Value))));
     }
 
     private static CheckResult List(CheckResult result, UntestedReason reason, string name, string why) =>

@@ -33,6 +33,11 @@ public sealed record Witness(string Absence, ImmutableArray<string> Commands)
     /// <summary>Whether early versions of the suite never did this, so that their stored runs need not show it.</summary>
     public bool IsAbsentFromEarlyRuns { get; init; }
 
+    /// <summary>
+    /// Whether only a run that tried it must show it. It is for an operation that was added to a released workload.
+    /// </summary>
+    internal bool IsDueOnceTried { get; init; }
+
     /// <summary>An operation with these commands succeeded.</summary>
     public static Witness Succeeded(params ImmutableArray<string> commands) => new($"no {commands[0]} succeeded", commands);
 

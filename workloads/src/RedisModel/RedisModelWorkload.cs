@@ -175,7 +175,7 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
             if (rule is { Type: RedisGrammar.Sorted, Effect: CommandEffect.Creates })
                 _groupsWithSortedSets.Add(group);
 
-            // A sorted set survives its deletion in a transaction of elastickv, and would mix with the key's next value.
+            // A sorted set survives its deletion in a transaction of elastickv, and would mix with the next value.
             if (function == RedisHistory.Multi && program.HasDeleted && _groupsWithSortedSets.Contains(group))
                 break;
         }
@@ -201,7 +201,8 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
             : Draw(program, function, wantedType, rule => rule.Effect == CommandEffect.Creates);
         var type = first.Type ?? wantedType;
         program.Add(first, program.Keys[0], type, size);
-        if (wanted is null && function != RedisHistory.Multi && tools.Random.NextBoolean())
+        var hasPrelude = wanted is null && size == 0 && function != RedisHistory.Multi;
+        if (hasPrelude && tools.Random.NextBoolean())
         {
             program.AddTtl();
             if (tools.Random.Next(3) == 0)
@@ -211,7 +212,10 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
             }
         }
 
-        for (var i = 0; i < (wanted is null ? PrivateCommands : 1); i++)
+        // A command on two keys must check both types before it changes either.
+        if (hasPrelude && type == RedisGrammar.List && tools.Random.NextBoolean())
+            program.AddMoveToString();
+        for (var i = 0; i < (wanted is not null ? 1 : size > 0 ? PrivateCommands / 2 : PrivateCommands); i++)
             program.Add(
                 wanted ?? Draw(program, function, Vary(type)), program.Keys[tools.Random.Next(5) == 0 ? 1 : 0], type);
         return program.Build();

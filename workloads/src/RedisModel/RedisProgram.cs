@@ -72,6 +72,13 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
     /// <summary>Gives the first key a TTL, which later writes must keep or clear as in Redis.</summary>
     public void AddTtl() => Send(["PEXPIRE", Keys[0], "1000000"]);
 
+    public void AddMoveToString()
+    {
+        Send(["SET", Keys[1], "a"]);
+        Send(["RPOPLPUSH", .. Keys]);
+        Inspect(Keys[0], RedisGrammar.List);
+    }
+
     /// <summary>Removes all elements of the first key.</summary>
     public void AddDrain(string type)
     {
@@ -91,7 +98,9 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
         Send(RedisGrammar.ReadAll(key, type));
     }
 
-    /// <summary>A script of elastickv that renames a key to itself deletes it, and keeps its TTL for the next value.</summary>
+    /// <summary>
+    /// A script of elastickv that renames a key to itself deletes it, and keeps its TTL for the next value.
+    /// </summary>
     private void Send(string[] words)
     {
         var seesOldTtl = function == RedisHistory.Script && words is ["PTTL", _]

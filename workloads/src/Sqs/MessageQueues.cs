@@ -22,10 +22,25 @@ public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentD
     /// <summary>Every request finds a connection for itself.</summary>
     public bool IsUsable => true;
 
+    internal bool IsPartitioned { get; init; }
+
+    internal static Dictionary<string, string> CreateAttributes(bool isPartitioned)
+    {
+        var attributes = new Dictionary<string, string>(StringComparer.Ordinal) { ["FifoQueue"] = "true" };
+        if (isPartitioned)
+        {
+            attributes["PartitionCount"] = "4";
+            attributes["FifoThroughputLimit"] = "perMessageGroupId";
+            attributes["DeduplicationScope"] = "messageGroup";
+        }
+
+        return attributes;
+    }
+
     /// <summary>Makes a queue, unless it is there.</summary>
     public Task<MessageAnswer> CreateAsync(string queue, CancellationToken cancellationToken) => AskAsync(isRead: true, async stop =>
     {
-        var attributes = new Dictionary<string, string>(StringComparer.Ordinal) { [QueueAttributeName.FifoQueue] = "true" };
+        var attributes = CreateAttributes(IsPartitioned);
         return addresses[queue] = (await _client.CreateQueueAsync(new CreateQueueRequest { QueueName = $"{queue}.fifo", Attributes = attributes }, stop)).QueueUrl;
     }, cancellationToken);
 

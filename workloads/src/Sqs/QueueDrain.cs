@@ -15,6 +15,9 @@ internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
     /// <summary>More than twice as long as somebody may have it.</summary>
     private const int MostPauses = 50;
 
+    /// <summary>A busy node ends a receive early. With so many, each partition is the first one twice.</summary>
+    private const int EmptyReceives = 8;
+
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(10);
 
     private readonly SemaphoreSlim _turn = new(1);
@@ -33,7 +36,9 @@ internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
             {
                 while (await receipts.ReceiveAsync(queues, cancellationToken) is { IsOk: true, Text: { } message, Receipt: not null })
                     await TakeAsync(queues, message, cancellationToken);
-                if (await queues.CountAsync(queue, cancellationToken) is { IsOk: true, Text: null })
+                if (await queues.CountAsync(queue, cancellationToken) is { IsOk: true, Text: null }
+                    && (queues is not MessageQueues { IsPartitioned: true }
+                        || await StaysEmptyAsync(queues, cancellationToken)))
                     return new Completion(OperationType.Ok, TakeAll());
                 if (!queues.IsUsable)
                     break;
@@ -49,6 +54,26 @@ internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
     }
 
     public void Dispose() => _turn.Dispose();
+
+    /// <summary>
+    /// elastickv counts no messages in a partitioned queue, so only receives can show that it is empty.
+    /// </summary>
+    private async Task<bool> StaysEmptyAsync(IMessageQueues queues, CancellationToken cancellationToken)
+    {
+        for (var i = 0; i < EmptyReceives; i++)
+        {
+            if (receipts.MayHideMessages()
+                || await receipts.ReceiveAsync(queues, cancellationToken) is not { IsOk: true } answer)
+                return false;
+            if (answer is { Text: { } message, Receipt: not null })
+            {
+                await TakeAsync(queues, message, cancellationToken);
+                return false;
+            }
+        }
+
+        return true;
+    }
 
     private async Task TakeAsync(IMessageQueues queues, string message, CancellationToken cancellationToken)
     {

@@ -13,9 +13,23 @@ internal sealed class QueueReceipts(string queue, TimeProvider time)
     private readonly Lock _lock = new();
     private readonly Dictionary<string, Receipt> _receipts = new(StringComparer.Ordinal);
     private readonly HashSet<Task> _openReceives = [];
+    private readonly HashSet<Receipt> _used = [];
 
     /// <summary>When a receive last ended that may have taken a message unnoticed, or may still do so.</summary>
     private long? _lostAt;
+
+    /// <summary>
+    /// Whether a message that was received and not deleted may still be within its visibility timeout.
+    /// </summary>
+    public bool MayHideMessages()
+    {
+        lock (_lock)
+        {
+            var last = _receipts.Values.Except(_used).Select(receipt => (long?)receipt.End).Append(_lostAt).Max();
+            return _openReceives.Count > 0
+                || (last is { } end && time.GetElapsedTime(end) <= MessageVisibility.Promised);
+        }
+    }
 
     public async Task<MessageAnswer> ReceiveAsync(IMessageQueues queues, CancellationToken cancellationToken)
     {
@@ -53,6 +67,8 @@ internal sealed class QueueReceipts(string queue, TimeProvider time)
         await Task.WhenAll(rivals).WaitAsync(cancellationToken);
         lock (_lock)
         {
+            if (receipt.IsLatest)
+                _used.Add(receipt);
             var noneWasLost = _lostAt is null || (_lostAt < receipt.Start && wasHidden);
             return receipt.IsLatest && noneWasLost && ReferenceEquals(_receipts[message], receipt)
                 ? answer

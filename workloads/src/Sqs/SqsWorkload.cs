@@ -20,7 +20,18 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
         IsUsual = false,
     };
 
-    private const int Groups = 3;
+    internal static readonly WorkloadKind PartitionedKind = new(
+        "sqs-partitioned",
+        'f',
+        "Like sqs, on queues with four partitions and six message groups.",
+        tools => new SqsWorkload(tools, "sqs-partitioned"))
+    {
+        Stores = CanaryType.Message,
+        IsUsual = false,
+    };
+
+    /// <summary>elastickv creates a partitioned queue only while all nodes run, so a few are made in advance.</summary>
+    private const int PreparedQueues = 10;
     private const int UsesOfQueue = 200;
 
     /// <summary>One of so many received messages is not deleted.</summary>
@@ -29,6 +40,14 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
     private readonly HotKeys _queues = new(tools.Random.Fork()) { MaxUses = UsesOfQueue };
     private readonly SharedQueues _shared = new();
     private readonly List<Invocation> _deletions = [];
+    private readonly bool _isPartitioned;
+
+    private SqsWorkload(WorkloadTools tools, string name)
+        : this(tools)
+    {
+        _isPartitioned = true;
+        Checkers = [new ModelChecker(name, "message-queue"), new ModelChecker("partitioned-visibility", "visibility")];
+    }
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "message-queue"), new ModelChecker("visibility", "visibility")];
 
@@ -46,6 +65,10 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
     ];
 
     public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateQueue");
+
+    internal override string Protocol => Kind.Name;
+
+    private int Groups => _isPartitioned ? 6 : 3;
 
     public override ImmutableArray<string> CommandsOf(Invocation invocation) => invocation.Function switch
     {
@@ -86,15 +109,24 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
 
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken)
     {
-        await using var queues = new MessageQueues(node.Sqs, PrepareLimit, _shared.Addresses);
-        return (await queues.CreateAsync(tools.Keys.Name(0), cancellationToken)).Error;
+        await using var queues = Connect(node, PrepareLimit);
+        foreach (var name in Enumerable.Range(0, _isPartitioned ? PreparedQueues : 1).Select(tools.Keys.Name))
+        {
+            if ((await queues.CreateAsync(name, cancellationToken)).Error is { } error)
+                return error;
+        }
+
+        return null;
     }
 
-    public override IClient Open(INode node, TimeSpan limit) => Over(new MessageQueues(node.Sqs, limit, _shared.Addresses));
+    public override IClient Open(INode node, TimeSpan limit) => Over(Connect(node, limit));
 
     /// <summary>A client of one process.</summary>
     /// <param name="queues">The queues as it reaches them; its own from then on.</param>
     public IClient Over(IMessageQueues queues) => new MessageClient(queues, _shared);
+
+    private MessageQueues Connect(INode node, TimeSpan limit) =>
+        new(node.Sqs, limit, _shared.Addresses) { IsPartitioned = _isPartitioned };
 
     private Invocation Of(string function, int queue) => new(function, tools.Keys.Name(queue), OperationValue.Nil);
 }

@@ -21,21 +21,20 @@ internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictio
     /// <summary>The objects in a list of a reply.</summary>
     public static IEnumerable<JsonObject> Objects(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
 
-    public async Task<ServiceAnswer> CreateQueueAsync(string queue, CancellationToken cancellationToken)
+    public Task<ServiceAnswer> CreateQueueAsync(string queue, CancellationToken cancellationToken)
     {
         var body = new JsonObject
         {
             ["QueueName"] = $"{queue}.fifo",
             ["Attributes"] = new JsonObject { ["FifoQueue"] = "true" },
         };
-        var answer = await _endpoint.AskAsync(new("CreateQueue", body), isRead: true, _ => false, cancellationToken);
-        if (answer.Reply is not null)
-            urls[queue] = $"{answer.Reply[Url]}";
-        return answer;
+        return CreateQueueAsync(queue, body, cancellationToken);
     }
 
     public async Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken)
     {
+        if (request.Body["QueueName"] is { } name)
+            return await CreateQueueAsync($"{name}", request.Body, cancellationToken);
         var queue = $"{request.Body[Url]}";
         if (!urls.ContainsKey(queue) && await CreateQueueAsync(queue, cancellationToken) is { Reply: null } failed)
             return failed with { Type = OperationType.Fail };
@@ -48,6 +47,15 @@ internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictio
         return Objects(answer.Reply?["Failed"]).FirstOrDefault(entry => !IsAboutReceipt($"{entry["Code"]}")) is { } open
             ? new ServiceAnswer(OperationType.Info, Reply: null, $"{open["Code"]}: {open["Message"]}")
             : answer;
+    }
+
+    private async Task<ServiceAnswer> CreateQueueAsync(
+        string queue, JsonObject body, CancellationToken cancellationToken)
+    {
+        var answer = await _endpoint.AskAsync(new("CreateQueue", body), isRead: true, _ => false, cancellationToken);
+        if (answer.Reply is not null)
+            urls[queue] = $"{answer.Reply[Url]}";
+        return answer;
     }
 
     private static bool IsAboutReceipt(string code) => code.Split('.')[^1]

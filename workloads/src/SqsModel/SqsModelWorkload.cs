@@ -8,12 +8,14 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Services;
+using Elastickv.Jepsen.Workloads.Sqs;
 
 namespace Elastickv.Jepsen.Workloads.SqsModel;
 
 /// <summary>
 /// Generated SQS requests, checked against the model <c>sqs</c>. A group is a FIFO queue with two message groups. Any
-/// client may use any recent receipt, so receipts are often expired, replaced or already used.
+/// client may use any recent receipt, so receipts are often expired, replaced or already used. Private queues may have
+/// partitions, and are purged.
 /// </summary>
 internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     Kind.Name, ServiceHistory.SqsModel, new Generations(tools.Keys, tools.Random.Fork()) { MaxUndecided = 3 })
@@ -33,7 +35,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     private const string Messages = "ApproximateNumberOfMessages";
     private const int RecentReceipts = 3;
 
-    private static readonly ImmutableArray<int> Timeouts = [0, 0, 1, 5];
+    private static readonly ImmutableArray<int> Timeouts = [0, 0, 1, 5, 30];
 
     private readonly ConcurrentDictionary<string, string> _urls = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string[]> _receipts = new(StringComparer.Ordinal);
@@ -49,6 +51,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         Witness.Optional(Send + Batch),
         Witness.Optional(Delete + Batch),
         Witness.Optional(Change + Batch),
+        Witness.Optional("PurgeQueue", "DeleteQueue") with { Generate = Sequence, IsDueOnceTried = true },
     ];
 
     public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateQueue");
@@ -60,6 +63,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         var receipts = _receipts.GetValueOrDefault(queue, []);
         return draw switch
         {
+            < 3 => Sequence(slot),
             < 15 => ServiceRequest.Invoke(FunctionName.Read, queue, ReadAll(queue)),
             < 18 when _lastSend.TryGetValue(queue, out var sent) => new Invocation(ServiceHistory.Request, queue, sent),
             < 34 => Request(Send, queue, Message(slot, 0)),
@@ -138,6 +142,34 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         ["MessageGroupId"] = tools.Random.NextBoolean() ? "g" : "h",
         ["MessageDeduplicationId"] = FormattableString.Invariant($"{slot.Index}-{number}"),
     };
+
+    /// <summary>
+    /// The life of a queue. Two groups get the same id, which is a duplicate only without partitions.
+    /// </summary>
+    private Invocation Sequence(OperationSlot slot)
+    {
+        var group = Groups.Private(slot);
+        var queue = $"{group.Replace('.', '-')}.fifo";
+        var attributes = new JsonObject(MessageQueues.CreateAttributes(isPartitioned: tools.Random.Next(3) > 0)
+            .Select(one => KeyValuePair.Create(one.Key, (JsonNode?)one.Value)));
+        var (first, twin) = (Message(slot, 0), Message(slot, 1));
+        (twin["MessageGroupId"], twin["MessageDeduplicationId"]) = ("i", $"{first["MessageDeduplicationId"]}");
+        var count = ReadAll(queue).Single();
+        var receive =
+            On(Receive, new() { ["MaxNumberOfMessages"] = 1, ["VisibilityTimeout"] = 30, ["WaitTimeSeconds"] = 0 });
+        return ServiceRequest.Invoke(ServiceHistory.Sequence, group,
+        [
+            new("CreateQueue", new() { ["QueueName"] = queue, ["Attributes"] = attributes }),
+            On(Send, first), On(Send, twin), On(Send, Message(slot, 2)), receive, count,
+            On("PurgeQueue", []), count, On(Send, Message(slot, 3)), receive, count, On("DeleteQueue", []),
+        ]);
+
+        ServiceRequest On(string operation, JsonObject body)
+        {
+            body.Insert(0, "QueueUrl", queue);
+            return new ServiceRequest(operation, body);
+        }
+    }
 
     private string Recent(string[] receipts) => tools.Random.NextBoolean() ? receipts[^1] : tools.Random.Pick(receipts);
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Consistency.Services;
 namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
 /// <summary>An SQS FIFO queue in memory. It refuses a receipt that has expired or was replaced.</summary>
-internal sealed class FifoQueue
+internal sealed class FifoQueue(bool deduplicatesByGroup)
 {
     private const int Second = 1000;
 
@@ -14,6 +14,7 @@ internal sealed class FifoQueue
 
     public JsonObject Execute(string operation, JsonObject request, long now) => operation switch
     {
+        "CreateQueue" or "PurgeQueue" or "DeleteQueue" => Clear(),
         "SendMessage" => Send(request),
         "ReceiveMessage" => Receive(request, now),
         "DeleteMessage" or "ChangeMessageVisibility" => UseReceipt(request, now),
@@ -26,6 +27,12 @@ internal sealed class FifoQueue
         },
     };
 
+    private JsonObject Clear()
+    {
+        _messages.Clear();
+        return [];
+    }
+
     private JsonObject Count(int hidden) => new()
     {
         ["Attributes"] = new JsonObject
@@ -37,7 +44,8 @@ internal sealed class FifoQueue
 
     private JsonObject Send(JsonObject request)
     {
-        if (_sent.Add(request["MessageDeduplicationId"].Text()))
+        if (_sent.Add(
+            $"{(deduplicatesByGroup ? request["MessageGroupId"] : null)} {request["MessageDeduplicationId"]}"))
             _messages.Add(new Message(request["MessageGroupId"].Text(), request["MessageBody"].Text()));
         return [];
     }

@@ -28,8 +28,8 @@ internal sealed class ModelServices
         var request = JsonNode.Parse(Uri.UnescapeDataString(json))!.AsObject();
         if (protocol == ServiceHistory.SqsModel)
         {
-            var name = request["QueueUrl"].Text();
-            _queues.TryAdd(name, new FifoQueue());
+            var name = (request["QueueUrl"] ?? request["QueueName"]).Text();
+            _queues.TryAdd(name, new FifoQueue(request["Attributes"]?["DeduplicationScope"] is not null));
             return Reply(_queues[name].Execute(operation, request, now));
         }
 

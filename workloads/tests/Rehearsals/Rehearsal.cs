@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Canaries;
 using Elastickv.Jepsen.Workloads.Dynamo;
+using Elastickv.Jepsen.Workloads.DynamoModel;
 using Elastickv.Jepsen.Workloads.KeyParts;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.RawKv;
@@ -95,6 +96,7 @@ internal sealed class Rehearsal
     public static IClient Open(SeparateWorkload workload, Func<IRedisClient> connect) => workload switch
     {
         ServiceWorkload service => new ServiceClient(new MemoryServiceApi(service.Protocol, connect())),
+        ConditionalAppendWorkload items => new OptimisticClient(new MemoryServiceApi(items.Protocol, connect())),
         S3Workload objects => objects.Over(new MemoryBucket(connect())),
         SqsWorkload messages => messages.Over(new MemoryQueues(connect())),
         RawKvWorkload => new MemoryRawKv(connect()),

@@ -100,6 +100,15 @@ public class WorkloadRehearsals
         new(DynamoModelWorkload.Kind, "a transaction is forgotten", "TRANSACTWRITEITEMS", Acknowledge),
         new(S3ModelWorkload.Kind, "a deletion is forgotten", "DELETEOBJECT", Acknowledge),
         new(S3ModelWorkload.Kind, "a copy is forgotten", "COPYOBJECT", Acknowledge),
+        new(ListAppendWorkload.LongKind, "an item is lost", "RPUSH", (_, _) => RespReply.Number(1)),
+        new(ListAppendWorkload.LongKind, "a transaction is not atomic", () => new HalfTransactions()),
+        new(ConditionalAppendWorkload.Kind, "a transaction is forgotten", "TRANSACTWRITEITEMS", Acknowledge),
+        new(ConditionalAppendWorkload.Kind, "a commit is reported as cancelled", "TRANSACTWRITEITEMS", Twice),
+        new(DynamoTablesWorkload.Kind, "a batch is lost", "BATCHWRITEITEM", Acknowledge),
+        new(DynamoTablesWorkload.Kind, "a scan returns nothing", "SCAN", Acknowledge),
+        new(SqsWorkload.PartitionedKind, "a message is lost", "SENDMESSAGE", (_, _) => RespReply.SimpleString("OK"u8)),
+        new(SqsWorkload.PartitionedKind, "a message is given to two at once", "RECEIVEMESSAGE", GiveAgain),
+        new(SqsModelWorkload.Kind, "a purge is forgotten", "PURGEQUEUE", Acknowledge),
         new(SqsModelWorkload.Kind, "a batch is lost", "SENDMESSAGEBATCH", Acknowledge),
         new(SqsModelWorkload.Kind, "a deletion is forgotten", "DELETEMESSAGE", Acknowledge),
     ];
@@ -152,7 +161,7 @@ public class WorkloadRehearsals
     {
         var server = new WrongRedis("SADD", (_, _) => RespReply.Number(1));
 
-        var result = await Rehearsal.RunAsync(server, 7, [.. Kinds.Except([RedisModelWorkload.Kind])]);
+        var result = await Rehearsal.RunAsync(server, 7, [.. Kinds.Where(kind => kind.IsUsual)]);
 
         Assert.That(server.Mistakes, Is.Positive);
         Assert.That(result.Verdict.Results.Where(checker => checker.Verdict != Verdict.Valid).Select(checker => checker.Checker), Is.EqualTo(new[] { "sets" }), string.Join('\n', result.Findings));

@@ -110,7 +110,8 @@ internal sealed class ServiceCheck(
         try
         {
             var time = TimeRange.During(call, ClocksUntil);
-            return [.. specification.Parse(exchange).Select(step => new ServiceCall(call, exchange, step, time, Store))];
+            return [.. specification.Parse(exchange)
+                .Select(step => new ServiceCall(call, exchange, step, time, Store))];
         }
         catch (Exception e) when (IsOutsideModel(e))
         {

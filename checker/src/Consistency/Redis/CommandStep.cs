@@ -49,7 +49,8 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
             _ => "returns the wrong reply",
         };
         return new Mismatch(
-            $"{Command.Form} {kind}", $"{Command} returned {RedisReply.Describe(Reply)}, but Redis returns {expected}.");
+            $"{Command.Form} {kind}",
+            $"{Command} returned {RedisReply.Describe(Reply)}, but Redis returns {expected}.");
     }
 
     private static Outcome MarkEmptied(Outcome outcome) =>

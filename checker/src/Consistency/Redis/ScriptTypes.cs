@@ -69,7 +69,8 @@ internal sealed class ScriptTypes(RedisCommand command, IEnumerable<RedisCommand
         var after = outcome.Keyspace;
         if (outcome.Emptied?.Key == key)
         {
-            return Precedence.Select(type => after.GetAside(type, key)).FirstOrDefault(one => one is not null) is { } next
+            return Precedence.Select(type => after.GetAside(type, key))
+                .FirstOrDefault(one => one is not null) is { } next
                 ? after.With(key, next with { Expiry = null }).SetAside(next.Type, key, null)
                 : after;
         }

@@ -12,7 +12,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services;
 /// <param name="Step">The step.</param>
 /// <param name="Time">What the server's clock may have shown while it ran.</param>
 /// <param name="Service">What the service is called.</param>
-internal sealed record ServiceCall(Call Call, ServiceExchange Exchange, ServiceStep Step, TimeRange Time, string Service)
+internal sealed record ServiceCall(
+    Call Call, ServiceExchange Exchange, ServiceStep Step, TimeRange Time, string Service)
     : ISpecifiedStep<Rows>
 {
     public bool IsReadOnly => Step.IsReadOnly;

@@ -66,7 +66,10 @@ internal readonly record struct RowName(RowFamily Family, string Name, string Pa
     /// <summary>The queue and an id are in base64url, with the queue's generation between them.</summary>
     private static (string, string) Queued(string rest)
     {
-        var (queue, tail) = Terminated(rest);
+        // A partitioned queue has "p|" before its name, and "|" and the number of the partition after it.
+        var (queue, tail) = rest.Split('|', 3) is ["p", var name, var after]
+            ? (name, SplitAt(after, sizeof(int)).Tail)
+            : Terminated(rest);
         return (Decode(queue), Decode(SplitAt(tail, Number).Tail));
 
         static string Decode(string text) =>

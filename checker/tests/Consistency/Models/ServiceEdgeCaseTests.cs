@@ -21,7 +21,8 @@ public sealed class ServiceEdgeCaseTests
 
     [TestCase("3E-40", "0.00000000000000000000000000000000000000030", ExpectedResult = Verdict.Valid)]
     [TestCase("3E-40", "0", ExpectedResult = Verdict.Invalid)]
-    [TestCase("0.123456789012345678901234567890123", "0.1234567890123456789012345679", ExpectedResult = Verdict.Invalid)]
+    [TestCase("0.123456789012345678901234567890123", "0.1234567890123456789012345679",
+        ExpectedResult = Verdict.Invalid)]
     public Verdict Numbers_are_exact(string written, string read) =>
         Check("dynamodb", Put($"{{'N':'{written}'}}"), Get($"{{'Item':{{{Key},'n':{{'N':'{read}'}}}}}}")).Verdict;
 
@@ -60,7 +61,8 @@ public sealed class ServiceEdgeCaseTests
     [TestCase("📁", "ｋ", ExpectedResult = Verdict.Invalid)]
     public Verdict Objects_are_listed_by_their_UTF8_bytes(string first, string second)
     {
-        var listing = $"{{'Contents':[{{'Key':'{first}','Size':1}},{{'Key':'{second}','Size':1}}],'IsTruncated':false}}";
+        var listing =
+            $"{{'Contents':[{{'Key':'{first}','Size':1}},{{'Key':'{second}','Size':1}}],'IsTruncated':false}}";
         return Check("s3", Write("s3", first, 1), Write("s3", second, 1), Call("read", "ListObjectsV2", "{}", listing))
             .Verdict;
     }
@@ -70,16 +72,19 @@ public sealed class ServiceEdgeCaseTests
     public Verdict An_old_message_counts_as_delayed_only_after_a_clock_fault(bool hasFault)
     {
         var count = Call(
-            "read", "GetQueueAttributes", "{'QueueUrl':'q'}", "{'Attributes':{'ApproximateNumberOfMessagesDelayed':'1'}}");
+            "read", "GetQueueAttributes", "{'QueueUrl':'q'}",
+            "{'Attributes':{'ApproximateNumberOfMessagesDelayed':'1'}}");
         var history = $"{Write("sqs", "q", 1)} @0-1; {count} @5000-5001";
-        return CallScript.Check("sqs", history, new() { ClocksUntil = hasFault ? 9 * CallScript.Millisecond : null }).Verdict;
+        return CallScript.Check("sqs", history, new() { ClocksUntil = hasFault ? 9 * CallScript.Millisecond : null })
+            .Verdict;
     }
 
     [TestCase("'MaxNumberOfMessages':1", ExpectedResult = "ReceiveMessage returns more than MaxNumberOfMessages")]
     [TestCase("'MaxNumberOfMessages':11", ExpectedResult = "ReceiveMessage is not rejected")]
     [TestCase("'MaxNumberOfMessages':2",
         ExpectedResult = "ReceiveMessage returns a message while another of its group is in flight")]
-    [TestCase("'MaxNumberOfMessages':2,'ReceiveRequestAttemptId':'t'", ExpectedResult = "a repeated ReceiveRequestAttemptId")]
+    [TestCase("'MaxNumberOfMessages':2,'ReceiveRequestAttemptId':'t'",
+        ExpectedResult = "a repeated ReceiveRequestAttemptId")]
     [TestCase("'Other':1", ExpectedResult = "ReceiveMessage with Other")]
     public string? A_finding_names_the_rule_or_parameter(string parameters)
     {

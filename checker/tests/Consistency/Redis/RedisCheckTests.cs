@@ -94,7 +94,8 @@ public sealed class RedisCheckTests
         "RPOPLPUSH in a script loses the element")]
     [TestCase($"multi [[RPUSH k a b 2] [SET s v OK]]; command [[RPOPLPUSH k s {WrongType}]]; read [[LLEN k 1]]",
         "LLEN returns the wrong reply")]
-    [TestCase("command [[ZADD k 1 a 1]]; multi [[DEL k 1]]; read [[ZCARD k 1]]", "a deletion in MULTI leaves a sorted set")]
+    [TestCase("command [[ZADD k 1 a 1]]; multi [[DEL k 1]]; read [[ZCARD k 1]]",
+        "a deletion in MULTI leaves a sorted set")]
     [TestCase("command [[SADD k a 1]]; multi [[DEL k 1]]; read [[SCARD k 1]]", "SCARD returns the wrong reply")]
     public void On_shared_keys_a_deviation_explains_only_its_own_effect(string history, string expected) => Assert.That(
         CallScript.Check(RedisHistory.ModelName, history).Findings.Select(finding => finding.Subject),

@@ -18,14 +18,18 @@ internal static class JsonServer
     /// <param name="protocol">The operations and their dialect.</param>
     /// <param name="router">The way to the leader.</param>
     /// <param name="leaderMap">The protocol's address by Raft address, which only some dialects need.</param>
+    /// <param name="decorate">Wraps what answers the requests.</param>
     /// <exception cref="FormatException">The address is malformed.</exception>
     public static HttpEndpoint At<TBody>(
         string address,
         JsonProtocol<TBody> protocol,
         CommandRouter router,
-        ImmutableDictionary<string, string>? leaderMap = null)
+        ImmutableDictionary<string, string>? leaderMap = null,
+        Func<IJsonService, IJsonService>? decorate = null)
         where TBody : RequestMembers
     {
+        IJsonService service = new Routed<TBody>(protocol, router);
+        service = decorate?.Invoke(service) ?? service;
         return new HttpEndpoint(address, ServeAsync, MaxBodyBytes);
 
         async Task ServeAsync(HttpContext context)
@@ -33,7 +37,7 @@ internal static class JsonServer
             byte[] body = await HttpEndpoint.ReadBodyAsync(context);
             JsonReply reply = router.IsLeaderMissingFrom(leaderMap) && protocol.Dialect.LeaderUnmapped is { } unmapped
                 ? unmapped
-                : await AnswerAsync(context.Request.Headers["X-Amz-Target"].ToString(), body, protocol, router);
+                : await AnswerAsync(context.Request.Headers["X-Amz-Target"].ToString(), body, protocol, service);
             await WriteAsync(context, reply);
         }
     }
@@ -50,28 +54,35 @@ internal static class JsonServer
     }
 
     private static async Task<JsonReply> AnswerAsync<TBody>(
-        string target, byte[] body, JsonProtocol<TBody> protocol, CommandRouter router)
+        string target, byte[] body, JsonProtocol<TBody> protocol, IJsonService service)
         where TBody : RequestMembers
     {
-        JsonDialect dialect = protocol.Dialect;
         try
         {
             if (!target.StartsWith(protocol.Target, StringComparison.Ordinal))
                 throw AwsException.UnknownOperation(target);
 
-            string operation = target[protocol.Target.Length..];
+            return await service.AnswerAsync(target[protocol.Target.Length..], body);
+        }
+        catch (AwsException e)
+        {
+            return protocol.Dialect.Refused(e.ToJson());
+        }
+    }
+
+    private sealed class Routed<TBody>(JsonProtocol<TBody> protocol, CommandRouter router) : IJsonService
+        where TBody : RequestMembers
+    {
+        public async Task<JsonReply> AnswerAsync(string operation, byte[] body)
+        {
             (CommandSpec command, Arguments words) = protocol.Of(operation, body);
             InnerAnswer answer = await router.CallAsync(command, words, protocol.Refusal);
             return answer.End switch
             {
-                InnerEnd.Done => dialect.Done(operation, answer.Reply),
-                InnerEnd.Refused => dialect.Refused(Json.Parse(Encoding.UTF8.GetBytes(answer.Error))),
-                _ => dialect.Failed(answer),
+                InnerEnd.Done => protocol.Dialect.Done(operation, answer.Reply),
+                InnerEnd.Refused => protocol.Dialect.Refused(Json.Parse(Encoding.UTF8.GetBytes(answer.Error))),
+                _ => protocol.Dialect.Failed(answer),
             };
-        }
-        catch (AwsException e)
-        {
-            return dialect.Refused(e.ToJson());
         }
     }
 }

@@ -8,12 +8,25 @@ internal sealed class UpstreamDynamoDialect() : UpstreamJsonDialect("InternalSer
 {
     private const string Validation = "ValidationException";
 
+    private static readonly string[] Definition =
+        ["CreationDateTime", "KeySchema", "AttributeDefinitions", "GlobalSecondaryIndexes"];
+
+    /// <summary>A part of this node's message, and the real node's message.</summary>
+    private static readonly (string Ours, string Theirs)[] Messages =
+    [
+        ("ConditionalCheckFailed", "conditional check failed"),
+        ("Query condition missed", "unsupported key condition"),
+        ("Missing the key", "missing hash key attribute"),
+        ("Type mismatch for key", "unsupported key attribute type"),
+        ("Limit must be", "invalid Limit"),
+        ("operand type: NULL", "invalid number attribute"),
+    ];
+
     public override JsonReply Done(string operation, ReadOnlyMemory<byte> answer)
     {
         ReadOnlyMemory<byte> shortened = operation switch
         {
-            "CreateTable" or "DeleteTable" =>
-                Without(answer, "TableDescription", "CreationDateTime", "KeySchema", "AttributeDefinitions"),
+            "CreateTable" or "DeleteTable" => Without(answer, "TableDescription", Definition),
             "DescribeTable" => Without(answer, "Table", "CreationDateTime"),
             _ => answer,
         };
@@ -26,7 +39,8 @@ internal sealed class UpstreamDynamoDialect() : UpstreamJsonDialect("InternalSer
         "ResourceInUseException" => (type, "table already exists"),
         "UnknownOperationException" => (Validation, "unsupported operation"),
         "SerializationException" => (Validation, message),
-        _ => (type, message),
+        _ =>
+            (type, Array.Find(Messages, one => message.Contains(one.Ours, StringComparison.Ordinal)).Theirs ?? message),
     };
 
     private static ReadOnlyMemory<byte> Without(
@@ -35,6 +49,13 @@ internal sealed class UpstreamDynamoDialect() : UpstreamJsonDialect("InternalSer
         JsonObject body = Json.Parse(answer.Span);
         foreach (string member in members)
             body[table]!.AsObject().Remove(member);
+
+        if (body[table]!["AttributeDefinitions"] is JsonArray attributes)
+        {
+            body[table]!["AttributeDefinitions"] = new JsonArray(
+                [.. attributes.Select(one => one!.DeepClone())
+                    .OrderBy(one => $"{one["AttributeName"]}", StringComparer.Ordinal)]);
+        }
 
         return Json.Bytes(body);
     }

@@ -93,7 +93,7 @@ public sealed class NodeHost : IAsyncDisposable
             metrics,
             time,
             log.Write);
-        _frontEnds.AddRange(FrontEnds.Create(options, _redis.Router));
+        _frontEnds.AddRange(FrontEnds.Create(options, _redis.Router, seams.JsonServices));
         var raw = new RawStore(_redis.Router);
         foreach (var endpoint in _groups.Select(group => group.Endpoint))
         {

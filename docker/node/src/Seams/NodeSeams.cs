@@ -1,4 +1,5 @@
 using Elastickv.Node.Admin.Services;
+using Elastickv.Node.AwsJson;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Consensus.Loop;
@@ -54,6 +55,9 @@ internal sealed record NodeSeams
 
     /// <summary>The group as Redis clients meet it.</summary>
     public Func<IConsensus, IConsensus> Clients { get; init; } = group => group;
+
+    /// <summary>Answers the requests of DynamoDB and of SQS.</summary>
+    internal Func<IJsonService, IJsonService> JsonServices { get; init; } = service => service;
 
     /// <summary>Executes the commands of applied entries.</summary>
     public Func<ICommandExecutor, ICommandExecutor> Commands { get; init; } = executor => executor;

@@ -62,6 +62,8 @@ internal static class BatchOperations
             {
                 JsonObject answer = run(view);
                 answer["Id"] = id;
+                if ((string?)answer["MD5OfMessageAttributes"] is "")
+                    answer.Remove("MD5OfMessageAttributes");
                 successful.Add((JsonNode)answer);
             }
             catch (AwsException e)

@@ -21,11 +21,12 @@ internal static class MessageOperations
 
     public static Func<WriteView, JsonObject> Send(RequestMembers body)
     {
-        string queue = QueueOperations.Queue(body), text = body.Text(Body), group = body.Text(Group), id = body.Text("MessageDeduplicationId");
+        string queue = QueueOperations.Queue(body), text = body.Text(Body), group = body.Text(Group);
+        string? id = body.TextOrNull("MessageDeduplicationId");
         return view =>
         {
-            QueueOperations.Attributes(view.Read, queue);
-            byte[] sent = QueueRows.Sent(queue, id);
+            JsonObject attributes = QueueOperations.Attributes(view.Read, queue);
+            byte[] sent = QueueRows.Sent(queue, QueueAttributes.DeduplicationKey(attributes, group, id, text));
             if (ReadNumber(view.Read, sent) is not { } number)
             {
                 // The entries of a batch have one commit timestamp.
@@ -140,6 +141,8 @@ internal static class MessageOperations
 
     public static string Hex(ulong number) => number.ToString("x16", CultureInfo.InvariantCulture);
 
+    public static string Digest(string text) => Digest(Encoding.UTF8.GetBytes(text));
+
     [SuppressMessage("Security", "CA5351", Justification = "SQS has clients check bodies by their MD5; nothing is protected by it.")]
-    public static string Digest(string text) => Convert.ToHexStringLower(MD5.HashData(Encoding.UTF8.GetBytes(text)));
+    public static string Digest(byte[] bytes) => Convert.ToHexStringLower(MD5.HashData(bytes));
 }

@@ -9,20 +9,18 @@ namespace Elastickv.Node.Sqs;
 /// <summary>CreateQueue, ListQueues, GetQueueUrl, GetQueueAttributes, PurgeQueue and DeleteQueue.</summary>
 internal static class QueueOperations
 {
-    private const string Timeout = "VisibilityTimeout";
     private const int LongestName = 80;
 
-    public static Func<WriteView, JsonObject> Create(RequestMembers body)
+    public static Func<WriteView, JsonObject> Create(RequestMembers body) => Create(body, allowsStandard: false);
+
+    public static Func<WriteView, JsonObject> Create(RequestMembers body, bool allowsStandard)
     {
         string name = body.Text("QueueName");
-        if (name.Length > LongestName || !name.EndsWith(".fifo", StringComparison.Ordinal) || !name[..^5].All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_'))
+        bool isFifo = name.EndsWith(".fifo", StringComparison.Ordinal);
+        if (name.Length is 0 or > LongestName || !(isFifo || allowsStandard)
+            || !(isFifo ? name[..^5] : name).All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_'))
             throw SqsErrors.Unsupported("queues but those whose name ends with .fifo, of letters, digits, '-' and '_'");
-        JsonObject asked = body.Node("Attributes") as JsonObject ?? [];
-        if (asked.FirstOrDefault(one => one.Key is not ("FifoQueue" or Timeout)).Key is { } unknown)
-            throw SqsErrors.Unsupported($"the attribute {unknown}");
-        string timeout = asked[Timeout]?.GetValue<string>() ?? "30";
-        MessageOperations.RequireTimeout(int.Parse(timeout, NumberStyles.None, CultureInfo.InvariantCulture));
-        var attributes = new JsonObject { ["FifoQueue"] = "true", [Timeout] = timeout };
+        JsonObject attributes = QueueAttributes.Read(body.Node("Attributes") as JsonObject ?? [], isFifo);
         return view =>
         {
             if (view.Read.Get(QueueRows.Queue(name)) is not { } row)
@@ -62,9 +60,14 @@ internal static class QueueOperations
         return view =>
         {
             JsonObject attributes = Attributes(view, queue);
-            ILookup<bool, ulong> messages = QueueRows.All(view, queue).ToLookup(one => one.Flight?.IsOver(view.NowMs) ?? true, one => one.Number);
-            attributes["ApproximateNumberOfMessages"] = messages[true].Count().ToString(CultureInfo.InvariantCulture);
-            attributes["ApproximateNumberOfMessagesNotVisible"] = messages[false].Count().ToString(CultureInfo.InvariantCulture);
+            ILookup<string, ulong> messages = QueueRows.All(view, queue).ToLookup(
+                one => one.Flight?.IsOver(view.NowMs) != false ? ""
+                    : one.Flight.Value.Receipt == 0 ? "Delayed" : "NotVisible",
+                one => one.Number,
+                StringComparer.Ordinal);
+            foreach (string state in (string[])["", "NotVisible", "Delayed"])
+                attributes[$"ApproximateNumberOfMessages{state}"] =
+                    FormattableString.Invariant($"{messages[state].Count()}");
             return new JsonObject { ["Attributes"] = attributes };
         };
     }
@@ -99,7 +102,8 @@ internal static class QueueOperations
     public static JsonObject Attributes(ReadView view, string queue) => view.Get(QueueRows.Queue(queue)) is { } row ? Json.Parse(row) : throw SqsErrors.NoQueue();
 
     /// <summary>How long a message that was received is kept from others if the request does not say so, in seconds.</summary>
-    public static int TimeoutOf(JsonObject attributes) => int.Parse(attributes[Timeout]!.GetValue<string>(), CultureInfo.InvariantCulture);
+    public static int TimeoutOf(JsonObject attributes) =>
+        int.Parse(attributes[QueueAttributes.Timeout]!.GetValue<string>(), CultureInfo.InvariantCulture);
 
     /// <summary>Clients send everything to the node that they know; of the address only the name counts.</summary>
     private static string Address(string name) => $"http://localhost/000000000000/{name}";

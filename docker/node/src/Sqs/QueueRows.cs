@@ -24,6 +24,12 @@ internal static class QueueRows
     /// <summary>The number of the last message that was sent.</summary>
     public static byte[] LastNumber(string queue) => [.. "!sqs|last|"u8, .. Encoding.UTF8.GetBytes(queue)];
 
+    /// <summary>When the queue was last purged, and the number of the last message before that.</summary>
+    public static byte[] Purged(string queue) => [.. "!sqs|purged|"u8, .. Encoding.UTF8.GetBytes(queue)];
+
+    /// <summary>The partition that the last receive began with.</summary>
+    public static byte[] Turn(string queue) => [.. "!sqs|turn|"u8, .. Encoding.UTF8.GetBytes(queue)];
+
     public static byte[] Sent(string queue, string id) => [.. "!sqs|sent|"u8, .. Sized(queue), .. Encoding.UTF8.GetBytes(id)];
 
     /// <summary>All messages in the order in which they came, and the flight of each; null if nobody has it.</summary>
@@ -53,9 +59,9 @@ internal static class QueueRows
         return bytes;
     }
 
-    private static byte[] Sized(string queue)
+    public static byte[] Sized(string text)
     {
-        byte[] name = Encoding.UTF8.GetBytes(queue);
+        byte[] name = Encoding.UTF8.GetBytes(text);
         var length = new byte[sizeof(int)];
         BinaryPrimitives.WriteInt32BigEndian(length, name.Length);
         return [.. length, .. name];

@@ -15,5 +15,7 @@ internal static class SqsErrors
 
     public static AwsException BadReceipt() => new(Model + "ReceiptHandleIsInvalid", "The input receipt handle is invalid.");
 
-    public static AwsException ReceiptExpired() => new(Model + "InvalidParameterValue", "The receipt handle has expired.");
+    public static AwsException BadParameter(string message) => new(Model + "InvalidParameterValue", message);
+
+    public static AwsException ReceiptExpired() => BadParameter("The receipt handle has expired.");
 }

@@ -37,6 +37,9 @@ internal static class SqsProtocol
         new(Reads) { ["GetQueueAttributes"] = UpstreamOperations.Describe },
         new(Writes)
         {
+            ["CreateQueue"] = body => QueueOperations.Create(body, allowsStandard: true),
+            ["PurgeQueue"] = UpstreamQueues.Purge,
+            ["SetQueueAttributes"] = UpstreamQueues.SetAttributes,
             ["SendMessage"] = UpstreamOperations.Send,
             ["ReceiveMessage"] = UpstreamOperations.Receive,
             ["DeleteMessage"] = UpstreamOperations.Delete,

@@ -18,41 +18,52 @@ internal static class UpstreamOperations
     private const string FirstReceive = "ApproximateFirstReceiveTimestamp";
     private const string Group = MessageOperations.Group, Body = MessageOperations.Body;
     private const string DeduplicationId = "MessageDeduplicationId";
+    private const string Labels = "MessageAttributes", LabelDigest = "MD5OfMessageAttributes";
 
     private static readonly string[] IgnoredInReceive =
-        ["AttributeNames", "MessageSystemAttributeNames", "MessageAttributeNames", "ReceiveRequestAttemptId"];
+        ["AttributeNames", "MessageSystemAttributeNames", "ReceiveRequestAttemptId"];
 
     public static Func<WriteView, JsonObject> Send(RequestMembers body)
     {
         string queue = QueueOperations.Queue(body);
-        string text = body.Text(Body), group = body.Text(Group), id = body.Text(DeduplicationId);
+        string text = body.Text(Body) is [_, ..] given ? given : throw SqsErrors.BadParameter($"{Body} is required");
+        (string? group, string? id) = (body.TextOrNull(Group), body.TextOrNull(DeduplicationId));
+        (int delay, JsonNode? labels) = ((int?)body.Node("DelaySeconds") ?? 0, body.Node(Labels));
+        var answer =
+            new JsonObject { [LabelDigest] = Digest(labels), ["MD5OfMessageBody"] = MessageOperations.Digest(text) };
         return view =>
         {
-            QueueOperations.Attributes(view.Read, queue);
-            if (MessageOperations.ReadNumber(view.Read, QueueRows.Sent(queue, id)) is not { } number)
+            byte[]? sent = FindDeduplicationRow(view.Read, queue, group, id, text);
+            if (sent is null || MessageOperations.ReadNumber(view.Read, sent) is not { } number)
             {
                 number = (MessageOperations.ReadNumber(view.Read, QueueRows.LastNumber(queue)) ?? 0) + 1;
-                var attributes = new JsonObject { [DeduplicationId] = id, ["SentTimestamp"] = Text(view.NowMs) };
-                var message = new JsonObject { [Group] = group, [Body] = text, [Attributes] = attributes };
+                var attributes = new JsonObject { ["SentTimestamp"] = Text(view.NowMs) };
+                if (id is not null)
+                    attributes[DeduplicationId] = id;
+
+                // In a standard queue each message is a group of its own.
+                var message = new JsonObject { [Group] = group ?? Text((long)number), [Body] = text };
+                (message[Attributes], message[Labels]) = (attributes, labels?.DeepClone());
                 byte[] stored = Encoding.ASCII.GetBytes(MessageOperations.Hex(number));
                 view.Put(QueueRows.Message(queue, number), Json.Bytes(message).Span);
                 view.Put(QueueRows.LastNumber(queue), stored);
-                view.Store.Put(QueueRows.Sent(queue, id), stored, view.Now + MessageOperations.Remembered);
+                if (sent is not null)
+                    view.Store.Put(sent, stored, view.Now + MessageOperations.Remembered);
+                if (delay > 0)
+                    view.Put(QueueRows.Flight(queue, number), new Flight(view.NowMs + (delay * 1000L), 0).Encode());
             }
 
-            return new JsonObject
-            {
-                ["MD5OfMessageAttributes"] = "",
-                ["MD5OfMessageBody"] = MessageOperations.Digest(text),
-                ["MessageId"] = MessageOperations.Hex(number),
-                ["SequenceNumber"] = Text((long)number),
-            };
+            answer["MessageId"] = MessageOperations.Hex(number);
+            if (sent is not null)
+                answer["SequenceNumber"] = Text((long)number);
+            return answer;
         };
     }
 
     public static Func<WriteView, JsonObject> Receive(RequestMembers body)
     {
         (string queue, int most, int? timeout) = MessageOperations.ReadReceive(body);
+        bool withLabels = body.Node("MessageAttributeNames") is not null;
         foreach (string ignored in IgnoredInReceive)
             body.Node(ignored);
 
@@ -61,12 +72,16 @@ internal static class UpstreamOperations
             JsonObject attributes = QueueOperations.Attributes(view.Read, queue);
             var flight = new Flight(
                 view.NowMs + ((timeout ?? QueueOperations.TimeoutOf(attributes)) * 1000L), view.Store.CommitTimestamp);
+            Func<string, ulong> rank = UpstreamQueues.TakeTurn(view, queue, attributes);
             var heads = MessageOperations.Free(view.Read, queue)
-                .DistinctBy(one => one.Message[Group]!.GetValue<string>(), StringComparer.Ordinal).Take(most).ToList();
+                .DistinctBy(one => one.Message[Group]!.GetValue<string>(), StringComparer.Ordinal)
+                .OrderBy(one => rank(one.Message[Group]!.GetValue<string>()))
+                .Take(most)
+                .ToList();
             return new JsonObject
             {
                 ["Messages"] = new JsonArray(
-                    [.. heads.Select(head => Deliver(view, queue, head.Number, head.Message, flight))]),
+                    [.. heads.Select(head => Deliver(view, queue, head.Number, head.Message, flight, withLabels))]),
             };
         };
     }
@@ -119,8 +134,7 @@ internal static class UpstreamOperations
         {
             JsonObject answer = describe(view);
             JsonObject attributes = answer[Attributes]!.AsObject();
-            attributes["ApproximateNumberOfMessagesDelayed"] = "0";
-            attributes["ContentBasedDeduplication"] = "false";
+            attributes[QueueAttributes.ByContent] ??= "false";
             attributes["DelaySeconds"] = "0";
             attributes["MaximumMessageSize"] = "262144";
             attributes["MessageRetentionPeriod"] = "345600";
@@ -137,7 +151,8 @@ internal static class UpstreamOperations
     }
 
     /// <summary>Hides a message and counts the delivery. Like the real node, this writes the message anew.</summary>
-    private static JsonObject Deliver(WriteView view, string queue, ulong number, JsonObject message, Flight flight)
+    private static JsonObject Deliver(
+        WriteView view, string queue, ulong number, JsonObject message, Flight flight, bool withLabels)
     {
         JsonNode attributes = message[Attributes] ??= new JsonObject();
         attributes[FirstReceive] ??= Text(view.NowMs);
@@ -146,10 +161,10 @@ internal static class UpstreamOperations
         view.Put(QueueRows.Message(queue, number), Json.Bytes(message).Span);
         view.Put(QueueRows.Flight(queue, number), flight.Encode());
 
-        attributes[Group] = message[Group]!.GetValue<string>();
-        attributes["SequenceNumber"] = Text((long)number);
+        if (queue.EndsWith(".fifo", StringComparison.Ordinal))
+            (attributes[Group], attributes["SequenceNumber"]) = (message[Group]!.DeepClone(), Text((long)number));
         string text = message[Body]!.GetValue<string>();
-        return new JsonObject
+        var delivered = new JsonObject
         {
             [Attributes] = attributes.DeepClone(),
             ["Body"] = text,
@@ -157,12 +172,44 @@ internal static class UpstreamOperations
             ["MessageId"] = MessageOperations.Hex(number),
             ["ReceiptHandle"] = new Receipt(number, flight.Receipt).ToString(),
         };
+        if (withLabels && message[Labels] is { } labels)
+            (delivered[Labels], delivered[LabelDigest]) = (labels.DeepClone(), Digest(labels));
+        return delivered;
     }
+
+    /// <summary>
+    /// Null in a standard queue. The real node deduplicates by group only if the queue has partitions.
+    /// </summary>
+    private static byte[]? FindDeduplicationRow(ReadView view, string queue, string? group, string? id, string text)
+    {
+        JsonObject attributes = QueueOperations.Attributes(view, queue);
+        attributes.Remove(QueueAttributes.Scope);
+        return (QueueAttributes.IsFifo(attributes), group) switch
+        {
+            (true, null) => throw new AwsException("MissingParameter", $"FIFO queue requires {Group}"),
+            (true, _) => QueueRows.Sent(queue, QueueAttributes.DeduplicationKey(attributes, group, id, text)),
+            (false, null) when id is null => null,
+            _ => throw AwsException.Invalid(
+                $"{(group is null ? DeduplicationId : Group)} is only valid on FIFO queues"),
+        };
+    }
+
+    /// <summary>
+    /// The digest of a message's attributes, as SQS defines it. This node takes only those with texts.
+    /// </summary>
+    private static string Digest(JsonNode? labels) => labels is null ? "" : MessageOperations.Digest(
+        labels.AsObject().OrderBy(label => label.Key, StringComparer.Ordinal).SelectMany(label => (byte[])
+        [
+            .. QueueRows.Sized(label.Key), .. QueueRows.Sized(label.Value!["DataType"]!.GetValue<string>()), 1,
+            .. QueueRows.Sized((string?)label.Value["StringValue"] ?? throw SqsErrors.Unsupported("binary attributes")),
+        ]).ToArray());
 
     /// <exception cref="AwsException">There is no such queue.</exception>
     private static Flight? FindFlight(ReadView view, string queue, Receipt receipt)
     {
         QueueOperations.Attributes(view, queue);
+        if (UpstreamQueues.WasPurged(view, queue, receipt.Message))
+            throw new AwsException("ReceiptHandleIsInvalid", "receipt handle does not belong to this queue");
         return view.Get(QueueRows.Flight(queue, receipt.Message)) is { } row ? Flight.Decode(row) : null;
     }
 

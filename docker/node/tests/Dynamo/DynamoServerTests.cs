@@ -265,8 +265,8 @@ public sealed class DynamoServerTests
         await Assert.ThatAsync(
             () => _node.Client.DescribeLimitsAsync(new DescribeLimitsRequest()), Throws.InstanceOf<AmazonDynamoDBException>().With.Property("ErrorCode").EqualTo("UnknownOperationException"));
         await Assert.ThatAsync(
-            () => _node.Client.ScanAsync(new ScanRequest(DynamoFixture.Table) { IndexName = "other" }),
-            Throws.InstanceOf<AmazonDynamoDBException>().With.Property("ErrorCode").EqualTo("ValidationException").And.Message.Contains("IndexName"));
+            () => _node.Client.ScanAsync(new ScanRequest(DynamoFixture.Table) { AttributesToGet = ["a"] }),
+            Throws.InstanceOf<AmazonDynamoDBException>().With.Property("ErrorCode").EqualTo("ValidationException").And.Message.Contains("AttributesToGet"));
         await Assert.ThatAsync(() => _node.UpdateAsync("x", "MULTIPLY c :a", (":a", new AttributeValue { N = "1" })),
             Throws.InstanceOf<AmazonDynamoDBException>().With.Message.Contains("token: MULTIPLY"));
     }

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Tests.Transcripts;
 /// Holds the upstream profile to what the real elastickv answered. The recordings in <c>Upstream/Transcripts</c> are
 /// cut
 /// to the kinds of request that a workload or fault sends, and the lines around them that need nothing else. Each goes
-/// through its cases at the leader and again at a follower. U-14 is planted, because the follower's replies show it.
+/// through its cases at the leader and again at a follower. The bugs that the replies show are planted.
 /// </summary>
 [Parallelizable(ParallelScope.Children)]
 public sealed class TranscriptTests
@@ -20,6 +20,9 @@ public sealed class TranscriptTests
         ("redis", [344, 1546],
             "no U-number: an emptied list still exists, so DEL counts it; no workload reads that count"),
         ("sqs", [36, 165], "the message has attributes, which this node lacks and no workload sends"),
+        ("dynamodb-more", [33, 34, 36, 125, 126, 128], "this node refuses an empty or mistyped index key"),
+        ("dynamodb-more", [79, 171], "this node lacks ReturnValuesOnConditionCheckFailure"),
+        ("sqs-more", [3, 5, 11, 12, 130, 132, 138, 139], "the same refusals in other words"),
     ];
 
     /// <summary>
@@ -44,8 +47,8 @@ public sealed class TranscriptTests
     [OneTimeSetUp]
     public async Task StartClusters()
     {
-        Task<UpstreamCluster> withoutMaps = UpstreamCluster.StartAsync(hasHttpMaps: false, "U-14");
-        _cluster = await UpstreamCluster.StartAsync(hasHttpMaps: true, "U-14");
+        Task<UpstreamCluster> withoutMaps = UpstreamCluster.StartAsync(hasHttpMaps: false, "U-14", "U-35", "U-36");
+        _cluster = await UpstreamCluster.StartAsync(hasHttpMaps: true, "U-14", "U-21", "U-32", "U-33", "U-34");
         _withoutMaps = await withoutMaps;
     }
 
@@ -74,22 +77,27 @@ public sealed class TranscriptTests
 
     /// <summary>The real node panics here (U-01), so this was recorded from a build with that bug fixed.</summary>
     [Test]
-    public async Task Scan_replies_are_the_recorded_ones()
+    public async Task Scan_and_script_replies_are_the_recorded_ones()
     {
         List<TranscriptLine> lines = Read("scan");
         using var replay = new RedisReplay(_withoutMaps);
 
         AssertOnlyExcluded("scan", lines, await replay.RunAsync(lines));
+
+        // Only now, because a scan would show their keys.
+        lines = Read("redis-scripts");
+        AssertOnlyExcluded("redis-scripts", lines, await replay.RunAsync(lines));
     }
 
     [Test]
     public async Task Http_responses_are_the_recorded_ones(
-        [Values("dynamodb", "s3", "sqs")] string protocol, [Values(Leader, Follower)] string via)
+        [Values("dynamodb", "s3", "sqs", "dynamodb-more", "sqs-more")] string name,
+        [Values(Leader, Follower)] string via)
     {
-        List<TranscriptLine> lines = Read(protocol).FindAll(line => line.Via == via);
+        List<TranscriptLine> lines = Read(name).FindAll(line => line.Via == via);
         using var replay = new HttpReplay(_cluster);
 
-        AssertOnlyExcluded(protocol, lines, await replay.RunAsync(protocol, lines));
+        AssertOnlyExcluded(name, lines, await replay.RunAsync(name.Split('-')[0], lines));
     }
 
     [Test]

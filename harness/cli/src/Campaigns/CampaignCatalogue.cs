@@ -50,7 +50,7 @@ internal static class CampaignCatalogue
     private static readonly CampaignPart OtherProtocols = new()
     {
         Scenarios = [CampaignPart.Random],
-        Mix = "dynamodb,s3,sqs",
+        Mix = "dynamodb,s3,sqs,dynamodb-conditional,sqs-partitioned,long-lists",
         Faults = "kill,partition-leader",
         TimeLimit = WorkloadTimeLimit,
     };

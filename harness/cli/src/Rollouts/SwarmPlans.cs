@@ -40,7 +40,7 @@ internal sealed class SwarmPlans
             StandingWorkloads = [ColdValuesWorkload.Kind.Name],
 
             // A message that is received under a clock an hour ahead stays invisible for that hour.
-            NeedRightClocks = ["sqs", "sqs-model"],
+            NeedRightClocks = ["sqs", "sqs-model", "sqs-partitioned"],
             UnimplementedCalls = node.Profile.UnimplementedCalls,
             SecondKek = isEverything ? faults.OfType<NewKek>().FirstOrDefault(IsPossible) : null,
         };
@@ -76,5 +76,5 @@ internal sealed class SwarmPlans
     }
 
     /// <summary>Whether a correct node must survive it at any moment. The others are injected only by name.</summary>
-    private static bool IsSurvivable(Fault fault) => !fault.OnlyByName || fault is TornWrite;
+    private static bool IsSurvivable(Fault fault) => !fault.OnlyByName || fault is TornWrite or PartitionRing;
 }

@@ -44,5 +44,6 @@ public sealed class FaultTrace
 
     internal void Add(RunEvent happened) => _events.Enqueue(happened);
 
-    private bool Crosses(LinkTraffic link) => Fault.Nodes.Contains(link.From) != Fault.Nodes.Contains(link.To);
+    private bool Crosses(LinkTraffic link) => Fault.Nodes.Contains(link.From) != Fault.Nodes.Contains(link.To)
+        || Scene.Cluster.Nodes.All(node => Fault.Nodes.Contains(node.Id));
 }

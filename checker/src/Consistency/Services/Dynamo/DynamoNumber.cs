@@ -24,7 +24,8 @@ internal readonly partial record struct DynamoNumber(BigInteger Units)
     {
         var (sign, digits, exponent) = Split(text);
         var padded = digits.PadLeft(Math.Max(0, 1 - exponent), '0');
-        return sign + (exponent >= 0 ? digits + new string('0', exponent) : padded.Insert(padded.Length + exponent, "."));
+        return sign
+            + (exponent >= 0 ? digits + new string('0', exponent) : padded.Insert(padded.Length + exponent, "."));
     }
 
     /// <exception cref="InvalidDataException">DynamoDB cannot store it.</exception>

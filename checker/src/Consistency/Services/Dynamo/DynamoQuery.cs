@@ -37,7 +37,8 @@ internal sealed class DynamoQuery
         if (_limit < 1 || _segment < 0 || _segment >= _segments
             || (isScan ? request.ContainsKey(own[0]) != request.ContainsKey(own[1]) : request[own[0]] is null))
             throw new InvalidDataException("a parameter is missing or out of range");
-        if (request["Select"] is { } select && !(_selection.ReturnsKeys && select.Text() is "COUNT" or "ALL_ATTRIBUTES"))
+        if (request["Select"] is { } select
+            && !(_selection.ReturnsKeys && select.Text() is "COUNT" or "ALL_ATTRIBUTES"))
             throw new NotInModelException($"Select {select}");
         if (_segments > 1 && (_segments > MaxSegments || IsPaged || _onlyCounts || !_selection.ReturnsKeys))
             throw new NotInModelException("such a Segment");
@@ -135,7 +136,8 @@ internal sealed class DynamoQuery
         var last = _limit < int.MaxValue ? _reply!["LastEvaluatedKey"] as JsonObject : null;
         return written.Where(row => row.StartsWith(_selection.Scope, StringComparison.Ordinal))
             .Union(seen.Keys, StringComparer.Ordinal)
-            .Select(row => new ServiceStep([row], (rows, context) => ReadItem(row, rows, context)) { IsReadOnly = true });
+            .Select(row =>
+                new ServiceStep([row], (rows, context) => ReadItem(row, rows, context)) { IsReadOnly = true });
 
         Transition ReadItem(string row, Rows rows, StepContext context)
         {

@@ -41,7 +41,9 @@ internal sealed class ItemSelection : IComparer<JsonObject>
 
     public bool IsIndexed { get; }
 
-    /// <summary>The attributes by which items are ordered: the keys of the index, and then those of the table.</summary>
+    /// <summary>
+    /// The attributes by which items are ordered: the keys of the index, and then those of the table.
+    /// </summary>
     public List<string> Keys { get; }
 
     public bool ReturnsKeys => _returned is null;
@@ -81,7 +83,9 @@ internal sealed class ItemSelection : IComparer<JsonObject>
             ?? string.CompareOrdinal(pair.One?.ToJsonString(), pair.Other?.ToJsonString()))
         .FirstOrDefault(order => order != 0);
 
-    /// <summary>A key condition is an equality on the partition key, and then at most one test of the sort key.</summary>
+    /// <summary>
+    /// A key condition is an equality on the partition key, and then at most one test of the sort key.
+    /// </summary>
     private JsonObject? ReadPartition(string text, JsonObject request, DynamoTable table)
     {
         var words = new ExpressionScanner(text, request);

@@ -67,7 +67,8 @@ internal sealed class ItemWrite
     /// <summary>The attributes that <c>UPDATED_OLD</c> and <c>UPDATED_NEW</c> return.</summary>
     public IEnumerable<string> FindUpdated(Result result, StepContext context) =>
         context.Follows(DynamoDeviations.DifferenceReturned)
-            ? _updates.Keys.Concat(_table.Keys).Where(name => !JsonNode.DeepEquals(result.Old?[name], result.New?[name]))
+            ? _updates.Keys.Concat(_table.Keys)
+                .Where(name => !JsonNode.DeepEquals(result.Old?[name], result.New?[name]))
             : _updates.Keys;
 
     private JsonObject? Update(JsonObject? old, StepContext context)

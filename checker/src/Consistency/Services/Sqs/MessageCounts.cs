@@ -40,7 +40,9 @@ internal sealed class MessageCounts(SqsQueue queue, JsonObject attributes)
         return new Transition(rows);
     }
 
-    /// <summary>Without a count of delayed messages, it takes a reason to assume that a missing one is delayed.</summary>
+    /// <summary>
+    /// Without a count of delayed messages, it takes a reason to assume that a missing one is delayed.
+    /// </summary>
     private int FindStates(QueuedMessage message, TimeRange now) =>
         (message.MayBeVisible(now) ? Visible : 0)
         | (message.MayBeHidden(now) ? Hidden : 0)

@@ -10,7 +10,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services.Sqs;
 /// Its latest receipt; null if it was never received, and empty if no client saw the receipt.
 /// </param>
 /// <param name="HiddenUntil">When its visibility timeout ends, if it was received.</param>
-internal sealed record QueuedMessage(string Body, TimeRange Due, string? Receipt = null, TimeRange HiddenUntil = default)
+internal sealed record QueuedMessage(
+    string Body, TimeRange Due, string? Receipt = null, TimeRange HiddenUntil = default)
 {
     /// <summary>The messages of a group, oldest first.</summary>
     public static List<QueuedMessage> Read(OperationValue row) =>

@@ -61,7 +61,8 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
 
     /// <summary>A purge may or may not forget the deduplication ids.</summary>
     private static Transition Purge(SqsQueue queue, Rows rows) => new(
-        rows.Under(queue.IdPrefix).Aggregate(rows.Without(queue.GroupPrefix), (all, id) => all.With(id.Key, -TimeRange.Far)));
+        rows.Under(queue.IdPrefix)
+            .Aggregate(rows.Without(queue.GroupPrefix), (all, id) => all.With(id.Key, -TimeRange.Far)));
 
     /// <summary>The entries of one group keep their order within a batch.</summary>
     private static IEnumerable<ServiceStep> Send(SqsQueue queue, ServiceExchange exchange)
@@ -103,7 +104,8 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
         request.AllowOnly(
             "QueueUrl", "VisibilityTimeout", "MaxNumberOfMessages", "WaitTimeSeconds", "ReceiveRequestAttemptId",
             "AttributeNames", "MessageAttributeNames", "MessageSystemAttributeNames");
-        var timeout = ((int?)request["VisibilityTimeout"] ?? queue.GetNumber("VisibilityTimeout") ?? DefaultTimeout) * Second;
+        var timeout =
+            ((int?)request["VisibilityTimeout"] ?? queue.GetNumber("VisibilityTimeout") ?? DefaultTimeout) * Second;
         var most = (int?)request["MaxNumberOfMessages"] ?? 1;
         if (SqsEntries.Received(exchange).Skip(most).Any())
             return [Impossible(queue, "returns more than MaxNumberOfMessages")];
@@ -115,10 +117,12 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
             if (!context.IsAnswered)
             {
                 return new Transition([.. Enumerable.Range(1, Math.Min(most, messages.Count))
-                    .SelectMany(count => Hide(rows, group, [.. Enumerable.Repeat("", count)], context.Now, timeout).Next)]);
+                    .SelectMany(count =>
+                        Hide(rows, group, [.. Enumerable.Repeat("", count)], context.Now, timeout).Next)]);
             }
 
-            var wasDelivered = !rows[queue.IdPrefix + group].IsNil && messages.TrueForAll(one => one.Receipt is not null);
+            var wasDelivered =
+                !rows[queue.IdPrefix + group].IsNil && messages.TrueForAll(one => one.Receipt is not null);
             if (!queue.IsFifo && wasDelivered && context.Follows(SqsDeviations.DeliveredAgain))
                 return new Transition(rows);
             var bodies = received[group].Select(one => one["Body"].Text()).ToList();
@@ -127,12 +131,15 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
             if (isRetry && context.Follows(SqsDeviations.ReceiveRetried))
                 return new Transition(rows);
             return messages.Take(bodies.Count).Select(message => message.Body).SequenceEqual(bodies)
-                ? Hide(rows, group, [.. received[group].Select(one => one["ReceiptHandle"].Text())], context.Now, timeout)
+                ? Hide(
+                    rows, group, [.. received[group].Select(one => one["ReceiptHandle"].Text())], context.Now, timeout)
                 : Transition.Breaks("skips an earlier message of the group");
         }));
     }
 
-    /// <summary>Hides the first messages of a group. A group gives out none while any of its own is in flight.</summary>
+    /// <summary>
+    /// Hides the first messages of a group. A group gives out none while any of its own is in flight.
+    /// </summary>
     private static Transition Hide(Rows rows, string group, List<string> receipts, TimeRange now, long timeout)
     {
         var messages = QueuedMessage.Read(rows[group]);

@@ -59,6 +59,8 @@ internal sealed class ItemWrite
         JsonObject? changed = _change(old);
         if (changed is not null && !ReferenceEquals(changed, old) && Json.Bytes(changed).Length > MaxItemBytes)
             throw DynamoException.Validation("Item size has exceeded the maximum allowed size");
+        foreach (string indexKey in table.IndexKeys.Where(name => changed?[name] is not null))
+            table.KeyValue(changed!, indexKey);
         return new ItemChange(row, old, changed);
     }
 }

@@ -12,7 +12,7 @@ internal static class KeyCondition
 
     /// <summary>The hash key's value.</summary>
     /// <exception cref="DynamoException">The condition is about something else.</exception>
-    public static JsonObject Hash(Condition condition, TableDefinition table)
+    public static JsonObject Hash(Condition condition, TableDefinition table, TableIndex index)
     {
         Condition.Test[] tests = condition switch
         {
@@ -20,12 +20,12 @@ internal static class KeyCondition
             Condition.And { Left: Condition.Test left, Right: Condition.Test right } => [left, right],
             _ => throw DynamoException.Validation("Invalid operator used in KeyConditionExpression"),
         };
-        Condition.Test hash = tests.FirstOrDefault(test => IsOn(test, table.HashKey) && test.Name == "=")
-            ?? throw DynamoException.Validation($"Query condition missed key schema element: {table.HashKey}");
-        if (tests.Any(test => test != hash && !(IsOn(test, table.RangeKey) && Ranges.Contains(test.Name))))
+        Condition.Test hash = tests.FirstOrDefault(test => IsOn(test, index.HashKey) && test.Name == "=")
+            ?? throw DynamoException.Validation($"Query condition missed key schema element: {index.HashKey}");
+        if (tests.Any(test => test != hash && !(IsOn(test, index.RangeKey) && Ranges.Contains(test.Name))))
             throw DynamoException.Validation("Query key condition not supported");
         JsonObject value = hash.Right[0].Of([]) ?? throw DynamoException.Validation("Query key condition not supported");
-        return table.KeyValue(new JsonObject { [table.HashKey] = AttributeValue.Copy(value) }, table.HashKey);
+        return table.KeyValue(new JsonObject { [index.HashKey] = AttributeValue.Copy(value) }, index.HashKey);
     }
 
     private static bool IsOn(Condition.Test test, string? key) => test.Left.Path is { Steps.Length: 1 } path && path.Attribute == key;

@@ -23,6 +23,7 @@ internal static class OperationTable
         ["PutItem"] = ItemOperations.Put,
         ["UpdateItem"] = ItemOperations.Update,
         ["DeleteItem"] = ItemOperations.Delete,
+        ["BatchWriteItem"] = BatchWrite.Read,
         ["TransactWriteItems"] = TransactionOperations.Write,
     };
 }

@@ -21,35 +21,62 @@ internal static class SearchOperations
         return view =>
         {
             TableDefinition table = TableRows.Find(view, page.Table);
-            byte[] partition = TableRows.PartitionPrefix(table, KeyCondition.Hash(sought, table));
-            Comparison<JsonObject> order = (one, other) => (isForward ? 1 : -1) * CompareRange(table, one, other);
-            IEnumerable<JsonObject> items = TableRows.Items(view, partition).Select(row => row.Value).Where(sought.Holds).Order(Comparer<JsonObject>.Create(order));
-            return Answer(page, table, page.Start is { } start ? items.Where(item => order(item, table.RequireKey(start)) > 0) : items);
+            TableIndex index = table.FindIndex(page.Index);
+            JsonObject hash = KeyCondition.Hash(sought, table, index);
+            byte[] prefix = page.Index is null ? TableRows.PartitionPrefix(table, hash) : TableRows.ItemPrefix(table);
+            IEnumerable<JsonObject> items = TableRows.Items(view, prefix).Select(row => row.Value).Where(sought.Holds);
+            return Answer(page, index, Order(page, index, items, isForward ? 1 : -1));
         };
     }
 
     public static Func<ReadView, JsonObject> Scan(RequestBody body)
     {
         Page page = Read(body);
+        (int? segment, int? segments) = ((int?)body.Node("Segment"), body.Count("TotalSegments"));
+        if (segment.HasValue != segments.HasValue || segment < 0 || segment >= segments)
+            throw DynamoException.Validation(
+                "the parameter Segment must be given with, and be less than, TotalSegments");
         return view =>
         {
             TableDefinition table = TableRows.Find(view, page.Table);
-            byte[] start = page.Start is null ? [] : TableRows.ItemKey(table, table.RequireKey(page.Start));
-            return Answer(page, table, TableRows.Items(view, TableRows.ItemPrefix(table)).Where(row => row.Key.AsSpan().SequenceCompareTo(start) > 0).Select(row => row.Value));
+            TableIndex index = table.FindIndex(page.Index);
+            IEnumerable<JsonObject> items = TableRows.Items(view, TableRows.ItemPrefix(table))
+                .Where(row => row.Key.Sum(part => part) % segments == segment)
+                .Select(row => row.Value);
+            return Answer(page, index, Order(page, index, items, direction: 1));
         };
     }
 
     private static Page Read(RequestBody body)
     {
-        _ = body.Flag("ConsistentRead", otherwise: false);
+        string? index = body.TextOrNull("IndexName");
+        if (body.Flag("ConsistentRead", otherwise: false) && index is not null)
+            throw DynamoException.Validation("ConsistentRead is not supported on global secondary indexes");
         return new Page(
-            body.Text("TableName"), body.Condition("FilterExpression"), body.Projection(), body.Count("Limit"), body.Node("ExclusiveStartKey") is null ? null : body.Attributes("ExclusiveStartKey"));
+            body.Text("TableName"),
+            index,
+            body.Choice("Select", "ALL_PROJECTED_ATTRIBUTES", "ALL_ATTRIBUTES", "COUNT"),
+            body.Condition("FilterExpression"),
+            body.Projection(),
+            body.Count("Limit"),
+            body.Node("ExclusiveStartKey") is null ? null : body.Attributes("ExclusiveStartKey"));
     }
 
-    private static int CompareRange(TableDefinition table, JsonObject one, JsonObject other) =>
-        table.RangeKey is { } key ? AttributeValue.Compare(table.KeyValue(one, key), table.KeyValue(other, key)) ?? 0 : 0;
+    /// <summary>What an index has of the items, in its order, from the start of the page on.</summary>
+    private static IEnumerable<JsonObject> Order(
+        Page page, TableIndex index, IEnumerable<JsonObject> items, int direction)
+    {
+        if (page.Select == "ALL_ATTRIBUTES" && !index.HasWholeItems)
+            throw DynamoException.Validation("ALL_ATTRIBUTES is not supported for this index projection");
+        if (page.Paths?.All(path => index.Projects(path.Attribute)) == false)
+            throw DynamoException.Validation("requested attribute is not projected into index");
+        return items.Where(item => index.Keys.All(item.ContainsKey))
+            .Where(item => page.Start is null || direction * index.Compare(item, page.Start) > 0)
+            .Order(Comparer<JsonObject>.Create((one, other) => direction * index.Compare(one, other)))
+            .Select(index.Project);
+    }
 
-    private static JsonObject Answer(Page page, TableDefinition table, IEnumerable<JsonObject> items)
+    private static JsonObject Answer(Page page, TableIndex index, IEnumerable<JsonObject> items)
     {
         var found = new JsonArray();
         int scanned = 0, bytes = 0;
@@ -71,10 +98,19 @@ internal static class SearchOperations
         }
 
         var answer = new JsonObject { ["Items"] = found, ["Count"] = found.Count, ["ScannedCount"] = scanned };
+        if (page.Select == "COUNT")
+            answer["Items"] = null;
         if (isCut)
-            answer["LastEvaluatedKey"] = table.KeyIn(last!);
+            answer["LastEvaluatedKey"] = index.KeyIn(last!);
         return answer;
     }
 
-    private sealed record Page(string Table, Condition? Filter, ImmutableArray<DocumentPath>? Paths, int? Limit, JsonObject? Start);
+    private sealed record Page(
+        string Table,
+        string? Index,
+        string Select,
+        Condition? Filter,
+        ImmutableArray<DocumentPath>? Paths,
+        int? Limit,
+        JsonObject? Start);
 }

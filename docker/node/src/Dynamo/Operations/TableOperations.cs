@@ -10,6 +10,7 @@ namespace Elastickv.Node.Dynamo.Operations;
 internal static class TableOperations
 {
     private const int MostNames = 100;
+    private const string Indexes = "GlobalSecondaryIndexes";
 
     public static Func<WriteView, JsonObject> Create(RequestBody body)
     {
@@ -23,11 +24,16 @@ internal static class TableOperations
             ["KeySchema"] = Pairs(body, "KeySchema", "KeyType", "HASH", "RANGE"),
             ["AttributeDefinitions"] = Pairs(body, "AttributeDefinitions", "AttributeType", "S", "N", "B"),
         };
+        if (body.Node(Indexes) is not null)
+            description[Indexes] = new JsonArray([.. body.Parts(Indexes).Select(ReadIndex)]);
+
         // How much a table may take is nothing that this node limits.
         _ = (body.Choice("BillingMode", "PROVISIONED", "PAY_PER_REQUEST"), body.Node("ProvisionedThroughput"));
         var table = new TableDefinition(description);
         string[] defined = [.. ((JsonArray)description["AttributeDefinitions"]!).Select(one => one!["AttributeName"]!.GetValue<string>())];
-        if (((JsonArray)description["KeySchema"]!).Count != table.Keys.Count() || !table.Keys.Order(StringComparer.Ordinal).SequenceEqual(defined.Order(StringComparer.Ordinal)))
+        if (((JsonArray)description["KeySchema"]!).Count != table.Keys.Count()
+            || !table.Keys.Concat(table.IndexKeys).Order(StringComparer.Ordinal)
+                .SequenceEqual(defined.Order(StringComparer.Ordinal)))
             throw DynamoException.Validation("One or more parameter values were invalid: KeySchema and AttributeDefinitions must name the same attributes");
         return view =>
         {
@@ -68,6 +74,24 @@ internal static class TableOperations
             TableRows.Remove(view, table);
             table.Description["TableStatus"] = "DELETING";
             return new JsonObject { ["TableDescription"] = table.Description };
+        };
+    }
+
+    private static JsonObject ReadIndex(RequestBody index)
+    {
+        RequestBody given = index.Part("Projection") ?? throw DynamoException.Validation("an index needs a Projection");
+        var projection = new JsonObject
+        {
+            ["ProjectionType"] = given.Choice("ProjectionType", "ALL", "KEYS_ONLY", "INCLUDE"),
+        };
+        if (given.Node("NonKeyAttributes")?.AsArray().Select(name => (JsonNode)name!.GetValue<string>()) is { } names)
+            projection["NonKeyAttributes"] = new JsonArray([.. names]);
+        return new JsonObject
+        {
+            ["IndexName"] = index.Text("IndexName"),
+            ["IndexStatus"] = "ACTIVE",
+            ["KeySchema"] = Pairs(index, "KeySchema", "KeyType", "HASH", "RANGE"),
+            ["Projection"] = projection,
         };
     }
 

@@ -60,6 +60,8 @@ internal static class TransactionOperations
             catch (DynamoException e)
             {
                 string code = e.ToJson()["__type"]!.GetValue<string>().Split('#')[1].Replace("Exception", "", StringComparison.Ordinal);
+                if (code == "ResourceNotFound")
+                    throw;
                 reasons.Add((JsonNode)new JsonObject { ["Code"] = code == "Validation" ? "ValidationError" : code, ["Message"] = e.Message });
             }
         }

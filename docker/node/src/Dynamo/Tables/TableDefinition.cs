@@ -20,6 +20,18 @@ internal sealed class TableDefinition(JsonObject description)
 
     public IEnumerable<string> Keys => RangeKey is null ? [HashKey] : [HashKey, RangeKey];
 
+    public IEnumerable<TableIndex> Indexes =>
+        description["GlobalSecondaryIndexes"]?.AsArray().Select(index => new TableIndex(this, index!.AsObject())) ?? [];
+
+    /// <summary>The attributes that are keys of an index and not of the table.</summary>
+    public IEnumerable<string> IndexKeys =>
+        Indexes.SelectMany(index => index.Keys).Except(Keys, StringComparer.Ordinal);
+
+    /// <param name="name">The name of an index; null for the table itself.</param>
+    public TableIndex FindIndex(string? name) => name is null
+        ? new TableIndex(this, description)
+        : Indexes.FirstOrDefault(index => index.Name == name) ?? throw DynamoException.Validation("unknown index");
+
     /// <summary>The value of a key attribute.</summary>
     /// <exception cref="DynamoException">It is missing, empty, too long or of another type than the table has it.</exception>
     public JsonObject KeyValue(JsonObject attributes, string key)
@@ -35,9 +47,6 @@ internal sealed class TableDefinition(JsonObject description)
         return value;
     }
 
-    /// <summary>The key attributes of an item.</summary>
-    public JsonObject KeyIn(JsonObject item) => new(Keys.Select(key => KeyValuePair.Create<string, JsonNode?>(key, AttributeValue.Copy(KeyValue(item, key)))));
-
     /// <exception cref="DynamoException">The attributes are not exactly those of a key.</exception>
     public JsonObject RequireKey(JsonObject attributes) =>
         attributes.Count == Keys.Count() && Keys.All(attributes.ContainsKey) ? attributes : throw DynamoException.Validation("The provided key element does not match the schema");
@@ -45,6 +54,6 @@ internal sealed class TableDefinition(JsonObject description)
     private string TypeOf(string key) =>
         ((JsonArray)description["AttributeDefinitions"]!).First(one => one!["AttributeName"]!.GetValue<string>() == key)!["AttributeType"]!.GetValue<string>();
 
-    private static string? KeyOfType(JsonObject description, string type) =>
+    public static string? KeyOfType(JsonObject description, string type) =>
         ((JsonArray)description["KeySchema"]!).FirstOrDefault(one => one!["KeyType"]!.GetValue<string>() == type)?["AttributeName"]!.GetValue<string>();
 }

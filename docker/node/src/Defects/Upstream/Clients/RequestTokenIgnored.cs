@@ -1,3 +1,4 @@
+using Elastickv.Node.Defects.Decorators;
 using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Upstream.Clients;
@@ -10,6 +11,6 @@ internal sealed class RequestTokenIgnored() : Defect("request-token-ignored", "U
 
     public override NodeSeams Plant(NodeSeams seams) => seams with
     {
-        Commands = executor => new DynamoRewriting(executor, request => request.Remove("ClientRequestToken")),
+        JsonServices = service => new RequestRewriting(service, request => request.Remove("ClientRequestToken")),
     };
 }

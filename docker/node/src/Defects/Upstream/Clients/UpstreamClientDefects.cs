@@ -22,5 +22,12 @@ internal static class UpstreamClientDefects
         new ConditionHoldsOnMissing(),
         new RequestTokenIgnored(),
         new CopyStoresNothing(),
+        new IndexKeysClear(),
+        new PartitionsUncounted(),
+        new SegmentIgnored(),
+        new NegativeNotSubtracted(),
+        new TypeCheckedOnce(),
+        new MovedElementLost(),
+        new NewKeyReturned(),
     ];
 }

@@ -1,0 +1,92 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Services;
+
+namespace Elastickv.Jepsen.Workloads.DynamoModel;
+
+/// <summary>
+/// Secondary indexes, batches and scans, checked against the model <c>dynamodb</c>. A shared group is a partition. A
+/// scan sees a whole table, so only private tables are scanned.
+/// </summary>
+internal sealed class DynamoTablesWorkload(WorkloadTools tools) : ServiceWorkload(
+    Kind.Name, ServiceHistory.DynamoModel, new Generations(tools.Keys, tools.Random.Fork()) { MaxUndecided = 3 })
+{
+    public static readonly WorkloadKind Kind = new(
+        "dynamodb-tables",
+        'g',
+        "DynamoDB: secondary indexes with canaries in their keys, batches and scans, checked against a model.",
+        tools => new DynamoTablesWorkload(tools))
+    {
+        Stores = CanaryType.Conditional,
+        IsUsual = false,
+    };
+
+    private const string Table = "jepsen-indexed";
+
+    /// <summary>Known issues name commands in any case, and avoiding Redis's SCAN must not avoid this one.</summary>
+    private const string Scan = "Scan of a table";
+
+    public override ImmutableArray<Witness> Witnesses =>
+    [
+        OnSharedKeys("PutItem"),
+        OnSharedKeys("UpdateItem"),
+        OnSharedKeys("DeleteItem"),
+        OnSharedKeys("BatchWriteItem"),
+        Replied("Query", "\"r\"", "no item was read through an index") with
+        {
+            Applies = invocation => Generations.IsShared(invocation)
+                && invocation.Value[0][1].Text!.Contains("IndexName", StringComparison.Ordinal),
+        },
+        Witness.Succeeded(Scan, "CreateTable", "DeleteTable") with { Generate = Sequence },
+    ];
+
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) =>
+        [.. base.CommandsOf(invocation).Select(name => name == "Scan" ? Scan : name)];
+
+    public override Invocation Next(OperationSlot slot) => tools.Random.Next(100) switch
+    {
+        < 42 => Shared(slot, FunctionName.Read, Groups.NextToRead(), requests => requests.Query()),
+        < 94 => Shared(slot, ServiceHistory.Request, Groups.Next(), requests => requests.Write()),
+        _ => Sequence(slot),
+    };
+
+    public override Invocation Probe(OperationSlot slot) =>
+        Shared(slot, ServiceHistory.Request, Groups.Next(), requests => requests.Put());
+
+    /// <summary>A value of the index key is listed under <c>GROUP.index-key</c>, so that its leak has a name.</summary>
+    public override IEnumerable<(string? Key, OperationValue Value)> Written(
+        string? key, string function, OperationValue value)
+    {
+        // The texts of "r":{"S":"VALUE"} are split at the quotes, so the name stands four places before the value.
+        var texts = base.Written(key, function, value).ToList();
+        return texts.Select((one, at) =>
+            texts.ElementAtOrDefault(at - 4).Value.Text is "r" or ":r" ? one with { Key = $"{key}.index-key" } : one);
+    }
+
+    public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken)
+    {
+        var api = new DynamoApi(node.Dynamo, PrepareLimit);
+        return (await api.CreateTableAsync(TableRequests.Create(Table, "ALL"), cancellationToken)).Error;
+    }
+
+    protected override IServiceApi Connect(INode node, TimeSpan limit) => new DynamoApi(node.Dynamo, limit);
+
+    protected override IEnumerable<ServiceRequest> ReadAll(string group) =>
+        [TableRequests.QueryAll(Table, group, byIndex: false), TableRequests.QueryAll(Table, group, byIndex: true)];
+
+    private Invocation Shared(
+        OperationSlot slot, string function, string group, Func<TableRequests, ServiceRequest> draw) =>
+        ServiceRequest.Invoke(function, group, draw(new TableRequests(tools, slot, Table, group)));
+
+    private Invocation Sequence(OperationSlot slot)
+    {
+        var group = Groups.Private(slot);
+        var requests = new TableRequests(tools, slot, $"jepsen-{group.Replace('.', '-')}", group);
+        return ServiceRequest.Invoke(ServiceHistory.Sequence, group, requests.UseOwnTable());
+    }
+}

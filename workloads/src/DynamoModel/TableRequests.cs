@@ -1,0 +1,120 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Services;
+
+namespace Elastickv.Jepsen.Workloads.DynamoModel;
+
+/// <summary>
+/// Draws the requests of one operation on a partition of a table with an index. The key of the index is <c>g</c>, the
+/// name of the partition, and <c>r</c>, a canary. The canary in <c>v</c> is no key.
+/// </summary>
+internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, string table, string partition)
+{
+    /// <summary>The model knows the keys of an index by such a name.</summary>
+    private const string Index = "g-r-index";
+
+    /// <summary>As texts they have another order.</summary>
+    private static readonly int[] SortKeys = [1, 2, 10];
+
+    private int _canaries;
+
+    public static ServiceRequest Create(string table, string projection) => new("CreateTable", JsonNode.Parse($$"""
+        {
+          "TableName": "{{table}}",
+          "BillingMode": "PAY_PER_REQUEST",
+          "KeySchema": [{ "AttributeName": "pk", "KeyType": "HASH" }, { "AttributeName": "sk", "KeyType": "RANGE" }],
+          "AttributeDefinitions": [
+            { "AttributeName": "pk", "AttributeType": "S" }, { "AttributeName": "sk", "AttributeType": "N" },
+            { "AttributeName": "g", "AttributeType": "S" }, { "AttributeName": "r", "AttributeType": "S" }
+          ],
+          "GlobalSecondaryIndexes": [{
+            "IndexName": "{{Index}}",
+            "KeySchema": [{ "AttributeName": "g", "KeyType": "HASH" }, { "AttributeName": "r", "KeyType": "RANGE" }],
+            "Projection": { "ProjectionType": "{{projection}}" }
+          }]
+        }
+        """)!.AsObject());
+
+    public static ServiceRequest QueryAll(string table, string partition, bool byIndex) => new("Query", new JsonObject
+    {
+        ["TableName"] = table,
+        [byIndex ? "IndexName" : "ConsistentRead"] = byIndex ? Index : (JsonNode)true,
+        ["KeyConditionExpression"] = byIndex ? "g = :a" : "pk = :a",
+        ["ExpressionAttributeValues"] = new JsonObject { [":a"] = ItemValues.Of("S", partition) },
+    });
+
+    public ServiceRequest Query()
+    {
+        var query = QueryAll(table, partition, byIndex: tools.Random.Next(4) > 0);
+        if (tools.Random.Next(3) == 0)
+            query.Body["ScanIndexForward"] = false;
+        if (tools.Random.Next(3) == 0)
+            query.Body["Limit"] = 1 + tools.Random.Next(2);
+        return query;
+    }
+
+    public ServiceRequest Put() => On("PutItem", new() { ["Item"] = Item(tools.Random.Pick(SortKeys)) });
+
+    public ServiceRequest Write() => tools.Random.Next(8) switch
+    {
+        < 2 => Put(),
+        < 4 => Update("SET g = :g, r = :r", new() { [":g"] = ItemValues.Of("S", partition), [":r"] = Canary() }),
+        4 => Update("SET v = :v REMOVE r", new() { [":v"] = Canary() }),
+        5 => On("DeleteItem", new() { ["Key"] = Key(tools.Random.Pick(SortKeys)) }),
+        _ => Batch(SortKeys.Except([tools.Random.Pick(SortKeys)]), mayDelete: true),
+    };
+
+    /// <summary>The whole life of a table that no other operation uses.</summary>
+    public List<ServiceRequest> UseOwnTable() =>
+    [
+        Create(table, tools.Random.NextBoolean() ? "ALL" : "KEYS_ONLY"),
+        Batch(SortKeys, mayDelete: false),
+        On("Scan", new() { ["Limit"] = 1, ["ExclusiveStartKey"] = Key(tools.Random.Pick(SortKeys)) }),
+        Update("SET n = n - :a", new() { [":a"] = ItemValues.Number(tools.Random.Next(3) - 1) }),
+        On("Scan", new() { ["Segment"] = 0, ["TotalSegments"] = 2 }),
+        On("Scan", new() { ["Segment"] = 1, ["TotalSegments"] = 2 }),
+        Batch([tools.Random.Pick(SortKeys), tools.Random.Pick(SortKeys)], mayDelete: true),
+        On("Scan", new() { ["ConsistentRead"] = true }),
+        Write(),
+        On("Scan", new() { ["IndexName"] = Index }),
+        Query(),
+        On("DeleteTable", []),
+    ];
+
+    private ServiceRequest On(string operation, JsonObject body)
+    {
+        body.Insert(0, "TableName", table);
+        return new ServiceRequest(operation, body);
+    }
+
+    private ServiceRequest Update(string expression, JsonObject values) => On("UpdateItem", new()
+    {
+        ["Key"] = Key(tools.Random.Pick(SortKeys)),
+        ["UpdateExpression"] = expression,
+        ["ExpressionAttributeValues"] = values,
+    });
+
+    private ServiceRequest Batch(IEnumerable<int> keys, bool mayDelete)
+    {
+        var entries = keys.Select(key => mayDelete && tools.Random.Next(3) == 0
+            ? new JsonObject { ["DeleteRequest"] = new JsonObject { ["Key"] = Key(key) } }
+            : new JsonObject { ["PutRequest"] = new JsonObject { ["Item"] = Item(key) } });
+        var tables = new JsonObject { [table] = new JsonArray([.. entries]) };
+        return new ServiceRequest("BatchWriteItem", new JsonObject { ["RequestItems"] = tables });
+    }
+
+    private JsonObject Canary() => ItemValues.Of("S", tools.Value(slot, _canaries++));
+
+    private JsonObject Key(int sortKey) =>
+        new() { ["pk"] = ItemValues.Of("S", partition), ["sk"] = ItemValues.Number(sortKey) };
+
+    private JsonObject Item(int sortKey)
+    {
+        var item = Key(sortKey);
+        (item["g"], item["n"], item["v"]) = (ItemValues.Of("S", partition), ItemValues.Number(1), Canary());
+        if (tools.Random.Next(5) > 0)
+            item["r"] = Canary();
+        return item;
+    }
+}
