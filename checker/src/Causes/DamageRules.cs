@@ -25,7 +25,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         FollowNarrowerStarts();
         FollowFailedRepairs();
         FollowForbiddenCalls();
-        FindMissedKeys(clue => IsStop(clue) && IsAboutMissingKeys(clue));
+        FindMissedKeys(clue => IsStop(clue) && IsAboutMissingKeys(clue.Finding));
         FollowDeaths();
         FindMissedKeys(IsSidecarLag);
         FollowDamage(clue => IsStop(clue) || IsSidecarLag(clue) || SpreadsToOtherNodes(clue) || clue.Finding.Capture is not null);
@@ -36,7 +36,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     public void ApplyToClients() => FollowDamage(clue => clue.Mechanism.Scope == MechanismScope.Key);
 
     /// <summary>Whether a node's error says that it lacks a key or its sidecar.</summary>
-    public static bool IsAboutMissingKeys(Clue clue) => MissingKeys().IsMatch(clue.Finding.Variant ?? "");
+    public static bool IsAboutMissingKeys(Finding stop) => MissingKeys().IsMatch(stop.Variant ?? "");
 
     private static bool IsStop(Clue clue) => clue.Mechanism.Scope == MechanismScope.Node;
 
@@ -167,7 +167,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         foreach (var group in OpenGroups(clue => matches(clue) && CanResultFromDamage(clue)))
         {
             var isSpread = group.Exists(SpreadsToOtherNodes);
-            if (IsStop(group[0]) && !group.Exists(clue => IsHalt(clue) || IsAboutMissingKeys(clue) || IsAboutStaleSidecar(clue)))
+            if (IsStop(group[0]) && !group.Exists(clue => IsHalt(clue) || IsAboutMissingKeys(clue.Finding) || IsAboutStaleSidecar(clue)))
                 continue;
 
             // What intact nodes show as well is a bug of its own.
@@ -184,7 +184,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     /// <summary>A node without keys differs from the others, and as their leader it gives them entries that they cannot open.</summary>
     private static bool SpreadsToOtherNodes(Clue clue) =>
         clue.Mechanism.Scope == MechanismScope.Replicas || clue.Finding.Kind == "sidecar-differs" || clue.Signature == Signatures.ClearLog
-        || IsAboutEnvelopes(clue) || (clue.Mechanism.Name == MechanismCatalogue.KeepsFailing && IsAboutMissingKeys(clue));
+        || IsAboutEnvelopes(clue) || (clue.Mechanism.Name == MechanismCatalogue.KeepsFailing && IsAboutMissingKeys(clue.Finding));
 
     /// <summary>
     /// Snapshots copy a store's cleartext, unless only the stores that were restored from one have any. Replicas halt at a

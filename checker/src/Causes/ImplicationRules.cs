@@ -91,7 +91,7 @@ internal static class ImplicationRules
     private static bool SameKeyOrFamily(Clue root, Clue other) =>
         SameKey(root, other) || (ClientKey(root) is { } key && key.TrimEnd("0123456789".ToCharArray()) == ClientKey(other));
 
-    private static bool NamesAKey(Clue root, Clue other) => DamageRules.IsAboutMissingKeys(other);
+    private static bool NamesAKey(Clue root, Clue other) => DamageRules.IsAboutMissingKeys(other.Finding);
 
     private static bool NamesTheSidecar(Clue root, Clue other) =>
         SameNode(root, other) && other.Finding.Variant?.Contains("sidecar", StringComparison.Ordinal) == true;

@@ -8,9 +8,6 @@ public sealed record NodeDownExplanation : IssueExplanation
     /// <summary>The signatures of the error.</summary>
     public ImmutableArray<string> Signature { get; init; } = [];
 
-    /// <summary>The signatures of other errors with which the node may then refuse to start.</summary>
-    public ImmutableArray<string> Then { get; init; } = [];
-
     /// <summary>Limits the first stop to the nodes and the time of a trigger.</summary>
     public IssueTrigger? When { get; init; }
 
@@ -18,11 +15,7 @@ public sealed record NodeDownExplanation : IssueExplanation
 
     internal override ExplanationStage Stage => ExplanationStage.Excuse;
 
-    internal override void CheckParameters()
-    {
-        Parameters.CheckSignatures(Signature);
-        Parameters.CheckTexts(Then, "then");
-    }
+    internal override void CheckParameters() => Parameters.CheckSignatures(Signature);
 
     internal override void Apply(ExplanationContext context)
     {
@@ -31,9 +24,8 @@ public sealed record NodeDownExplanation : IssueExplanation
         var outages = new NodeOutages(context);
         foreach (var stop in evidence.Stops)
         {
-            var signature = evidence.SignatureOf(stop);
-            var isOwn = Signature.Contains(signature);
-            if (outages.TryContinue(stop, isOwn || Then.Contains(signature)) || !isOwn)
+            var isOwn = Signature.Contains(evidence.SignatureOf(stop));
+            if (outages.TryContinue(stop, isOwn) || !isOwn)
                 continue;
             if (windows.Exists(window => window.Covers(stop.Node, evidence.TimeOf(stop))))
                 outages.Begin(stop);

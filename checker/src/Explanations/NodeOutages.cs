@@ -43,17 +43,20 @@ internal sealed class NodeOutages
 
     /// <summary>Accounts for a further stop of a node that is down already.</summary>
     /// <param name="stop">The stop.</param>
-    /// <param name="isExpected">Whether the explanation names its error. Any other must be a refusal of a sidecar that
-    /// the suite made in trying to repair the node.</param>
+    /// <param name="isExpected">Whether the explanation names its error.</param>
     public bool TryContinue(Finding stop, bool isExpected)
     {
-        var continues = _outages.Select(outage => outage.Down).Any(down => down.Concerns(stop.Node) && (isExpected
-            ? stop.Time - ReplayTime <= down.Until
-            : stop.Frames.IsEmpty && stop.Time <= down.Until && EventsOf(stop.Node).Any(entry =>
-                entry.Name == RunNote.SidecarRebuilt && entry.Time > down.Begin && entry.Time < stop.Time)));
+        var continues = _outages.Select(outage => outage.Down).Any(down => down.Concerns(stop.Node)
+            && (isExpected ? stop.Time - ReplayTime <= down.Until : stop.Time <= down.Until && IsKnownRefusal(down)));
         if (continues)
             Begin(stop);
         return continues;
+
+        // No plan can keep the restart after a crash away from other known bugs. Nor is the node to blame for refusing
+        // a sidecar that the suite made in trying to repair it.
+        bool IsKnownRefusal(TriggerWindow down) => _evidence.KnownStops.Contains(_evidence.SignatureOf(stop))
+            || (stop.Frames.IsEmpty && EventsOf(stop.Node).Any(entry =>
+                entry.Name == RunNote.SidecarRebuilt && entry.Time > down.Begin && entry.Time < stop.Time));
     }
 
     private IEnumerable<RunEvent> EventsOf(string? node) =>

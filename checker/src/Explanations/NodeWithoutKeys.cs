@@ -34,18 +34,27 @@ internal sealed partial class NodeWithoutKeys(RunEvidence evidence, string node,
         var start = starts.Find(entry => entry.Time == trigger.Begin);
         if (start is { Data: not NodeStarted { Result: StartResult.Ready } })
             return null;
+
+        // What a newcomer lacks after a snapshot, it has lacked since it joined.
+        if (start is null && starts.FindLast(entry => entry.Time < trigger.End)?.Name == StartReason.Newcomer)
+            return null;
         var repair = starts.Find(entry => entry.Time > trigger.End && entry is
         {
             Name: StartReason.RebuiltSidecar or StartReason.Newcomer,
             Data: NodeStarted { Result: StartResult.Ready },
         });
         var window = trigger with { Until = Math.Min(trigger.Until, repair?.Time ?? long.MaxValue) };
+        var disks = evidence.Run.Disks.RemoveAll(image => image.Node != node || !window.Covers(evidence.TimeOfCapture(image.Label)));
         var missed = start?.Name is StartReason.WipedSidecar or StartReason.DroppedFlags
             ? Compare(evidence.Run, null, window.Until)
-            : evidence.Run.Disks
-                .Where(image => image.Node == node && window.Covers(evidence.TimeOfCapture(image.Label)))
-                .Aggregate(MissedChanges.None, (all, image) => all | Inspect(evidence, image, window));
-        return missed == MissedChanges.None ? null : new NodeWithoutKeys(evidence, node, window, missed);
+            : disks.Aggregate(MissedChanges.None, (all, image) => all | Inspect(evidence, image, window));
+
+        // If its disk was replaced without a capture, only its own error tells, and only its stops are explained.
+        var saysSo = disks.IsEmpty
+            && Compare(evidence.Run, null, window.End) != MissedChanges.None
+            && evidence.Stops.Exists(stop =>
+                stop.Node == node && window.Covers(evidence.TimeOf(stop)) && DamageRules.IsAboutMissingKeys(stop));
+        return missed != MissedChanges.None || saysSo ? new NodeWithoutKeys(evidence, node, window, missed) : null;
     }
 
     /// <summary>It halts at an entry that needs a key. The others halt at the entries that it proposes in cleartext.</summary>
@@ -74,7 +83,7 @@ internal sealed partial class NodeWithoutKeys(RunEvidence evidence, string node,
                 Lacks(MissedChanges.RaftCutover) && hasLed && WasWrittenMeanwhile(finding),
             "retired-key: raft-log" => Lacks(MissedChanges.RaftKey) && hasLed,
             "snapshot-header" => Lacks(MissedChanges.RaftCutover) && isOwn,
-            "registry-missing" or "registry-lost" => isOwn,
+            "registry-missing" or "registry-lost" => isOwn && window.Covers(time),
             "replicas-differ" or "log-not-applied" or MechanismCatalogue.WriteLost or MechanismCatalogue.StaleRead
                 when finding.Capture is not null => Lacks(MissedChanges.Raft) && HasItsRows(),
             _ when evidence.MechanismOf(finding).Name == MechanismCatalogue.KeepsFailing =>

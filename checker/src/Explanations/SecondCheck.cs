@@ -26,7 +26,11 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
     /// <summary>Returns the verdict with its causes, with what each issue excused, and with what remains.</summary>
     public RunVerdict Apply(RunVerdict verdict, ImmutableArray<ExplainedIssue> issues, CancellationToken cancellationToken)
     {
-        var evidence = new RunEvidence(run, verdict.Results, RequestOf, cancellationToken);
+        var stops = issues.SelectMany(issue => issue.Explains).OfType<NodeDownExplanation>();
+        var evidence = new RunEvidence(run, verdict.Results, RequestOf, cancellationToken)
+        {
+            KnownStops = [.. stops.SelectMany(stop => stop.Signature)],
+        };
         var contexts = issues.Select(issue => new ExplanationContext(evidence, issue)).ToList();
         var results = verdict.Results.ToArray();
         foreach (var stage in Enum.GetValues<ExplanationStage>())

@@ -29,6 +29,16 @@ public sealed class OutageExplanationTests
         Assert.That(sketch.Refuse(60, "n2", refusal).Explain(Halt).Labels(), Is.EqualTo(labels));
     }
 
+    [TestCase("n2", "known")]
+    [TestCase("n3", "known new")]
+    public void A_node_that_is_down_may_refuse_with_another_known_error(string node, string labels)
+    {
+        var sketch = new RunSketch().Fault(1, 2, "admin-twice", "n1").Exit(3, "n2", "already bootstrapped");
+        var other = Halt with { Signature = ["node-down: the log is corrupt"] };
+
+        Assert.That(sketch.Refuse(60, node, "the log is corrupt").Explain(Halt, other).Labels(), Is.EqualTo(labels));
+    }
+
     [TestCase(1, "known new")]
     [TestCase(2, "known")]
     public void A_running_node_may_fail_to_serve_only_if_a_majority_is_down(int down, string labels)

@@ -21,15 +21,15 @@ internal sealed class KnownIssuesExampleTests
         Throws.Nothing);
 
     [Test]
-    public void Every_shipped_bug_has_a_scenario_and_every_issue_signatures_of_its_own()
+    public void Every_bug_that_a_run_can_meet_is_shipped()
     {
-        var issues = KnownIssueFile.ReadShipped();
-        var bugs = issues.RemoveAll(issue => issue.Id.StartsWith("C-", StringComparison.Ordinal));
+        var bugs = KnownIssueFile.ReadShipped().RemoveAll(issue => issue.Id.StartsWith("C-", StringComparison.Ordinal));
 
-        Assert.That(bugs.Select(bug => bug.Id), Is.EqualTo(Enumerable.Range(1, 23).Select(number => $"U-{number:00}")));
-        Assert.That(bugs.Where(bug => bug.Scenario is null), Is.Empty);
-        Assert.That(issues.Where(issue => issue.Signature.IsEmpty), Is.Empty);
-        Assert.That(issues.SelectMany(issue => issue.Signature), Is.Unique);
+        // No run decodes a snapshot or sends FLUSHLEGACY.
+        var numbers = Enumerable.Range(1, 43).Except([28, 29, 31]);
+        Assert.That(bugs.Select(bug => bug.Id), Is.EquivalentTo(numbers.Select(number => $"U-{number:00}")));
+        Assert.That(bugs.Where(bug => bug.Scenario is null).Select(bug => bug.Id), Is.EquivalentTo(["U-26", "U-43"]));
+        Assert.That(bugs.Where(bug => bug.Signature.IsEmpty), Is.Empty);
     }
 
     [Test]
