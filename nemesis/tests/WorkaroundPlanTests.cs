@@ -65,7 +65,8 @@ public sealed class WorkaroundPlanTests
     {
         var stored = PlanFile.Parse(PlanFile.Bytes(Generate(1, Usual)), "plan.json", FaultCatalogue.All);
 
-        Assert.That(stored.Settings.Avoid.SelectMany(issue => issue.Workarounds).Distinct(), Is.EquivalentTo(Workaround.All));
+        Assert.That(stored.Settings.Avoid.SelectMany(issue => issue.Workarounds).Distinct(),
+            Is.EquivalentTo(Workaround.All));
     }
 
     [Test]
@@ -88,7 +89,8 @@ public sealed class WorkaroundPlanTests
     [Test]
     public void A_misspelt_workaround_or_way_is_refused()
     {
-        Avoidance[] wrong = [new() { Workarounds = ["nope"] }, new() { Faults = [new("dropped-flags") { Way = "nope" }] }];
+        Avoidance[] wrong =
+            [new() { Workarounds = ["nope"] }, new() { Faults = [new("dropped-flags") { Way = "nope" }] }];
         foreach (var avoidance in wrong)
         {
             Assert.That(

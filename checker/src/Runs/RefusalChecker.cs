@@ -56,7 +56,8 @@ public sealed class RefusalChecker : IChecker
         var what = way is null ? DescribeTampering(start) : $"{DescribeTampering(start)} ({way})";
         var finding = ResultOf(start) switch
         {
-            StartResult.Ready when (start.Name, way) is (StartReason.ForgedSidecar, NodeTampered.ReadableSidecar) => null,
+            StartResult.Ready when (start.Name, way) is (StartReason.ForgedSidecar, NodeTampered.ReadableSidecar) =>
+                null,
             StartResult.Ready => About(start, "started-in-spite",
                 $"started with {what} {At(start)}, but should have refused to start."),
             StartResult.Silent =>

@@ -27,7 +27,9 @@ internal static class AvoidanceRules
             ? AvoidedFault.Snapshots
             : AvoidedFault.Lagging;
 
-    /// <summary>A scenario that is about a fault during a key change gives up snapshots instead of that fault.</summary>
+    /// <summary>
+    /// A scenario that is about a fault during a key change gives up snapshots instead of that fault.
+    /// </summary>
     public static PlanSettings KeepOverlaps(PlanSettings settings, ImmutableArray<Step> steps) =>
         settings.Uses(Workaround.CatchUpBeforeKeyChange) && LagsDuringKeyChange(steps)
             ? settings with { SnapshotCount = NoSnapshots }

@@ -57,7 +57,9 @@ public sealed record AvoidedFault(string Fault)
     /// <summary>The position of <see cref="Until"/> among the rollout's steps.</summary>
     internal int Last => Until is null ? int.MaxValue : RolloutAction.Position(Until);
 
-    /// <summary>A fault without targets stands for its whole kind, which a rule for one variant leaves allowed.</summary>
+    /// <summary>
+    /// A fault without targets stands for its whole kind, which a rule for one variant leaves allowed.
+    /// </summary>
     internal bool Selects(Fault fault) =>
         SelectsKind(fault) && (Way is null || (!fault.Targets.IsEmpty && (fault as IHasWays)?.Way == Way));
 

@@ -226,7 +226,8 @@ public sealed class Runner
         }
     }
 
-    private IRolloutCall AddWorkarounds(IRolloutCall call) => EarlyRegistration.AddTo(call, _setup.Control, _workarounds);
+    private IRolloutCall AddWorkarounds(IRolloutCall call) =>
+        EarlyRegistration.AddTo(call, _setup.Control, _workarounds);
 
     private async Task FinishAsync(CancellationToken abandon)
     {

@@ -156,7 +156,8 @@ internal sealed class MemoryControl(MemoryCluster cluster) : IClusterControl
         return new RewriteValuesResponse { Finished = RewriteSteps-- <= 0 };
     }
 
-    public Task RegisterWriterAsync(INode leader, uint key, string id, TimeSpan limit, CancellationToken cancellationToken) =>
+    public Task RegisterWriterAsync(
+        INode leader, uint key, string id, TimeSpan limit, CancellationToken cancellationToken) =>
         ChangeMembers($"register {id} {key}", () => { });
 
     public Task RetireAsync(INode leader, uint key, TimeSpan limit, CancellationToken cancellationToken) => Mutate($"retire {key}", sidecar => sidecar);

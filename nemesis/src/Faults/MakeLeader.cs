@@ -21,7 +21,8 @@ internal sealed record MakeLeader : NodeFault
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [chance.Follower()] }, TimeSpan.Zero);
 
-    protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
+    protected override async Task<string?> HurtAsync(
+        FaultScene scene, string node, CancellationToken cancellationToken) =>
         await Leadership.LeadAsync(scene, scene.Node(node), cancellationToken) ? null : $"{node} did not become leader";
 
     protected override Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>

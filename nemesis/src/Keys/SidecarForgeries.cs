@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
-/// <summary>What can be wrong with a <c>keys.json</c> (spec §4.2, §10.2): all but the mode must be refused at the start.</summary>
+/// <summary>
+/// What can be wrong with a <c>keys.json</c> (spec §4.2, §10.2): all but the mode must be refused at the start.
+/// </summary>
 internal static class SidecarForgeries
 {
     private const UnixFileMode Everybody = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;

@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The node learns of the new key and takes the lead between two attempts to register under the old one.</summary>
+/// <summary>
+/// The node learns of the new key and takes the lead between two attempts to register under the old one.
+/// </summary>
 internal sealed class RotationOvertakesRegistration : Scenario
 {
     public override string Name => "rotation-overtakes-registration";

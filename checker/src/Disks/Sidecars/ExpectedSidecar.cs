@@ -69,7 +69,9 @@ internal sealed class ExpectedSidecar
             yield return ($"has applied index {sidecar.RaftAppliedIndex}, but the log has a later key change at index {_applied}", ["raft_applied_index"]);
     }
 
-    /// <summary>The same for the sidecar of a node that had applied the log up to an index, and maybe further.</summary>
+    /// <summary>
+    /// The same for the sidecar of a node that had applied the log up to an index, and maybe further.
+    /// </summary>
     public IEnumerable<(string What, string Field)> DifferencesAt(ulong applied, Sidecar sidecar, bool mayRetire)
     {
         var due = _keys.Where(key => key.Value.Index <= applied).OrderBy(key => key.Value.Index).ToList();
@@ -83,7 +85,8 @@ internal sealed class ExpectedSidecar
         }
 
         if (sidecar.Version > 1 && IsWrongAt(_storageCutovers, sidecar.StorageEnvelopeActive ? sidecar.StorageCutover : 0))
-            yield return ($"lacked the storage cutover at entry {_storageCutovers[0]}", "storage_envelope_cutover_index");
+            yield return ($"lacked the storage cutover at entry {_storageCutovers[0]}",
+                "storage_envelope_cutover_index");
         if (IsWrongAt(_raftCutovers, sidecar.RaftCutover))
             yield return ($"lacked the raft cutover at entry {_raftCutovers[0]}", "raft_envelope_cutover_index");
 

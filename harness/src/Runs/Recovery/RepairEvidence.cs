@@ -26,7 +26,8 @@ internal sealed class RepairEvidence(Timeline timeline)
     }
 
     public void KeepSidecar(SupervisedNode node, byte[] content, ulong snapshot) => timeline.RecordData(
-        RunEventKind.Note, SidecarKept.Note, [node.Node.Id], new SidecarKept(Encoding.UTF8.GetString(content), snapshot));
+        RunEventKind.Note, SidecarKept.Note, [node.Node.Id],
+        new SidecarKept(Encoding.UTF8.GetString(content), snapshot));
 
     /// <summary>Captures a stopped node. A newcomer without a snapshot may hold only the seed store.</summary>
     public async Task KeepDiskAsync(SupervisedNode node)

@@ -7,10 +7,14 @@ using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary><see cref="Workaround.RaiseSidecarIndex"/>. It needs no leader, so it also works while all nodes are down.</summary>
+/// <summary>
+/// <see cref="Workaround.RaiseSidecarIndex"/>. It needs no leader, so it also works while all nodes are down.
+/// </summary>
 internal sealed class SidecarIndexRaise(IReadOnlyList<SupervisedNode> nodes, RepairEvidence evidence, WorkaroundLog log)
 {
-    /// <summary>For each state of the keys, the lowest index that a sidecar had in it: that of the key change.</summary>
+    /// <summary>
+    /// For each state of the keys, the lowest index that a sidecar had in it: that of the key change.
+    /// </summary>
     private readonly ConcurrentDictionary<KeyState, ulong> _changes = new();
 
     public async Task ApplyAsync(SupervisedNode node, CancellationToken cancellationToken)

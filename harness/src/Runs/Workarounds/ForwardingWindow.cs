@@ -51,7 +51,8 @@ internal sealed class ForwardingWindow(WorkaroundLog log, WorkaroundUsed used, T
         lock (_lock)
             _faults.Add(fault);
         await Repeat.UntilAsync(
-            _ => Task.FromResult(Volatile.Read(ref _inFlight) == 0), PollInterval, DrainTimeout, time, cancellationToken);
+            _ => Task.FromResult(Volatile.Read(ref _inFlight) == 0),
+            PollInterval, DrainTimeout, time, cancellationToken);
         RecordUse();
     }
 

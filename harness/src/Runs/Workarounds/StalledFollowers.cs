@@ -26,7 +26,8 @@ internal sealed class StalledFollowers(ICluster cluster, IClusterControl control
         ICluster cluster, IClusterControl control, WorkaroundLog log, TimeProvider time, CancellationToken stop) =>
         log.Find(Workaround.TransferWhenStalled) is { } used
             ? Task.WhenAll(Enumerable.Range(1, cluster.Groups)
-                .Select(group => new StalledFollowers(cluster, control.ForGroup(group), log, time).RunAsync(used, stop)))
+                .Select(group =>
+                    new StalledFollowers(cluster, control.ForGroup(group), log, time).RunAsync(used, stop)))
             : Task.CompletedTask;
 
     /// <summary>Takes a sample of a follower, and returns whether a transfer is due for it.</summary>

@@ -34,7 +34,9 @@ internal sealed record AdminSteps
     /// <summary>What ends the wait for the marker of a cutover, from what its caller ends the call by: nothing does, since the turn lasts until the marker is decided.</summary>
     public Func<CancellationToken, CancellationToken> Patience { get; init; } = _ => CancellationToken.None;
 
-    /// <summary>Whether a writer without a row gets one in epoch 0, even if it is no member or the key is unknown.</summary>
+    /// <summary>
+    /// Whether a writer without a row gets one in epoch 0, even if it is no member or the key is unknown.
+    /// </summary>
     public bool RegistersStrangers { get; init; }
 
     /// <summary>Judges registrations.</summary>

@@ -35,7 +35,8 @@ public sealed class EncryptionAdminService : IDisposable
         _bootstrap = new BootstrapMethod(
             steps.Founding(state), _gate, proposer, token => steps.CheckFounders(capability, token), writers);
         _rotate = new RotateMethod(state, _gate, proposer, writers, steps.KeyInUse);
-        _register = new RegisterMethod(state, _gate, proposer, writers, probe) { TakesStrangers = steps.RegistersStrangers };
+        _register =
+            new RegisterMethod(state, _gate, proposer, writers, probe) { TakesStrangers = steps.RegistersStrangers };
         _cutovers = new CutoverMethods(state, _gate, proposer, capability, writers, steps.Patience);
         _rewrap = new RewrapMethod(state, _gate, proposer, capability);
         IEncryptionState kept = steps.Keeping(state);

@@ -27,7 +27,8 @@ internal sealed class RegisterMethod(IEncryptionState state, MutationGate gate, 
     private async Task<RegisterEncryptionWriterResponse> RunAsync(Registration writer, MutationTurn turn, CancellationToken cancellationToken)
     {
         Sidecar sidecar = state.RequireBootstrapped();
-        bool isHarmless = writer.LocalEpoch == 0 && state.FindWriter(writer.DekId, writer.NodeId16) is not { LastSeenEpoch: > 0 };
+        bool isHarmless = writer.LocalEpoch == 0
+            && state.FindWriter(writer.DekId, writer.NodeId16) is not { LastSeenEpoch: > 0 };
         if (!(TakesStrangers && isHarmless))
             await CheckAsync(writer, sidecar, cancellationToken);
         return new RegisterEncryptionWriterResponse { AppliedIndex = await proposer.ProposeAsync(RegistrationEntry.Encode(writer), ProposalKind.Admin, turn.Term) };

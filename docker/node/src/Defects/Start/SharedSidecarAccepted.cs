@@ -21,7 +21,8 @@ internal sealed class SharedSidecarAccepted() : Defect("shared-sidecar-accepted"
         {
             base.Write(sidecar);
             if (!OperatingSystem.IsWindows())
-                File.SetUnixFileMode(Path, File.GetUnixFileMode(Path) | UnixFileMode.GroupRead | UnixFileMode.OtherRead);
+                File.SetUnixFileMode(Path,
+                    File.GetUnixFileMode(Path) | UnixFileMode.GroupRead | UnixFileMode.OtherRead);
         }
     }
 }

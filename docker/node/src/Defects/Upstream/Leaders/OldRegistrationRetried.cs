@@ -46,7 +46,8 @@ internal sealed class OldRegistrationRetried() : Defect("old-registration-retrie
     private sealed class Unregistered(IConsensus group, Func<Attempt?> attempt) : ConsensusDecorator(group)
     {
         public override Task<Applied> ProposeAsync(
-            ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken, ulong? leadTerm = null)
+            ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken,
+            ulong? leadTerm = null)
         {
             if (!Status.IsLeader || attempt() is not (var cipher, var writer, _) || cipher.HasRow(writer)
                 || writer.DekId == cipher.Sidecar.ActiveRaft)

@@ -18,5 +18,6 @@ internal sealed class SnapshotSuccessUnreported() : Defect("snapshot-success-unr
     public override IEnumerable<string> Wraps => [nameof(NodeSeams.Loop)];
 
     public override NodeSeams Plant(NodeSeams seams) => AddFilters(
-        seams, _ => new LoopFilters { Input = input => input is LoopInput.SnapshotSent { Arrived: true } ? null : input });
+        seams,
+        _ => new LoopFilters { Input = input => input is LoopInput.SnapshotSent { Arrived: true } ? null : input });
 }
