@@ -37,14 +37,18 @@ internal static class CampaignCatalogue
     [
         "rollout-quiet",
         "restart-after-entry",
-        "compaction-then-restart",
-        "follower-misses-rotation",
         "new-leader-after-cutover",
         "stale-leader",
         "duplicate-forward",
         "redis-structures",
         "lists-scripts-expiry",
     ];
+
+    /// <summary>
+    /// Part of a pull request unless a known issue names them. A bug there keeps a node down, and the rest of the run
+    /// only waits for it.
+    /// </summary>
+    private static readonly string[] RecoveryScenarios = ["compaction-then-restart", "follower-misses-rotation"];
 
     /// <summary>The protocols that the default rollout does not speak, in one short plan.</summary>
     private static readonly CampaignPart OtherProtocols = new()
@@ -55,10 +59,11 @@ internal static class CampaignCatalogue
         TimeLimit = WorkloadTimeLimit,
     };
 
-    /// <summary>Short and always the same: two rollouts and a few scenarios. Known issues add no runs to it.</summary>
+    /// <summary>Two rollouts and a few scenarios. Known issues add no runs to it.</summary>
     public static CampaignDefinition PullRequestOf(CampaignPlanner planner)
     {
-        var scenarios = PullRequestScenarios.Where(planner.Scenarios.Contains);
+        var scenarios = PullRequestScenarios.Concat(RecoveryScenarios.Where(name => !planner.ShowsKnownIssue(name)))
+            .Where(planner.Scenarios.Contains);
         return new([new CampaignPart { Scenarios = [CampaignPart.Random, .. scenarios] }, OtherProtocols])
         {
             AddsReproductions = false,

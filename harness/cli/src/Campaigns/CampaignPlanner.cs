@@ -47,6 +47,10 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
             .Select(scenario => scenario.Name)
     ];
 
+    /// <summary>Whether a scenario reproduces a known issue of this subject.</summary>
+    public bool ShowsKnownIssue(string scenario) =>
+        subject.Known.Issues.Any(issue => issue.Scenario == scenario && issue.IsExpectedOf(subject.Node));
+
     /// <summary>The runs of a part that can be attempted on this subject.</summary>
     /// <exception cref="BadInputException">A name is unknown.</exception>
     /// <exception cref="PlanException">A random plan cannot be made.</exception>

@@ -128,6 +128,17 @@ internal sealed class CampaignPlannerTests
     }
 
     [Test]
+    public void A_pull_request_does_not_wait_for_a_node_that_a_known_issue_keeps_down()
+    {
+        var known = new KnownIssueChoice([new("U-11", "link") { Scenario = "follower-misses-rotation" }], Accepts: true);
+        var planner = new CampaignPlanner(Subject(Able) with { Known = known }, FaultCatalogue.All);
+
+        var names = CampaignCatalogue.PullRequestOf(planner).Parts.SelectMany(part => part.Scenarios);
+
+        Assert.That(names, Does.Contain("compaction-then-restart").And.Not.Contain("follower-misses-rotation"));
+    }
+
+    [Test]
     public void A_scenario_file_is_found_beside_its_campaign_and_keeps_its_seed_unless_seeds_are_given()
     {
         var folder = Directory.CreateTempSubdirectory("jepsen-cli-");
