@@ -20,6 +20,7 @@ public sealed class DynamoWorkload(WorkloadTools tools) : SeparateWorkload
     {
         Stores = CanaryType.ListItem,
         IsUsual = false,
+        Protocol = "dynamodb",
     };
 
     private const int MostItems = 4;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -21,6 +20,7 @@ internal sealed class ConditionalAppendWorkload(WorkloadTools tools) : SeparateW
     {
         Stores = CanaryType.ListItem,
         IsUsual = false,
+        Protocol = "dynamodb",
     };
 
     private const int MostSteps = 4;
@@ -41,8 +41,6 @@ internal sealed class ConditionalAppendWorkload(WorkloadTools tools) : SeparateW
     ];
 
     public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateTable");
-
-    internal override string Protocol => ServiceHistory.DynamoModel;
 
     public override ImmutableArray<string> CommandsOf(Invocation invocation) =>
         OnlyReads(invocation) ? [OptimisticClient.Get] : [OptimisticClient.Write, OptimisticClient.Get];

@@ -21,6 +21,7 @@ internal sealed class DynamoModelWorkload(WorkloadTools tools)
     {
         Stores = CanaryType.Conditional,
         IsUsual = false,
+        Protocol = "dynamodb",
     };
 
     private const int PrivateWrites = 5;

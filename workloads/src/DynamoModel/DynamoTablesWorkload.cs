@@ -24,6 +24,7 @@ internal sealed class DynamoTablesWorkload(WorkloadTools tools) : ServiceWorkloa
     {
         Stores = CanaryType.Conditional,
         IsUsual = false,
+        Protocol = "dynamodb",
     };
 
     private const string Table = "jepsen-indexed";

@@ -11,9 +11,6 @@ public abstract class SeparateWorkload : MixedWorkload
     private static readonly TimeSpan PreparePause = TimeSpan.FromMilliseconds(100);
     private const int Attempts = 10;
 
-    /// <summary>The name of its protocol; null if that is the name of the workload.</summary>
-    internal virtual string? Protocol => null;
-
     /// <summary>The node's answer that it lacks the protocol; null if it gave no such answer.</summary>
     internal virtual Task<string?> FindUnsupportedAsync(INode node, CancellationToken cancellationToken) =>
         Task.FromResult<string?>(null);

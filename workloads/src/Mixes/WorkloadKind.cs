@@ -17,4 +17,10 @@ public sealed record WorkloadKind(string Name, char Letter, string Summary, Func
 
     /// <summary>Whether it is in the mix of a run for which none is asked.</summary>
     public bool IsUsual { get; init; } = true;
+
+    /// <summary>The protocol that a node may lack for it; null if every node has what it needs.</summary>
+    public string? Protocol { get; init; }
+
+    /// <summary>Whether a wrong clock stalls it, as when a message stays invisible for the hour of the error.</summary>
+    public bool NeedsRightClocks { get; init; }
 }

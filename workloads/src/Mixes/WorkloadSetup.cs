@@ -24,7 +24,7 @@ internal sealed class WorkloadSetup(SetupContext context, Func<INode, IRedisClie
         var result = workload switch
         {
             RedisWorkload redis => await ProbeAsync(redis, cancellationToken),
-            SeparateWorkload separate when context.MissingProtocols.Contains(separate.Protocol ?? part.Kind.Name) =>
+            _ when part.Kind.Protocol is { } protocol && context.MissingProtocols.Contains(protocol) =>
                 new SetupResult(SetupStatus.Unsupported, "the node's --help lists no address flag for this protocol"),
             _ => await PrepareAsync((SeparateWorkload)workload, cancellationToken),
         };

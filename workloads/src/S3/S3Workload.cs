@@ -22,6 +22,7 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
     {
         Stores = CanaryType.ObjectPart,
         IsUsual = false,
+        Protocol = "s3",
     };
 
     private const int MostParts = 4;

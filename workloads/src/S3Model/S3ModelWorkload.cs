@@ -25,6 +25,7 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
     {
         Stores = CanaryType.Conditional,
         IsUsual = false,
+        Protocol = "s3",
     };
 
     private const int PrivateWrites = 3, MaxPadding = 40;

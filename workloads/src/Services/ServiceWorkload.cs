@@ -18,7 +18,7 @@ internal abstract class ServiceWorkload(string name, string model, Generations g
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(name, model)];
 
-    internal override string Protocol { get; } = model;
+    internal string Protocol { get; } = model;
 
     protected Generations Groups => generations;
 

@@ -18,6 +18,8 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
     {
         Stores = CanaryType.Message,
         IsUsual = false,
+        Protocol = "sqs",
+        NeedsRightClocks = true,
     };
 
     internal static readonly WorkloadKind PartitionedKind = new(
@@ -28,6 +30,8 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
     {
         Stores = CanaryType.Message,
         IsUsual = false,
+        Protocol = "sqs",
+        NeedsRightClocks = true,
     };
 
     /// <summary>elastickv creates a partitioned queue only while all nodes run, so a few are made in advance.</summary>
@@ -65,8 +69,6 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
     ];
 
     public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateQueue");
-
-    internal override string Protocol => Kind.Name;
 
     private int Groups => _isPartitioned ? 6 : 3;
 

@@ -28,6 +28,8 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     {
         Stores = CanaryType.Conditional,
         IsUsual = false,
+        Protocol = "sqs",
+        NeedsRightClocks = true,
     };
 
     private const string Send = "SendMessage", Delete = "DeleteMessage", Change = "ChangeMessageVisibility";

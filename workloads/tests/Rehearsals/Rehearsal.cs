@@ -96,7 +96,7 @@ internal sealed class Rehearsal
     public static IClient Open(SeparateWorkload workload, Func<IRedisClient> connect) => workload switch
     {
         ServiceWorkload service => new ServiceClient(new MemoryServiceApi(service.Protocol, connect())),
-        ConditionalAppendWorkload items => new OptimisticClient(new MemoryServiceApi(items.Protocol, connect())),
+        ConditionalAppendWorkload => new OptimisticClient(new MemoryServiceApi("dynamodb", connect())),
         S3Workload objects => objects.Over(new MemoryBucket(connect())),
         SqsWorkload messages => messages.Over(new MemoryQueues(connect())),
         RawKvWorkload => new MemoryRawKv(connect()),

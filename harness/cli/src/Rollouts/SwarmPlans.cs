@@ -34,13 +34,11 @@ internal sealed class SwarmPlans
         var isEverything = wanted == FaultNames.Everything;
         _offer = new SwarmOffer(
             [.. faults.Where(fault => names.Contains(fault.Name) || (isEverything && IsSurvivable(fault))).Where(IsPossible)],
-            [.. WorkloadCatalogue.All.Select(kind => kind.Name).Where(
-                name => name != ColdValuesWorkload.Kind.Name && name != KeyPartsWorkload.Kind.Name && IsSpoken(name))])
+            [.. WorkloadCatalogue.All.Where(kind => IsSpoken(kind.Protocol)).Select(kind => kind.Name)
+                .Where(name => name != ColdValuesWorkload.Kind.Name && name != KeyPartsWorkload.Kind.Name)])
         {
             StandingWorkloads = [ColdValuesWorkload.Kind.Name],
-
-            // A message that is received under a clock an hour ahead stays invisible for that hour.
-            NeedRightClocks = ["sqs", "sqs-model", "sqs-partitioned"],
+            NeedRightClocks = [.. WorkloadCatalogue.All.Where(kind => kind.NeedsRightClocks).Select(kind => kind.Name)],
             UnimplementedCalls = node.Profile.UnimplementedCalls,
             SecondKek = isEverything ? faults.OfType<NewKek>().FirstOrDefault(IsPossible) : null,
         };
@@ -49,7 +47,7 @@ internal sealed class SwarmPlans
             fault.ObstacleOn(machine) is null && fault.ObstacleIn(node.Abilities) is null
             && !(fault.OptionalCall is { } call && node.Profile.UnimplementedCalls.Contains(call));
 
-        bool IsSpoken(string workload) => !node.Abilities.MissingProtocols.Contains(workload.Split('-')[0]);
+        bool IsSpoken(string? protocol) => protocol is null || !node.Abilities.MissingProtocols.Contains(protocol);
     }
 
     /// <param name="seed">The plan's seed.</param>
