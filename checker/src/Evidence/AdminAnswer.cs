@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>How a forbidden admin call was answered: what the details of <see cref="RunEventKind.ForbiddenCall"/> events begin with.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class AdminAnswer
 {
     public const string Accepted = "accepted";

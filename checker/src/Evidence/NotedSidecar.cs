@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
@@ -13,6 +14,7 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// <param name="RaftId">Who the node is to its group.</param>
 /// <param name="Epochs">Each key with the node's epoch under it.</param>
 /// <param name="Applied">The sidecar's <c>raft_applied_index</c>; null in runs that were stored before it was noted.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NotedSidecar(RunEvent Happened, string RaftId, ImmutableSortedDictionary<uint, ushort> Epochs, ulong? Applied)
 {
     /// <summary>The detail of the note: <c>n1: 1=3, 2=0; applied 365</c>, each key with its epoch.</summary>

@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>How a step of the rollout went: what the details of <see cref="RunEventKind.RolloutEnd"/> events begin with.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class RolloutOutcome
 {
     public const string Done = "done";

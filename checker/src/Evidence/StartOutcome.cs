@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>How a start went: the details of <see cref="RunEventKind.NodeStart"/> events.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class StartOutcome
 {
     public const string Ready = "ready";

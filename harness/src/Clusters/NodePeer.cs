@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
@@ -6,6 +7,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// <param name="Id">The member's <c>--raftId</c>.</param>
 /// <param name="Raft">Its Raft and gRPC address, <c>host:port</c>.</param>
 /// <param name="Redis">Its Redis address, <c>host:port</c>.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodePeer(string Id, string Raft, string Redis)
 {
     /// <summary>Its Raft addresses in the groups from 2 on.</summary>

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>Everything a node is told at its start. Paths and addresses are as the node sees them, which in a container is not as the suite does.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeSettings
 {
     public required string Id { get; init; }

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
@@ -5,6 +6,7 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Clocks;
 
 /// <summary>The wall clock of a node is set anew several times a second until the fault ends.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record MovingClockFault : ClockFault
 {
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(50);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -9,6 +10,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Every follower is asked to take the next rollout step. Each must refuse (D-183), or the cluster splits over its keys.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AdminMisdirected : AdminFault
 {
     public override string Name => "admin-misdirected";

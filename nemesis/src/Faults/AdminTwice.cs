@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
@@ -13,6 +14,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Two operators take the same step at the same moment, each with keys of his own, and one of them repeats it: only one may take effect, once (H-05, D-145, D-160, D-185). A leader that
 /// looks before it proposes, and not until the entry is applied, lets both into the log.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AdminTwice : AdminFault
 {
     public override string Name => "admin-twice";

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Nemesis.Clocks;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
@@ -5,6 +6,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>
 /// The wall clock of a node runs too fast or too slow until it is wrong by <see cref="ClockFault.Seconds"/>, and is put right at the end. Most steps are too small for a guard against jumps.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClockDrift : MovingClockFault
 {
     private static readonly TimeSpan Drifting = TimeSpan.FromSeconds(2);

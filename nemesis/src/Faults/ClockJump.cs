@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Clocks;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Nemesis.Clocks;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>The wall clock of a node jumps, and jumps back at the end.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClockJump : ClockFault
 {
     public override string Name => "clock-jump";

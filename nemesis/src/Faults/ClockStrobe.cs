@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Nemesis.Clocks;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>The wall clock of a node goes to and fro between two times, several times a second.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClockStrobe : MovingClockFault
 {
     public override string Name => "clock-strobe";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>A node is started without flags that say that it is encrypted: it would go on in the clear (H-09, D-102 to D-104).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DroppedFlags : MisstartFault
 {
     private static readonly ImmutableSortedDictionary<string, ImmutableArray<string>> Left = new Dictionary<string, ImmutableArray<string>>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>A share of the packets between the nodes and all others arrives twice.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PacketDuplication : PacketFault
 {
     public override string Name => "packet-duplication";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
 using Elastickv.Jepsen.Nemesis.Witnesses;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>SIGSTOP: the node keeps its connections and answers nothing, and afterwards goes on as if no time had passed.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Pause : NodeFault
 {
     public override string Name => "pause";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -9,6 +10,7 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>A node is started with a KEK file that is not the right one, or is not kept as it must be (D-96, D-98, D-99).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record WrongKek : MisstartFault
 {
     private const UnixFileMode Readable = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;

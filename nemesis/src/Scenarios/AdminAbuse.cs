@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>In every phase every misuse is tried, so that one that gets into the log meets the state in which it does the most harm.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class AdminAbuse : Scenario
 {
     public override string Name => "admin-abuse";

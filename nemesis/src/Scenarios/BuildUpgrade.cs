@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -11,6 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Two builds share a cluster while the rollout goes on. Without <c>--upgrade-from</c> both are the build under test.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class BuildUpgrade : Scenario
 {
     public override string Name => "build-upgrade";

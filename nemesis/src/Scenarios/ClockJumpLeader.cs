@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>A leader whose clock is ahead gives values times that the next leader comes to much later; one whose clock is behind gives them times that are over.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClockJumpLeader : Scenario
 {
     private static readonly double[] Jumps = [5, -5, 3600, -3600];

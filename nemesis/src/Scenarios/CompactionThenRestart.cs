@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>The entries of the rollout are no longer in the log when nodes start: what looks for them there must not take that for a loss.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CompactionThenRestart : Scenario
 {
     public override string Name => "compaction-then-restart";

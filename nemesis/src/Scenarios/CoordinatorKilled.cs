@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -11,6 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// The leader coordinates transactions over several groups. Under load, a kill finds some of them between their phases.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CoordinatorKilled : Scenario
 {
     private const int Kills = 15;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -11,6 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Somewhere between proposal and application the caller is gone. Writes must go on whether the cutover took effect or not. The leader's links are late, for a marker is in the log without
 /// being applied for as long as they take there and back; between processes of one machine that is too short to be hit.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CutoverCutShort : Scenario
 {
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(0.04);

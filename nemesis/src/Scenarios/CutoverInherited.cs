@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -12,6 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Holds open the window of H-01, which on one machine is too short to be hit: over slow links the followers have the marker and never hear that it is committed, and their new
 /// leader takes long to commit it.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CutoverInherited : Scenario
 {
     public override string Name => "cutover-inherited";

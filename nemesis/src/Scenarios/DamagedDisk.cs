@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -9,6 +10,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>What is sealed is proof against any change, if somebody looks at the proof.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DamagedDisk : Scenario
 {
     public override string Name => "damaged-disk";

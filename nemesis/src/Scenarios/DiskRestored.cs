@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Log, store and sidecar of an earlier phase fit each other, so that the node alone cannot tell: the others must.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DiskRestored : Scenario
 {
     public override string Name => "disk-restored";

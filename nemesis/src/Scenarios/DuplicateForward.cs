@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
@@ -9,6 +10,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>A forwarder cannot know whether the leader carried out what it had sent: asked again, it would be carried out twice, and an old value would come back over a newer one.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DuplicateForward : Scenario
 {
     public override string Name => "duplicate-forward";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>The same store over the other protocol that applications use.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DynamoItems : Scenario
 {
     public override string Name => "dynamodb-items";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Whoever forgets a flag must not get a node that goes on in the clear.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FlagsDropped : Scenario
 {
     public override string Name => "flags-dropped";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>The follower hears of the bootstrap from a snapshot only, which holds no keys.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FollowerMissesBootstrap : Scenario
 {
     public override string Name => "follower-misses-bootstrap";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -9,6 +10,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>The leader has no clients: whatever it seals was sent on by another node.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ForwardedWrites : Scenario
 {
     public override string Name => "forwarded-writes";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>What nodes propose on their own account, such as the lease of their clock, is sealed like everything else. Two lease periods pass.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class IdleAfterCutover : Scenario
 {
     public override string Name => "idle-after-cutover";

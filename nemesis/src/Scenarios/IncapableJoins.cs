@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -9,6 +10,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Whoever cannot apply a key must not come to have to: not as a member when the keys are made, and not as a newcomer once they are there.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class IncapableJoins : Scenario
 {
     public override string Name => "incapable-joins";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
@@ -12,6 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// The leader checks a new key before it proposes it, so it takes a late follower to meet an outage while applying one.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class KeyServiceFails : Scenario
 {
     public override string Name => "key-service-fails";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -11,6 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Log, sidecar and store are written one after the other, and a node may end between any two of them. It is
 /// unsupported on a node that cannot be told to.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class KilledAtEachStep : Scenario
 {
     /// <summary>The first are those of the start itself, which writes the sidecar; then come entries.</summary>

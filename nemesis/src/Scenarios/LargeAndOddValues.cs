@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -9,6 +10,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Whoever tells sealed values from clear ones by their first byte or their length misreads some of these, above all those that were written before the cutover.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LargeAndOddValues : Scenario
 {
     /// <summary>Values have 20 kB on average, and three nodes write each twice.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Proposals of several leaders are at work while the cutover goes through.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaderFlipsInCutover : Scenario
 {
     public override string Name => "leader-flips-in-cutover";

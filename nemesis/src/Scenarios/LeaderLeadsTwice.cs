@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>What a process keeps from the first time that it leads must do for the second: nonces, the cutover, the keys that it seals with.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaderLeadsTwice : Scenario
 {
     public override string Name => "leader-leads-twice";

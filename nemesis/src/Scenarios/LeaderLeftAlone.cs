@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>A leader without followers gathers entries that it cannot commit. With one follower back only it can win, and begins a term with entries of an older one (Raft §5.4.2).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaderLeftAlone : Scenario
 {
     public override string Name => "leader-left-alone";

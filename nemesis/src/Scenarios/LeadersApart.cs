@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Elections put the leaders of several groups on different nodes sooner or later.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeadersApart : Scenario
 {
     public override string Name => "leaders-apart";

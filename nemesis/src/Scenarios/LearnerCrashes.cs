@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -11,6 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// A snapshot must be durable, and the log must know of it, before the node reports it. This happens before the
 /// bootstrap, so that a newcomer's lack of keys does not hide it.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LearnerCrashes : Scenario
 {
     /// <summary>A leader logs entries of its own about once a second, and one of them may come before the kill.</summary>

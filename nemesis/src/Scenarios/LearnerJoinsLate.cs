@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -9,6 +10,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>A learner counts for everything but the vote: whoever forgets it leaves it behind at a step, or lets it write under a name that nobody registered.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LearnerJoinsLate : Scenario
 {
     public override string Name => "learner-joins-late";

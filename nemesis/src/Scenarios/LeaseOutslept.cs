@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>A lease is 300 ms shorter than the election timeout (spec §13.2), so with the timeout of other scenarios a leader has none.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaseOutslept : Scenario
 {
     public override string Name => "lease-outslept";

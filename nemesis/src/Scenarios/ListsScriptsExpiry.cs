@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>What single values do not show: whether something that consists of several rows is changed as a whole, once, and ends when it must.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ListsScriptsExpiry : Scenario
 {
     /// <summary>More than a short value's envelope would hide.</summary>

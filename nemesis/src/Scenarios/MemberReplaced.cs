@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>The newcomer gets keys, values and members from a snapshot, and bears a name under which nonces were used before.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MemberReplaced : Scenario
 {
     public override string Name => "member-replaced";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>A follower leads that has the cutover in its log and may not have applied it: what it proposes must be sealed all the same.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NewLeaderAfterCutover : Scenario
 {
     public override string Name => "new-leader-after-cutover";

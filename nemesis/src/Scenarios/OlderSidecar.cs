@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>The file is whole and valid, and lacks the last step. Above the raft cutover the log does not say so in clear.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class OlderSidecar : Scenario
 {
     public override string Name => "older-sidecar";

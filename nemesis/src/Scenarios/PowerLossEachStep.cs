@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>What was acknowledged must have been flushed by then: an entry to the log, and a changed sidecar with its directory.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PowerLossEachStep : Scenario
 {
     public override string Name => "power-loss-each-step";

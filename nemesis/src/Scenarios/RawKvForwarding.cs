@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -9,6 +10,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>A follower forwards a RawKV write on another path than a Redis command.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RawKvForwarding : Scenario
 {
     public override string Name => "raw-kv-forwarding";

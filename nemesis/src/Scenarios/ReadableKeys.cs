@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Envelopes cover values. What a client puts into a name becomes part of a row key.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ReadableKeys : Scenario
 {
     public override string Name => "readable-keys";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -9,6 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// The other workloads use a few commands of one type on each key. This one uses them all on any key.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RedisCommands : Scenario
 {
     public override string Name => "redis-commands";

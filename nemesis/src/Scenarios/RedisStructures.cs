@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Each structure has rows and a count of its own, which only its own commands keep right.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RedisStructures : Scenario
 {
     public override string Name => "redis-structures";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>An entry that changed the sidecar is the last of the log when the node starts: what compares the two must get along with that.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RestartAfterEntry : Scenario
 {
     /// <summary>Enough that a known issue about restarts in quick succession does not delay the next kill.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>The data keys stay, and only what protects them changes. It is unsupported on a node that knows one KEK only.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RewrapKek : Scenario
 {
     public override string Name => "rewrap-kek";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -12,6 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Behind the last step nothing may be left that is in clear or sealed under an old key. It is unsupported on a node
 /// without such calls.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RewriteAndRetire : Scenario
 {
     public override string Name => "rewrite-and-retire";

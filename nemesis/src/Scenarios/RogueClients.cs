@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>A client that hangs up in the middle of a request or a subscription must not take the node with it.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RogueClients : Scenario
 {
     public override string Name => "rogue-client";

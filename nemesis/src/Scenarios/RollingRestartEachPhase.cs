@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>What an operator does to bring in a new configuration, in every phase.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RollingRestartEachPhase : Scenario
 {
     public override string Name => "rolling-restart-each-phase";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
 using Elastickv.Jepsen.Nemesis.Faults;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>What operators do first: nodes without the feature and nodes with it live side by side until the last one is upgraded. Afterwards there is no way back.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RollingUpgrade : Scenario
 {
     public override string Name => "rolling-upgrade";

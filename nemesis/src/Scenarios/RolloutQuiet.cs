@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>The control of all other scenarios: what fails here needs no fault.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RolloutQuiet : Scenario
 {
     /// <summary>A node with slow writes would otherwise pass through a phase with a handful of them.</summary>

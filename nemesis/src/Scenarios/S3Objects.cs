@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Bodies of objects are the longest values that applications store, and come in parts.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class S3Objects : Scenario
 {
     public override string Name => "s3-objects";

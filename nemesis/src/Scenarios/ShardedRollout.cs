@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -11,6 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// All groups of a node share its keys and its nonce counter, but only the default group holds the cutover.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ShardedRollout : Scenario
 {
     public override string Name => "sharded-rollout";

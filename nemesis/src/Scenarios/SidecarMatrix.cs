@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>A follower is asked each time: the leader stays, and nobody waits for an election.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SidecarMatrix : Scenario
 {
     public override string Name => "sidecar-matrix";

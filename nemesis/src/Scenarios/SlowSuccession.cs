@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Over slow links followers hear late what is committed, and a new leader takes long to commit its first entry: in between it knows less than clients do (Ongaro 2014, §6.4).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SlowSuccession : Scenario
 {
     public override string Name => "slow-succession";

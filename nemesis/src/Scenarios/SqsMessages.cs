@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>A message is read, hidden and deleted in writes of their own: what one of them loses, no later one mends.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SqsMessages : Scenario
 {
     public override string Name => "sqs-messages";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>For a moment there are two leaders with clients of their own. What the old one serves or acknowledges shows whether it makes sure that it leads.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class StaleLeader : Scenario
 {
     /// <summary>In seconds: well beyond a lease, so that one that never expires differs from one that is renewed once.</summary>

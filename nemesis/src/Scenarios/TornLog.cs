@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Disks write sector by sector, so a crash may leave the beginning of a record without its end.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TornLog : Scenario
 {
     public override string Name => "torn-log";

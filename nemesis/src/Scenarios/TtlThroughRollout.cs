@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>A value's end stands beside it, in clear or sealed: whoever reads it in the wrong place or under the wrong key serves it too long, or not at all.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TtlThroughRollout : Scenario
 {
     public override string Name => "ttl-through-rollout";

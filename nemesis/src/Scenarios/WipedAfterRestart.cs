@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>A node that has never restarted has no epoch to forget. One that leads after a restart has one, and has registered it.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class WipedAfterRestart : Scenario
 {
     public override string Name => "wiped-after-restart";

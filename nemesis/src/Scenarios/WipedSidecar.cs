@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>The node must refuse until the file is rebuilt, and what it writes then must repeat no nonce.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class WipedSidecar : Scenario
 {
     public override string Name => "wiped-sidecar";

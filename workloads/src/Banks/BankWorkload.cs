@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
@@ -13,6 +14,7 @@ namespace Elastickv.Jepsen.Workloads.Banks;
 /// A bank whose money is moved by a script from one account to another, and counted by a transaction that reads all accounts. An account is a string, its balance and
 /// behind it the canary of the last transfer; one that nobody has touched holds its opening balance.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("bank", 'b', "Bank transfers in scripts (EVAL), with all balances read in one transaction (MULTI, GET, EXEC).", tools => new BankWorkload(tools));

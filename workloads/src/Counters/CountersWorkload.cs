@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
@@ -10,6 +11,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Counters;
 
 /// <summary>Counters that everyone increments. Each increment returns the sum, so one that is lost or done twice shows at once.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CountersWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("counters", 'c', "Counters that all clients increment (INCR) and read (GET).", tools => new CountersWorkload(tools));

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Net;
 using Amazon.DynamoDBv2;
 using Amazon.DynamoDBv2.Model;
@@ -12,6 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Dynamo;
 /// <summary>The table at one node, by the SDK that applications use, which here tries everything once.</summary>
 /// <param name="server">Where the node speaks DynamoDB.</param>
 /// <param name="limit">How long it waits for an answer.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
 {
     private const string Key = "k", List = "l";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -13,6 +14,7 @@ namespace Elastickv.Jepsen.Workloads.Dynamo;
 /// Elle's list-append on items of a DynamoDB table. One item is updated or read as it is, several in a transaction, which either writes or reads. Whatever a list shows, it shows the order
 /// of the transactions before it.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DynamoWorkload(WorkloadTools tools) : SeparateWorkload
 {
     public static readonly WorkloadKind Kind = new(

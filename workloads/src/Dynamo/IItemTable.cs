@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Workloads.Dynamo;
 
 /// <summary>A table whose items hold a list each, as one process uses it: one request at a time, each sent once. Trouble is an answer and no exception.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IItemTable : IAsyncDisposable
 {
     /// <summary>False once every further request would fail.</summary>

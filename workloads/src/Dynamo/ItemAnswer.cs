@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.Dynamo;
@@ -7,4 +8,5 @@ namespace Elastickv.Jepsen.Workloads.Dynamo;
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
 /// <param name="Error">Why it is not ok.</param>
 /// <param name="Lists">What was read, in the order asked for.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ItemAnswer(OperationType Type, string? Error, ImmutableArray<ImmutableArray<string>> Lists);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -9,6 +10,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Expiry;
 
 /// <summary>Values that end by themselves after some seconds, read while they live and after.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ExpiryWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("expiry", 'e', "Keys with a TTL (SET PX), read before and after they expire (GET).", tools => new ExpiryWorkload(tools));

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -13,6 +14,7 @@ namespace Elastickv.Jepsen.Workloads.Hashes;
 /// Hashes of which one command writes or reads several fields at once. In the history each field is a register, and each command a transaction: whoever reads
 /// sees all fields that one HSET wrote, or none. The field <c>h13</c> stands in the hash <c>h3.fields</c>.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class HashesWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("hashes", 'h', "Hashes: atomic writes (HSET) and reads (HMGET) of several fields.", tools => new HashesWorkload(tools))

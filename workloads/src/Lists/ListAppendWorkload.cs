@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -13,6 +14,7 @@ namespace Elastickv.Jepsen.Workloads.Lists;
 /// Elle's list-append: transactions that append unique items to lists and read whole lists. One step is sent as it is, several stand in MULTI and EXEC. Whatever a
 /// list shows, it shows the order of the transactions before it.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ListAppendWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("list-append", 'l', "Transactions (MULTI, EXEC) that append to lists (RPUSH) and read them (LRANGE).", tools => new ListAppendWorkload(tools))

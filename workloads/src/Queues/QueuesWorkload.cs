@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -14,6 +15,7 @@ namespace Elastickv.Jepsen.Workloads.Queues;
 /// Queues: what goes in at one end comes out at the other, once, and in order. In the end each is emptied. Every other one runs the other way round, and there whoever finds nothing waits
 /// a little, if the node has BLPOP. Others are sorted sets, on which the real node can block; see <see cref="SortedQueue"/>.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new(

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -11,6 +12,7 @@ using Elastickv.Jepsen.Workloads.Mixes;
 namespace Elastickv.Jepsen.Workloads.RawKv;
 
 /// <summary>Registers over the gRPC service RawKV, whose writes a follower forwards on a path of their own.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RawKvWorkload(WorkloadTools tools) : SeparateWorkload
 {
     public static readonly WorkloadKind Kind = new(

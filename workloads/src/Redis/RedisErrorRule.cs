@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
@@ -7,6 +8,7 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// <param name="AtStart">Whether it must begin with <paramref name="Text"/>.</param>
 /// <param name="Write">What the error means for a write.</param>
 /// <param name="Read">What it means for a read.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RedisErrorRule(string Text, bool AtStart, OperationType Write, OperationType Read)
 {
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
@@ -7,6 +8,7 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// What an error reply says about the command (spec §13.4, upstream-behaviour "Redis protocol"). The first rule that matches decides. A write is only
 /// called failed where the node certainly never proposed it; whatever the table does not know is indeterminate.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class RedisErrorTable
 {
     /// <summary>The node sheds load, and has not executed the command.</summary>

@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
 
 /// <summary>What an exchange says about the operation: ok, fail or info, and why.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RedisOutcome(OperationType Type, string? Error)
 {
     private static readonly RedisOutcome Ok = new(OperationType.Ok, null);

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Net;
 using System.Net.Sockets;
 
@@ -9,6 +10,7 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// A client without a library between it and the node: one TCP connection, no retries, and any bytes that a test wants to send. A connection that is lost, times
 /// out or gets out of step stays lost (<see cref="IsLost"/>); the process opens a new client.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisClient
 {
     private readonly ArrayBufferWriter<byte> _output = new(1024);

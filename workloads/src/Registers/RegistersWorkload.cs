@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Linearizability;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
@@ -10,6 +11,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Registers;
 
 /// <summary>Many registers, each read and written by everyone for a while. Every written value is a canary: unique, and telling where it comes from.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RegistersWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("registers", 'r', "Registers that all clients read (GET) and write (SET), a few keys at a time.", tools => new RegistersWorkload(tools))

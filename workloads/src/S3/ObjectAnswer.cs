@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.S3;
@@ -6,4 +7,5 @@ namespace Elastickv.Jepsen.Workloads.S3;
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
 /// <param name="Error">Why it is not ok.</param>
 /// <param name="Text">What was read; null if there is no such object.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ObjectAnswer(OperationType Type, string? Error, string? Text);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Net;
 using System.Text;
 using Amazon.S3;
@@ -12,6 +13,7 @@ namespace Elastickv.Jepsen.Workloads.S3;
 /// <summary>The bucket at one node, by the SDK that applications use, which here tries everything once.</summary>
 /// <param name="server">Where the node speaks S3.</param>
 /// <param name="limit">How long it waits for an answer.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectStore
 {
     private const string Bucket = "jepsen";

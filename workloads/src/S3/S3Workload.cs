@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -16,6 +17,7 @@ namespace Elastickv.Jepsen.Workloads.S3;
 /// <c>o8</c>, <c>o9</c>, … – names that no other object has. Small parts are used only where the node takes them; every node gets two
 /// <see cref="LargeObject"/>s, one of them with a part of the 5 MiB that S3 demands.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
 {
     public static readonly WorkloadKind Kind = new("s3", 'o', "S3: object writes (PutObject, multipart uploads), reads (GetObject) and listings.", tools => new S3Workload(tools))

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
@@ -13,6 +14,7 @@ namespace Elastickv.Jepsen.Workloads.Sets;
 /// Sets to which unique elements are added, and from which some are taken again. Elements are numbers and no canaries: a member of a set is part of a key in the
 /// store (spec §2.2), and keys are never sealed.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SetsWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("sets", 's', "Sets: adds and removals (SADD, SREM) and full reads (SMEMBERS).", tools => new SetsWorkload(tools));

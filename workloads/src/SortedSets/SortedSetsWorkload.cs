@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
@@ -13,6 +14,7 @@ namespace Elastickv.Jepsen.Workloads.SortedSets;
 /// Sorted sets of few members: the scores of some are set to numbers that were never used before, those of others only incremented. No canaries: in the store members and scores
 /// are parts of keys (spec §2.2), and keys are never sealed.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SortedSetsWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new(

@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
 /// <summary>FIFO queues as one process uses them: one request at a time, each sent once. Trouble is an answer and no exception. A queue is made when it is first used.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IMessageQueues : IAsyncDisposable
 {
     /// <summary>False once every further request would fail.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.Sqs;
@@ -6,6 +7,7 @@ namespace Elastickv.Jepsen.Workloads.Sqs;
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
 /// <param name="Error">Why it is not ok.</param>
 /// <param name="Text">What came; null for nothing.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MessageAnswer(OperationType Type, string? Error, string? Text)
 {
     /// <summary>By what the message that came is deleted.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.ComponentModel;
 using System.Globalization;
 using System.Net;
 using System.Security.Cryptography;
@@ -15,6 +16,7 @@ namespace Elastickv.Jepsen.Workloads.Sqs;
 /// <param name="server">Where the node speaks SQS.</param>
 /// <param name="limit">How long it waits for an answer.</param>
 /// <param name="addresses">The addresses of queues that somebody has made already, by name.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentDictionary<string, string> addresses) : IMessageQueues
 {
     private readonly AmazonSQSClient _client = AwsClients.Create((credentials, config) => new AmazonSQSClient(credentials, config), new AmazonSQSConfig(), server, limit);

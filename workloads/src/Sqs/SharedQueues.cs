@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
+using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
 /// <summary>What the clients of a run tell each other about its queues.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SharedQueues : IDisposable
 {
     private readonly ConcurrentDictionary<string, QueueReceipts> _receipts = new(StringComparer.Ordinal);

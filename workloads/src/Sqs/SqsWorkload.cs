@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -12,6 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Sqs;
 /// <summary>
 /// FIFO queues of several message groups. Whoever receives a message leaves it to any process to delete it by its receipt; a few are forgotten, and come again. In the end each queue is emptied.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDisposable
 {
     public static readonly WorkloadKind Kind = new("sqs", 'm', "SQS: FIFO queues whose messages are sent, received and deleted, drained at the end.", tools => new SqsWorkload(tools))

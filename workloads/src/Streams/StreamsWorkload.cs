@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -14,6 +15,7 @@ namespace Elastickv.Jepsen.Workloads.Streams;
 /// Streams that entries are added to, read as a whole: lists, whose order is that of the ids that the node gives. An id that is not greater than all before shows as an entry that
 /// was inserted before others. Some reads go on to wait for the next entry; they are invoked as <c>[r x3 "wait"]</c>.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new(

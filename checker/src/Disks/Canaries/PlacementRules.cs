@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 
@@ -9,6 +10,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 /// a canary may stand there if its write was invoked before that phase was confirmed. A write that overlapped the cutover belongs
 /// to the earlier phase and may therefore be clear or sealed. Once every old value was rewritten and compacted away, no value may stand anywhere.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PlacementRules
 {
     private static readonly ImmutableDictionary<Place, string> SealedFrom = new Dictionary<Place, string>

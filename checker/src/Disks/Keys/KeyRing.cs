@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Rows;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 namespace Elastickv.Jepsen.Checker.Disks.Keys;
 
 /// <summary>The data keys of a cluster, unwrapped from its sidecars with the KEK. Opens envelopes independently of the node.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class KeyRing : IDisposable
 {
     private readonly SortedDictionary<uint, KnownKey> _keys = [];

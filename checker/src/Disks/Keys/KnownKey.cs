@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 
@@ -8,4 +9,5 @@ namespace Elastickv.Jepsen.Checker.Disks.Keys;
 /// <param name="Purpose">What it protects.</param>
 /// <param name="Fingerprint">Tells keys apart by their bytes, whatever their ids.</param>
 /// <param name="Cipher">AES-256-GCM under it; used by one thread at a time.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record KnownKey(uint Id, KeyPurpose Purpose, UInt128 Fingerprint, AesGcm Cipher);

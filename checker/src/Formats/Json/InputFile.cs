@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Formats.Json;
 
 /// <summary>Opens a recorded file for reading from its beginning; a gzip file is unpacked on the way, whatever its name.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class InputFile
 {
     private const int BufferSize = 1 << 16;

@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
 /// <summary>What an internal key does. Only those that matter for rows are named.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum PebbleOperationKind
 {
     Delete = 0,

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
@@ -8,6 +9,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Rows;
 /// <param name="FullNode">The 64-bit node id in its value.</param>
 /// <param name="FirstSeen">The first epoch that was registered.</param>
 /// <param name="LastSeen">The last one.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RegistryRow(uint KeyId, ushort Node, ulong FullNode, ushort FirstSeen, ushort LastSeen)
 {
     private const int PrefixSize = 20;

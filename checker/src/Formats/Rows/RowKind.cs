@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
 /// <summary>What a raw row of the store is.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum RowKind
 {
     /// <summary>A version of a key (spec §2.2).</summary>

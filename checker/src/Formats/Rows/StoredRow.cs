@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
@@ -6,6 +7,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Rows;
 /// <param name="Key">The raw key.</param>
 /// <param name="Value">The raw value.</param>
 /// <param name="Offset">Where in its file it was read; for compressed tables where its block stands.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Value, long Offset)
 {
     private const int TimestampSize = 8;

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 
@@ -9,6 +10,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Wal;
 /// bit is set, three bits of padding), a protobuf message of type, checksum and data, and zeros up to a multiple of eight.
 /// Checksums chain from record to record; a record whose own is wrong, or that is filled up with something else, is delivered as not intact and the chain goes on from what it says.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class WalSegment(DiskFile file)
 {
     private const int Sector = 512;

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
@@ -6,6 +7,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 /// Who leads, as far as can be told from outside: asks every running node in parallel. Two nodes may both say they lead while one of them
 /// is cut off; the newer term wins. The answer is a hint and may be out of date at once.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaderFinder(ICluster cluster, TimeProvider time)
 {
     /// <summary>How long one node may take to answer: a paused or hung node must not hold up the others for long.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Net;
 using System.Net.Sockets;
 
@@ -8,6 +9,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Links;
 /// connections on loopback cannot be told apart by their source address. A node that joins needs one address for all
 /// members, and there the opener is found by its process; see <see cref="OpenShared"/>.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LinkNetwork : INetwork, IAsyncDisposable
 {
     private readonly Dictionary<(string From, string To), Link> _links;

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
@@ -6,6 +7,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 /// The log of one node over all its starts: whole lines of both outputs, in the order in which they came, each written at once so that a crash of the
 /// suite loses none. Bounded on disk and in memory; what goes beyond the limit is left out, and the log says so.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LogFile : IDisposable
 {
     /// <summary>How many of the last lines are kept in memory.</summary>

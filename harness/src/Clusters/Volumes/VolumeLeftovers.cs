@@ -1,9 +1,11 @@
+using System.ComponentModel;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 
 /// <summary>The volumes that a killed suite left behind, mounted or not. A mount's name holds the process that made it, and so does the name of its image.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static partial class VolumeLeftovers
 {
     internal const string Prefix = "elastickv-jepsen-";

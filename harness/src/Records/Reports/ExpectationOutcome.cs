@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
@@ -9,6 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Reports;
 /// <param name="Expectation">What a correct node does.</param>
 /// <param name="Verdict">The worst answer of its checkers. <see cref="Status"/> also says whether it was tested.</param>
 /// <param name="Refuters">The checkers that did not answer valid.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict, ImmutableArray<string> Refuters)
 {
     /// <summary>What it depends on and the run did not test.</summary>

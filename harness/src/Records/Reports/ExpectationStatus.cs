@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>What came of an expectation.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ExpectationStatus
 {
     /// <summary>What it is about was tested, and no checker refuted it.</summary>

@@ -1,9 +1,11 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>What a sound node does in the scenario that was carried out, and whether these did. Empty for a random plan.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ScenarioSection
 {
     public static IEnumerable<string> Lines(StoredRun run, RunVerdict verdict)

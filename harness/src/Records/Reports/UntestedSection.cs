@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>What the run did not test, and why.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class UntestedSection
 {
     public static IEnumerable<string> Lines(RunVerdict verdict) =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
@@ -6,4 +7,5 @@ namespace Elastickv.Jepsen.Harness.Records.Serving;
 /// <param name="Mechanism">Its stable short name.</param>
 /// <param name="What">The same as part of a sentence.</param>
 /// <param name="Nodes">The nodes that show it.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CardCause(string Mechanism, string What, ImmutableArray<string> Nodes);

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
 /// <summary>A run as a line of the list: as much as can be read of it without reading it all.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunCard
 {
     /// <summary>Its folder in the store, <c>&lt;name&gt;/&lt;time&gt;</c>.</summary>

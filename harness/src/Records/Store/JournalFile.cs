@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using System.Text.Json;
 
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
 /// <summary>Reads the file of a <see cref="Journal{T}"/>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class JournalFile
 {
     /// <summary>What is recorded by now, also while another process writes; nothing if there is no journal.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -13,6 +14,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 /// Captures the disks of nodes that a fault keeps down. One that cannot be made, or not in time, is put on record as something that nobody saw; it does not end
 /// the run, and a fault is not kept up for it by more than <see cref="Grace"/>.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline timeline, TimeProvider time) : IDisposable
 {
     /// <summary>How long the end of a fault waits for a capture that goes on: on an idle machine it takes half a second, on a very busy one ten. What is given up leaves a doubt, so this is generous.</summary>

@@ -1,9 +1,11 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>Waits for what nodes do: triggers of a plan that no clock can give, because a busy machine does the same things later.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class EventWatch(ICluster cluster, IClusterControl control, TimeProvider time)
 {
     private const int TailLines = 200;

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
@@ -16,6 +17,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 /// that go on end at once, and the rollout steps that are left are taken one after the other. When the cluster is stuck,
 /// those are left out, too.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver captures, RolloutDriver rollout, EventWatch events, TimeProvider time)
 {
     /// <summary>How long a step of the rollout is tried.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>Finds out whom the targets of a fault stand for, at the moment at which it begins.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TargetResolver(ICluster cluster, IClusterControl control, Func<string, ImmutableArray<string>> hurtBy)
 {
     /// <summary>An election takes up to 4 s, and a second one may be needed.</summary>

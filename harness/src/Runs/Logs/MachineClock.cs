@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
 
@@ -7,6 +8,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Logs;
 /// Notices that somebody has set the clock of this machine, as a time server does, or whoever moved or copied a virtual machine. Nodes on it take that for time that has passed: what they
 /// keep for a while ends early or late, and they are not to blame.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MachineClock(Timeline timeline, TimeProvider time)
 {
     /// <summary>Less than the clocks of nodes may be apart.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -13,6 +14,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// leader seconds after the cut is healed: TCP waits twice as long after each lost packet. One that does not come up in time, or that follows its leader and applies nothing, is put on
 /// record, and its disk tells the rest.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
 {
     /// <summary>The longest pause of TCP after a partition of a minute, and time to send a snapshot.</summary>

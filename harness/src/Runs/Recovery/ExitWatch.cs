@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -10,6 +11,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// <param name="keeper">Brings them back.</param>
 /// <param name="timeline">Takes their exits.</param>
 /// <param name="time">The run's clock.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ExitWatch(ICluster cluster, NodeKeeper keeper, Timeline timeline, TimeProvider time)
 {
     private const int MaxRevivals = 5;

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>Notices nodes that live on with closed ports, as after an entry that they could not apply. That is an exit in all but name: it goes on record with the line of the log that says why, and is ended.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKeeper keeper, Timeline timeline, TimeProvider time)
 {
     /// <summary>How many times in a row nobody may be there; a busy node answers late, but its port is open.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Runs.Logs;
@@ -5,6 +6,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>Ends all trouble: links are whole, no node sleeps, every node runs or has shown that it will not.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Healer(ICluster cluster, NodeKeeper keeper, Timeline timeline)
 {
     /// <summary>A sidecar is rebuilt from a leader: the others must have started and elected one, which on a busy machine takes its time.</summary>

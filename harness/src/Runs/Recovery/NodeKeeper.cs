@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -13,6 +14,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// Supervises the nodes: starts them, repairs or replaces those that refuse, and records all of it. What it knows of a
 /// node is that node's <see cref="NodeStatus"/>.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeKeeper : INodeKeeper
 {
     private const int LeastToReplace = 3;

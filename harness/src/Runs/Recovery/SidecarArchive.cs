@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -12,6 +13,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// The sidecars that each node had, one for each index that they covered, so that an older one can be put back. What a node must miss is what it has applied, and that only
 /// it can tell: a sidecar that was rebuilt from the leader, or came with a snapshot, is ahead of the store beside it.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SidecarArchive(IClusterControl control, RunClock clock) : ISidecarArchive
 {
     private const int MaxCopies = 64;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -11,6 +12,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// Waits until every running node is registered as a writer under the active keys, in its present epoch. Nodes see to that behind the back of clients, and one that has just come
 /// back, or whose link was just mended, may need several attempts (spec §5.4 c). Who came up and who did not is put on record, for the disks to be judged by.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class WriterRegistrations(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
 {
     /// <summary>Three attempts of 5 s, and a little more, so that there is no doubt about one that fails.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 /// <summary>Prepares the calls of a rollout.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RolloutCaller(ICluster cluster, IClusterControl control, ImmutableDictionary<string, IRolloutCall> calls) : IRolloutCaller
 {
     public IRolloutCaller Another => new RolloutCaller(cluster, control, RolloutCalls.Create(cluster, control));

@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>Where every worker passes before each operation. May be used from many threads.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClientGate : IClientGate
 {
     private readonly Lock _lock = new();

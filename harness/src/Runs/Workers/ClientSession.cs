@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
@@ -9,6 +10,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Workers;
 /// A succession of processes on one node: each has its own connection and does one operation at a time. A process whose operation ended in
 /// <see cref="OperationType.Info"/> retires, because the operation may still be going on; the next takes a new number.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClientSession(INode node, IWorkload workload, HistoryLog history, ProcessNumbers numbers) : IAsyncDisposable
 {
     /// <summary>Every second timeout in a row lengthens the next one, up to this factor: the node may be slow.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>After healing: writes through every node's address until one is acknowledged, or until the cluster has had its time.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, Timeline timeline, TimeProvider time)
 {
     /// <summary>How long a healed cluster may take until every node serves writes: two elections and a slow start.</summary>

@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>When one worker begins its operations: at even distances, and without making up for time in which it had to wait.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Pace(TimeSpan distance, TimeSpan firstDelay, TimeProvider time)
 {
     private long _due = time.GetTimestamp() + ToTimestamp(firstDelay, time);

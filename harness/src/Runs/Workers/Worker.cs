@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
@@ -7,6 +8,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Workers;
 /// Does operations at its pace until it is told to stop; then it finishes the one it is at. It skips a turn for which
 /// <paramref name="choose"/> has no operation.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Worker(ClientSession session, Func<OperationSlot, Invocation?> choose, Pace pace, ClientGate gate, TimeProvider time)
 {
     /// <summary>A node that refuses quickly must not be asked as quickly again.</summary>

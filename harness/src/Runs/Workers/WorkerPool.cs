@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>The workers of a run, bound to the nodes in turn.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, ClientGate gate, TimeProvider time)
 {
     private volatile bool _isCoolDown;

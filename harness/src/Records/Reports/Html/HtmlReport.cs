@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -11,6 +12,7 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 /// (<see cref="PageContent"/>), <c>calls</c> (<see cref="CallColumns"/>), <c>logs</c> (<see cref="PageLog"/>)
 /// and <c>values</c> (the texts that clients wrote and read).
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class HtmlReport
 {
     private const string DataMark = "<!--data-->";
