@@ -20,6 +20,9 @@ public sealed record KeyServiceOutage : Fault
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
+    /// <summary>Longer than the two retries of Vault's and AWS's Go clients, which wait 4.5 s and 6 s at most.</summary>
+    private static readonly TimeSpan RetryTime = TimeSpan.FromSeconds(8);
+
     public override string Name => "key-service-outage";
 
     public override string Group => "keys";
@@ -40,7 +43,11 @@ public sealed record KeyServiceOutage : Fault
     public bool Restarts { get; init; }
 
     public override ImmutableArray<Witness> Witnesses() =>
-        [EffectWitness.Of(Effect.KeyServiceCalled, "no node called the key service", WitnessMoment.Healed)];
+    [
+        State == KeyServiceState.Slow
+            ? EffectWitness.Of(Effect.KeyServiceCalled, "no node called the key service", WitnessMoment.Healed)
+            : EffectWitness.Of(Effect.KeyServiceFailed, "no call to the key service failed", WitnessMoment.Healed),
+    ];
 
     public override Obstacle? ObstacleWith(PlanSettings settings) =>
         settings.KekService is null ? new Obstacle("it needs a key service", "add --kek-service vault")
@@ -84,8 +91,19 @@ public sealed record KeyServiceOutage : Fault
         var service = scene.Cluster.KeyService!;
         await Repeat.UntilAsync(
             _ => Task.FromResult(service.Affected > 0), Pause, scene.Profile.ElectionTimeout(CallTimeout), scene.Time, cancellationToken);
-        EffectWitness.Record(scene, this, Nodes[0], Effect.KeyServiceCalled, service.Affected);
-        service.State = KeyServiceState.Up;
+        try
+        {
+            // A call has failed only when its client has stopped retrying. A start has been awaited already.
+            if (State != KeyServiceState.Slow && !Restarts && service.Affected > 0)
+                await Task.Delay(State == KeyServiceState.Down ? RetryTime : Pause, scene.Time, cancellationToken);
+            var effect = State == KeyServiceState.Slow ? Effect.KeyServiceCalled : Effect.KeyServiceFailed;
+            EffectWitness.Record(scene, this, Nodes[0], effect, service.Affected);
+        }
+        finally
+        {
+            service.State = KeyServiceState.Up;
+        }
+
         var run = await Task.WhenAll(
             scene.Cluster.Nodes.Select(node => scene.Keeper.BringBackAsync(node, StartTimeout, cancellationToken)));
         return run.Contains(false) ? "not every node is running yet" : null;

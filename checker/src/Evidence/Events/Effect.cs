@@ -50,4 +50,7 @@ public enum Effect
 
     /// <summary>A follower was killed on being seen to apply a backlog of so many entries.</summary>
     KilledInBacklog,
+
+    /// <summary>The key service denied a node's request, or stayed down for longer than a client retries.</summary>
+    KeyServiceFailed,
 }

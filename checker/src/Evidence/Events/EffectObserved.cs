@@ -23,6 +23,7 @@ public sealed record EffectObserved(Effect Effect, long Count) : EventData
         Effect.BuildChanged => "it was started on the other build",
         Effect.Restored => $"files restored from a copy: {Count}",
         Effect.KeysRotated => $"new data keys: {Count}",
+        Effect.KeyServiceFailed => $"requests to the key service failed, retries included: {Count}",
         Effect.KeyServiceCalled => $"requests to the key service affected: {Count}",
         Effect.KilledInBacklog => $"it was killed while it applied a backlog of {Count} entries",
         _ => "it was killed after its first snapshot",
