@@ -18,7 +18,7 @@ public sealed record SplitRange : NodeFault
     public override string Name => "split-range";
 
     public override string Summary =>
-        "With several Raft groups, splits a range of keys under load. No value may be lost or become stale.";
+        "Splits a range of keys under load; both halves stay in their group. No value may be lost or become stale.";
 
     public override bool InEveryPlan => true;
 
@@ -28,7 +28,9 @@ public sealed record SplitRange : NodeFault
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.RangeSplit, "no split was acknowledged")];
 
-    public override Obstacle? ObstacleWith(PlanSettings settings) => SeveralGroups.Require(settings);
+    public override bool IsUsualWith(PlanSettings settings) => settings.GroupCount > 1;
+
+    public override Obstacle? ObstacleWith(PlanSettings settings) => null;
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(
         this with { Targets = [FaultTarget.Leader], Key = $"{chance.Random.Pick<char>(['c', 'l', 'r'])}{10 + chance.Random.Next(30)}" },

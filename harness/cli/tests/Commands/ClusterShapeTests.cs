@@ -19,7 +19,7 @@ public sealed partial class ClusterShapeTests : IDisposable
     [TestCase("rollout --groups 3 --nodes 1", "at least two nodes")]
     [TestCase("rollout --groups 3 --faults replace-member", "replace-member")]
     [TestCase("scenario learner-joins-late --groups 3", "learner")]
-    [TestCase("rollout --faults split-range", "--groups")]
+    [TestCase("rollout --faults scatter-leaders", "--groups")]
     [TestCase("rollout --faults upgrade-node", "--upgrade-from")]
     [TestCase("rollout --upgrade-from no/such/node", "is not a file")]
     [TestCase("rollout --kek-service azure", "use vault, aws or gcp")]

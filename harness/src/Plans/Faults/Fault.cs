@@ -110,6 +110,9 @@ public abstract record Fault
             ? new Obstacle("it needs a KEK file", "leave out the fault or --kek-service")
         : null;
 
+    /// <summary>Whether a classic plan with these settings may choose it without being asked by name.</summary>
+    public virtual bool IsUsualWith(PlanSettings settings) => true;
+
     /// <summary>How a random plan has it.</summary>
     public abstract Episode PlanEpisode(Chance chance);
 

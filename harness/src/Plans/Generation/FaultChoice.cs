@@ -30,7 +30,8 @@ public static class FaultChoice
         var moments = new AllowedMoments(settings);
         settings = settings with
         {
-            Faults = [.. settings.Faults.Where(name => settings.NamedFaults.Contains(name) || moments.Allows(faults.Named(name)))],
+            Faults = [.. settings.Faults.Where(name => settings.NamedFaults.Contains(name)
+                || (moments.Allows(faults.Named(name)) && faults.Named(name).IsUsualWith(settings)))],
         };
         if (settings.Faults.IsEmpty)
             return settings with { EveryPhase = true };
