@@ -156,6 +156,7 @@ bench: build ## Benchmark the node, the checkers, the disk scan, the check of a 
 	@$(JEPSEN) bench scan
 	@$(JEPSEN) bench checkers
 	@$(JEPSEN) bench judge
+	@$(JEPSEN) bench audit
 	@$(JEPSEN) rollout --seed 1 --driver process --store artifacts/bench --known-issues elastickv --accept-known \
 	  --node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream || [ $$? -le 2 ]
 	@$(JEPSEN) bench second-check artifacts/bench/latest
