@@ -65,6 +65,7 @@ public static class FaultCatalogue
         new RollbackNode(),
         new RotateOnStartup(),
         new ColdRestore(),
+        new SnapshotRestore(),
         new KeyServiceOutage(),
     ];
 }

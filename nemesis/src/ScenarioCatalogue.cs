@@ -73,6 +73,7 @@ public static class ScenarioCatalogue
         new LeadersApart(),
         new BuildUpgrade(),
         new RestoreFromBackup(),
+        new RestoreFromSnapshot(),
         new KeyServiceFails(),
         new RawKvForwarding(),
         new ReadableKeys(),

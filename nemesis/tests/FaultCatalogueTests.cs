@@ -56,6 +56,8 @@ public class FaultCatalogueTests : FaultFixture
         ["rollback-node"] = "build-upgrade",
         ["rotate-on-startup"] = "build-upgrade",
         ["cold-restore"] = "cold-restore",
+        ["partition-ring"] = "ring-partition",
+        ["snapshot-restore"] = "snapshot-restore",
         ["key-service-outage"] = "key-service-fails",
     };
 

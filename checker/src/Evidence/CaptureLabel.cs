@@ -6,6 +6,9 @@ public static class CaptureLabel
     /// <summary>The disks of all nodes, once they were healed, had served and were stopped.</summary>
     public const string Final = "final";
 
+    /// <summary>Begins the label of a cluster's last capture, before a restored cluster takes its place.</summary>
+    public const string Source = "source-at-";
+
     /// <summary>The folders themselves, of a run that did not come to its final captures.</summary>
     public const string LeftBehind = "left-behind";
 }

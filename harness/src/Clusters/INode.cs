@@ -42,6 +42,9 @@ public interface INode
     /// </summary>
     string? MembershipAddress => null;
 
+    /// <summary>The founding members, with the addresses under which this node reaches them.</summary>
+    IReadOnlyList<NodePeer> Peers => [];
+
     NodeState State { get; }
 
     /// <summary>The latest exit of its process; null if it never exited.</summary>

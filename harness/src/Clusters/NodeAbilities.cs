@@ -22,6 +22,9 @@ public sealed record NodeAbilities(bool ResyncsSidecar, bool PlantsDefects)
     /// <summary>It takes <c>--kekUri</c>.</summary>
     public bool TakesKekUri { get; init; }
 
+    /// <summary>What offloads its snapshots; null if this machine has no such program.</summary>
+    public SnapshotTool? SnapshotTool { get; init; }
+
     /// <summary>What a node can do whichever of two builds it runs.</summary>
     internal NodeAbilities SharedWith(NodeAbilities other) => this with
     {

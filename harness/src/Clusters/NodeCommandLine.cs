@@ -50,6 +50,9 @@ public sealed class NodeCommandLine
     /// <summary>Whether it is a Go program built with <c>-cover</c> that has no folder for its counters.</summary>
     internal bool NeedsCoverFolder => _help.Contains(GoRuntime.CoverWarning, StringComparison.Ordinal);
 
+    /// <summary>Whether the binary itself has the commands of the <see cref="SnapshotTool"/>.</summary>
+    internal bool OffloadsSnapshots => _help.Contains("Commands: publish, restore", StringComparison.Ordinal);
+
     /// <summary>The flags that the help text lists, without dashes.</summary>
     public ImmutableSortedSet<string> Flags { get; }
 

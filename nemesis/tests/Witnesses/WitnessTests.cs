@@ -33,7 +33,9 @@ public sealed class WitnessTests : IDisposable
         _scene = FaultScenes.Of(_cluster.Cluster, _control, _events);
     }
 
-    private static IEnumerable<string> Names => FaultCatalogue.All.Select(fault => fault.Name);
+    /// <summary>A restore runs a program on real disks, so its planted defects test it instead.</summary>
+    private static IEnumerable<string> Names =>
+        FaultCatalogue.All.Select(fault => fault.Name).Where(name => name != "snapshot-restore");
 
     /// <summary>Faults whose whole effect is on processes, links, clocks or disks.</summary>
     private static IEnumerable<string> Physical =>
@@ -94,6 +96,7 @@ public sealed class WitnessTests : IDisposable
 
     [TestCase("kill-at-step")]
     [TestCase("new-kek")]
+    [TestCase("snapshot-restore")]
     public async Task A_fault_whose_flag_the_node_lacks_is_unsupported(string name)
     {
         _cluster.Memory.Abilities = new NodeAbilities(ResyncsSidecar: true, PlantsDefects: false);

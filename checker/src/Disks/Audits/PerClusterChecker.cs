@@ -38,17 +38,22 @@ internal sealed class PerClusterChecker(IChecker checker, IChecker? overall = nu
 
     private CheckResult CheckOneOfSeveral(RunRecord cluster, CancellationToken cancellationToken)
     {
-        // Each cluster is at its own step of the rollout, and the list of values does not say which one got a write.
-        var shown = DiskFacts.Of(cluster).Phases;
-        var own = cluster with
-        {
-            PhasesReached = [.. cluster.PhasesReached.Where(shown.Contains)],
-            Canaries = [.. cluster.Canaries.Select(value => value with { Operation = null, Acknowledgement = null })],
-        };
-        var result = checker.Check(own, cancellationToken);
+        var isRun = cluster.History.Count > 0;
+        var result = checker.Check(isRun ? cluster : WithOwnPhasesAndNoOrder(cluster), cancellationToken);
         if (cluster.Disks[0].Cluster is not { } name)
             return result;
-        var named = result.Findings.Select(finding => finding with { Message = $"cluster {name}: {finding.Message}" });
-        return result with { Findings = [.. named] };
+
+        // A run ends with the restored cluster, so its source was captured only during the run.
+        var findings = result.Findings.Where(finding => !(isRun && finding.Kind == "not-at-rest"))
+            .Select(finding => finding with { Message = $"cluster {name}: {finding.Message}" })
+            .ToImmutableArray();
+        return result with { Findings = findings, Verdict = findings.IsEmpty ? Verdict.Valid : result.Verdict };
     }
+
+    /// <summary>Each cluster is at its own step of the rollout, and the values do not say which one got them.</summary>
+    private static RunRecord WithOwnPhasesAndNoOrder(RunRecord cluster) => cluster with
+    {
+        PhasesReached = [.. cluster.PhasesReached.Intersect(DiskFacts.Of(cluster).Phases, StringComparer.Ordinal)],
+        Canaries = [.. cluster.Canaries.Select(value => value with { Operation = null, Acknowledgement = null })],
+    };
 }

@@ -48,6 +48,7 @@ internal static class DefectCatalogue
         new BareErrors(),
         new NonceCountRestarts(),
         new NonceEpochKept(),
+        new RestoreResetsEpoch(),
         new NonceCountPerTerm(),
         new NonceNodeMissing(),
         new NonceFactoryDoubled(),

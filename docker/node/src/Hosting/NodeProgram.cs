@@ -84,8 +84,10 @@ public static class NodeProgram
             UpstreamFlags.Create().WriteUsage(writer, "/app");
         else
             NodeOptionsReader.WriteUsage(writer, extras);
-        if (extras)
-            writer.WriteLine($"Defects: {string.Join(", ", DefectCatalogue.All.Select(defect => defect.Name))}");
+        if (!extras)
+            return;
+        writer.WriteLine("Commands: publish, restore, resync-sidecar, health, admin, defects");
+        writer.WriteLine($"Defects: {string.Join(", ", DefectCatalogue.All.Select(defect => defect.Name))}");
     }
 
     /// <summary>

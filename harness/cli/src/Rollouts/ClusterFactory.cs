@@ -83,6 +83,7 @@ internal static class ClusterFactory
     {
         Engine = request.Engines.Count > 0 ? request.Engines.First().Value : EngineAddress.FromEnvironment(),
         Image = request.Image,
+        ReferenceBinary = NodeBinary.Default,
         PreviousImage = request.Previous,
         RunDirectory = folder.Root,
         NodeCount = request.Plan.Settings.Nodes,

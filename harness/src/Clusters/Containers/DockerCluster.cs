@@ -187,7 +187,10 @@ public sealed class DockerCluster : ICluster
                 Machine = network.Abilities with { PowerObstacle = disks.Obstacle, ClockObstacle = await ContainerClock.ObstacleAsync(engine, toolboxes[0].Id, cancellationToken) },
                 Kek = keks.First,
                 NextKek = keks.Next,
-                Abilities = commandLine.Abilities.SharedWith((previous?.CommandLine ?? commandLine).Abilities),
+                Abilities = commandLine.Abilities.SharedWith((previous?.CommandLine ?? commandLine).Abilities) with
+                {
+                    SnapshotTool = SnapshotTool.Find(commandLine, options.ReferenceBinary, options.RunDirectory),
+                },
                 Flags = commandLine.Flags,
                 UnconfirmedDefect = defect.Variable,
                 Coverage = coverage,

@@ -30,6 +30,9 @@ public sealed record DockerClusterOptions
     /// </summary>
     public string? PreviousImage { get; init; }
 
+    /// <summary>The reference node on this machine, which offloads the snapshots of its own image.</summary>
+    public string? ReferenceBinary { get; init; }
+
     /// <summary>
     /// Opens a service for the nodes at an address of this machine, and returns the variables that lead there.
     /// </summary>

@@ -63,6 +63,8 @@ public sealed class DockerNode : INode, IDisposable
 
     public IReadOnlyList<IPEndPoint> GroupAdmins => _parts.Node.GroupEndpoints;
 
+    public IReadOnlyList<NodePeer> Peers => _parts.Settings.Members;
+
     public bool IsOnPreviousBuild => _change.OnPreviousBuild == true;
 
     public NodeState State => Living switch

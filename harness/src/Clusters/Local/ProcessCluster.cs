@@ -134,7 +134,10 @@ public sealed class ProcessCluster : ICluster
 
     private async Task MakeNodesAsync(ProcessBuild current, ProcessBuild? previous)
     {
-        Abilities = Abilities.SharedWith((previous ?? current).CommandLine.Abilities);
+        Abilities = Abilities.SharedWith((previous ?? current).CommandLine.Abilities) with
+        {
+            SnapshotTool = SnapshotTool.Find(current.CommandLine, _options.NodeBinary, _options.RunDirectory),
+        };
         var kekFile = Path.GetFullPath(Path.Combine(_options.RunDirectory, "kek"));
         (Kek, NextKek) = KekPair.Create(kekFile);
         var nextKekFile = Abilities.ReplacesKek ? $"{kekFile}-next" : null;

@@ -59,6 +59,8 @@ public sealed class ProcessNode : INode, IAsyncDisposable
 
     public IReadOnlyList<IPEndPoint> GroupAdmins { get; }
 
+    public IReadOnlyList<NodePeer> Peers => _settings.Members;
+
     public bool IsOnPreviousBuild => _change.OnPreviousBuild == true;
 
     public string? MembershipAddress => _settings.Members.First(member => member.Id == Id).MembershipAddress;

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 
@@ -18,6 +19,11 @@ public interface IFaultEvidence
     /// <param name="logged">The last entry of its log before.</param>
     /// <param name="snapshot">The last entry that its snapshot covers now.</param>
     void SnapshotInstalled(INode node, ulong logged, ulong snapshot);
+
+    /// <summary>Hands a capture that a fault took to the checkers.</summary>
+    void Captured(DiskImage image)
+    {
+    }
 
     /// <summary>Records a measurement for a witness. The default records nothing, so the fault does not count.</summary>
     /// <param name="fault">The name of the fault.</param>

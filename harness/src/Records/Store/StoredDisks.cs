@@ -18,7 +18,15 @@ internal static class StoredDisks
         var last = nodes.Where(id => Directory.Exists(folder.Capture(CaptureLabel.Final, id))).Select(id => FolderImage.Read(id, CaptureLabel.Final, folder.Capture(CaptureLabel.Final, id))).ToList();
         if (last.Count == 0)
             last = [.. nodes.Where(id => Directory.Exists(folder.Node(id))).Select(id => FolderImage.Read(id, CaptureLabel.LeftBehind, folder.Node(id)))];
-        return [.. DuringTheRun(folder, nodes, timeline), .. last];
+        var earlier = DuringTheRun(folder, nodes, timeline).ToList();
+        return
+        [
+            .. earlier.Select((image, at) =>
+                image with { Cluster = earlier.Skip(at).FirstOrDefault(IsSource)?.Label }),
+            .. last,
+        ];
+
+        static bool IsSource(DiskImage image) => image.Label.StartsWith(CaptureLabel.Source, StringComparison.Ordinal);
     }
 
     /// <summary>Only what the timeline tells of is whole: a capture that a killed suite left half made is none.</summary>

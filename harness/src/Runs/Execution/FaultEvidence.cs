@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -21,6 +22,9 @@ public sealed class FaultEvidence(Timeline timeline) : IFaultEvidence
 
     public void SnapshotInstalled(INode node, ulong logged, ulong snapshot) =>
         timeline.RecordData(RunEventKind.Note, RunNote.SnapshotInstalled, [node.Id], new SnapshotInstalled(snapshot, logged));
+
+    public void Captured(DiskImage image) =>
+        timeline.Record(RunEventKind.Capture, image.Label, [image.Node], CaptureText.Of(image));
 
     public void Observed(string fault, INode node, EventData measurement) =>
         timeline.RecordData(EffectObserved.Kind, fault, [node.Id], measurement);

@@ -7,7 +7,8 @@ using Elastickv.Node.Transport.Rpc;
 namespace Elastickv.Node.Admin.CommandLine;
 
 /// <summary>
-/// What the executable does other than run a node: <c>resync-sidecar</c>, <c>health</c> and <c>admin encryption …</c>. Exit code 0, or 1 with one line on stderr, or 2
+/// What the executable does other than run a node: <c>resync-sidecar</c>, <c>health</c>,
+/// <c>publish</c>, <c>restore</c> and <c>admin encryption …</c>. Exit code 0, or 1 with one line on stderr, or 2
 /// with the usage.
 /// </summary>
 public sealed class OfflineCommand
@@ -26,6 +27,10 @@ public sealed class OfflineCommand
     {
         ["resync-sidecar", .. var rest] => Resync(rest, sidecarOf),
         ["admin", "encryption", "resync-sidecar", .. var rest] => Resync(rest, sidecarOf),
+        ["publish", .. var rest] => new OfflineCommand(
+            (_, _, output) => output.WriteLineAsync(OffloadCommand.Publish(rest)), OffloadCommand.WriteUsage),
+        ["restore", .. var rest] => new OfflineCommand(
+            (_, _, _) => Task.Run(() => OffloadCommand.Restore(rest)), OffloadCommand.WriteUsage),
         ["health"] => new OfflineCommand((_, time, _) => HealthCommand.RunAsync(time), output => output.WriteLine("Usage of elastickv-node health: no flags")),
         ["admin", "encryption", .. var rest] => new OfflineCommand(
             (rpc, _, output) => new EncryptionCommand(rpc, output).RunAsync(rest), output => EncryptionCommand.WriteUsage(output, rest)),

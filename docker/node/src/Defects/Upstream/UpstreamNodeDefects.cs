@@ -32,5 +32,6 @@ internal static class UpstreamNodeDefects
         new DoubleRotation(),
         new IndexZeroUnchecked(),
         new OldRegistrationRetried(),
+        new RestoreRefused(),
     ];
 }

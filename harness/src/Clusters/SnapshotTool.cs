@@ -1,0 +1,21 @@
+namespace Elastickv.Jepsen.Harness.Clusters;
+
+/// <summary>The program on this machine that publishes a node's snapshots and restores data folders from them.</summary>
+/// <param name="Program">Its path.</param>
+/// <param name="RunDirectory">The folder of the run whose captures it works on.</param>
+public sealed record SnapshotTool(string Program, string RunDirectory)
+{
+    public const string Name = "elastickv-snapshot-offload";
+
+    /// <summary>The node's binary if it has the tool's commands; otherwise the tool beside it or on the PATH.</summary>
+    internal static SnapshotTool? Find(NodeCommandLine node, string? binary, string runDirectory)
+    {
+        var program = (Environment.GetEnvironmentVariable("PATH") ?? "")
+            .Split(':', StringSplitOptions.RemoveEmptyEntries)
+            .Prepend(Path.GetDirectoryName(binary))
+            .Select(folder => folder is null ? null : Path.Combine(folder, Name))
+            .Prepend(node.OffloadsSnapshots ? binary : null)
+            .FirstOrDefault(File.Exists);
+        return program is null ? null : new SnapshotTool(Path.GetFullPath(program), Path.GetFullPath(runDirectory));
+    }
+}
