@@ -67,6 +67,8 @@ internal sealed class NodeLogs(RunRecord run)
         return reports;
     }
 
+    public IEnumerable<LogLine> ReadLines(string node) => Logs(node).SelectMany(one => one.Log.Read());
+
     private IEnumerable<(NodeLog Log, Finding File)> Logs(string node) =>
         from image in run.Disks
         where image.Node == node && image.Label is CaptureLabel.Final or CaptureLabel.LeftBehind

@@ -15,6 +15,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 [JsonDerivedType(typeof(LostUpdatesExplanation), "lost-updates")]
 [JsonDerivedType(typeof(DroppedWritesExplanation), "dropped-writes")]
 [JsonDerivedType(typeof(RepeatedWritesExplanation), "repeated-writes")]
+[JsonDerivedType(typeof(SkippedEntriesExplanation), "skipped-entries")]
 public abstract record IssueExplanation
 {
     /// <summary>Whether it also applies in runs that avoid its issue, because only a part can be avoided.</summary>

@@ -15,7 +15,8 @@ internal sealed class SmallestViolations(CallTable table, IReadOnlyCollection<st
     public CheckResult Of(CheckResult result)
     {
         var named = result.Findings.SelectMany(finding => finding.Operations).ToHashSet();
-        var calls = table.Where(call => named.Contains(call.Index)).ToDictionary(call => call.Index);
+        var calls = table.Where(call => named.Contains(call.Index)).DistinctBy(call => call.Index)
+            .ToDictionary(call => call.Index);
         var smallest = result.Findings.Select(finding => Shrink(finding, calls)).DistinctBy(one => one.Message, StringComparer.Ordinal).ToList();
         var told = smallest.Where(one => !smallest.Exists(other => IsPart(other, one))).ToList();
         var first = told[0];

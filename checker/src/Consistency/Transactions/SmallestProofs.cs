@@ -69,8 +69,9 @@ internal sealed class SmallestProofs(
         var numbers = new Dictionary<long, int>();
         for (var transaction = 0; transaction < index.Table.Count; transaction++)
         {
+            // In a corrected history an added operation shares its index with the recorded one after it.
             if (named.Contains(index.Table.Rows[transaction].Index))
-                numbers.Add(index.Table.Rows[transaction].Index, transaction);
+                numbers[index.Table.Rows[transaction].Index] = transaction;
         }
 
         return numbers;

@@ -26,6 +26,9 @@ internal sealed class GroupReplay
         }
     }
 
+    /// <summary>Null for the only group.</summary>
+    public ulong? Id { get; init; }
+
     public List<LoggedRequest> Requests { get; }
 
     public TransactionRules Rules { get; } = new();
@@ -69,8 +72,8 @@ internal sealed class GroupReplay
     }
 
     /// <summary>
-    /// A node that logs commands raises its timestamp with every request. The rows of a command are those that the store
-    /// has at that timestamp, unless another request names them.
+    /// A node that logs commands raises its timestamp with every request. The rows of a command are those that the
+    /// store has at that timestamp, unless another request names them.
     /// </summary>
     private void FillInCommands()
     {

@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Checker.Formats.Snapshots;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
-/// <summary>The decrypted versions in one replica of a group. Whether the replicas agree is another checker's job.</summary>
+/// <summary>
+/// The decrypted versions in one replica of a group. Whether the replicas agree is another checker's job.
+/// </summary>
 /// <param name="Node">The replica.</param>
 /// <param name="Index">The last entry that it has applied.</param>
 /// <param name="RetentionMark">Versions up to this timestamp may have been compacted away.</param>
@@ -23,7 +25,8 @@ internal sealed record GroupStore(
         foreach (var capture in run.Disks.Reverse().GroupBy(image => image.Label, StringComparer.Ordinal))
         {
             var fullest = capture
-                .Select(image => image with { Files = image.Files.RemoveAll(file => SnapshotFile.IndexOf(file) is not null) })
+                .Select(image =>
+                    image with { Files = image.Files.RemoveAll(file => SnapshotFile.IndexOf(file) is not null) })
                 .SelectMany(image => ReplicaStates.Of(image, new AuditNotes()))
                 .MaxBy(state => (state.Read().Count(IsData), state.Index));
             if (fullest is null)
@@ -42,6 +45,7 @@ internal sealed record GroupStore(
     private static Mutation Open(StoredRow row, KeyRing ring)
     {
         var value = row.Header.IsSealed && OpenedRow.TryOpen(row, ring, out var plain) ? plain : row.Body.Span;
-        return new Mutation(Encoding.Latin1.GetString(row.UserKey.Span), row.Header.IsTombstone ? null : value.ToArray());
+        return new Mutation(
+            Encoding.Latin1.GetString(row.UserKey.Span), row.Header.IsTombstone ? null : value.ToArray());
     }
 }

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Evidence;
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>
-/// The Raft logs of a run, replayed by elastickv's transaction rules. It proves the mechanism of a known bug; no checker
-/// uses it, so a mistake here cannot make a finding.
+/// The Raft logs of a run, replayed by elastickv's transaction rules. It proves the mechanism of a known bug; no
+/// checker uses it, so a mistake here cannot make a finding.
 /// </summary>
 /// <param name="groups">The groups that have a log and a store.</param>
 /// <param name="gaps">What could not be replayed, for people.</param>
@@ -35,7 +35,7 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
             if (log.Requests.Count == 0)
                 continue;
             if (GroupStore.Read(group.Run, keys.Ring) is { } store)
-                replays.Add(new GroupReplay(log.Requests, store) { Leaders = log.FindLeaders() });
+                replays.Add(new GroupReplay(log.Requests, store) { Id = group.Id, Leaders = log.FindLeaders() });
             else
                 missing.Add($"no captured store can be read{where}");
         }
@@ -92,7 +92,9 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
             return [];
         var rules = GroupOf(prepare).Rules;
         return prepare.Rows.FindAll(row =>
-            (prepare.Outcome == RequestOutcome.Skipped || rules.UnlockerOf(prepare, row.Key)?.Phase == RequestPhase.Abort)
-            && !rules.VersionsOf(row.Key).Any(version => version.Timestamp == commit.Commit && version.Row.HasValue(row.Value)));
+            (prepare.Outcome == RequestOutcome.Skipped
+                || rules.UnlockerOf(prepare, row.Key)?.Phase == RequestPhase.Abort)
+            && !rules.VersionsOf(row.Key)
+                .Any(version => version.Timestamp == commit.Commit && version.Row.HasValue(row.Value)));
     }
 }

@@ -9,7 +9,9 @@ internal sealed class LoggedRequest
 
     public RequestPhase Phase { get; set; }
 
-    /// <summary>The timestamp of the snapshot that it read. Outside a transaction it equals <see cref="Commit"/>.</summary>
+    /// <summary>
+    /// The timestamp of the snapshot that it read. Outside a transaction it equals <see cref="Commit"/>.
+    /// </summary>
     public ulong Start { get; set; }
 
     /// <summary>The version of the rows that it writes. Two requests can have the same.</summary>
@@ -22,6 +24,11 @@ internal sealed class LoggedRequest
 
     /// <summary>What the phases of one transaction share. Concurrent writes of a key can share it too.</summary>
     public (string Primary, ulong Start) Transaction => (Primary, Start);
+
+    /// <summary>
+    /// Whether it fails on a node that has not loaded its routes. Commands do not say, so they count.
+    /// </summary>
+    public bool NeedsRoutes { get; set; }
 
     public List<Mutation> Rows { get; init; } = [];
 

@@ -8,6 +8,8 @@ internal enum RequestPhase
     Commit,
     Abort,
 
-    /// <summary>Commands that each replica runs, as the reference node logs them. Only the store has their rows.</summary>
+    /// <summary>
+    /// Commands that each replica runs, as the reference node logs them. Only the store has their rows.
+    /// </summary>
     Commands,
 }

@@ -39,7 +39,7 @@ internal static class RequestReader
             switch (field.Number)
             {
                 case 1 when field.Value > 1:
-                    (request.Phase, request.Commit) = (RequestPhase.Commands, field.Value);
+                    (request.Phase, request.Commit, request.NeedsRoutes) = (RequestPhase.Commands, field.Value, true);
                     return request;
                 case 2 when field.Value > (ulong)RequestPhase.Abort:
                 case 4 when !TryAddMutation(field.Bytes, request):
@@ -52,6 +52,9 @@ internal static class RequestReader
                     break;
                 case 5:
                     request.Reads.Add(Encoding.Latin1.GetString(field.Bytes));
+                    break;
+                case 6:
+                    request.NeedsRoutes = field.Value != 0;
                     break;
             }
         }

@@ -8,7 +8,9 @@ internal sealed class TransactionRules
 {
     private readonly Dictionary<string, RowVersion> _rows = new(StringComparer.Ordinal);
 
-    /// <summary>The lock rows, by the key that they lock. A PREPARE holds a lock; any other writer has deleted it.</summary>
+    /// <summary>
+    /// The lock rows, by the key that they lock. A PREPARE holds a lock; any other writer has deleted it.
+    /// </summary>
     private readonly Dictionary<string, RowVersion> _locks = new(StringComparer.Ordinal);
 
     private readonly Dictionary<(string, ulong), LoggedRequest> _decisions = [];

@@ -37,7 +37,9 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
     public long? BalanceBefore(RowVersion version) =>
         version.Previous is { } previous ? RowValues.NumberIn(previous.Row) : Opening;
 
-    /// <summary>Books that an account gained an amount through the request that wrote, or failed to write, its row.</summary>
+    /// <summary>
+    /// Books that an account gained an amount through the request that wrote, or failed to write, its row.
+    /// </summary>
     public void Book(Corrections corrections, Mutation row, long amount, LoggedRequest request)
     {
         var transfer = TransferOf(row)!;
@@ -45,8 +47,8 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
         if (!transfer.IsOk)
             span = span with { Before = Math.Max(span.Before, log.SpanOf(request).Before) };
         var (extra, account) = (ExtraAccount(_errors.Count), OperationValue.Of(RowName.Of(row).Name));
-        corrections.Add(
-            transfer, amount > 0 ? OperationValue.Of(extra, account, amount) : OperationValue.Of(account, extra, -amount), span);
+        var value = amount > 0 ? OperationValue.Of(extra, account, amount) : OperationValue.Of(account, extra, -amount);
+        corrections.Add(transfer, value, span);
         _errors.Add((amount, span));
         _bank = transfer.Invocation.Key;
     }
@@ -74,7 +76,8 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
                     one => one.Balances.Sum(pair => (decimal?)pair[1].Integer - Opening) == one.Errors.Sum(),
                     (Balances: recorded, Errors: ErrorsSeenBy(read).First()));
             var value = OperationValue.Of(
-                [.. fit.Balances, .. fit.Errors.Select((amount, at) => OperationValue.Of(ExtraAccount(at), Opening - amount))]);
+                [.. fit.Balances,
+                    .. fit.Errors.Select((amount, at) => OperationValue.Of(ExtraAccount(at), Opening - amount))]);
             if (fit.Balances != recorded)
                 corrections.SetResult(read, value);
             else if (value != corrections.ResultOf(read).Value)
@@ -85,8 +88,8 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
     private static OperationValue ExtraAccount(int number) => OperationValue.Of($"excused-{number + 1}");
 
     /// <summary>
-    /// The amounts that a read may include, the likely ones first. The last are those of a stale read, which the checker
-    /// then rejects unless another issue explains it.
+    /// The amounts that a read may include, the likely ones first. The last are those of a stale read, which the
+    /// checker then rejects unless another issue explains it.
     /// </summary>
     private IEnumerable<long[]> ErrorsSeenBy(Attempt read)
     {
@@ -99,13 +102,16 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
             yield return amounts;
         }
 
-        foreach (var end in _errors.Select(error => error.Span.Before).Where(end => end <= read.Invocation.Index).OrderDescending())
+        foreach (var end in _errors.Select(error => error.Span.Before).Where(end => end <= read.Invocation.Index)
+            .OrderDescending())
             yield return Until(end - 1);
 
         long[] Until(long index) => [.. _errors.Select(error => error.Span.Before <= index ? error.Amount : 0)];
     }
 
-    /// <summary>A read that has one account from before a late transfer and a later one from after it, made whole.</summary>
+    /// <summary>
+    /// A read that has one account from before a late transfer and a later one from after it, made whole.
+    /// </summary>
     private IEnumerable<OperationValue[]> WithWholeTransfer(Attempt read, OperationValue[] balances)
     {
         foreach (var (accounts, _) in _late.Where(late => late.Span.Overlaps(read)))
@@ -113,7 +119,8 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
             var old = accounts.Max(account => Array.IndexOf(balances, Pair(account, BalanceBefore(account))));
             var fresh = accounts.ConvertAll(account => Pair(account, RowValues.NumberIn(account.Row)));
             if (old >= 0 && fresh.Exists(pair => Array.IndexOf(balances, pair) > old))
-                yield return [.. balances[..old], fresh.Find(pair => pair[0] == balances[old][0]), .. balances[(old + 1)..]];
+                yield return [.. balances[..old], fresh.Find(pair => pair[0] == balances[old][0]),
+                    .. balances[(old + 1)..]];
         }
 
         static OperationValue Pair(RowVersion account, long? balance) =>

@@ -69,7 +69,8 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
         foreach (var part in new[] { History[attempt.Invocation.Index], ResultOf(attempt) })
         {
             if (part.Value.Items is { } items)
-                History.Replace(part with { Value = OperationValue.Of([.. items.Remove(OperationValue.Of(argument))]) });
+                History.Replace(
+                    part with { Value = OperationValue.Of([.. items.Remove(OperationValue.Of(argument))]) });
         }
     }
 
@@ -83,7 +84,9 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
             : step)]));
     }
 
-    /// <summary>Removes steps of a transaction, chosen as its completion has them. Its other steps still count.</summary>
+    /// <summary>
+    /// Removes steps of a transaction, chosen as its completion has them. Its other steps still count.
+    /// </summary>
     public void RemoveSteps(Attempt attempt, Func<OperationValue, bool> isRemoved)
     {
         var (invocation, result) = (History[attempt.Invocation.Index], ResultOf(attempt));
@@ -96,7 +99,8 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
         }
         else if (kept.Count < steps.Count)
         {
-            History.Replace(invocation with { Value = OperationValue.Of([.. kept.Select(at => invocation.Value[at])]) });
+            History.Replace(
+                invocation with { Value = OperationValue.Of([.. kept.Select(at => invocation.Value[at])]) });
             SetResult(attempt, OperationValue.Of([.. kept.Select(at => steps[at])]));
         }
     }
@@ -106,7 +110,8 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
     {
         var invocation = like.Invocation with { Index = span.After + 1, Value = value };
         History.Add(
-            invocation, invocation with { Index = span.Before, Time = History[span.Before].Time, Type = OperationType.Ok });
+            invocation,
+            invocation with { Index = span.Before, Time = History[span.Before].Time, Type = OperationType.Ok });
         Count(like);
     }
 

@@ -6,7 +6,9 @@ namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 [JsonConverter(typeof(JsonStringEnumConverter<DropReason>))]
 public enum DropReason
 {
-    /// <summary>Its PREPARE is taken for a repeat, because its lock rows have versions at its start timestamp.</summary>
+    /// <summary>
+    /// Its PREPARE is taken for a repeat, because its lock rows have versions at its start timestamp.
+    /// </summary>
     [JsonStringEnumMemberName("prepare-skipped")]
     PrepareSkipped,
 

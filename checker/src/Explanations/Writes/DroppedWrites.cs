@@ -74,7 +74,8 @@ internal sealed class DroppedWrites(Corrections corrections)
     /// <summary>Whether a retry stored an element that only this operation adds.</summary>
     private bool IsWrittenLater(LoggedRequest request, Mutation row, Attempt writer) =>
         writer.Invocation.Function is FunctionName.Add or FunctionName.Enqueue
-        && corrections.Replay.GroupOf(request).Rules.VersionsOf(row.Key).Any(version => version.Row.HasValue(row.Value));
+        && corrections.Replay.GroupOf(request).Rules.VersionsOf(row.Key)
+            .Any(version => version.Row.HasValue(row.Value));
 
     private void TakeBack(LoggedRequest request, Mutation row, string canary)
     {
@@ -98,7 +99,9 @@ internal sealed class DroppedWrites(Corrections corrections)
         }
     }
 
-    /// <summary>Without its change of length, a pushed item lies outside its list, and a popped one leaves a hole.</summary>
+    /// <summary>
+    /// Without its change of length, a pushed item lies outside its list, and a popped one leaves a hole.
+    /// </summary>
     private void CorrectUncounted(LoggedRequest request, RowName list)
     {
         foreach (var item in corrections.Replay.PartsOf(request).SelectMany(part => part.Written))

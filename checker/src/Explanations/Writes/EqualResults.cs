@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
-/// <summary>Corrects two concurrent operations that made one change from one state: an increment, a pop or a receive.</summary>
+/// <summary>
+/// Corrects two concurrent operations that made one change from one state: an increment, a pop or a receive.
+/// </summary>
 internal sealed class EqualResults(Corrections corrections)
 {
     /// <param name="first">The version that both wrote.</param>
@@ -18,7 +20,8 @@ internal sealed class EqualResults(Corrections corrections)
         }
         else if (row.Value is null
             && corrections.Log.CanariesIn(first.Previous?.Row) is [var element]
-            && RemoveSecond(first, result => result.Function == FunctionName.Dequeue && result.Value.Text == element) is not null
+            && RemoveSecond(first, result =>
+                result.Function == FunctionName.Dequeue && result.Value.Text == element) is not null
             && isAppliedTwice
             && SkippedAfter(first) is { } skipped)
         {
@@ -26,11 +29,14 @@ internal sealed class EqualResults(Corrections corrections)
         }
     }
 
-    /// <summary>Removes the second of two operations with one result that were under way when a version was written.</summary>
+    /// <summary>
+    /// Removes the second of two operations with one result that were under way when a version was written.
+    /// </summary>
     public Attempt? RemoveSecond(RowVersion first, Func<Operation, bool> hasResult)
     {
         var span = corrections.Log.SpanOf(first.Writer);
-        var both = corrections.AcknowledgedOn(first.Row).Where(one => span.Overlaps(one) && hasResult(one.Completion)).ToList();
+        var both = corrections.AcknowledgedOn(first.Row).Where(one => span.Overlaps(one) && hasResult(one.Completion))
+            .ToList();
         if (both.Skip(1).FirstOrDefault(one => HistorySpan.Of(both[0]).Overlaps(one)) is not { } second)
             return null;
         corrections.Remove(second);
@@ -43,7 +49,8 @@ internal sealed class EqualResults(Corrections corrections)
         var (name, push) = (RowName.Of(popped.Row).Name, popped.Previous!.Writer);
         var next = corrections.Replay.GroupOf(push).Requests.Skip(push.Order + 1)
             .SelectMany(request => request.Written)
-            .FirstOrDefault(version => version.Row.Value is not null && RowName.Of(version.Row) is { IsSlot: true } slot && slot.Name == name);
+            .FirstOrDefault(version => version.Row.Value is not null
+                && RowName.Of(version.Row) is { IsSlot: true } slot && slot.Name == name);
         return corrections.Log.CanariesIn(next?.Row) is [var canary]
             && next!.Next?.Writer.Written.Exists(version => RowName.Of(version.Row).Family == RowFamily.Claim) != true
             && corrections.Confirm(next.Writer)

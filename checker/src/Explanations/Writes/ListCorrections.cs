@@ -31,7 +31,9 @@ internal sealed class ListCorrections(Corrections corrections)
         }
     }
 
-    /// <summary>Adds a late element to the reads of a transaction whose snapshot includes it, before its own appends.</summary>
+    /// <summary>
+    /// Adds a late element to the reads of a transaction whose snapshot includes it, before its own appends.
+    /// </summary>
     public void ShowElement(RowVersion version, string canary, Attempt reader)
     {
         var (name, element) = (RowName.Of(version.Row).Name, OperationValue.Of(canary));
@@ -49,8 +51,8 @@ internal sealed class ListCorrections(Corrections corrections)
     }
 
     /// <summary>
-    /// A lost element still counts in the length of its list. The pop that reaches the empty position claims it in the log
-    /// and returns nothing, although more elements may follow.
+    /// A lost element still counts in the length of its list. The pop that reaches the empty position claims it in the
+    /// log and returns nothing, although more elements may follow.
     /// </summary>
     public void RemovePopsOfHole(Mutation row)
     {
@@ -68,6 +70,7 @@ internal sealed class ListCorrections(Corrections corrections)
         }
 
         bool Writes(LoggedRequest request, RowFamily family) =>
-            request.Written.Exists(version => RowName.Of(version.Row) is var one && (one.Family, one.Name) == (family, name));
+            request.Written.Exists(version =>
+                RowName.Of(version.Row) is var one && (one.Family, one.Name) == (family, name));
     }
 }

@@ -111,7 +111,8 @@ internal sealed class LoggedWrites
         {
             // A secondary group may commit after the reply.
             if (request.Phase != RequestPhase.Commit || Replay.CommitOf(request) == request)
-                before = Math.Min(before, operations[request].Min(one => one is { IsOk: true } ? one.Completion.Index : (long?)null) ?? end);
+                before = Math.Min(before, operations[request].Min(one =>
+                    one is { IsOk: true } ? one.Completion.Index : (long?)null) ?? end);
             _spans[request] = _spans[request] with { Before = Math.Max(before, _spans[request].Before) };
         }
     }

@@ -56,7 +56,8 @@ internal sealed class LostUpdates(Corrections corrections)
         [
             .. previous.AndEarlier().TakeWhile(earlier => corrections.Replay.LandedBelow(earlier.Writer, reader)
                 && operation.Invocation.Index < Log.SpanOf(earlier.Writer).Before
-                && !(Log.OperationOf(earlier.Writer) is { IsOk: true } other && other.Completion.Index < operation.Invocation.Index)),
+                && !(Log.OperationOf(earlier.Writer) is { IsOk: true } other
+                    && other.Completion.Index < operation.Invocation.Index)),
         ];
     }
 
@@ -90,7 +91,8 @@ internal sealed class LostUpdates(Corrections corrections)
     private void RemoveOverwritten(RowVersion version, List<RowVersion> missed)
     {
         var until = Log.SpanOf(version.Writer).Before;
-        foreach (var canary in missed.SelectMany(Log.AddedBy).Except(Log.CanariesIn(version.Row), StringComparer.Ordinal))
+        foreach (var canary in missed.SelectMany(Log.AddedBy)
+            .Except(Log.CanariesIn(version.Row), StringComparer.Ordinal))
         {
             // A write that ran twice may have left the element elsewhere.
             if (Log.Versions[canary].All(missed.Contains) && Log.Versions[canary].Contains(missed[0]))
@@ -124,20 +126,25 @@ internal sealed class LostUpdates(Corrections corrections)
 
                 // A reader that came after the element was overwritten is right to lack it.
                 var isOverwritten = version.Next is { } next
-                    && !Log.CanariesIn(next.Row).Contains(canary) && Log.SpanOf(next.Writer).After < reader.Completion.Index;
+                    && !Log.CanariesIn(next.Row).Contains(canary)
+                        && Log.SpanOf(next.Writer).After < reader.Completion.Index;
                 if (reader != writer && (hasSnapshot || seesRest) && !isOverwritten)
                     _lists.ShowElement(version, canary, reader);
             }
         }
     }
 
-    /// <summary>Whether two requests both removed one message's visibility row, so that both began from one state.</summary>
+    /// <summary>
+    /// Whether two requests both removed one message's visibility row, so that both began from one state.
+    /// </summary>
     private static bool TookSameMessage(RowVersion version, RowVersion missed) => version.Writer.Written.Exists(one =>
         one is { Row.Value: null, Previous.Row.Value: null }
         && one.Previous.Writer == missed.Writer
         && RowName.Of(one.Row).Family == RowFamily.Visibility);
 
-    /// <summary>A receive that missed another gets the same message. One that missed a deletion brings it back.</summary>
+    /// <summary>
+    /// A receive that missed another gets the same message. One that missed a deletion brings it back.
+    /// </summary>
     private void CorrectMessage(RowVersion version, RowVersion missed)
     {
         if (!TookSameMessage(version, missed) || Log.CanariesIn(version.Row) is not [var body])
@@ -177,7 +184,8 @@ internal sealed class LostUpdates(Corrections corrections)
         {
             var isPartlyUndone = added.Count > 0
                 && Log.CanariesIn(missed.Previous?.Row).Exists(kept.Contains)
-                && missed.Writer.Written.Exists(other => other.Next?.Writer != version.Writer && RowName.Of(other.Row).IsData);
+                && missed.Writer.Written.Exists(other =>
+                    other.Next?.Writer != version.Writer && RowName.Of(other.Row).IsData);
             if (isPartlyUndone)
                 _models.Abandon(row, missed.Writer);
             _models.Doubt(row, missed.Writer, Log.OperationOf(missed.Writer));
@@ -186,5 +194,6 @@ internal sealed class LostUpdates(Corrections corrections)
     }
 
     private static bool ChangesSize(LoggedRequest request, RowName collection) => request.Written.Exists(version =>
-        version.Row.Value is not null && RowName.Of(version.Row) is { Family: RowFamily.Size } size && size.Name == collection.Name);
+        version.Row.Value is not null && RowName.Of(version.Row) is { Family: RowFamily.Size } size
+            && size.Name == collection.Name);
 }

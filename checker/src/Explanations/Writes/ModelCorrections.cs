@@ -6,17 +6,20 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
 /// <summary>
-/// Corrects the histories that are compared with a model of Redis, DynamoDB, S3 or SQS. Their requests are arbitrary, so
-/// most corrections only demand less of the one group of keys that was hit.
+/// Corrects the histories that are compared with a model of Redis, DynamoDB, S3 or SQS. Their requests are arbitrary,
+/// so most corrections only demand less of the one group of keys that was hit.
 /// </summary>
 internal sealed class ModelCorrections(Corrections corrections)
 {
     public static bool IsModelled(Attempt attempt) => attempt.Invocation.Function
-        is RedisHistory.Command or RedisHistory.Multi or RedisHistory.Script or RedisHistory.Sequence or ServiceHistory.Request;
+        is RedisHistory.Command or RedisHistory.Multi or RedisHistory.Script or RedisHistory.Sequence
+        or ServiceHistory.Request;
 
     public bool Covers(Mutation row) => corrections.Log.OperationsOn(row).Any(IsModelled);
 
-    /// <summary>Makes a request's operation indeterminate or, if that is not known, the writes that were under way.</summary>
+    /// <summary>
+    /// Makes a request's operation indeterminate or, if that is not known, the writes that were under way.
+    /// </summary>
     public void Doubt(Mutation row, LoggedRequest request, Attempt? operation)
     {
         var span = corrections.Log.SpanOf(request);
@@ -54,7 +57,8 @@ internal sealed class ModelCorrections(Corrections corrections)
         var id = $"\"MessageDeduplicationId\":\"{RowName.Of(deduplication).Part}";
         var message = $"\"{RowValues.Member(deduplication, "message_id")}\"";
         var sends = corrections.Log.OperationsOn(deduplication)
-            .Where(send => send.Invocation.Index < first.Before && send.Invocation.Value.Count == 1 && Has(send.Invocation, id + '"'))
+            .Where(send => send.Invocation.Index < first.Before && send.Invocation.Value.Count == 1
+                && Has(send.Invocation, id + '"'))
             .ToList();
         var second = sends.Find(send => Has(send.Completion, message))
             ?? sends.Find(send => send.Completion.Type == OperationType.Info);
@@ -71,7 +75,8 @@ internal sealed class ModelCorrections(Corrections corrections)
 
         corrections.Count(second);
 
-        static bool Has(Operation operation, string text) => operation.Value.ToString().Contains(text, StringComparison.Ordinal);
+        static bool Has(Operation operation, string text) =>
+            operation.Value.ToString().Contains(text, StringComparison.Ordinal);
     }
 
     private static bool IsSequence(Attempt attempt) => attempt.Invocation.Function == RedisHistory.Sequence;

@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
-/// <summary>Finds the forwarded Redis writes that several entries applied, and adds each further copy to the history.</summary>
+/// <summary>
+/// Finds the forwarded Redis writes that several entries applied, and adds each further copy to the history.
+/// </summary>
 internal sealed class RepeatedWrites(Corrections corrections, int maxCopies)
 {
     private LoggedWrites Log => corrections.Log;
@@ -48,31 +50,35 @@ internal sealed class RepeatedWrites(Corrections corrections, int maxCopies)
 
         // A member or score has no canary, but one operation alone adds it.
         var members = corrections.Replay.Requests.SelectMany(request => request.Written)
-            .Where(version => version.Row.Value is not null && RowName.Of(version.Row).Family is RowFamily.SetMember or RowFamily.Score)
+            .Where(version => version.Row.Value is not null
+                && RowName.Of(version.Row).Family is RowFamily.SetMember or RowFamily.Score)
             .GroupBy(version => (version.Row.Key, RowValues.NumberIn(version.Row)));
         foreach (var copies in members.Select(same => same.ToList()).Where(same => same.Count > 1))
         {
             // A command that rewrites a whole set puts its unchanged members again.
             copies.RemoveAll(copy => copy.Row.HasValue(copy.Previous?.Row.Value));
             if (copies is [{ Row: var row }, _, ..]
-                && Log.OperationsOn(row).Where(attempt => RowValues.IsMadeBy(row, attempt.Invocation)).ToList() is [var writer])
+                && Log.OperationsOn(row).Where(attempt => RowValues.IsMadeBy(row, attempt.Invocation))
+                    .ToList() is [var writer])
                 yield return new RepeatedValue(writer, writer.Invocation.Value, copies);
         }
     }
 
     /// <summary>
-    /// Why these copies are not those of a forwarded command; null if they are. A deposed leader forwards the copies that
-    /// it holds in turn, even back to the client's node, so every term since the invocation counts.
+    /// Why these copies are not those of a forwarded command; null if they are. A deposed leader forwards the copies
+    /// that it holds in turn, even back to the client's node, so every term since the invocation counts.
     /// </summary>
     private string? FindObjection(Attempt write, List<RowVersion> copies, bool isWhole)
     {
         var first = copies[0].Writer;
         var group = corrections.Replay.GroupOf(first);
-        var since = (group.Requests.Take(first.Order).LastOrDefault(one => Log.SpanOf(one).Before <= write.Invocation.Index)
+        var since =
+            (group.Requests.Take(first.Order).LastOrDefault(one => Log.SpanOf(one).Before <= write.Invocation.Index)
             ?? group.Requests[0]).Term;
         var leaders = group.Leaders.Where(term => term.Key >= since && term.Key <= first.Term).ToList();
         var isAlone = copies.TrueForAll(copy => RowName.Of(copy.Row).Name == RowName.Of(copies[0].Row).Name
-            && copy.Writer.Written.SelectMany(version => Log.CanariesIn(version.Row)).All(canary => Log.WriterOf(canary) == write));
+            && copy.Writer.Written.SelectMany(version => Log.CanariesIn(version.Row))
+                .All(canary => Log.WriterOf(canary) == write));
         return write switch
         {
             _ when !isWhole || !isAlone || copies.DistinctBy(copy => copy.Timestamp).Count() < copies.Count =>

@@ -23,7 +23,9 @@ internal static class RowValues
 
     /// <summary>A text member of the JSON in an SQS row. Its ids and bodies need no escapes.</summary>
     public static string Member(Mutation row, string name) =>
-        Encoding.Latin1.GetString(row.Value ?? []).Split($"\"{name}\":\"", 2) is [_, var rest] ? rest.Split('"', 2)[0] : "";
+        Encoding.Latin1.GetString(row.Value ?? []).Split($"\"{name}\":\"", 2) is [_, var rest]
+            ? rest.Split('"', 2)[0]
+            : "";
 
     /// <summary>The bytes in which a client's value stands verbatim.</summary>
     public static byte[] ContentOf(Mutation row) =>
@@ -35,7 +37,9 @@ internal static class RowValues
     public static OperationValue MemberOf(RowName name) =>
         long.TryParse(name.Part, CultureInfo.InvariantCulture, out var number) ? number : OperationValue.Of(name.Part);
 
-    /// <summary>Whether an operation on the row's key, with this result, makes this change. It needs no canary.</summary>
+    /// <summary>
+    /// Whether an operation on the row's key, with this result, makes this change. It needs no canary.
+    /// </summary>
     public static bool IsMadeBy(Mutation row, Operation completion)
     {
         var (name, value) = (RowName.Of(row), completion.Value);

@@ -27,7 +27,9 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
         return new RowRequest { IsTransaction = true, Step = step, Start = start, Mutations = { header, rows } };
     }
 
-    /// <summary>Whether a batch holds such transactions: after its length, the first request sets field 1 to 1.</summary>
+    /// <summary>
+    /// Whether a batch holds such transactions: after its length, the first request sets field 1 to 1.
+    /// </summary>
     public static bool AreIn(ReadOnlySpan<byte> body) =>
         body is [_, .. var rest] && rest[(rest.IndexOfAnyInRange((byte)0, (byte)0x7F) + 1)..] is [1 << 3, 1, ..];
 
@@ -89,5 +91,6 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
         && (flags & 1) == 0
         && !HasChanged(LockOf(row), start);
 
-    private bool HasChanged(ReadOnlySpan<byte> key, ulong since) => RowChanges.Exist(batch, key, isPrefix: false, since);
+    private bool HasChanged(ReadOnlySpan<byte> key, ulong since) =>
+        RowChanges.Exist(batch, key, isPrefix: false, since);
 }

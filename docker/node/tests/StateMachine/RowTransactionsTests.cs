@@ -10,8 +10,10 @@ public sealed class RowTransactionsTests
 {
     [TestCase(20UL, "first")]
     [TestCase(21UL, "second")]
-    public void A_prepare_is_skipped_only_at_the_timestamp_of_the_last_commit(ulong start, string stored) => Assert.That(
-        Run((Step.Prepare, 10, 0, "first"), (Step.Commit, 10, 20, ""), (Step.Prepare, start, 0, "second"), (Step.Commit, start, 30, "")),
+    public void A_prepare_is_skipped_only_at_the_timestamp_of_the_last_commit(ulong start, string stored) =>
+        Assert.That(
+        Run((Step.Prepare, 10, 0, "first"), (Step.Commit, 10, 20, ""), (Step.Prepare, start, 0, "second"),
+            (Step.Commit, start, 30, "")),
         Is.EqualTo(stored));
 
     [Test]

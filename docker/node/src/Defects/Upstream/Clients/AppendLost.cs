@@ -78,7 +78,8 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
         {
             lock (_lock)
             {
-                var isDue = _first is null && (_lastLoss is not { } last || groups.Time.GetElapsedTime(last) > Interval);
+                var isDue = _first is null
+                    && (_lastLoss is not { } last || groups.Time.GetElapsedTime(last) > Interval);
                 if (!isDue || !request.Multi || Lists(request.Commands).Count() < request.Commands.Count)
                     return null;
                 _first = request;
@@ -132,7 +133,8 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
                 part.ReadTimestamp,
                 commit,
                 part.Writes[0].Key,
-                part.Writes.Select(row => new RowMutation { Key = row.Key, Value = row.Value, Deletes = !row.HasValue }));
+                part.Writes.Select(row =>
+                    new RowMutation { Key = row.Key, Value = row.Value, Deletes = !row.HasValue }));
             rows.Reads.Add(part.Reads.Where(read => !read.IsPrefix).Select(read => read.Key).Distinct());
             return (rows, reply);
         }

@@ -48,7 +48,8 @@ internal sealed class CommitWithoutLock() : Defect("commit-without-lock", "U-37"
         /// <summary>The row of a plain SET that replaces a value.</summary>
         private RowMutation? Overwrite(Request request)
         {
-            if (request is not { Multi: false, Commands: [{ Args: [var name, var key, { Length: >= ShortestValue } value] }] }
+            if (request is not { Multi: false, Commands: [{ Args: [var name, var key, var value] }] }
+                || value.Length < ShortestValue
                 || !name.ToStringUtf8().Equals("SET", StringComparison.OrdinalIgnoreCase))
                 return null;
             var row = KeyLayout.String(key.Span, []);

@@ -2,7 +2,9 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
-/// <summary>The real follower asks the leader for the value as of its own newest version, so it needs a leader.</summary>
+/// <summary>
+/// The real follower asks the leader for the value as of its own newest version, so it needs a leader.
+/// </summary>
 internal sealed class RawGetFromReplica() : Defect("raw-get-from-replica", "U-41")
 {
     public override string Summary => "RawGet through a follower returns a value as old as that follower's replica.";

@@ -1,0 +1,95 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Disks.Groups;
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>
+/// Explains the entries that one replica lacks because they were committed but not yet applied when it started. Its own
+/// log must name that backlog, and another replica must hold their rows.
+/// </summary>
+public sealed partial record SkippedEntriesExplanation : IssueExplanation
+{
+    /// <summary>A new leader may serve for so many nanoseconds before the suite sees it.</summary>
+    private const long PollingDelay = 500_000_000;
+
+    internal override ExplanationStage Stage => ExplanationStage.Excuse;
+
+    internal override void Apply(ExplanationContext context)
+    {
+        var backlogs = (
+            from node in context.Run.Nodes
+            from line in context.Evidence.Logs.ReadLines(node)
+            let start = RaftStart().Match(line.Text)
+            where start.Success
+            let backlog = (Applied: Number(start, "applied"), Commit: Number(start, "commit"))
+            where backlog.Applied < backlog.Commit
+            group backlog by node).ToList();
+        if (backlogs.Count > 0)
+            LogProofs.Apply(context, corrections =>
+                backlogs.Sum(node => Explain(context, corrections, node.Key, [.. node])));
+    }
+
+    private static ulong Number(Match match, string name) =>
+        ulong.Parse(match.Groups[name].ValueSpan, CultureInfo.InvariantCulture);
+
+    /// <summary>Returns how many of a node's backlogs had an entry that it could skip.</summary>
+    private static int Explain(
+        ExplanationContext context,
+        Corrections corrections,
+        string node,
+        HashSet<(ulong Applied, ulong Commit)> backlogs)
+    {
+        var exposed = backlogs
+            .Select(backlog => corrections.Replay.Requests
+                .Where(request => request is { NeedsRoutes: true, Written.Count: > 0 })
+                .Where(request => request.Index > backlog.Applied && request.Index <= backlog.Commit)
+                .ToList())
+            .Where(requests => requests.Count > 0)
+            .ToList();
+        if (exposed.Count == 0)
+            return 0;
+        var skipped = FindSkipped(context, corrections.Replay, node, [.. exposed.SelectMany(requests => requests)]);
+        var damage = new SkippedWrites(corrections, node, [.. skipped.Where(request => corrections.Confirm(request))]);
+        damage.CorrectReads(attempt => context.Evidence.Leadership.FindFirstLead(
+            node, attempt.Invocation.Time, attempt.Completion.Time + PollingDelay) is not null);
+        context.Excuse(damage.Explains);
+        return exposed.Count;
+    }
+
+    /// <summary>
+    /// The requests of which a store of the node has no row, although it is past them or is its last.
+    /// </summary>
+    private static List<LoggedRequest> FindSkipped(
+        ExplanationContext context, LogReplay replay, string node, List<LoggedRequest> exposed)
+    {
+        var skipped = new List<LoggedRequest>();
+        foreach (var group in new RaftGroups(context.Run).All)
+        {
+            using var keys = new DiskKeys(group.Run, group.IsDefault);
+            var images = group.Run.Disks.RemoveAll(image => image.Node != node);
+            foreach (var image in images)
+            {
+                if (GroupStore.Read(group.Run with { Disks = [image] }, keys.Ring) is not { } store)
+                    continue;
+                var held = store.Versions.Select(version => (version.Row.Key, version.Timestamp)).ToHashSet();
+                skipped.AddRange(exposed.Where(request => replay.GroupOf(request).Id == group.Id
+                    && (request.Index <= store.Index || image == images[^1])
+                    && request.Commit > store.RetentionMark
+                    && !request.Written.Exists(version => held.Contains((version.Row.Key, version.Timestamp)))));
+            }
+        }
+
+        return skipped;
+    }
+
+    /// <summary>What etcd's Raft library logs when a group starts.</summary>
+    [GeneratedRegex(
+        @"INFO: newRaft .*, commit: (?<commit>[0-9]{1,18}), applied: (?<applied>[0-9]{1,18})\b",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 1_000)]
+    private static partial Regex RaftStart();
+}

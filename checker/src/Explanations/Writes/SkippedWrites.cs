@@ -1,0 +1,117 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Writes;
+
+/// <summary>What follows when one replica lacks some committed requests.</summary>
+internal sealed class SkippedWrites
+{
+    private readonly Corrections _corrections;
+    private readonly string _node;
+    private readonly HashSet<LoggedRequest> _skipped;
+    private readonly List<RowVersion> _versions;
+    private readonly HashSet<string> _rows;
+    private readonly HashSet<string> _keys;
+    private readonly HashSet<long> _lost;
+    private readonly HashSet<long> _unopposed;
+
+    public SkippedWrites(Corrections corrections, string node, HashSet<LoggedRequest> skipped)
+    {
+        (_corrections, _node, _skipped) = (corrections, node, skipped);
+        _versions = [.. skipped.SelectMany(request => request.Written)];
+
+        // The replica applies the later requests that the others refuse for a conflict with a skipped one.
+        var byRow = _versions.ToLookup(version => version.Row.Key, StringComparer.Ordinal);
+        var extra = corrections.Replay.Requests
+            .Where(request => request.Outcome != RequestOutcome.Applied && request.Rows.Exists(row =>
+                byRow[row.Key].Any(version =>
+                    version.Writer.Order < request.Order && version.Timestamp > request.Start)))
+            .SelectMany(request => request.Rows)
+            .ToList();
+        var missing = _versions.ConvertAll(version => version.Row);
+        _rows = [.. missing.Concat(extra).Select(row => PrintableKey.Of(Encoding.Latin1.GetBytes(row.Key)))];
+        _keys = [.. missing.Select(row => RowName.Of(row).Name)];
+        (_lost, _unopposed) = (InvocationsOf(missing), InvocationsOf(extra));
+    }
+
+    private LoggedWrites Log => _corrections.Log;
+
+    /// <summary>Whether a finding on a disk is about these rows of this replica.</summary>
+    public bool Explains(Finding finding) =>
+        finding is { Capture: not null, Key: { } key }
+        && (finding.Node == _node || finding.OtherNode == _node)
+        && finding.Kind switch
+        {
+            "replica-differs" or "log-not-applied" => _rows.Contains(key),
+            "lost-version" => finding.Operations.Any(_lost.Contains),
+            "lost-value" or "stale-value" => _keys.Contains(key),
+            "value-twice" => finding.Operations.Any(_unopposed.Contains),
+            _ => false,
+        };
+
+    /// <summary>Corrects the operations that the replica answered without the skipped rows.</summary>
+    public void CorrectReads(Func<Attempt, bool> isServedByReplica)
+    {
+        foreach (var version in _versions.Where(one => one.Next is null || !_skipped.Contains(one.Next.Writer)))
+        {
+            var (row, name) = (version.Row, RowName.Of(version.Row));
+            var held = version.AndEarlier().FirstOrDefault(earlier => !_skipped.Contains(earlier.Writer))?.Row;
+            if (!name.IsData || row.HasValue(held?.Value))
+                continue;
+            var isField = name.Family == RowFamily.HashField && Log.OperationsOn(name.Part).Any();
+            var operations = (isField ? Log.OperationsOn(name.Part) : Log.OperationsOn(row)).ToList();
+            var served = operations.FindAll(attempt =>
+                attempt.Invocation.Index >= Log.SpanOf(version.Writer).Before && isServedByReplica(attempt));
+            if (isField || operations.TrueForAll(IsOnRegister))
+            {
+                var until = version.Next is { } next ? Log.SpanOf(next.Writer).Before : long.MaxValue;
+                foreach (var read in served.Where(attempt => attempt.IsOk && attempt.Invocation.Index < until))
+                    CorrectRead(read, name.Part, ValueOf(held), ValueOf(row));
+            }
+            else if (served.Count > 0)
+            {
+                StopChecking(row, operations, served.Min(attempt => attempt.Invocation.Index));
+            }
+        }
+    }
+
+    private static bool IsOnRegister(Attempt attempt) =>
+        attempt.Invocation is { Function: FunctionName.Read or FunctionName.Write, Value.Items: null };
+
+    private void CorrectRead(Attempt read, string field, OperationValue stale, OperationValue right)
+    {
+        _corrections.ChangeReads(read, (key, value) => key == field && value == stale ? right : value);
+        if (read.Completion.Function == FunctionName.Read && read.Completion.Value == stale)
+            _corrections.SetResult(read, right);
+    }
+
+    /// <summary>Later writes of such a key, a counter for example, build on what the replica holds.</summary>
+    private void StopChecking(Mutation row, List<Attempt> operations, long from)
+    {
+        foreach (var attempt in operations.Where(attempt => attempt.Completion.Index > from))
+        {
+            if (attempt.Invocation.Function == FunctionName.Txn)
+                _corrections.RemoveSteps(attempt, step =>
+                    ReadingCalls.IsRead(step) && step[1].Text == RowName.Of(row).Name);
+            else if (attempt.Invocation.Index < from)
+                _corrections.MakeIndeterminate(attempt);
+            else
+                _corrections.Remove(attempt);
+        }
+    }
+
+    private OperationValue ValueOf(Mutation? row)
+    {
+        if (Log.CanariesIn(row) is [var canary])
+            return OperationValue.Of(canary);
+        return StringValue.TryValue(row?.Value, out var text)
+            ? OperationValue.Of(Encoding.Latin1.GetString(text))
+            : default;
+    }
+
+    private HashSet<long> InvocationsOf(List<Mutation> rows) =>
+        [.. rows.SelectMany(Log.CanariesIn).SelectMany(Log.WritersOf).Select(attempt => attempt.Invocation.Index)];
+}

@@ -1,0 +1,135 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Consistency.Models;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
+
+/// <summary>A history with the log and the store of each group, cut from a real run or written by a test.</summary>
+internal sealed partial class LoggedRun
+{
+    public List<Operation> History { get; } = [];
+
+    public List<Group> Groups { get; init; } = [new([], null, new() { [1] = "n1" })];
+
+    public List<LoggedRequest> Log => Groups[0].Requests;
+
+    /// <summary>The entries, rows and operations of a few keys in a run of elastickv d9a031d.</summary>
+    public static LoggedRun Read(string name)
+    {
+        var groups = JsonSerializer.Deserialize<List<Group>>(Upstream.Read($"replays/{name}.json.gz"))!;
+        var run = new LoggedRun { Groups = groups };
+        using var lines = new MemoryStream(Upstream.Read($"replays/{name}.jsonl.gz"));
+        run.History.AddRange(new HistoryReader(lines, name).ReadAll());
+        return run;
+    }
+
+    /// <summary>Adds concurrent operations, each as "function key value". All succeed, through a follower.</summary>
+    public LoggedRun Calls(params string[] calls)
+    {
+        foreach (var type in new[] { OperationType.Invoke, OperationType.Ok })
+        {
+            foreach (var (process, words) in calls.Select(call => call.Split(' ', 3)).Index())
+            {
+                var value = OperationValue.Parse(Word().Replace(words[2], "\"$0\""));
+                var isAsked = type == OperationType.Invoke
+                    && words[0] is "read" or "incr" or "dequeue" or "receive" or "drain";
+                History.Add(new Operation
+                {
+                    Index = History.Count,
+                    Time = History.Count * 1_000_000L,
+                    Process = process,
+                    Type = type,
+                    Function = words[0],
+                    Key = words[1] == "-" ? null : words[1],
+                    Value = isAsked && value.Count != 1 ? default : type == OperationType.Invoke ? Unanswered(
+                        words[0], value) : value,
+                    Node = "n2",
+                });
+            }
+        }
+
+        return this;
+    }
+
+    /// <summary>Adds a one-phase entry. A row is "key=value", or only a key for a deletion.</summary>
+    public LoggedRun Entry(ulong start, ulong commit, params string[] rows)
+    {
+        var mutations = rows.Select(row => row.Split('=', 2))
+            .Select(row => new Mutation(row[0], row is [_, var value] ? Encoding.Latin1.GetBytes(value) : null))
+            .ToList();
+        Log.Add(new()
+        {
+            Index = (ulong)Log.Count + 2,
+            Term = 1,
+            Start = start,
+            Commit = commit,
+            Primary = mutations[0].Key,
+            Rows = mutations,
+        });
+        return this;
+    }
+
+    /// <summary>Adds a commit that lands below the snapshot of the next.</summary>
+    public LoggedRun Race(string[] late, string[] unaware) =>
+        Entry(50, 52, "!other=").Entry(50, 51, late).Entry(52, 53, unaware);
+
+    /// <summary>The verdicts without and with an explanation.</summary>
+    public (Verdict Before, Verdict After) Check(string model, IssueExplanation explanation) =>
+        Check(model, explanation, out _);
+
+    public (Verdict Before, Verdict After) Check(string model, IssueExplanation explanation, out IssueOutcome outcome)
+    {
+        var canaries =
+            from operation in History
+            where operation is { Type: OperationType.Invoke, Function: not FunctionName.Delete }
+            from match in CanaryText().Matches(operation.Value.ToString())
+            select new Canary(
+                "", "", Encoding.Latin1.GetBytes(match.Value), Acked: false) { Operation = operation.Index };
+        var run = new RunRecord { History = new History(History), Canaries = [.. canaries] };
+        var evidence = new RunEvidence(run, [], ClientRequest.Of, CancellationToken.None);
+        evidence.Share(() => new LogReplay(Groups.ConvertAll(Replay), []));
+        var context = new ExplanationContext(evidence, new ExplainedIssue("K-1", "K-1", [explanation]));
+        explanation.Apply(context);
+        outcome = context.Outcome;
+        var checker = new ModelChecker(model, model) { Initial = model == "bank-balances" ? 100 : OperationValue.Nil };
+        return (checker.Check(run, CancellationToken.None).Verdict,
+            checker.Check(evidence.History.ApplyTo(run), CancellationToken.None).Verdict);
+    }
+
+    private static OperationValue Unanswered(string function, OperationValue value) => function switch
+    {
+        "drain" => default,
+        "txn" or "command" or "read" => OperationValue.Of([.. value.Items!.Value.Select(step =>
+            function != "txn"
+                || ReadingCalls.IsRead(step) ? OperationValue.Of([.. step.Items!.Value[..^1], default]) : step)]),
+        _ => value,
+    };
+
+    /// <summary>Without a recorded store, the first request for each version has written it.</summary>
+    private static GroupReplay Replay(Group group)
+    {
+        group.Requests.ForEach(request => request.Written.Clear());
+        var rows = group.Store
+            ?? group.Requests.SelectMany(request => request.Rows, (request, row) => new Stored(row, request.Commit))
+            .DistinctBy(stored => (stored.Row.Key, stored.Timestamp));
+        var store = new GroupStore("n1", ulong.MaxValue, 0, [.. rows.Select(stored => (stored.Row, stored.Timestamp))]);
+        return new GroupReplay(group.Requests, store) { Leaders = group.Leaders };
+    }
+
+    [GeneratedRegex(@"CNRY[\w-]+", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex CanaryText();
+
+    [GeneratedRegex(@"\b(?!nil)[A-Za-z][\w.]*", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Word();
+
+    internal sealed record Stored(Mutation Row, ulong Timestamp);
+
+    internal sealed record Group(List<LoggedRequest> Requests, List<Stored>? Store, Dictionary<ulong, string> Leaders);
+}

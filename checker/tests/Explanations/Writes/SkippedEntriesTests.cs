@@ -1,0 +1,69 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Disks.Replicas;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+
+namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
+
+/// <summary>Two real disks. n2 started with the entries 15 to 211 unapplied, and lost their writes.</summary>
+public sealed class SkippedEntriesTests
+{
+    private static readonly Lazy<RunRecord> Disks = new(Read);
+
+    [TestCase("n2", 14, 211, ExpectedResult = "known")]
+    [TestCase("n2", 14, 100, ExpectedResult = "known new")]
+    [TestCase("n2", 211, 211, ExpectedResult = "new")]
+    [TestCase("n1", 14, 211, ExpectedResult = "new")]
+    public string Only_the_backlog_of_the_restarted_node_is_excused(string node, int applied, int commit)
+    {
+        var line =
+            $"raft2026/01/01 00:00:00 INFO: newRaft 1 [term: 2, commit: {commit}, applied: {applied}, lastindex: 211]";
+        var log = DiskFile.Of("node.log", Encoding.ASCII.GetBytes(line));
+        var run = Disks.Value with
+        {
+            Disks = [.. Disks.Value.Disks.Select(disk =>
+                disk.Node == node ? disk with { Files = disk.Files.Add(log) } : disk)],
+        };
+        return Explaining.Explain(run, new("K-1", "K-1", [new SkippedEntriesExplanation()]), new ReplicaChecker())
+            .Labels();
+    }
+
+    [Test]
+    public void The_replay_agrees_with_the_intact_store()
+    {
+        var replay = LogReplay.Of(Disks.Value, CancellationToken.None);
+
+        Assert.That(replay.Gaps, Is.Empty);
+        Assert.That(replay.Requests.Select(one => replay.Groups[0].IsConfirmed(one, out _)).ToList(),
+            Has.Count.GreaterThan(191).And.All.True);
+    }
+
+    [TestCase("/wal/", "Raft log")]
+    [TestCase("/fsm.db/", "store")]
+    public void The_replay_names_missing_evidence(string folder, string gap)
+    {
+        var disks = Disks.Value.Disks.Select(disk =>
+            disk with { Files = disk.Files.RemoveAll(file => file.Path.Contains(folder, StringComparison.Ordinal)) });
+
+        var replay = LogReplay.Of(Disks.Value with { Disks = [.. disks] }, CancellationToken.None);
+
+        Assert.That(replay.Requests, Is.Empty);
+        Assert.That(replay.Gaps, Has.One.Contains(gap));
+    }
+
+    private static RunRecord Read()
+    {
+        using var tar = new MemoryStream(Upstream.Read("captures/copies.tar.xz"));
+        using var archive = TarImage.Read(tar);
+        return new RunRecord { History = new History([]), Nodes = ["n1", "n2"], Disks = [Copy("n1"), Copy("n2")] };
+
+        DiskImage Copy(string node) => archive.Image(node, CaptureLabel.Final, $"replay-loss/{node}").Files
+            .Aggregate(new Disk(node), (disk, file) => disk.With(file.Path, Captured.Bytes(file), file.Mode))
+            .Image;
+    }
+}
