@@ -84,7 +84,8 @@ public sealed class WriteAheadLog : IDisposable
     {
         Write();
         _segment.Value.Sync();
-        Cut();
+        if (_options.CutsEarly)
+            Cut();
     });
 
     /// <summary>Removes segments that hold only entries before <paramref name="index"/>, which a durable snapshot must cover.</summary>
@@ -92,7 +93,7 @@ public sealed class WriteAheadLog : IDisposable
     {
         var names = SegmentName.List(_directory);
         var removed = 0;
-        while (removed + 1 < names.Count && names[removed + 1].Index <= index)
+        while (removed + _options.KeptSegments < names.Count && names[removed + 1].Index <= index)
             File.Delete(Path.Combine(_directory, names[removed++].ToString()));
         if (removed > 0)
             PosixFile.SyncDirectory(_directory);

@@ -66,7 +66,7 @@ internal sealed class GroupEngine : IAsyncDisposable
         var options = settings.Options;
         encryption.RequireDistinctMembers(settings.Members.All.Select(m => m.Id));
         var files = new SnapshotDirectory(options.DataDirectory);
-        var wal = WriteAheadLog.Open(Path.Combine(options.DataDirectory, "wal"), ReadOnlyMemory<byte>.Empty, out var replay, settings.Seams.Log);
+        var wal = WriteAheadLog.Open(Path.Combine(options.DataDirectory, "wal"), ReadOnlyMemory<byte>.Empty, out var replay, LogOptions(settings));
         replay = settings.Seams.Start.Log(replay, options);
         RowStore? rows = null;
         try
@@ -130,6 +130,7 @@ internal sealed class GroupEngine : IAsyncDisposable
             Wrap = apply => seams.Payloads(apply, cipher),
         };
         state.Restored(ceiling);
+        LogStart(settings, core, state.AppliedIndex);
         var inbox = new Inbox<LoopInput>(InboxLimit);
         var members = settings.Members;
         var status = new StatusBoard(options.RaftId, members, settings.Counters, settings.Time);
@@ -168,6 +169,20 @@ internal sealed class GroupEngine : IAsyncDisposable
         {
             Id = options.GroupId,
         };
+    }
+
+    /// <summary>Upstream keeps five full segments, so its disks hold the whole log of a test run.</summary>
+    private static WalOptions LogOptions(EngineSettings settings) => settings.Options.Profile == NodeProfile.Upstream
+        ? settings.Seams.Log with { KeptSegments = 5, CutsEarly = false }
+        : settings.Seams.Log;
+
+    /// <summary>The line of etcd's Raft library that shows which committed entries are still to be applied.</summary>
+    private static void LogStart(EngineSettings settings, RaftCore core, ulong applied)
+    {
+        if (settings.Options.Profile != NodeProfile.Upstream)
+            return;
+        var id = NodeIdentity.Of(settings.Options.RaftId).FullId;
+        settings.Log.WriteRaft($"INFO: newRaft {id:x} [term: {core.Term}, commit: {core.Commit}, applied: {applied}]");
     }
 
     private static RaftConfig Config(NodeOptions options) => new()
