@@ -54,8 +54,14 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
             return 0;
         var skipped = FindSkipped(context, corrections.Replay, node, [.. exposed.SelectMany(requests => requests)]);
         var damage = new SkippedWrites(corrections, node, [.. skipped.Where(request => corrections.Confirm(request))]);
-        damage.CorrectReads(attempt => context.Evidence.Leadership.FindFirstLead(
-            node, attempt.Invocation.Time, attempt.Completion.Time + PollingDelay) is not null);
+
+        // Polling ends with the plan and can miss the last election, which the stored votes show.
+        var leadership = context.Evidence.Leadership;
+        var ledLast = corrections.Replay.Groups
+            .Any(group => group.Leaders.Count > 0 && group.Leaders.MaxBy(term => term.Key).Value == node);
+        damage.CorrectReads(attempt =>
+            leadership.FindFirstLead(node, attempt.Invocation.Time, attempt.Completion.Time + PollingDelay) is not null
+            || (ledLast && leadership.MayLead(node, attempt.Completion.Time)));
         context.Excuse(damage.Explains);
         return exposed.Count;
     }
