@@ -16,6 +16,9 @@ internal sealed record PlantedDefect(string Name, string Id, string Scenario, st
         ? new PlantedDefect(name, id, scenario, checker, summary)
         : throw new FormatException($"\"{line}\" is not a defect description");
 
+    /// <summary>A bug of the real elastickv also goes by its number. Other ids are shared by several defects.</summary>
+    public bool IsNamed(string name) => Name == name || (Id == name && Id.StartsWith("U-", StringComparison.Ordinal));
+
     /// <summary>Plants the defect. A bug of the real elastickv needs its behaviour too, which is the upstream profile.</summary>
     public PlanSettings PlantIn(PlanSettings settings) => settings with
     {

@@ -66,7 +66,7 @@ internal sealed class ScenarioOptions
 
         if (Find(name) is { } scenario)
             return (scenario, null);
-        var defect = File.Exists(NodeBinary.Default) ? (await NodeDefects.AskAsync(NodeBinary.Default, stop)).FirstOrDefault(defect => defect.Name == name) : null;
+        var defect = File.Exists(NodeBinary.Default) ? (await NodeDefects.AskAsync(NodeBinary.Default, stop)).FirstOrDefault(defect => defect.IsNamed(name)) : null;
         return defect is not null && Find(defect.Scenario) is { } shown
             ? (shown, defect)
             : throw new BadInputException($"the scenario {name} is unknown: use a file ending in .json, a defect from {Executable.Name} defects, or one of {Names}.");
