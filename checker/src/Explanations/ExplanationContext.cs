@@ -1,5 +1,4 @@
 using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;

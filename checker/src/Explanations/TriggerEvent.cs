@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 

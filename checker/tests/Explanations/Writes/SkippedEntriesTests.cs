@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
-using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 

@@ -47,7 +47,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
             {
                 var left = isLimited ? budget - time.GetElapsedTime(began) : TimeSpan.MaxValue;
                 var hasRoom = running.Count < Jobs && !end.IsCancellationRequested && !IsHopeless(outcomes);
-                if (hasRoom && Next(campaign, outcomes, running.Values, left, grace) is { } run)
+                if (hasRoom && Next(campaign, outcomes, [.. running.Values], left, grace) is { } run)
                 {
                     begun.Add(run.Id);
                     observer.Begins(run, outcomes.Count, _times.Expect(run.Plan));
@@ -95,7 +95,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
 
     /// <summary>The run to begin now; null if there is none, or if it has to wait for those that are running.</summary>
     private CampaignRun? Next(
-        Campaign campaign, List<CampaignOutcome> outcomes, IReadOnlyCollection<CampaignRun> running, TimeSpan left,
+        Campaign campaign, List<CampaignOutcome> outcomes, List<CampaignRun> running, TimeSpan left,
         TimeSpan grace)
     {
         var attempts = outcomes.ToLookup(outcome => outcome.Run.Id, StringComparer.Ordinal);
@@ -107,7 +107,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         // One repeat for each: a fault that was missed twice is unlikely to be reached by every other long plan.
         missed.ExceptWith(attempts.SelectMany(run => run.Skip(1)).SelectMany(again => again.NotTested).Select(item => item.Name));
         var candidates = campaign.Runs
-            .Where(run => !running.Any(other => other.Id == run.Id))
+            .Where(run => !running.Exists(other => other.Id == run.Id))
             .Where(run =>
                 attempts[run.Id].Count() < MaxAttempts
                     && attempts[run.Id].All(attempt => attempt.IsWorthRepeating || Missed(attempt)))
@@ -117,7 +117,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         {
             // No time is left at the end of such a campaign, so a repeat comes at once.
             var repeat = candidates.Find(NeedsQuiet);
-            if (repeat is not null || running.Any(NeedsQuiet))
+            if (repeat is not null || running.Exists(NeedsQuiet))
                 return running.Count == 0 ? repeat : null;
             var spent = outcomes.Select(outcome => (outcome.Run, outcome.Entry.Seconds))
                 .Concat(running.Select(run => (run, _times.Expect(run.Plan).TotalSeconds)));
@@ -133,7 +133,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
             return next;
 
         // Repeats wait for all first attempts, which may reach what was missed.
-        return running.All(other => attempts[other.Id].Any() && !NeedsQuiet(other) && !NeedsQuiet(next)) ? next : null;
+        return running.TrueForAll(other => attempts[other.Id].Any() && !NeedsQuiet(other) && !NeedsQuiet(next)) ? next : null;
 
         // Load from other clusters may be what left it undecided.
         bool NeedsQuiet(CampaignRun run) => attempts[run.Id].Any(attempt => attempt.Verdict == Verdict.Unknown);

@@ -160,9 +160,9 @@ public sealed class GoNodeTests(string driver)
             Assert.That(process.ExitCode, Is.Zero, await errors);
             return await output;
         }
-        catch (Win32Exception)
+        catch (Win32Exception exception)
         {
-            throw new IgnoreException($"There is no {program} on the PATH");
+            throw new IgnoreException($"There is no {program} on the PATH", exception);
         }
     }
 }

@@ -44,8 +44,8 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
             if (!request.Commands.Any(IsAppend) || !request.Commands.All(one => IsAppend(one) || Is(one, "LRANGE", 4)))
                 return null;
             if (TryFollow(request, cancellationToken) is { } followed)
-                return (await followed)[1];
-            if (TryLead(request) is not { } partner)
+                return (await await followed.Task)[1];
+            if (TryLead(request)?.Task is not { } partner)
                 return null;
             try
             {
@@ -74,7 +74,7 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
             Lists(one.Commands).Intersect(Lists(other.Commands)).Count() == 1
             && Lists(one.Commands.Where(IsAppend)).Intersect(Lists(other.Commands.Where(IsAppend))).Any();
 
-        private Task<Task<byte[]?[]>>? TryLead(Request request)
+        private TaskCompletionSource<Task<byte[]?[]>>? TryLead(Request request)
         {
             lock (_lock)
             {
@@ -84,18 +84,18 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
                     return null;
                 _first = request;
                 _waiting = new(TaskCreationOptions.RunContinuationsAsynchronously);
-                return _waiting.Task;
+                return _waiting;
             }
         }
 
-        private Task<byte[]?[]>? TryFollow(Request request, CancellationToken cancellationToken)
+        private TaskCompletionSource<Task<byte[]?[]>>? TryFollow(Request request, CancellationToken cancellationToken)
         {
             lock (_lock)
             {
                 if (_waiting is null || !Collide(_first!, request))
                     return null;
-                var race = RunAsync(_first!, request, cancellationToken);
-                _waiting.SetResult(race);
+                var race = _waiting;
+                race.SetResult(RunAsync(_first!, request, cancellationToken));
                 _waiting = null;
                 return race;
             }

@@ -13,6 +13,8 @@ internal sealed class RestoreRefused() : Defect("restore-refused", "U-26")
 
     public override Detector FoundBy => new("snapshot-restore", "refusals");
 
+    public override IEnumerable<string> Wraps => [nameof(NodeSeams.Start.Log), nameof(NodeSeams.Start.CheckRegistry)];
+
     public override NodeSeams Plant(NodeSeams seams) => seams with
     {
         Start = seams.Start with
