@@ -9,7 +9,9 @@ internal static class ExcusedWorkloads
 {
     private const string Name = "excused";
 
-    /// <summary>Returns an inconclusive result if there is such a workload, or anything else was left untested.</summary>
+    /// <summary>
+    /// Returns an inconclusive result if there is such a workload, or anything else was left untested.
+    /// </summary>
     public static ImmutableArray<CheckResult> Check(
         RunEvidence evidence, List<ExplanationContext> showed, ImmutableArray<KeyValuePair<string, History>> workloads)
     {
@@ -37,8 +39,11 @@ internal static class ExcusedWorkloads
 
         ImmutableArray<Finding> findings =
         [
-            .. untested.Select(item =>
-                new Finding("mostly-excused", $"Not tested: {item.Name}: {item.Why}.") { IsDoubt = true, Subject = item.Name }),
+            .. untested.Select(item => new Finding("mostly-excused", $"Not tested: {item.Name}: {item.Why}.")
+            {
+                IsDoubt = true,
+                Subject = item.Name,
+            }),
         ];
         var result = new CheckResult(Name, Verdict.Unknown, findings, ImmutableSortedDictionary<string, long>.Empty);
         return findings.IsEmpty ? [] : [result with { NotTested = [.. untested] }];

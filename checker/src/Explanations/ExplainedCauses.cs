@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Arranges the outcome of the second check for a reader: one cause for each issue that showed, and the new ones.</summary>
+/// <summary>
+/// Arranges the outcome of the second check for a reader: one cause for each issue that showed, and the new ones.
+/// </summary>
 internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, string> nameOf)
 {
     public ImmutableArray<Cause> FindAll(ImmutableArray<CheckResult> results) =>
@@ -29,7 +31,8 @@ internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, stri
             .. context.Explained.GroupBy(
                 finding => finding.Checker!,
                 (checker, findings) =>
-                    new CheckResult(checker, Verdict.Invalid, [.. findings], ImmutableSortedDictionary<string, long>.Empty),
+                    new CheckResult(
+                        checker, Verdict.Invalid, [.. findings], ImmutableSortedDictionary<string, long>.Empty),
                 StringComparer.Ordinal),
         ];
         var parts = CauseFinder.Find(evidence.Run, results, nameOf, context.Excuses);

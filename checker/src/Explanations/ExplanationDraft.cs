@@ -14,25 +14,38 @@ public static class ExplanationDraft
     /// <summary>An event that ended longer ago than this, in nanoseconds, is not taken for the trigger.</summary>
     private const long Reach = 15_000_000_000;
 
-    /// <summary>Returns none if the cause does not list all of its findings; it can then be known only by its symptom.</summary>
+    /// <summary>
+    /// Returns none if the cause does not list all of its findings; it can then be known only by its symptom.
+    /// </summary>
     public static ImmutableArray<IssueExplanation> Create(Cause cause, ImmutableArray<RunEvent> timeline)
     {
         if (cause.Parts.Any(part => part.Truncated))
             return [];
-        return [.. cause.Parts.Select(Explain)];
+
+        // Disk checkers list different samples of the same damage, so each may also have what another has listed.
+        return
+        [
+            .. cause.Parts.Where(part => part.From is not null).Select(Explain),
+            .. from part in cause.Parts
+               where part.From is null
+               group part.Findings by part.Signature into counts
+               select Explain(new CausePart(counts.Key, "", counts.Sum())),
+        ];
 
         IssueExplanation Explain(CausePart part) => part.Signature.StartsWith(Cause.NodeDown, StringComparison.Ordinal)
             ? new NodeDownExplanation { Signature = [part.Signature], When = FindTrigger(part, timeline) }
             : new FindingsExplanation
             {
                 Signature = [part.Signature],
-                Checker = part.Checker,
+                Checker = part.Checker.Length > 0 ? part.Checker : null,
                 When = FindTrigger(part, timeline),
                 AtMost = part.Findings * Margin,
             };
     }
 
-    /// <summary>The last fault or rollout step before the first finding, lasting until well after the last finding.</summary>
+    /// <summary>
+    /// The last fault or rollout step before the first finding, lasting until well after the last finding.
+    /// </summary>
     private static IssueTrigger? FindTrigger(CausePart part, ImmutableArray<RunEvent> timeline)
     {
         if (part is not { From: { } first, Until: { } last })

@@ -28,7 +28,9 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
     /// <summary>The event of an index, with the replacements so far.</summary>
     public Operation this[long index] => _replaced.GetValueOrDefault(index) ?? recorded[(int)index];
 
-    /// <summary>Replaces the event that has the same index. A completion that changes its type counts as weakened.</summary>
+    /// <summary>
+    /// Replaces the event that has the same index. A completion that changes its type counts as weakened.
+    /// </summary>
     public void Replace(Operation corrected)
     {
         if (corrected.Type != this[corrected.Index].Type)
@@ -108,7 +110,8 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
     private History Build()
     {
         var process = recorded.Max(operation => operation.Process);
-        var events = recorded.Select(operation => _removed.Contains(operation.Index) ? null : this[operation.Index]).ToArray();
+        var events =
+            recorded.Select(operation => _removed.Contains(operation.Index) ? null : this[operation.Index]).ToArray();
         var placed = new List<Operation>();
         foreach (var (index, (completion, time)) in _moved.Where(move => !_removed.Contains(move.Key)))
         {

@@ -26,7 +26,9 @@ public abstract record IssueExplanation
 
     internal abstract ExplanationStage Stage { get; }
 
-    /// <summary>Rejects parameters with which it would explain everything or, through a misspelt name, nothing.</summary>
+    /// <summary>
+    /// Rejects parameters with which it would explain everything or, through a misspelt name, nothing.
+    /// </summary>
     /// <param name="namesOf">The names that an event can have; empty where they are not known.</param>
     /// <exception cref="FormatException">A parameter is wrong; the message has the remedy.</exception>
     public void Validate(Func<TriggerEvent, IReadOnlyCollection<string>> namesOf)

@@ -34,7 +34,8 @@ public sealed record MissingKeysExplanation(IssueTrigger When) : IssueExplanatio
         context.Excuse(finding => damaged.Exists(node => node.Explains(finding)));
         if (damaged.Find(node => evidence.Violations.Exists(node.ExplainsClientResult)) is { } leader)
         {
-            var why = $"{leader.Node} served clients without its keys ({context.Issue.Id}), so later results prove nothing";
+            var why =
+                $"{leader.Node} served clients without its keys ({context.Issue.Id}), so later results prove nothing";
             evidence.NotTested.Add(new Untested(UntestedReason.NotReached, "consistency", why));
         }
     }

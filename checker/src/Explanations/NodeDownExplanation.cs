@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Excuses that a node exits or refuses to start with a given error, and what follows from its absence.</summary>
+/// <summary>
+/// Excuses that a node exits or refuses to start with a given error, and what follows from its absence.
+/// </summary>
 public sealed record NodeDownExplanation : IssueExplanation
 {
     /// <summary>The signatures of the error.</summary>

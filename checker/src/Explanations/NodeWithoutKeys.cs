@@ -12,12 +12,15 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// A node from the moment at which it missed changes of keys until the suite repaired it, and what follows from each
 /// missed change. One that only missed a rotation, for example, uses the old key but stores no cleartext.
 /// </summary>
-internal sealed partial class NodeWithoutKeys(RunEvidence evidence, string node, TriggerWindow window, MissedChanges missed)
+internal sealed partial class NodeWithoutKeys(
+    RunEvidence evidence, string node, TriggerWindow window, MissedChanges missed)
 {
     /// <summary>When it first led. From then on its log entries and snapshots reach the other nodes.</summary>
     private readonly long? _led = evidence.Leadership.FindFirstLead(node, window.Begin, window.Until);
 
-    /// <summary>A node applies its backlog after the trigger, so writes count from the fault that kept it away.</summary>
+    /// <summary>
+    /// A node applies its backlog after the trigger, so writes count from the fault that kept it away.
+    /// </summary>
     private readonly long _absentSince = Period.Faults(evidence.Run.Timeline)
         .LastOrDefault(fault => fault.Begin <= window.End && fault.Nodes.Contains(node))?.Begin ?? long.MinValue;
 
@@ -44,7 +47,8 @@ internal sealed partial class NodeWithoutKeys(RunEvidence evidence, string node,
             Data: NodeStarted { Result: StartResult.Ready },
         });
         var window = trigger with { Until = Math.Min(trigger.Until, repair?.Time ?? long.MaxValue) };
-        var disks = evidence.Run.Disks.RemoveAll(image => image.Node != node || !window.Covers(evidence.TimeOfCapture(image.Label)));
+        var disks = evidence.Run.Disks.RemoveAll(
+            image => image.Node != node || !window.Covers(evidence.TimeOfCapture(image.Label)));
         var missed = start?.Name is StartReason.WipedSidecar or StartReason.DroppedFlags
             ? Compare(evidence.Run, null, window.Until)
             : disks.Aggregate(MissedChanges.None, (all, image) => all | Inspect(evidence, image, window));
@@ -57,12 +61,16 @@ internal sealed partial class NodeWithoutKeys(RunEvidence evidence, string node,
         return missed != MissedChanges.None || saysSo ? new NodeWithoutKeys(evidence, node, window, missed) : null;
     }
 
-    /// <summary>It halts at an entry that needs a key. The others halt at the entries that it proposes in cleartext.</summary>
+    /// <summary>
+    /// It halts at an entry that needs a key. The others halt at the entries that it proposes in cleartext.
+    /// </summary>
     public bool ExplainsStop(Finding stop) => stop.Frames.IsEmpty && (stop.Node == node
         ? window.Covers(evidence.TimeOf(stop)) && IsAboutKeys(stop)
         : Lacks(MissedChanges.RaftCutover) && evidence.TimeOf(stop) >= _led && IsAboutKeys(stop));
 
-    /// <summary>A node that skips the entries which it cannot open answers from the wrong state once it leads.</summary>
+    /// <summary>
+    /// A node that skips the entries which it cannot open answers from the wrong state once it leads.
+    /// </summary>
     public bool ExplainsClientResult(Finding finding) => Lacks(MissedChanges.Raft)
         && finding.Capture is null
         && evidence.MechanismOf(finding).Scope == MechanismScope.Key
@@ -71,7 +79,8 @@ internal sealed partial class NodeWithoutKeys(RunEvidence evidence, string node,
     public bool Explains(Finding finding)
     {
         var time = evidence.TimeOf(finding);
-        var (isOwn, hasLed) = ((finding.Node == node || finding.OtherNode == node) && time >= window.Begin, time >= _led);
+        var isOwn = (finding.Node == node || finding.OtherNode == node) && time >= window.Begin;
+        var hasLed = time >= _led;
         if (MechanismCatalogue.IsSidecarLag(finding) || finding.Kind == JoinedWithoutKeys.Note)
             return isOwn && window.Covers(time);
         return evidence.SignatureOf(finding) switch
@@ -99,8 +108,8 @@ internal sealed partial class NodeWithoutKeys(RunEvidence evidence, string node,
     private static bool IsAboutKeys(Finding finding) => KeyError().IsMatch(finding.Variant ?? "");
 
     /// <summary>
-    /// The sidecar must lack a change from before the trigger ended: to lack only later ones is another bug. A node that
-    /// lacks one change cannot apply those that build on it, so all count then.
+    /// The sidecar must lack a change from before the trigger ended: to lack only later ones is another bug. A node
+    /// that lacks one change cannot apply those that build on it, so all count then.
     /// </summary>
     private static MissedChanges Inspect(RunEvidence evidence, DiskImage image, TriggerWindow window)
     {
@@ -123,8 +132,10 @@ internal sealed partial class NodeWithoutKeys(RunEvidence evidence, string node,
                 continue;
             hasRaftCutover |= entry.Name == "enable-raft-envelope";
             Add(MissedChanges.StorageKey, step.StorageKey is { } storage && sidecar?.Keys.ContainsKey(storage) != true);
-            Add(MissedChanges.RaftKey, hasRaftCutover && step.RaftKey is { } raft && sidecar?.Keys.ContainsKey(raft) != true);
-            Add(MissedChanges.StorageCutover, entry.Name == "enable-storage-envelope" && sidecar?.StorageEnvelopeActive != true);
+            Add(MissedChanges.RaftKey, hasRaftCutover && step.RaftKey is { } raft
+                && sidecar?.Keys.ContainsKey(raft) != true);
+            Add(MissedChanges.StorageCutover, entry.Name == "enable-storage-envelope"
+                && sidecar?.StorageEnvelopeActive != true);
             Add(MissedChanges.RaftCutover, hasRaftCutover && sidecar?.RaftCutover is null or 0);
         }
 
@@ -133,7 +144,8 @@ internal sealed partial class NodeWithoutKeys(RunEvidence evidence, string node,
         void Add(MissedChanges change, bool isMissing) => missed |= isMissing ? change : MissedChanges.None;
     }
 
-    [GeneratedRegex("unknown key|sidecar|envelope|not bootstrapped|no cipher|\\bKEK\\b|\\bDEK\\b", RegexOptions.None, 1000)]
+    [GeneratedRegex(
+        "unknown key|sidecar|envelope|not bootstrapped|no cipher|\\bKEK\\b|\\bDEK\\b", RegexOptions.None, 1000)]
     private static partial Regex KeyError();
 
     private bool Lacks(MissedChanges changes) => (missed & changes) != MissedChanges.None;

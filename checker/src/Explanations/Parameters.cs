@@ -28,7 +28,8 @@ internal static class Parameters
         }
         catch (Exception exception) when (exception is ArgumentException or NotSupportedException)
         {
-            throw new FormatException($"\"{field}\" is not a usable regular expression: {exception.Message}", exception);
+            throw new FormatException(
+                $"\"{field}\" is not a usable regular expression: {exception.Message}", exception);
         }
     }
 

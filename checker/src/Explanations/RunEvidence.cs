@@ -58,7 +58,8 @@ internal sealed class RunEvidence(
         (T)(_shared.GetValueOrDefault(typeof(T)) ?? (_shared[typeof(T)] = create()));
 
     public Mechanism MechanismOf(Finding finding) =>
-        _mechanisms.GetValueOrDefault(finding.Kind) ?? (_mechanisms[finding.Kind] = MechanismCatalogue.Of(finding.Kind));
+        _mechanisms.GetValueOrDefault(finding.Kind)
+            ?? (_mechanisms[finding.Kind] = MechanismCatalogue.Of(finding.Kind));
 
     /// <summary>The signature of the finding alone, which no grouping has changed.</summary>
     public string SignatureOf(Finding finding) => Signatures.Of(MechanismOf(finding), finding);

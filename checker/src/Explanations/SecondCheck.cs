@@ -24,7 +24,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
     public ImmutableArray<KeyValuePair<string, History>> Workloads { get; init; } = [];
 
     /// <summary>Returns the verdict with its causes, with what each issue excused, and with what remains.</summary>
-    public RunVerdict Apply(RunVerdict verdict, ImmutableArray<ExplainedIssue> issues, CancellationToken cancellationToken)
+    public RunVerdict Apply(
+        RunVerdict verdict, ImmutableArray<ExplainedIssue> issues, CancellationToken cancellationToken)
     {
         var stops = issues.SelectMany(issue => issue.Explains).OfType<NodeDownExplanation>();
         var evidence = new RunEvidence(run, verdict.Results, RequestOf, cancellationToken)

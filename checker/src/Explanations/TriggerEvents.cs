@@ -38,7 +38,8 @@ internal static class TriggerEvents
             TriggerEvent.Snapshot => evidence.Snapshots,
             _ => evidence.Attempts
                 .Where(attempt => attempt.Node is not null && attempt.Request.Commands.Any(trigger.HasName))
-                .Select(attempt => new TriggerWindow([attempt.Node!], attempt.Invocation.Time, attempt.Completion.Time)),
+                .Select(
+                    attempt => new TriggerWindow([attempt.Node!], attempt.Invocation.Time, attempt.Completion.Time)),
         };
 
         IEnumerable<TriggerWindow> FindPeriods(ImmutableArray<Period> periods) =>
@@ -58,7 +59,9 @@ internal static class TriggerEvents
 
     private static TriggerWindow At(RunEvent entry) => new(entry.Nodes, entry.Time, entry.Time);
 
-    /// <summary>Polling misses a snapshot after which the node halts at once, so the nodes' logs are read too.</summary>
+    /// <summary>
+    /// Polling misses a snapshot after which the node halts at once, so the nodes' logs are read too.
+    /// </summary>
     public static IEnumerable<TriggerWindow> FindSnapshots(RunEvidence evidence) => evidence.Run.Timeline
         .Where(entry => entry.Data is SnapshotInstalled or RaftObserved { Change: RaftChange.SnapshotInstalled })
         .Select(entry => At(entry) with { Begin = entry.Time - CauseFinder.LogPrecision })

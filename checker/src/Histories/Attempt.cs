@@ -14,16 +14,20 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
     /// <summary>Whether the node gave no answer to the request. A comparison that does not hold is an answer.</summary>
     public bool HasFailed => !IsOk && Completion.Error is not (null or OwnWords.NotEnoughMoney);
 
-    /// <summary>Whether it proves that the cluster commits writes. Removing what is not there succeeds without one.</summary>
+    /// <summary>
+    /// Whether it proves that the cluster commits writes. Removing what is not there succeeds without one.
+    /// </summary>
     public bool HasCommitted => IsOk && Request.Writes && Invocation.Function switch
     {
         FunctionName.Write or FunctionName.Put => !Invocation.Value.IsNil,
-        FunctionName.Txn or FunctionName.Append or FunctionName.Incr or FunctionName.Enqueue or FunctionName.Transfer => true,
+        FunctionName.Txn or FunctionName.Append or FunctionName.Incr or FunctionName.Enqueue or FunctionName.Transfer =>
+            true,
         _ => false,
     };
 
     /// <summary>The key of the operation, or of its first step.</summary>
-    public string? Key => Invocation.Key ?? (Invocation.Value is { Count: > 0 } steps && steps[0].Count > 1 ? steps[0][1].Text : null);
+    public string? Key =>
+        Invocation.Key ?? (Invocation.Value is { Count: > 0 } steps && steps[0].Count > 1 ? steps[0][1].Text : null);
 
     /// <summary>Returns the completed operations of a history, in the order of their completions.</summary>
     public static List<Attempt> Pair(History history, Func<Operation, ClientRequest> requestOf)

@@ -19,7 +19,9 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
     /// <summary>A streak is this many failures in a row that span this much healthy time.</summary>
     private const int StreakFailures = 10, StreakSeconds = 5;
 
-    /// <summary>So many percent of so many attempts must fail, not counting the first seconds of a healthy stretch.</summary>
+    /// <summary>
+    /// So many percent of so many attempts must fail, not counting the first seconds of a healthy stretch.
+    /// </summary>
     private const int SharePercent = 80, ShareAttempts = 30, SettlingSeconds = 2;
 
     /// <summary>The final reads give a key up sooner than a streak would show.</summary>
@@ -48,7 +50,8 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
                where key.Key is not null && key.All(attempt => attempt.HasFailed)
                select FindStreak($"final reads of key {key.Key}", key, healthy, FinalReadSeconds),
         ];
-        var found = findings.OfType<Finding>().DistinctBy(finding => (finding.Node, finding.Variant)).ToImmutableArray();
+        var found =
+            findings.OfType<Finding>().DistinctBy(finding => (finding.Node, finding.Variant)).ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("attempts", attempts.Count(attempt => healthy.Contains(attempt)))
             .Add("failures", attempts.Count(attempt => attempt.HasFailed))

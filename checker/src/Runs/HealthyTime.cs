@@ -6,14 +6,16 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// The stretches of a run in which every request is owed an answer: no fault is active, every node runs, and the cluster
-/// has shown since the last disturbance that it has a leader, or has had ample time to elect one.
+/// The stretches of a run in which every request is owed an answer: no fault is active, every node runs, and the
+/// cluster has shown since the last disturbance that it has a leader, or has had ample time to elect one.
 /// </summary>
 internal sealed class HealthyTime
 {
     private const long Second = 1_000_000_000;
 
-    /// <summary>A cluster gets this long to elect a leader, or several of its measured elections if that is longer.</summary>
+    /// <summary>
+    /// A cluster gets this long to elect a leader, or several of its measured elections if that is longer.
+    /// </summary>
     private const long MinElectionTime = 10 * Second;
 
     private const int Elections = 3;

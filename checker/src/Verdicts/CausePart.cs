@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
@@ -6,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Signature">The signature of the findings themselves, before they were grouped.</param>
 /// <param name="Checker">Their checker; empty for halts that only a node's log shows.</param>
 /// <param name="Findings">How many are listed.</param>
-public sealed record CausePart(string Signature, string Checker, int Findings)
+public sealed record CausePart([property: JsonPropertyName("shows")] string Signature, string Checker, int Findings)
 {
     /// <summary>Their nodes; empty if one of them has none.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
@@ -16,6 +17,10 @@ public sealed record CausePart(string Signature, string Checker, int Findings)
 
     /// <summary>The time of the last.</summary>
     public long? Until { get; init; }
+
+    /// <summary>The messages of those that are no consequence of another. They are not stored.</summary>
+    [JsonIgnore]
+    public ImmutableArray<string> Messages { get; init; } = [];
 
     /// <summary>Whether the checker found more than it can list.</summary>
     public bool Truncated { get; init; }

@@ -8,5 +8,6 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Unit">What they are, in the plural.</param>
 public sealed record ExcusedEvidence(long Count, long Total, string Unit)
 {
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Count:N0} of {Total:N0} {Unit}");
+    public override string ToString() =>
+        string.Create(CultureInfo.InvariantCulture, $"{Count:N0} of {Total:N0} {Unit}");
 }

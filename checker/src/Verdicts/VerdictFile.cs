@@ -30,7 +30,7 @@ public static class VerdictFile
             CauseJson.Write(json, cause);
         json.WriteEndArray();
         UntestedJson.Write(json, verdict.NotTested);
-        WorkaroundCount.Write(json, verdict.Workarounds);
+        JsonFields.WriteRecordsIfAny(json, "workarounds", verdict.Workarounds);
         JsonFields.WriteRecordsIfAny(json, "recoveries", verdict.Recoveries);
         SituationJson.Write(json, verdict.Situations);
         json.WriteEndObject();

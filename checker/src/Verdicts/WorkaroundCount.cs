@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 
@@ -12,8 +11,6 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Failures">How often it could not be completed.</param>
 public sealed record WorkaroundCount(string Name, string Issue, int Uses, int Failures)
 {
-    private const string Field = "workarounds";
-
     /// <summary>In the order of their first use.</summary>
     public static ImmutableArray<WorkaroundCount> In(IEnumerable<RunEvent> timeline) =>
     [
@@ -26,16 +23,4 @@ public sealed record WorkaroundCount(string Name, string Issue, int Uses, int Fa
     public override string ToString() =>
         $"{Name} (known issue {Issue}): {Uses} {(Uses == 1 ? "use" : "uses")}"
         + (Failures == 0 ? "" : $", {Failures} failed");
-
-    internal static void Write(Utf8JsonWriter json, ImmutableArray<WorkaroundCount> counts)
-    {
-        if (counts.IsEmpty)
-            return;
-        json.WritePropertyName(Field);
-        JsonSerializer.Serialize(json, counts, JsonSerializerOptions.Web);
-    }
-
-    internal static ImmutableArray<WorkaroundCount> Parse(JsonElement root) => root.TryGetProperty(Field, out var items)
-        ? items.Deserialize<ImmutableArray<WorkaroundCount>>(JsonSerializerOptions.Web)
-        : [];
 }

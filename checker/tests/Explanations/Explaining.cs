@@ -24,7 +24,8 @@ internal static class Explaining
             new AvailabilityChecker(ClientRequest.Of),
             .. more,
         ];
-        var second = new SecondCheck(run, (place, corrected) => checkers[place].Check(corrected, CancellationToken.None))
+        var second =
+            new SecondCheck(run, (place, corrected) => checkers[place].Check(corrected, CancellationToken.None))
         {
             Workloads = [new("registers", run.History)],
         };
@@ -41,7 +42,8 @@ internal static class Explaining
         sketch.Event(time, RaftObserved.Kind, "leader-elected", node, new RaftObserved(RaftChange.LeaderElected, 1));
 
     /// <summary>Ten calls a second.</summary>
-    public static RunSketch Calls(this RunSketch sketch, int from, int to, string node, string function, string? error = null)
+    public static RunSketch Calls(
+        this RunSketch sketch, int from, int to, string node, string function, string? error = null)
     {
         for (var tenth = from * 10; tenth < to * 10; tenth++)
             sketch.Call(tenth / 10.0, node, function, function, error, function == "read" ? "nil" : $"{tenth}");

@@ -42,14 +42,19 @@ public sealed class MissingKeysTests
             """;
         var sketch = new RunSketch().Elect(1, "n1").Event(20, RunEventKind.Capture, CaptureLabel.Final)
             .Event(snapshot, RunEventKind.Note, RunNote.SnapshotInstalled, "n2", new SnapshotInstalled(50, 9));
-        foreach (var (time, step, key) in new (int, string, uint?)[] { (2, "bootstrap", 1), (3, "enable-storage-envelope", null), (7, "rotate-storage", 3) })
+        (int, string, uint?)[] steps =
+            [(2, "bootstrap", 1), (3, "enable-storage-envelope", null), (7, "rotate-storage", 3)];
+        foreach (var (time, step, key) in steps)
         {
+            var ended = new RolloutEnded(RolloutResult.Done) { StorageKey = key };
             sketch.Event(time, RunEventKind.RolloutBegin, step)
-                .Event(time + 0.1, RunEventKind.RolloutEnd, step, data: new RolloutEnded(RolloutResult.Done) { StorageKey = key });
+                .Event(time + 0.1, RunEventKind.RolloutEnd, step, data: ended);
         }
 
-        var disk = new DiskImage("n2", CaptureLabel.Final, [DiskFile.Of("encryption/keys.json", Encoding.UTF8.GetBytes(sidecar))]);
-        var issue = new ExplainedIssue("K-1", "K-1", [new MissingKeysExplanation(new IssueTrigger(TriggerEvent.Snapshot))]);
+        var disk = new DiskImage(
+            "n2", CaptureLabel.Final, [DiskFile.Of("encryption/keys.json", Encoding.UTF8.GetBytes(sidecar))]);
+        var issue =
+            new ExplainedIssue("K-1", "K-1", [new MissingKeysExplanation(new IssueTrigger(TriggerEvent.Snapshot))]);
         var found = new Reporting(new Finding(kind, "") { Node = node, File = file, Capture = CaptureLabel.Final });
         return Explaining.Explain(sketch.Run with { Disks = [disk] }, issue, found).Labels();
     }

@@ -22,7 +22,8 @@ public sealed class OutageExplanationTests
     [TestCase(3, "already bootstrapped", "known")]
     [TestCase(30, "already bootstrapped", "new")]
     [TestCase(3, "the log is corrupt", "known new")]
-    public void A_halt_needs_its_trigger_and_covers_only_refusals_with_its_error(int time, string refusal, string labels)
+    public void A_halt_needs_its_trigger_and_covers_only_refusals_with_its_error(
+        int time, string refusal, string labels)
     {
         var sketch = new RunSketch().Fault(1, 2, "admin-twice", "n1").Exit(time, "n2", "already bootstrapped");
 
@@ -48,7 +49,8 @@ public sealed class OutageExplanationTests
             sketch.Exit(3, $"n{node}", "already bootstrapped");
         sketch.Calls(5, 8, "n3", "write", "no answer: timeout");
 
-        var verdict = Explaining.Explain(sketch.Run, new("K-1", "K-1", [Halt]), new LivenessChecker(TimeSpan.FromSeconds(2)));
+        var verdict =
+            Explaining.Explain(sketch.Run, new("K-1", "K-1", [Halt]), new LivenessChecker(TimeSpan.FromSeconds(2)));
 
         Assert.That(verdict.Labels(), Is.EqualTo(labels));
     }
@@ -79,7 +81,8 @@ public sealed class OutageExplanationTests
     [TestCase("read", "n1", "new")]
     public void Failures_are_explained_for_their_command_and_role(string command, string node, string labels)
     {
-        var sketch = new RunSketch().Elect(0.5, "n1").Calls(1, 2, "n1", "read").Calls(2, 12, node, command, "invalid request");
+        var sketch =
+            new RunSketch().Elect(0.5, "n1").Calls(1, 2, "n1", "read").Calls(2, 12, node, command, "invalid request");
         var explanation = new FailuresExplanation("invalid request") { Commands = ["read"], Through = NodeRole.Follower };
 
         Assert.That(sketch.Explain(explanation).Labels(), Is.EqualTo(labels));

@@ -57,8 +57,10 @@ public sealed class StaleReadsTests
         VerdictFile.Write(sketch.Explain(Lease), file);
         var verdict = VerdictFile.Read(new MemoryStream(file.ToArray()), "verdict.json");
 
-        Assert.That(verdict.Issues.Single().Excused.Single(), Is.EqualTo(new ExcusedEvidence(stale, stale + 2, "reads")));
-        Assert.That(verdict.Remaining.Max(result => result.Verdict), Is.EqualTo(isMost ? Verdict.Unknown : Verdict.Valid));
+        Assert.That(
+            verdict.Issues.Single().Excused.Single(), Is.EqualTo(new ExcusedEvidence(stale, stale + 2, "reads")));
+        Assert.That(
+            verdict.Remaining.Max(result => result.Verdict), Is.EqualTo(isMost ? Verdict.Unknown : Verdict.Valid));
         Assert.That(verdict.NotTested.Any(item => item.Name == "registers"), Is.EqualTo(isMost));
     }
 
@@ -68,7 +70,8 @@ public sealed class StaleReadsTests
     {
         var sketch = Deposed("pause", "n1");
         sketch.Call(14.5, "n1", "read", "r", value: "2");
-        var issue = new ExplainedIssue("K-1", "K-1", [Lease with { EvenIfAvoided = evenIfAvoided }]) { IsAvoided = true };
+        var issue =
+            new ExplainedIssue("K-1", "K-1", [Lease with { EvenIfAvoided = evenIfAvoided }]) { IsAvoided = true };
 
         Assert.That(Explaining.Explain(sketch.Run, issue).Labels(), Is.EqualTo(labels));
     }
@@ -82,7 +85,8 @@ public sealed class StaleReadsTests
 
         var draft = ExplanationDraft.Create(seen.Explain().Causes.Single(), seen.Run.Timeline);
 
-        Assert.That((seen.Explain([.. draft]).Labels(), later.Explain([.. draft]).Labels()), Is.EqualTo(("known", "new")));
+        Assert.That(
+            (seen.Explain([.. draft]).Labels(), later.Explain([.. draft]).Labels()), Is.EqualTo(("known", "new")));
     }
 
     private static RunSketch Deposed(string fault, string leader)

@@ -68,7 +68,8 @@ public sealed class AvailabilityCheckerTests
             .Calls(21, 22, "n2", "write").Calls(22, 25, "n2", "write", "EOF").Calls(25, 26, "n2", "write");
 
         Assert.That(
-            RecoveryTimes.Measure(sketch.Run, ClientRequest.Of).Select(time => time.Seconds), Is.EqualTo(new double?[] { 3, null }));
+            RecoveryTimes.Measure(sketch.Run, ClientRequest.Of)
+                .Select(time => time.Seconds), Is.EqualTo(new double?[] { 3, null }));
     }
 
     private static RunSketch Healthy() => new RunSketch().Elect(0.5, "n1").Calls(1, 20, "n2", "read");

@@ -31,8 +31,8 @@ public sealed class CommandLineTests : IDisposable
 
     [TestCase("frobnicate", "frobnicate is not a command of elastickv-jepsen: use rollout, judge")]
     [TestCase("", "elastickv-jepsen needs a command: use rollout, judge")]
-    [TestCase("bench", "bench needs a command: use node, checkers, scan, judge. See 'elastickv-jepsen bench --help'")]
-    [TestCase("bench frob", "frob is not a command of bench: use node, checkers, scan, judge.")]
+    [TestCase("bench", "bench needs a command: use node, checkers, scan, judge, second-check, audit. See 'elastickv-jepsen bench --help'")]
+    [TestCase("bench frob", "frob is not a command of bench: use node, checkers, scan, judge, second-check, audit.")]
     [TestCase("bench scan --megabytes many", "--megabytes many is not a whole number. See 'elastickv-jepsen bench scan --help'")]
     [TestCase("rollout --seed -1", "--seed -1 is not a whole number from 0 to 2^64 - 1.")]
     [TestCase("check --model register --timeout soon FILE", "--timeout soon is not a number.")]

@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
-/// <summary>Recognizes copies of the data outside a data folder: snapshot files, offload roots and logical dumps.</summary>
+/// <summary>
+/// Recognizes copies of the data outside a data folder: snapshot files, offload roots and logical dumps.
+/// </summary>
 public static class Backups
 {
     /// <summary>Whether some files include a backup.</summary>

@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
-/// <summary>Reads a table whose writer was killed before the index and footer, by the checksums of its blocks.</summary>
+/// <summary>
+/// Reads a table whose writer was killed before the index and footer, by the checksums of its blocks.
+/// </summary>
 internal static class UnfinishedTable
 {
     public static bool Is(DiskFile file)

@@ -39,6 +39,7 @@ public sealed partial class DefectCatalogueTests
         [
             "barrier-left-shut",
             "barrier-reopened",
+            "restore-resets-epoch",
             "seal-failure-swallowed",
             "lease-entries-clear",
             "key-service-fails-open",

@@ -36,7 +36,8 @@ internal static class SecondCheckBench
                 throw new StoreException($"the disks of {folder} were removed: name a run that still has them.");
             using var workload = WorkloadCatalogue.Create(run.Plan, TimeProvider.System);
             var verdict = RunJudge.Judge(run, workload, cancellationToken);
-            showed = string.Join(", ", verdict.Issues.Where(issue => issue.Showed).Select(issue => issue.Id).DefaultIfEmpty("none"));
+            showed = string.Join(
+                ", ", verdict.Issues.Where(issue => issue.Showed).Select(issue => issue.Id).DefaultIfEmpty("none"));
             return Stopwatch.GetElapsedTime(start).TotalSeconds;
         }
     }

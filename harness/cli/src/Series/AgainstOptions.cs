@@ -19,7 +19,8 @@ internal sealed class AgainstOptions
 
     private readonly Option<string?> _budget = new("--against-budget")
     {
-        Description = "Time limit for the extra runs of --against, such as 90s or 1h. [default: 30m; none with --repeat]",
+        Description =
+            "Time limit for the extra runs of --against, such as 90s or 1h. [default: 30m; none with --repeat]",
     };
 
     public IEnumerable<Option> All => [_base, _budget];

@@ -30,7 +30,8 @@ public sealed class AcceptKnownTests : IDisposable
 
         var judged = await JudgeAsync("elastickv");
 
-        var cause = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(_run, "verdict.json")))!["causes"]!.AsArray().Single()!;
+        var cause = JsonNode.Parse(
+            await File.ReadAllTextAsync(Path.Combine(_run, "verdict.json")))!["causes"]!.AsArray().Single()!;
         Assert.That(judged.Code, Is.EqualTo(code), judged.Output);
         Assert.That(($"{cause["known"]}"[..4], $"{cause["matched-by"]}"), Is.EqualTo((issue, "explanation")));
     }
@@ -63,7 +64,8 @@ public sealed class AcceptKnownTests : IDisposable
         await File.AppendAllBytesAsync(FileOf("node.log"), await File.ReadAllBytesAsync(Path.Combine(_run, "kek")));
 
         Assert.That(await File.ReadAllTextAsync(file), Does.Contain("\"explains\""));
-        Assert.That((accepted.Code, (await JudgeAsync(file)).Code), Is.EqualTo((code, 1)), accepted.Output + accepted.Error);
+        Assert.That(
+            (accepted.Code, (await JudgeAsync(file)).Code), Is.EqualTo((code, 1)), accepted.Output + accepted.Error);
     }
 
     private static IEnumerable<TestCaseData> Damages() =>
@@ -72,11 +74,14 @@ public sealed class AcceptKnownTests : IDisposable
         from seed in Enumerable.Range(1, run.Seeds)
         select new TestCaseData(run.Name, damage, seed);
 
-    private static List<JsonNode> ReadLines(string path) => [.. File.ReadLines(path).Select(line => JsonNode.Parse(line)!)];
+    private static List<JsonNode> ReadLines(string path) =>
+        [.. File.ReadLines(path).Select(line => JsonNode.Parse(line)!)];
 
     private string FileOf(string path) => Path.Combine(_run, "captures/final/n1", path);
 
-    /// <summary>Puts a value that was written after the storage cutover into the store of a node that has its keys.</summary>
+    /// <summary>
+    /// Puts a value that was written after the storage cutover into the store of a node that has its keys.
+    /// </summary>
     private async Task LeakAsync(Random random)
     {
         await CommandLineRun.OfAsync("judge", _run);
@@ -86,7 +91,9 @@ public sealed class AcceptKnownTests : IDisposable
         await File.WriteAllBytesAsync(Path.Combine(store, "spill"), Convert.FromBase64String($"{late[random.Next(late.Count)]["value"]}"));
     }
 
-    /// <summary>Changes reads of a register that began after other reads had seen it change from one value to the next.</summary>
+    /// <summary>
+    /// Changes reads of a register that began after other reads had seen it change from one value to the next.
+    /// </summary>
     private void DamageHistory(Damage damage, Random random)
     {
         var path = Path.Combine(_run, "history.jsonl");

@@ -47,6 +47,20 @@ public sealed class ReleasedStoresTests : IDisposable
         Assert.That(merged.Output, Does.Contain("2 valid").And.Contain("0 new"));
     }
 
+    [TestCase("\"mechanism\": \"cleartext\", \"message\": \"is in clear, though\"", 0)]
+    [TestCase("\"signature\": \"cleartext: store\"", 2)]
+    public async Task A_known_issue_keeps_the_exit_code_of_the_release_that_it_was_written_for(string fields, int code)
+    {
+        await UnpackAsync("store-f87a7f5-invalid");
+        var file = Path.Combine(_folder, "known.json");
+        await File.WriteAllTextAsync(file, $$"""[{"id": "k1", "link": "", {{fields}} }]""");
+
+        var judged = await CommandLineRun.OfAsync("judge", Run.Root, "--known-issues", file, "--accept-known");
+
+        Assert.That(judged.Code, Is.EqualTo(code), judged.Output + judged.Error);
+        Assert.That(judged.Output, Does.Contain("symptom alone"));
+    }
+
     [Test]
     public async Task A_compacted_run_has_the_same_findings_and_its_output_ends_with_the_verdict()
     {

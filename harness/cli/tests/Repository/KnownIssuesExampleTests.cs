@@ -28,7 +28,7 @@ internal sealed class KnownIssuesExampleTests
         // No run decodes a snapshot or sends FLUSHLEGACY.
         var numbers = Enumerable.Range(1, 43).Except([28, 29, 31]);
         Assert.That(bugs.Select(bug => bug.Id), Is.EquivalentTo(numbers.Select(number => $"U-{number:00}")));
-        Assert.That(bugs.Where(bug => bug.Scenario is null).Select(bug => bug.Id), Is.EquivalentTo(["U-26", "U-43"]));
+        Assert.That(bugs.Where(bug => bug.Scenario is null).Select(bug => bug.Id), Is.EquivalentTo(["U-43"]));
         Assert.That(bugs.Where(bug => bug.Signature.IsEmpty), Is.Empty);
     }
 

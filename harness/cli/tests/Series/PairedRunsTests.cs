@@ -28,7 +28,8 @@ internal sealed class PairedRunsTests
         Assert.That(
             result.Causes.Select(cause => $"{cause}"),
             Is.EqualTo(
-                ["new, 4 of 4 against 0 of 4: stale-read", "also in the base, 2 of 2 against 2 of 2: node-down: panic"]));
+                ["new, 4 of 4 against 0 of 4: stale-read",
+                    "also in the base, 2 of 2 against 2 of 2: node-down: panic"]));
     }
 
     [TestCase(true, Verdict.Valid)]

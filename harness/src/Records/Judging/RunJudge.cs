@@ -51,6 +51,7 @@ public static class RunJudge
             Recoveries = RecoveryTimes.Measure(record, again.RequestOf),
             Situations = ReachedSituations.Of(run.Plan, run.Timeline),
         };
+        verdict = KnownCauses.KeepOldRule(verdict, run.KnownIssues, record);
         AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
         Write(run.Folder.Summary, Summary.Of(run, verdict));
         AtomicFile.Write(run.Folder.Report, stream => HtmlReport.Write(run, verdict, stream));

@@ -79,6 +79,26 @@ public static class KnownCauses
            },
     ];
 
+    /// <summary>
+    /// Release f87a7f5 accepted a checker's inconclusive findings together with its known violations, and later releases
+    /// do not. An entry keeps that rule if its wording, or the run, shows that it dates from that release.
+    /// </summary>
+    internal static RunVerdict KeepOldRule(RunVerdict verdict, ImmutableArray<KnownIssue> issues, RunRecord run)
+    {
+        var checkers = (
+            from cause in verdict.Causes
+            from issue in issues
+            where cause.Known == issue.ToString() && issue is { Signature.IsEmpty: true, Explanations.IsEmpty: true }
+            where PlanBegan.Find(run) is null || issue.UsesOldWording(cause)
+            from part in cause.Parts
+            select part.Checker).ToList();
+        var results = (verdict.Remaining.IsEmpty ? verdict.Results : verdict.Remaining).Select(result =>
+            checkers.Contains(result.Checker)
+                ? result with { Findings = result.Findings.RemoveAll(finding => finding.IsDoubt) }
+                : result);
+        return checkers.Count == 0 ? verdict : verdict with { Remaining = [.. results] };
+    }
+
     private static Cause Name(Cause cause, ImmutableArray<KnownIssue> issues)
     {
         var issue = issues.Where(issue => issue.Explains(cause)).MinBy(issue => NotListed(cause, issue).Length);

@@ -63,8 +63,16 @@ public sealed record KnownIssue(string Id, string Link)
     public bool Explains(Cause cause) =>
         (Signature.IsEmpty || Signature.Contains(cause.Signature ?? ""))
         && (Mechanism is null || Mechanism == cause.Mechanism)
-        && ReleasedWording.Spell(cause.First.Message).Any(message => Matches(Message, message))
+        && (Matches(Message, cause.First.Message) || UsesOldWording(cause))
         && Matches(After, cause.After ?? "");
+
+    /// <summary>
+    /// Whether its message matches a finding only as release f87a7f5 worded it. That release could also put another
+    /// finding first.
+    /// </summary>
+    internal bool UsesOldWording(Cause cause) => Message is not null && Pattern(Message) is var pattern
+        && cause.Parts.SelectMany(part => part.Messages).Prepend(cause.First.Message)
+            .Any(message => !pattern.IsMatch(message) && ReleasedWording.Spell(message).Any(pattern.IsMatch));
 
     /// <summary>Its explanations; those that name no signature have the entry's.</summary>
     internal ImmutableArray<IssueExplanation> CompleteExplanations() =>

@@ -12,22 +12,20 @@ internal static class ReleasedWording
 {
     private static readonly Lazy<List<List<(string[] Today, string Released)>>> Releases = new(Read);
 
-    /// <summary>Returns the message itself, and then as each release had it.</summary>
-    public static IEnumerable<string> Spell(string message)
-    {
-        yield return message;
-        foreach (var phrases in Releases.Value)
-            yield return phrases.Aggregate(message, (text, phrase) => Reword(text, phrase.Today, phrase.Released));
-    }
+    /// <summary>Returns the message as each release had it.</summary>
+    public static IEnumerable<string> Spell(string message) => Releases.Value.Select(phrases =>
+        phrases.Aggregate(message, (text, phrase) => Reword(text, phrase.Today, phrase.Released)));
 
     /// <summary>Long phrases come first, since their values may hold shorter ones.</summary>
     private static List<List<(string[] Today, string Released)>> Read()
     {
-        using var file = typeof(ReleasedWording).Assembly.GetManifestResourceStream("known-issues/released-wording.json")!;
+        using var file =
+            typeof(ReleasedWording).Assembly.GetManifestResourceStream("known-issues/released-wording.json")!;
         return
         [
             .. from release in JsonSerializer.Deserialize<Dictionary<string, string[][]>>(file)!.Values
-               select release.OrderByDescending(pair => pair[0].Length).Select(pair => (pair[0].Split("{}"), pair[1])).ToList(),
+               select release.OrderByDescending(pair => pair[0].Length).Select(pair => (pair[0].Split("{}"), pair[1]))
+                   .ToList(),
         ];
     }
 

@@ -48,7 +48,8 @@ internal sealed class SidecarIndexRaise(IReadOnlyList<SupervisedNode> nodes, Rep
     {
         foreach (var node in nodes)
         {
-            if (SidecarContent.Parse(await node.Node.ReadSidecarAsync(cancellationToken)) is { } seen && node.HasOwnFiles)
+            if (SidecarContent.Parse(await node.Node.ReadSidecarAsync(cancellationToken)) is { } seen
+                && node.HasOwnFiles)
             {
                 _changes.AddOrUpdate(
                     KeyState.Of(seen), (_, index) => index, (_, known, index) => Math.Min(known, index),

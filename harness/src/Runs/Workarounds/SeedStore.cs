@@ -11,9 +11,9 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 /// <summary>
-/// The store of <see cref="Workaround.SeedStore"/>: no user data and no keys, but a writer registry row for every id and
-/// key of the run. It gets a newcomer past its start guard, and the first snapshot replaces it. The build under test
-/// makes it, on the first node's disk, before the cluster starts.
+/// The store of <see cref="Workaround.SeedStore"/>: no user data and no keys, but a writer registry row for every id
+/// and key of the run. It gets a newcomer past its start guard, and the first snapshot replaces it. The build under
+/// test makes it, on the first node's disk, before the cluster starts.
 /// </summary>
 internal sealed class SeedStore
 {

@@ -48,7 +48,8 @@ public sealed class GoNodeTests(string driver)
         {
             History = new History([]),
             Nodes = [n1.Id, n2.Id],
-            Disks = [.. await Task.WhenAll(cluster.Nodes.Select(node => node.CaptureAsync(CaptureLabel.Final, default)))],
+            Disks =
+                [.. await Task.WhenAll(cluster.Nodes.Select(node => node.CaptureAsync(CaptureLabel.Final, default)))],
         };
     }
 

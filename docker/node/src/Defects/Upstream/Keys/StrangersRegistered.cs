@@ -3,8 +3,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// Upstream registers any writer under any key. This is a part of the defects whose workarounds rely on that, and not in
-/// the catalogue.
+/// Upstream registers any writer under any key. This is a part of the defects whose workarounds rely on that, and not
+/// in the catalogue.
 /// </summary>
 internal sealed class StrangersRegistered() : Defect("strangers-registered", "H-04")
 {
