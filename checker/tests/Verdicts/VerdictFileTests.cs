@@ -13,7 +13,7 @@ public sealed class VerdictFileTests
         {"kind":"lost","message":"gone","doubt":true,"subject":"kill","variant":"v","frames":["f"],"key":"k","node":"n1","capture":"final","file":"a/b","offset":7,"time":8,"operations":[1,2]}]},
         {"checker":"b","verdict":"unknown","looked":{},"findings":[],"not-tested":[{"reason":"not-reached","name":"kill","why":"x"}]},
         {"checker":"c","verdict":"valid","looked":{},"findings":[]}],"causes":[
-        {"mechanism":"m","signature":"m: s","what":"w","expected":"e","findings":2,"time":5,"after":"kill","known":"K-1","nodes":["n1"],"keys":["k"],
+        {"mechanism":"m","signature":"m: s","what":"w","expected":"e","findings":2,"time":5,"after":"kill","known":"K-1","matched-by":"symptom","nodes":["n1"],"keys":["k"],
         "consequences":["c"],"not-accepted":["c"],"in-flight":["read"],"first":{"kind":"x","message":"y"}},
         {"mechanism":"n","what":"v","findings":1,"nodes":[],"keys":[],"first":{"kind":"x","message":"y"}}],
         "not-tested":[{"reason":"not-reached","name":"kill","why":"x"}]}
