@@ -261,7 +261,9 @@ public class RandomPlanTests
 
         Assert.That(
             everything.Faults.Except(seen),
-            Is.EquivalentTo(everything.Faults.Where(name => FaultCatalogue.All.Named(name).ObstacleWith(Settings) is not null)));
+            Is.EquivalentTo(FaultCatalogue.All
+                .Where(fault => fault.ObstacleWith(Settings) is not null || !fault.IsUsualWith(Settings))
+                .Select(fault => fault.Name)));
     }
 
     /// <summary>Two leaders with clients of their own are what shows stale reads and lost writes best: no seed goes without.</summary>
