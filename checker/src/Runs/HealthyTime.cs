@@ -30,7 +30,8 @@ internal sealed class HealthyTime
         var changes = run.Timeline.Where(Leadership.IsChange).ToList();
         var successes = attempts.FindAll(attempt => attempt.IsOk);
         var gaps =
-            from gap in FindDisturbances(run).Prepend((Begin: 0, End: attempts.FirstOrDefault()?.Invocation.Time ?? 0))
+            from gap in FindDisturbances(run, successes)
+                .Prepend((Begin: 0, End: attempts.FirstOrDefault()?.Invocation.Time ?? 0))
             select gap.End == long.MaxValue ? gap : (gap.Begin, End: FindLeader(gap.End, needsWrite: false));
 
         // A deposed leader may still serve reads, so only a write shows that a lost leader has a successor.
@@ -73,7 +74,7 @@ internal sealed class HealthyTime
     public long Between(long begin, long end) =>
         _stretches.Sum(stretch => Math.Max(0, Math.Min(end, stretch.End) - Math.Max(begin, stretch.Begin)));
 
-    private static IEnumerable<(long Begin, long End)> FindDisturbances(RunRecord run)
+    private static IEnumerable<(long Begin, long End)> FindDisturbances(RunRecord run, List<Attempt> successes)
     {
         foreach (var fault in Period.Faults(run.Timeline))
             yield return (fault.Begin, fault.End ?? long.MaxValue);
@@ -84,6 +85,11 @@ internal sealed class HealthyTime
             {
                 if (IsUp(run, node, entry) is not { } isUp)
                     continue;
+
+                // An exit is noticed late, that of a lost host only once it is back. It dates from the last answer.
+                down ??= entry.Data is NodeExited
+                    ? successes.FindLast(one => one.Node == node && one.Completion.Time < entry.Time)?.Completion.Time
+                    : null;
                 down ??= entry.Time;
                 if (!isUp)
                     continue;

@@ -20,6 +20,16 @@ public sealed class AvailabilityCheckerTests
     public void A_short_streak_is_valid() =>
         Assert.That(Check(Healthy().Calls(20, 24, "n2", "read", "EOF")), Is.EqualTo(Verdict.Valid));
 
+    [TestCase("n2", Verdict.Valid)]
+    [TestCase("n3", Verdict.Invalid)]
+    public void A_node_whose_exit_is_noticed_late_was_down_since_its_last_answer(string exited, Verdict verdict)
+    {
+        var sketch = Healthy().Calls(20, 40, "n2", "read", "not sent: connect: timeout").Calls(40, 41, "n3", "read")
+            .Event(41, RunEventKind.NodeExit, ExitReason.Host, exited, new NodeExited(255, ""));
+
+        Assert.That(Check(sketch), Is.EqualTo(verdict));
+    }
+
     [TestCase(22, Verdict.Valid)]
     [TestCase(24, Verdict.Invalid)]
     public void Healthy_time_adds_up_across_a_fault(int begin, Verdict verdict)
