@@ -77,7 +77,7 @@ public static class CauseFinder
                    : [.. same.Select(clue => clue.Finding.Node!).Distinct(StringComparer.Ordinal)],
                From = isTimed ? same.Min(clue => clue.Time) : null,
                Until = isTimed ? same.Max(clue => clue.Time) : null,
-               Messages = [.. same.Where(clue => !clue.IsConsequence).Select(clue => clue.Finding.Message)],
+               Messages = [.. same.Select(clue => clue.Finding.Message)],
                Truncated = same.Any(clue => clue.Finding is { IsRemainder: true, Capture: null }),
            },
     ];

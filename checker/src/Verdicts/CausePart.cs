@@ -18,7 +18,7 @@ public sealed record CausePart([property: JsonPropertyName("shows")] string Sign
     /// <summary>The time of the last.</summary>
     public long? Until { get; init; }
 
-    /// <summary>The messages of those that are no consequence of another. They are not stored.</summary>
+    /// <summary>Their messages, which are not stored.</summary>
     [JsonIgnore]
     public ImmutableArray<string> Messages { get; init; } = [];
 

@@ -68,10 +68,12 @@ public sealed record KnownIssue(string Id, string Link)
 
     /// <summary>
     /// Whether its message matches a finding only as release f87a7f5 worded it. That release could also put another
-    /// finding first.
+    /// finding of the same mechanism first.
     /// </summary>
     internal bool UsesOldWording(Cause cause) => Message is not null && Pattern(Message) is var pattern
-        && cause.Parts.SelectMany(part => part.Messages).Prepend(cause.First.Message)
+        && cause.Parts.Where(part => part.Signature.Split(':')[0] == cause.Signature?.Split(':')[0])
+            .SelectMany(part => part.Messages)
+            .Prepend(cause.First.Message)
             .Any(message => !pattern.IsMatch(message) && ReleasedWording.Spell(message).Any(pattern.IsMatch));
 
     /// <summary>Its explanations; those that name no signature have the entry's.</summary>
