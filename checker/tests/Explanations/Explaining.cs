@@ -26,9 +26,9 @@ internal static class Explaining
         ];
         var second =
             new SecondCheck(run, (place, corrected) => checkers[place].Check(corrected, CancellationToken.None))
-        {
-            Workloads = [new("registers", run.History)],
-        };
+            {
+                Workloads = [new("registers", run.History)],
+            };
         return second.Apply(RunVerdict.Judge(run, checkers, CancellationToken.None), [issue], CancellationToken.None);
     }
 

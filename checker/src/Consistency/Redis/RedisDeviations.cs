@@ -68,7 +68,8 @@ internal static class RedisDeviations
             ("INCR", true) when isScript && entry.Type == RedisEntry.Text
                 && RedisNumbers.ParseInteger(entry.Items[0].Text!) == long.MaxValue =>
                 Run(before, call.Time, "SET", keys[0], RedisNumbers.Format(long.MinValue), "KEEPTTL")
-                    .Needing(CounterWraps) with { Reply = long.MinValue },
+                    .Needing(CounterWraps) with
+                { Reply = long.MinValue },
             ("RPOPLPUSH", true) when isScript && entry.Type == RedisEntry.List =>
                 Run(before, call.Time, "RPOP", keys[0]).Needing(ElementLost) with { Reply = right.Reply },
             _ => null,

@@ -91,7 +91,8 @@ internal sealed partial class LoggedRun
             where operation is { Type: OperationType.Invoke, Function: not FunctionName.Delete }
             from match in CanaryText().Matches(operation.Value.ToString())
             select new Canary(
-                "", "", Encoding.Latin1.GetBytes(match.Value), Acked: false) { Operation = operation.Index };
+                "", "", Encoding.Latin1.GetBytes(match.Value), Acked: false)
+            { Operation = operation.Index };
         var run = new RunRecord { History = new History(History), Canaries = [.. canaries] };
         var evidence = new RunEvidence(run, [], ClientRequest.Of, CancellationToken.None);
         evidence.Share(() => new LogReplay(Groups.ConvertAll(Replay), []));
