@@ -47,6 +47,18 @@ internal static class PosixFile
             throw Failure("fdatasync", string.Empty);
     }
 
+    /// <summary>Where the hole at the end of a file begins; its length if there is none that is known.</summary>
+    public static long FindEndOfData(SafeFileHandle handle)
+    {
+        const int SeekData = 3, SeekHole = 4, NoMoreData = 6;
+        return OperatingSystem.IsLinux()
+            && NativeMethods.Seek(handle, 0, SeekHole) is > 0 and var hole
+            && NativeMethods.Seek(handle, hole, SeekData) < 0
+            && Marshal.GetLastPInvokeError() == NoMoreData
+                ? hole
+                : RandomAccess.GetLength(handle);
+    }
+
     /// <summary>Makes renames, creations and removals in a directory durable.</summary>
     /// <exception cref="IOException">The file system cannot do it.</exception>
     public static void SyncDirectory(string directory)
@@ -87,6 +99,10 @@ internal static class PosixFile
         [DllImport("libc", EntryPoint = "open", SetLastError = true)]
         [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
         public static extern int Open([MarshalAs(UnmanagedType.LPUTF8Str)] string path, int flags);
+
+        [DllImport("libc", EntryPoint = "lseek", SetLastError = true)]
+        [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+        public static extern long Seek(SafeFileHandle descriptor, long offset, int whence);
 
         [DllImport("libc", EntryPoint = "_exit")]
         [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

@@ -20,7 +20,7 @@ public static class WalReader
         var end = 0;
         foreach (var name in names)
         {
-            var reader = options.Reader(File.ReadAllBytes(Path.Combine(directory, name.ToString())), checksum);
+            var reader = options.Reader(SegmentBytes.Read(Path.Combine(directory, name.ToString())), checksum);
             var status = ReadSegment(reader, builder);
             if (status == RecordStatus.Broken)
                 torn = name == names[^1] ? TornTailOf(name, reader) : throw Damage(name, reader);

@@ -17,6 +17,10 @@ internal static class GlobPattern
         return text.IsEmpty;
     }
 
+    /// <summary>What every match begins with.</summary>
+    public static byte[] LiteralPrefix(byte[] pattern) =>
+        pattern.AsSpan().IndexOfAny(@"*?[\"u8) is >= 0 and var special ? pattern[..special] : pattern;
+
     private static bool MatchesAnywhere(ReadOnlySpan<byte> rest, ReadOnlySpan<byte> text)
     {
         if (rest.IsEmpty)

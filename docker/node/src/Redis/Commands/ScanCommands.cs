@@ -15,7 +15,7 @@ internal static class ScanCommands
     private static void Keys(ReadView view, Arguments arguments, RespWriter reply)
     {
         byte[] pattern = arguments[1].ToArray();
-        Reply([.. AllKeys.Of(view).Where(key => GlobPattern.Matches(pattern, key))], reply);
+        Reply([.. Candidates(view, pattern).Where(key => GlobPattern.Matches(pattern, key))], reply);
     }
 
     private static void DbSize(ReadView view, Arguments arguments, RespWriter reply) => reply.Integer(AllKeys.Of(view).Count());
@@ -29,7 +29,8 @@ internal static class ScanCommands
         if (!ulong.TryParse(arguments[1], NumberStyles.None, CultureInfo.InvariantCulture, out ulong cursor))
             throw new CommandException("ERR invalid cursor");
         (byte[] pattern, long count) = Options(arguments);
-        var rest = AllKeys.Of(view).Select(key => (Hash: HashOf(key), Key: key)).Where(one => one.Hash >= cursor).OrderBy(one => one.Hash).ToList();
+        var rest = Candidates(view, pattern).Select(key => (Hash: HashOf(key), Key: key))
+            .Where(one => one.Hash >= cursor).OrderBy(one => one.Hash).ToList();
         int taken = (int)Math.Min(count, rest.Count);
         while (taken > 0 && taken < rest.Count && rest[taken].Hash == rest[taken - 1].Hash)
             taken++;
@@ -53,6 +54,9 @@ internal static class ScanCommands
 
         return (pattern, count);
     }
+
+    private static IEnumerable<byte[]> Candidates(ReadView view, byte[] pattern) =>
+        AllKeys.StartingWith(view, GlobPattern.LiteralPrefix(pattern));
 
     /// <summary>FNV-1a, never 0: that is where a scan begins and ends.</summary>
     private static ulong HashOf(byte[] key) => Math.Max(1, key.Aggregate(0xCBF29CE484222325, (hash, letter) => unchecked((hash ^ letter) * 0x100000001B3)));

@@ -22,6 +22,9 @@ public sealed class ScanCommandsTests
         Assert.That(_redis.Line("DBSIZE"), Is.EqualTo(":6"));
         Assert.That(_redis.Line("KEYS *").Split(' ').Where(word => word.All(char.IsLetter)), Is.EquivalentTo(new[] { "text", "list", "hash", "set", "zset", "stream" }));
         Assert.That(_redis.Line("KEYS ?set"), Is.EqualTo("*1 $4 zset"));
+        Assert.That(_redis.Line("KEYS s*"), Is.EqualTo("*2 $3 set $6 stream"));
+        Assert.That(_redis.Line("KEYS list"), Is.EqualTo("*1 $4 list"));
+        Assert.That(_redis.Line("KEYS g*"), Is.EqualTo("*0"));
     }
 
     [Test]
