@@ -4,7 +4,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>Which ranges of a file hold data: the holes of a sparse or preallocated file read as zeros and need not be read at all.</summary>
-internal static partial class DataExtents
+public static partial class DataExtents
 {
     private const int SeekData = 3;
     private const int SeekHole = 4;
@@ -24,7 +24,7 @@ internal static partial class DataExtents
 
     /// <summary>How many bytes of a file may be anything but zeros.</summary>
     /// <exception cref="IOException">The file cannot be opened.</exception>
-    public static long LengthOf(DiskFile file)
+    internal static long LengthOf(DiskFile file)
     {
         using var stream = file.Open();
         return Of(stream, file.Length).Sum(extent => extent.End - extent.Start);

@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Formats.Images;
+
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>Copies a file without filling its holes: a node preallocates log segments of 64 MB that are mostly zeros.</summary>
@@ -28,6 +30,12 @@ internal static class SparseCopy
                 await to.WriteAsync(block.AsMemory(0, read), cancellationToken);
             }
             length += read;
+            // Reading a hole fills the page cache with zeros.
+            if (from is FileStream { CanSeek: true, Length: var end } && length < end)
+            {
+                length = DataExtents.Of(from, end, length).Select(data => data.Start).FirstOrDefault(end);
+                from.Position = length;
+            }
         }
         to.SetLength(length);
     }
