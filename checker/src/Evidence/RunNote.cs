@@ -27,6 +27,9 @@ public static class RunNote
     /// <summary>Once everything was healed too few nodes ran to agree on anything; the detail says how many.</summary>
     public const string NoMajority = "no-majority";
 
+    /// <summary>Healing could not start a node and nothing else will, so it was not waited for any longer.</summary>
+    public const string StillDown = "still-down";
+
     /// <summary>A node that runs was still behind its leader when it was stopped.</summary>
     public const string NotCaughtUp = "not-caught-up";
 

@@ -61,7 +61,7 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
             .Select(service => lostQuorum || lost.Contains(service.Node) ? NotOwed(service, lost)
                 : excused.Contains(service.Node) || (viaLeader && excused.Count > 0)
                     ? NotTried(service, $"A known issue kept {service.Node} from acknowledging writes in time.")
-                    : Explain(service, healed, deadline, few))
+                    : Explain(service, healed, deadline, few ?? FindStillDown(run, service.Node)))
             .ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("nodes", nodes.Length)
@@ -70,6 +70,9 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
         var verdict = findings.Any(finding => finding.Kind == "not-live") ? Verdict.Invalid : findings.IsEmpty ? Verdict.Valid : Verdict.Unknown;
         return new CheckResult(Name, verdict, findings, looked);
     }
+
+    private static RunEvent? FindStillDown(RunRecord run, string node) => run.Timeline.LastOrDefault(entry =>
+        entry is { Kind: RunEventKind.Note, Name: RunNote.StillDown } && entry.Nodes.Contains(node));
 
     private Finding Explain(Service service, long healed, long deadline, RunEvent? few)
     {

@@ -117,6 +117,16 @@ public sealed class LivenessCheckerTests
         Assert.That(new LivenessChecker(TimeSpan.FromSeconds(1) / 3).Check(run, CancellationToken.None).Findings.Single().Message, Is.EqualTo(message));
     }
 
+    [TestCase("n1", "not-live")]
+    [TestCase("n2", "not-tried")]
+    public void Attempts_may_end_early_only_at_a_node_that_is_still_down(string down, string kind)
+    {
+        var run = Run().Nodes("n1").UnknownWrite(1, 110, 120, node: "n1").ToRun();
+        run = run with { Timeline = [.. run.Timeline, new(121, RunEventKind.Note, RunNote.StillDown, [down], "down")] };
+
+        Assert.That(new LivenessChecker(Limit).Check(run, CancellationToken.None).Findings.Single().Kind, Is.EqualTo(kind));
+    }
+
     [Test]
     public void A_node_that_was_not_tried_stays_a_doubt_beside_a_violation() => Assert.That(
         Check(Run().UnknownWrite(1, 120, 1200, node: "n1")).Findings.Select(finding => (finding.Node, finding.IsDoubt)), Is.EqualTo([("n1", false), ("n2", true)]));

@@ -65,6 +65,7 @@ public sealed class Runner
             setup.Time)
         {
             Forwarding = ForwardingWindow.Create(setup.Plan.Settings, _workarounds, setup.Time),
+            IsDown = node => node.State == NodeState.Stopped && !_keeper.IsAtWork(node),
         };
     }
 

@@ -24,6 +24,9 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
 
     internal RequestPolicy? Policy { get; init; }
 
+    /// <summary>Whether a node is stopped, and nothing is starting or repairing it.</summary>
+    internal Func<INode, bool> IsDown { get; init; } = _ => false;
+
     /// <summary>After the probe: the nodes through which nothing was acknowledged.</summary>
     internal ImmutableArray<INode> Unresponsive { get; private set; } = [];
 
@@ -49,7 +52,24 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
     private async Task<bool> ProbeAsync(INode node, TimeSpan limit, CancellationToken abort, CancellationToken cancellationToken)
     {
         await using var session = new ClientSession(node, workload, history, numbers) { Policy = Policy };
-        return await Repeat.UntilAsync(_ => TryAsync(session, SuitsEveryNode, abort), Pause, limit, time, cancellationToken);
+        var downSince = time.GetTimestamp();
+        return await Repeat.UntilAsync(
+            _ => TryAsync(session, SuitsEveryNode, abort),
+            served => served || GiveUpIfDown(),
+            Pause,
+            limit,
+            time,
+            cancellationToken);
+
+        bool GiveUpIfDown()
+        {
+            if (!IsDown(node))
+                downSince = time.GetTimestamp();
+            if (time.GetElapsedTime(downSince) < LimitOfFew)
+                return false;
+            timeline.Record(RunEventKind.Note, RunNote.StillDown, [node.Id], "it could not be kept running");
+            return true;
+        }
     }
 
     private async Task<bool> WriteAtLeaderAsync(

@@ -46,6 +46,9 @@ internal sealed class RunClients(
         init => _policy.Forwarding = value;
     }
 
+    /// <inheritdoc cref="LivenessProbe.IsDown"/>
+    public Func<INode, bool> IsDown { get; init; } = _ => false;
+
     /// <summary>Sets the workloads up and records the result.</summary>
     /// <exception cref="PlanException">The node supports none of them.</exception>
     public async Task SetUpAsync(NodeProfile profile, CancellationToken cancellationToken)
@@ -87,7 +90,11 @@ internal sealed class RunClients(
     /// <returns>Whether a write through any node was acknowledged.</returns>
     public async Task<bool> ProbeAsync(CancellationToken cancellationToken)
     {
-        var probe = new LivenessProbe(cluster, workload, history, _processes, timeline, time) { Policy = _policy };
+        var probe = new LivenessProbe(cluster, workload, history, _processes, timeline, time)
+        {
+            Policy = _policy,
+            IsDown = IsDown,
+        };
         var isServing = await probe.RunAsync(cancellationToken);
         _unresponsive = probe.Unresponsive;
         return isServing;
