@@ -7,7 +7,17 @@ namespace Elastickv.Jepsen.Cli.Campaigns;
 /// <summary>What <c>--jobs</c> needs besides the runner.</summary>
 internal static class CampaignJobs
 {
+    /// <summary>All clusters sync their logs to one disk, however many cores there are.</summary>
+    public const int MaxByDefault = 4;
+
     private const int Max = 64;
+
+    /// <summary>
+    /// A cluster keeps about two thirds of a core busy. Only the gate follows the machine, because a nightly's shards
+    /// must choose the same runs on any.
+    /// </summary>
+    public static int ChooseDefault(string campaign) =>
+        campaign == CampaignCatalogue.Gate ? Math.Min(Environment.ProcessorCount * 3 / 2, MaxByDefault) : 1;
 
     /// <exception cref="BadInputException">The number is out of range.</exception>
     public static int Check(int jobs) => jobs is >= 1 and <= Max

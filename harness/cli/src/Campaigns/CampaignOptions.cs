@@ -29,10 +29,10 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         Description = "Comma-separated faults, workloads or rollout steps that may stay untested. Without it, a gate that skips anything is unknown.",
     };
 
-    private readonly Option<int> _jobs = new("--jobs")
+    private readonly Option<int?> _jobs = new("--jobs")
     {
-        Description = "How many clusters run at the same time. Allow about one core for each.",
-        DefaultValueFactory = _ => 1,
+        Description = "How many clusters run at the same time. "
+            + $"[default: for gate three for every two cores, up to {CampaignJobs.MaxByDefault}; otherwise 1]",
     };
 
     private readonly GeneratorOption _generator = new(
@@ -65,7 +65,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         var source = parsed.GetRequiredValue(_campaign) == CampaignCatalogue.Nightly
             ? await NightlyAsync(parsed, archive, shard, stop)
             : Source(parsed);
-        var jobs = CampaignJobs.Check(parsed.GetValue(_jobs));
+        var jobs = CampaignJobs.Check(
+            parsed.GetValue(_jobs) ?? CampaignJobs.ChooseDefault(parsed.GetRequiredValue(_campaign)));
         var baseline = _baseline.Read(parsed, faults);
         var known = _known.Read(parsed);
         var setup = _setup.Read(parsed);
