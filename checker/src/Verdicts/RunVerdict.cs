@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Runtime.ExceptionServices;
 using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
@@ -35,10 +37,27 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     /// <exception cref="OperationCanceledException">The judgement was cancelled.</exception>
     public static RunVerdict Judge(RunRecord run, IEnumerable<IChecker> checkers, CancellationToken cancellationToken)
     {
-        var results = ImmutableArray.CreateBuilder<CheckResult>();
-        foreach (var checker in checkers)
-            results.Add(Ask(checker, run, cancellationToken));
-        return new RunVerdict(results.ToImmutable()) { Workarounds = WorkaroundCount.In(run.Timeline) };
+        // Each checker under way holds its own tables, so more of them would cost memory.
+        const int AtOnce = 2;
+        var lanes = checkers.Index().GroupBy(checker => checker.Item as IConcurrentChecker).ToList();
+        var results = new CheckResult[lanes.Sum(lane => lane.Count())];
+        try
+        {
+            Parallel.ForEach(
+                Partitioner.Create(lanes, EnumerablePartitionerOptions.NoBuffering),
+                new ParallelOptions { MaxDegreeOfParallelism = Math.Clamp(lanes.Count, 1, AtOnce) },
+                lane =>
+                {
+                    foreach (var (index, checker) in lane)
+                        results[index] = Ask(checker, run, cancellationToken);
+                });
+        }
+        catch (AggregateException cancelled)
+        {
+            ExceptionDispatchInfo.Throw(cancelled.InnerExceptions[0]);
+        }
+
+        return new RunVerdict([.. results]) { Workarounds = WorkaroundCount.In(run.Timeline) };
     }
 
     private static CheckResult Ask(IChecker checker, RunRecord run, CancellationToken cancellationToken)

@@ -68,6 +68,35 @@ public sealed class RunVerdictTests
         Assert.That((finding.Kind, finding.IsDoubt), Is.EqualTo(("checker-failed", true)));
     }
 
+    [Test]
+    public void Concurrent_checkers_keep_their_places()
+    {
+        IChecker[] checkers =
+        [
+            new Answering(() => Verdict.Valid), new Concurrent(), new Answering(() => Verdict.Unknown),
+        ];
+
+        Assert.That(
+            RunVerdict.Judge(Nothing, checkers, CancellationToken.None).Results.Select(result => result.Verdict),
+            Is.EqualTo([Verdict.Valid, Verdict.Invalid, Verdict.Unknown]));
+    }
+
+    [Test]
+    public void Cancelling_concurrent_checkers_throws_one_cancellation() => Assert.That(
+        () => RunVerdict.Judge(Nothing, [new Concurrent(), new Concurrent()], new CancellationToken(canceled: true)),
+        Throws.TypeOf<OperationCanceledException>());
+
+    private sealed class Concurrent : IConcurrentChecker
+    {
+        public string Name => "concurrent";
+
+        public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return new(Name, Verdict.Invalid, [], ImmutableSortedDictionary<string, long>.Empty);
+        }
+    }
+
     private sealed class Answering(Func<Verdict> answer) : IChecker
     {
         public string Name => "answering";

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Accounts;
 /// Accounts for every byte of the data folders: it belongs to something that a format reads, and the other checkers judge that; or it is zero, or what a format lawfully leaves behind; or nobody
 /// knows what it is. A value that was changed by some rule of its own is found by no search, but it stands somewhere: what is not explained and looks like a value is a doubt.
 /// </summary>
-public sealed class AccountChecker : IChecker
+public sealed class AccountChecker : IConcurrentChecker
 {
     /// <summary>Shorter parts hold no value that could be told from chance.</summary>
     private const int ShortestPart = 16;

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Audits;
 /// <summary>Applies a checker to each cluster among the disks, and merges the results.</summary>
 /// <param name="checker">Expects the disks of one cluster.</param>
 /// <param name="overall">Sees all disks at once, backups included.</param>
-internal sealed class PerClusterChecker(IChecker checker, IChecker? overall = null) : IChecker
+internal sealed class PerClusterChecker(IChecker checker, IChecker? overall = null) : IConcurrentChecker
 {
     public string Name => checker.Name;
 

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 /// Its control: values written in phase 0 must be found on every disk, or nothing was proved. What a place may hold depends on when a value was written and
 /// not on when the disk was captured; only the control is asked of the disks at the end of a run alone, for a node that was hurt early may have stored nothing yet.
 /// </summary>
-public sealed class CanaryScanChecker : IChecker
+public sealed class CanaryScanChecker : IConcurrentChecker
 {
     public string Name => "canary-scan";
 

@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 /// registered writer and an epoch that it registered; a node seals what it applies with nonces of its own.
 /// </summary>
 /// <param name="most">How many nonces are kept to compare them; more leave a doubt.</param>
-public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IChecker
+public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcurrentChecker
 {
     /// <summary>So many rows that a node applied and did not seal itself are no accident.</summary>
     private const int ManyForeignRows = 20;

@@ -19,6 +19,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
 {
     private const ulong Seed = 1;
     private const double Megabyte = 1 << 20;
+    private const double TargetBytes = 300 * Megabyte;
 
     /// <summary>The larger run is longer, since a small machine cannot carry a much higher rate.</summary>
     private const int TimeFactor = 7;
@@ -48,7 +49,8 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
         var large = await MeasureAsync("larger run", larger, "none", store.Path, cancellationToken);
         await output.WriteLineAsync(string.Create(
             CultureInfo.InvariantCulture,
-            $"checking takes {small.Check / small.Run:0.00} of the default run's length (target: 0.20); at "
+            $"checking takes {small.Check / small.Run:0.00} of the default run's length (target: 0.10) and "
+            + $"{small.PeakBytes / TargetBytes:0.00} of {TargetBytes / Megabyte:0} MiB; at "
             + $"{(double)large.Operations / small.Operations:0.0} x the operations it takes {large.Check / small.Check:0.0} x the time "
             + $"and {large.PeakBytes / small.PeakBytes:0.0} x the memory"));
     }
