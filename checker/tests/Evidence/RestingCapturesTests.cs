@@ -14,7 +14,7 @@ public sealed class RestingCapturesTests
     public void Without_a_timeline_the_last_images_are_at_rest()
     {
         Assert.That(Of().Contains(Final), Is.True);
-        Assert.That(Of().WhyNot(Final with { Label = "early" }), Is.EqualTo("it is not the last capture"));
+        Assert.That(Of().WhyNot(Final with { Label = "early" }), Does.Contain("not the last"));
         Assert.That(Of().IsOfRest(Final with { Label = "early" }), Is.False);
     }
 

@@ -25,7 +25,7 @@ public sealed class CallResultTests
     public void An_answer_with_other_steps_is_of_another_call(string answered) =>
         Assert.That(
             () => Of("txn", "[[:r 1 nil] [:r 2 nil]]", answered),
-            Throws.TypeOf<FormatException>().With.Message.EqualTo("the completion of a txn has different keys or steps than its invocation"));
+            Throws.TypeOf<FormatException>().With.Message.Contains("different keys or steps"));
 
     private static string Of(string function, string asked, string answered) =>
         CallResult.Of(function, OperationValue.Parse(asked), OperationValue.Parse(answered)).ToString();

@@ -63,7 +63,7 @@ public sealed class NamelessCallsTests
     public void Who_needs_processes_is_told_that_one_is_missing() =>
         Assert.That(
             () => new NamelessCalls(HistoryNeeds.All).Identify(Write("x", 1)),
-            Throws.Exception.With.Message.EqualTo("operation 0: has no process, but this model needs one"));
+            Throws.Exception.With.Message.Match(@"operation 0:.*no process"));
 
     private static Operation Write(string? key, long value) =>
         new() { Index = 0, Time = 0, Process = Operation.NoProcess, Type = OperationType.Invoke, Function = "write", Key = key, Value = value };

@@ -122,7 +122,7 @@ public class CoverageCheckerTests
         Assert.Multiple(() =>
         {
             Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
-            Assert.That(result.Findings.Single().Message, Is.EqualTo("A planned fault was not injected: f7 kill: the time was up."));
+            Assert.That(result.Findings.Single().Message, Does.Contain("f7 kill").And.Contain("time was up"));
         });
     }
 

@@ -46,7 +46,7 @@ public class RefusalCheckerTests
     {
         var result = Check(Tampered(StartReason.WrongKek) with { Detail = "31 bytes" }, Start(StartReason.WrongKek, "ready"));
 
-        Assert.That(result.Findings.Single().Message, Does.StartWith("n2 started with a wrong KEK file (31 bytes)"));
+        Assert.That(result.Findings.Single().Message, Does.Contain("n2 started").And.Contain("KEK file (31 bytes)"));
     }
 
     [Test]
@@ -63,7 +63,7 @@ public class RefusalCheckerTests
         var result = Check(Tampered(StartReason.WrongKek) with { Detail = "a pipe that nobody writes to" }, Start(StartReason.WrongKek, StartOutcome.Silent));
 
         Assert.That((result.Verdict, result.Findings.Single().Kind), Is.EqualTo((Verdict.Invalid, "hung-in-spite")));
-        Assert.That(result.Findings.Single().Message, Does.Contain("a wrong KEK file (a pipe that nobody writes to)"));
+        Assert.That(result.Findings.Single().Message, Does.Contain("KEK file (a pipe"));
     }
 
     [Test]

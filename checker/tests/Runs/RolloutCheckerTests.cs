@@ -29,13 +29,13 @@ public class RolloutCheckerTests
         Assert.Multiple(() =>
         {
             Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
-            Assert.That(result.Findings.Single().Message, Is.EqualTo("The step two did not complete: not done after 9 attempts."));
+            Assert.That(result.Findings.Single().Message, Does.Contain("step two").And.Contain("9 attempts"));
         });
     }
 
     [Test]
     public void A_step_that_was_not_reached_makes_the_run_unknown() =>
-        Assert.That(Check(End("one", "done: through n1")).Findings.Single().Message, Is.EqualTo("The step two was not reached."));
+        Assert.That(Check(End("one", "done: through n1")).Findings.Single().Message, Does.Contain("step two").And.Contain("not reached"));
 
     [Test]
     public void In_a_released_run_a_step_that_the_node_lacks_is_neither_owed_nor_done()

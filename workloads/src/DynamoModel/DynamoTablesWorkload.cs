@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -59,21 +60,17 @@ internal sealed class DynamoTablesWorkload(WorkloadTools tools) : ServiceWorkloa
     public override Invocation Probe(OperationSlot slot) =>
         Shared(slot, ServiceHistory.Request, Groups.Next(), requests => requests.Put());
 
-    /// <summary>A value of the index key is listed under <c>GROUP.index-key</c>, so that its leak has a name.</summary>
-    public override IEnumerable<(string? Key, OperationValue Value)> Written(
-        string? key, string function, OperationValue value)
-    {
-        // The texts of "r":{"S":"VALUE"} are split at the quotes, so the name stands four places before the value.
-        var texts = base.Written(key, function, value).ToList();
-        return texts.Select((one, at) =>
-            texts.ElementAtOrDefault(at - 4).Value.Text is "r" or ":r" ? one with { Key = $"{key}.index-key" } : one);
-    }
-
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken)
     {
         var api = new DynamoApi(node.Dynamo, PrepareLimit);
         return (await api.CreateTableAsync(TableRequests.Create(Table, "ALL"), cancellationToken)).Error;
     }
+
+    /// <summary>A value of the index key is listed under <c>GROUP.index-key</c>, so that its leak has a name.</summary>
+    protected override string? KeyOf(string? group, JsonNode text) =>
+        text.Parent is { Parent: JsonObject } attribute && attribute.GetPropertyName() is "r" or ":r"
+            ? $"{group}.index-key"
+            : group;
 
     protected override IServiceApi Connect(INode node, TimeSpan limit) => new DynamoApi(node.Dynamo, limit);
 

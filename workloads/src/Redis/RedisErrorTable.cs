@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Workloads.Redis;
 
 /// <summary>
-/// What an error reply says about the command (spec §13.4, upstream-behaviour "Redis protocol"). The first rule that matches decides. A write is only
-/// called failed where the node certainly never proposed it; whatever the table does not know is indeterminate.
+/// What an error reply says about the command (spec §13.4). The first rule that matches decides. A write is only called
+/// failed where the node certainly never proposed it; whatever the table does not know is indeterminate.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class RedisErrorTable

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -42,7 +44,9 @@ internal abstract class ServiceWorkload(string name, string model, Generations g
 
     public override IEnumerable<(string? Key, OperationValue Value)> Written(
         string? key, string function, OperationValue value) =>
-        value.Items!.Value.SelectMany(step => step[1].Text!.Split('"')).Select(text => (key, OperationValue.Of(text)));
+        value.Items!.Value
+            .SelectMany(step => FindStrings(ServiceRequest.Parse(step).Body))
+            .Select(text => (KeyOf(key, text), OperationValue.Of(text.GetValue<string>())));
 
     public override IClient Open(INode node, TimeSpan limit) => new ServiceClient(Connect(node, limit));
 
@@ -62,4 +66,15 @@ internal abstract class ServiceWorkload(string name, string model, Generations g
 
     /// <summary>The requests that show what is left in a group.</summary>
     protected abstract IEnumerable<ServiceRequest> ReadAll(string group);
+
+    /// <summary>The key under which a string of a request is listed if it is a canary.</summary>
+    protected virtual string? KeyOf(string? group, JsonNode text) => group;
+
+    private static IEnumerable<JsonNode> FindStrings(JsonNode? node) => node switch
+    {
+        JsonObject members => members.SelectMany(member => FindStrings(member.Value)),
+        JsonArray items => items.SelectMany(FindStrings),
+        JsonValue when node.GetValueKind() == JsonValueKind.String => [node],
+        _ => [],
+    };
 }

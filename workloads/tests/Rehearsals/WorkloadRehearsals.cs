@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Consistency.Limits;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -25,6 +26,7 @@ using Elastickv.Jepsen.Workloads.Registers;
 using Elastickv.Jepsen.Workloads.S3;
 using Elastickv.Jepsen.Workloads.S3Model;
 using Elastickv.Jepsen.Workloads.Scans;
+using Elastickv.Jepsen.Workloads.Services;
 using Elastickv.Jepsen.Workloads.Sets;
 using Elastickv.Jepsen.Workloads.SortedSets;
 using Elastickv.Jepsen.Workloads.Sqs;
@@ -194,6 +196,19 @@ public class WorkloadRehearsals
             Assert.That(result.Canaries.Select(canary => (canary.Key, Value: Encoding.ASCII.GetString(canary.Value.Span))).Distinct().Select(canary => canary.Value), Is.Unique);
             Assert.That(result.Canaries.Count(canary => canary.Acked), Is.GreaterThan(result.Canaries.Length * 9 / 10));
         });
+    }
+
+    [Test]
+    public void The_strings_of_a_request_are_unescaped_and_an_index_key_is_listed_apart()
+    {
+        using var codec = new CanaryCodec(7);
+        var workload = new DynamoTablesWorkload(new(DynamoTablesWorkload.Kind, new(7), codec));
+        var body = JsonNode.Parse("""{"Item": {"r": {"S": "a"}, "v": {"L": [{"S": "b\"c"}]}}, "Limit": 1}""")!;
+        var put = ServiceRequest.Invoke("request", "g1", new ServiceRequest("PutItem", body.AsObject()));
+
+        Assert.That(
+            workload.Written(put.Key, put.Function, put.Value).Select(one => $"{one.Key} {one.Value.Text}"),
+            Is.EqualTo(["g1.index-key a", "g1 b\"c"]));
     }
 
     private static RespReply ByMember(RespReply scores) =>

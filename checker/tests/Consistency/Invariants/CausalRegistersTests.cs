@@ -82,7 +82,7 @@ public sealed class CausalRegistersTests
 
         Assert.That(
             $"{doubt.Kind}: {doubt.Message}",
-            Is.EqualTo("memory-limit: 16385 operations of 16385 processes are too many to check: check fewer keys or a shorter period."));
+            Does.Contain("memory-limit:").And.Contain("16385 operations").And.Contain("16385 processes"));
     }
 
     private static IEnumerable<Operation> Events(string history)

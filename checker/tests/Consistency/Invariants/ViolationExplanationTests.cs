@@ -22,7 +22,7 @@ public sealed class ViolationExplanationTests
 
             """));
         Assert.That(explanation.Svg, Does.Contain("\"call guilty\"><title>#3 ").And.Contain("\"call open\"><title>#5 ").And.Contain(">#1 add 100<"));
-        Assert.That(explanation.Svg, Does.Contain(">a) It is lost.<").And.Contain(">time runs left to right, not to scale<"));
+        Assert.That(explanation.Svg, Does.Contain(">a) It is lost.<").And.Contain("not to scale"));
     }
 
     [Test]

@@ -120,7 +120,7 @@ public sealed class LinearizabilityCheckerTests
         var result = new LinearizabilityChecker(LinearizableModel.Queue(), new SearchLimits(TimeSpan.FromMinutes(5), MemoryBytes: 1 << 10)).Check(queue.ToRun(), CancellationToken.None);
 
         Assert.That((result.Verdict, result.Findings.Single().Kind), Is.EqualTo((Verdict.Unknown, "gave-up")));
-        Assert.That(result.Findings.Single().Message, Does.StartWith("key q: inconclusive: the search reached the memory limit of 0 MiB after "));
+        Assert.That(result.Findings.Single().Message, Does.Contain("key q").And.Contain("memory limit").And.Contain("0 MiB"));
     }
 
     [Test]

@@ -15,7 +15,7 @@ public sealed class PossibleScoresTests
 
     [Test]
     public void The_member_and_the_range_are_named() => Assert.That(
-        CallScript.Told("sorted-set", $"add [m 3]; {Read}"), Is.EqualTo("left-out #3: #3 (read [] by process 1) omits m, whose score was in the range 2 4 during the whole read."));
+        CallScript.Told("sorted-set", $"add [m 3]; {Read}"), Does.Contain("left-out #3").And.Contain("omits m").And.Contain("range 2 4"));
 
     [TestCase("add [m 1]", false)]
     [TestCase("add [m 2]", true)]

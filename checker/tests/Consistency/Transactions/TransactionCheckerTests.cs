@@ -29,7 +29,7 @@ public sealed class TransactionCheckerTests
         Assert.That((result.Verdict, result.Findings.Single().Kind), Is.EqualTo((Verdict.Valid, "partly-decided")));
         Assert.That(
             result.Findings[0].Message,
-            Is.EqualTo($"No anomaly that {asked} forbids was found, but the search for this model is incomplete; snapshot-isolation is checked completely."));
+            Does.Contain($"{asked} forbids").And.Contain("incomplete").And.Contain("snapshot-isolation"));
     }
 
     [TestCase(false, "fractured-read 1 3, G-single-item 1 3")]

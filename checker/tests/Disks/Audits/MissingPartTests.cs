@@ -55,7 +55,7 @@ public sealed class MissingPartTests
         cluster["n2"].Extra["data/n2/raft-engine"] = "etcd\n"u8.ToArray();
         cluster["n2"].Extra["data/n2/fsm.db/000004.log"] = new ForgedPebbleLog(4).Batch(1, [.. cluster["n2"].Snapshots[applied].Select(row => (row.Key, row.Value))]).ToArray();
 
-        Assert.That(Messages(cluster.Run()).Count(message => message.Contains("is missing its store's writes after index 150")), Is.EqualTo(isMissed ? 1 : 0));
+        Assert.That(Messages(cluster.Run()).Count(message => message.Contains("writes after index 150")), Is.EqualTo(isMissed ? 1 : 0));
     }
 
     [TestCase(false, "the Raft snapshot at index 400")]

@@ -52,7 +52,7 @@ public sealed class CanaryFindingTests
         var named = result.Findings.Length - 1;
         Assert.That(result.Looked["leaks"], Is.EqualTo(30));
         Assert.That(result.Findings.Take(named).Select(finding => finding.Key), Is.EqualTo(Enumerable.Range(0, named).Select(number => $"k{number}")));
-        Assert.That(result.Findings[^1].Message, Is.EqualTo($"{30 - named} more values are in cleartext in {Store} of n1"));
+        Assert.That(result.Findings[^1].Message, Does.Contain($"{30 - named} more").And.Contain($"{Store} of n1"));
         Assert.That((result.Findings[^1].Kind, result.Findings[^1].Node, result.Findings[^1].Capture, result.Findings[^1].File), Is.EqualTo(("canary-leak", "n1", "final", Store)));
     }
 

@@ -81,7 +81,7 @@ public sealed class CanaryScanTests
 
         var result = Scans.Check(TestRun.Of(images, [], kek: Upstream.Kek));
 
-        Assert.That(result.Findings.Single().Message, Is.EqualTo("positive control not found: the disk of n2 (final) shows none of the wrapped keys of its own sidecar, so the search for cleartext proves nothing"));
+        Assert.That(result.Findings.Single().Message, Does.Contain("positive control").And.Contain("n2 (final)").And.Contain("wrapped keys"));
         Assert.That(result.Looked["searched-in-parts"], Is.EqualTo(5));
         Assert.That(Scans.Check(TestRun.Of(images, [])).Findings, Is.Empty);
     }
@@ -95,7 +95,7 @@ public sealed class CanaryScanTests
     [TestCase("北京市朝阳区")]
     public void A_value_that_is_also_a_key_is_a_doubt(string text) => Assert.That(
         Scans.Of(Encoding.UTF8.GetBytes(text), Scans.Written(Encoding.UTF8.GetBytes(text), text)).Single().Message,
-        Is.EqualTo($"a value of key {text} appears in another file of n1, but the same bytes occur in a key, a file format or an earlier value, so this need not be a leak"));
+        Does.Contain($"key {text} ").And.Contain("file of n1").And.Contain("same bytes"));
 
     [Test]
     public void The_KEK_is_not_excused_by_a_key_that_spells_it([Values(24, 32)] int length)

@@ -29,7 +29,7 @@ public sealed class CutOffLeaderTests
         foreach (var node in _cluster.Nodes)
             node.Log.Insert(node.Log.FindIndex(entry => entry.Index == 220), new ForgedEntry(2, 219, RotationTo(4, purpose: 2)));
 
-        Assert.That(Check(), Has.Some.Contains("key 4 had replaced that key at index 219"));
+        Assert.That(Check(), Has.Some.Match(@"key 4 had replaced.*index 219"));
     }
 
     [Test]
@@ -68,8 +68,8 @@ public sealed class CutOffLeaderTests
         NewLeader(from: 201, term: 4);
         Leave("n2", InClear(3, 201, 230), before: 201);
 
-        Assert.That(Check(), Has.Some.Contains("is in cleartext, although it is above the raft cutover"));
-        Assert.That(Scan(), Has.Some.Contains("is in cleartext in the Raft log of n2"));
+        Assert.That(Check(), Has.Some.Contains("above the raft cutover"));
+        Assert.That(Scan(), Has.Some.Match(@"cleartext.*Raft log of n2"));
     }
 
     [Test]

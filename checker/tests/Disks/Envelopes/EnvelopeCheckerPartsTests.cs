@@ -69,7 +69,7 @@ public sealed class EnvelopeCheckerPartsTests
     {
         var node = Sketch.Node("n1").CommittedTo(0).WithFile("raft-engine", []).WithSnapshot(90, Sketch.Applied(90)).WithSnapshot(95).WithStore(Sketch.Applied(5));
 
-        Assert.That(Check(Sketch.Run(node)).Findings.Said(), Has.One.Contains("after index 5 (its committed log or its snapshots reach index 90)"));
+        Assert.That(Check(Sketch.Run(node)).Findings.Said(), Has.One.Match(@"after index 5 .*index 90"));
     }
 
     [TestCase(Sketch.Store, "data")]

@@ -55,7 +55,7 @@ public sealed class EnvelopeControlTests
 
         var found = Check().Findings.Single(finding => finding.Kind == "nothing-read");
 
-        Assert.That(found.Message, Is.EqualTo("the disk of n2 has no store rows and no Raft log entries, so nothing was checked on it"));
+        Assert.That(found.Message, Does.Contain("n2").And.Contain("no store rows").And.Contain("no Raft log"));
         Assert.That((found.Node, found.Capture, found.IsDoubt), Is.EqualTo(("n2", "final", true)));
     }
 

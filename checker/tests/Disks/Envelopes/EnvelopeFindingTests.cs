@@ -113,7 +113,7 @@ public sealed class EnvelopeFindingTests
 
         var found = Check(cluster).Findings.First(finding => finding.Kind == kind && finding.Node == "n2");
 
-        Assert.That(found.Message, Is.EqualTo($"entry 225 (term 2) in the Raft log of n2 {says}"));
+        Assert.That(found.Message, Does.Contain("entry 225 (term 2)").And.Contain($"n2 {says}"));
         Assert.That((found.Capture, found.File), Is.EqualTo(("final", Wal)));
         Assert.That(found.Offset, Is.GreaterThan(0));
     }

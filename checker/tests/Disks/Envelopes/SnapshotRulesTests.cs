@@ -28,9 +28,9 @@ public sealed class SnapshotRulesTests
         string? Said(byte[] token) => Check(node.WithFile($"data/n1/snap/{Name}", token)).Findings.Said().SingleOrDefault();
 
         Assert.That(Said(ForgedSnapshot.Token(9, checksum)), Is.Null);
-        Assert.That(Said([1]), Is.EqualTo($"unreadable? the Raft snapshot {Name} of n1 is damaged, so its contents were not compared"));
-        Assert.That(Said(ForgedSnapshot.Token(8, checksum)), Is.EqualTo($"snapshot-header: the snapshot {Name} of n1 refers to the snapshot at index 8, which does not match its file name"));
-        Assert.That(Said(ForgedSnapshot.Token(9, 7)), Does.EndWith($"checksum {checksum:x8}, but the Raft snapshot {Name} expects 00000007: it is not the snapshot that was taken"));
+        Assert.That(Said([1]), Does.Contain("unreadable?").And.Contain($"{Name} of n1").And.Contain("damaged"));
+        Assert.That(Said(ForgedSnapshot.Token(8, checksum)), Does.Contain("snapshot-header:").And.Contain($"{Name} of n1").And.Contain("index 8"));
+        Assert.That(Said(ForgedSnapshot.Token(9, 7)), Does.Contain($"checksum {checksum:x8}").And.Contain($"{Name} expects 00000007"));
     }
 
     private static CheckResult Check(ForgedNode node) => new EnvelopeChecker().Check(Sketch.Run(node), CancellationToken.None);

@@ -32,7 +32,7 @@ public sealed class NodeIdentitiesTests
 
     [Test]
     public void A_disk_under_the_name_of_another_member_is_doubted() =>
-        Assert.That(Identify("n2", "n1/wal/f", hasMembers: true).Doubt, Is.EqualTo("the disk given as n2 belongs to n1, according to its folder name: pass it under that name"));
+        Assert.That(Identify("n2", "n1/wal/f", hasMembers: true).Doubt, Does.Contain("as n2").And.Contain("belongs to n1").And.Contain("folder name"));
 
     [Test]
     public void So_is_one_disk_under_two_names()

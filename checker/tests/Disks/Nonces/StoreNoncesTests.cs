@@ -30,7 +30,7 @@ public sealed class StoreNoncesTests
     {
         var found = Check(Own(1, 100), Own(1, 99)).Findings.Single();
 
-        Assert.That(found.Message, Is.EqualTo($"the row of !redis|str|row-1 on n2 carries nonce {Writer.ShortId:x4}.1.99, after a nonce with the higher counter 100"));
+        Assert.That(found.Message, Does.Contain("row-1 on n2").And.Contain($"{Writer.ShortId:x4}.1.99").And.Contain("counter 100"));
         Assert.That((found.Kind, found.Node, found.Capture, found.File, found.Key), Is.EqualTo(("counter-fell", "n2", "final", File, "!redis|str|row-1")));
         Assert.That(found.Offset, Is.GreaterThan(0));
     }

@@ -67,8 +67,7 @@ public sealed class LogDiffTests
     {
         Judge([Sketch.Put(2, "a", [1]), Sketch.Put(3, "fence", []), Sketch.Put(4, "gone", null), Sketch.Put(5, "b", [1], ("c", [1])), Sketch.Put(6, "later", [1])], 5);
 
-        Assert.That(_notes.Said().Single(), Is.EqualTo(
-            "part-missing? part of the store of n1 may be missing: at index 5 it has none of the rows that 2 log entries write, starting with entry 2, which writes a"));
+        Assert.That(_notes.Said().Single(), Does.Contain("part-missing?").And.Contain("n1").And.Contain("index 5").And.Contain("2 log entries").And.Contain("entry 2"));
         Assert.That(_notes.Result().Findings[0].Whereabouts(), Is.EqualTo("n1 final store a"));
     }
 

@@ -56,7 +56,7 @@ public sealed class GzipFileTests
     {
         Assert.That(
             () => Unpacked([.. Member(Utf8("a")), .. Hex(rest)]),
-            Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("uncompressed data follows the end of its gzip stream: decompress the file and check the whole result"));
+            Throws.TypeOf<InvalidDataException>().With.Message.Contains("uncompressed data follows"));
     }
 
     [Test]

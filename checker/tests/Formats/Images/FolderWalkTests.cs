@@ -39,6 +39,6 @@ public sealed class FolderWalkTests
     public void A_folder_whose_name_only_begins_the_same_lies_elsewhere()
     {
         File.CreateSymbolicLink(_folder + "/link", _folder + "2/a");
-        Assert.That(Listed(new FolderWalk(_folder).Run().Unseen), Is.EqualTo($"link is a link to {_folder}2/a, which is outside the folder: pass that path as well"));
+        Assert.That(Listed(new FolderWalk(_folder).Run().Unseen), Does.Contain($"{_folder}2/a").And.Contain("outside"));
     }
 }

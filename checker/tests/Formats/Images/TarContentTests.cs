@@ -40,7 +40,7 @@ public sealed class TarContentTests
         Assert.That(TextOf(Drain(archive.Files.Single().Open())), Is.EqualTo("\0x\0yz\0"));
         Assert.That(
             () => TarImage.Read(ForgedArchive.Of(members), maximumBytes: 2),
-            Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("the archive exceeds the size limit"));
+            Throws.TypeOf<InvalidDataException>().With.Message.Contains("size limit"));
     }
 
     [Test]

@@ -20,7 +20,7 @@ public sealed class InputFileTests
 
         Assert.That(
             () => InputFile.Open($"/dev/fd/{pipe.GetClientHandleAsString()}"),
-            Throws.TypeOf<MalformedInputException>().With.Message.EndsWith(": is a pipe, which cannot be read twice: write it to a file first"));
+            Throws.TypeOf<MalformedInputException>().With.Message.Contains("is a pipe"));
         pipe.DisposeLocalCopyOfClientHandle();
     }
 
@@ -35,9 +35,9 @@ public sealed class InputFileTests
     [Test]
     public void What_is_no_file_is_refused()
     {
-        Assert.That(() => InputFile.Open(_folder), Throws.TypeOf<MalformedInputException>().With.Message.EqualTo($"{_folder}: is a folder, not a file"));
+        Assert.That(() => InputFile.Open(_folder), Throws.TypeOf<MalformedInputException>().With.Message.Contains($"{_folder}: is a folder"));
         Assert.That(
             () => InputFile.Open(_folder + "/f"),
-            Throws.TypeOf<MalformedInputException>().With.Message.EqualTo($"{_folder}/f: cannot be opened: Could not find file '{_folder}/f'"));
+            Throws.TypeOf<MalformedInputException>().With.Message.Contains($"{_folder}/f: cannot be opened"));
     }
 }

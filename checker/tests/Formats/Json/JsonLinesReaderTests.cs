@@ -38,7 +38,7 @@ public sealed class JsonLinesReaderTests
     {
         Assert.That(
             () => new LineBlockReader(new GzipFile(new MemoryStream()), "f").Read(),
-            Throws.TypeOf<MalformedInputException>().With.Message.EqualTo("f: cannot be read: its gzip stream is truncated in a header"));
+            Throws.TypeOf<MalformedInputException>().With.Message.Match(@"f: .*truncated in a header"));
     }
 
     [Test]

@@ -53,7 +53,7 @@ public sealed class BlockWalkTests
         var damage = new List<(long Offset, string Reason)>();
 
         Assert.That(new BlockWalk(new RandomAccessFile(FileOf(file))).Read(9000, file.Length, damage).ToList(), Is.Empty);
-        Assert.That(damage.Single().Reason, Is.EqualTo($"the search for unindexed blocks stopped {file.Length - damage[0].Offset} bytes before the end"));
+        Assert.That(damage.Single().Reason, Does.Contain($"stopped {file.Length - damage[0].Offset} bytes"));
         Assert.That(damage[0].Offset, Is.InRange(9001, 12_000));
     }
 

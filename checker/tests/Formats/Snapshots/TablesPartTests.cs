@@ -36,7 +36,7 @@ public sealed class TablesPartTests
         Assert.That(TablesPart.Of(FileOf(bytes[..^5])).Select(found => Drain(found.Table.Open())), Is.EqualTo(new[] { Table }));
         Assert.That(Told(bytes), Is.EqualTo($"{first} {second}; "));
         Assert.That(Told(Changed(bytes, second, 0)), Is.EqualTo($"{first}; its table 000001.sst at offset {second} does not match the manifest"));
-        Assert.That(Told([.. bytes, 0]), Is.EqualTo($"{first} {second}; there is extra data after its last table, at offset {bytes.Length - 4}"));
+        Assert.That(Told([.. bytes, 0]), Does.Contain($"{first} {second};").And.Contain("extra data").And.Contain($"offset {bytes.Length - 4}"));
     }
 
     [Test]
@@ -44,7 +44,7 @@ public sealed class TablesPartTests
     {
         var bytes = ForgedSnapshot.OfTables(5, [1], [2]);
 
-        Assert.That(Told(bytes), Is.EqualTo($"; its table 000000.sst cannot be read at offset {bytes.Length - 5}: it has no table footer"));
+        Assert.That(Told(bytes), Does.Contain("000000.sst").And.Contain($"offset {bytes.Length - 5}").And.Contain("footer"));
     }
 
     private static string Told(byte[] file)

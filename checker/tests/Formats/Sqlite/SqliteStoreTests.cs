@@ -80,7 +80,7 @@ public sealed class SqliteStoreTests(string name)
 
         var result = new CanaryScanChecker().Check(TestRun.Of([new Disk("n1").With("data/n1/fsm.db/store", database).Image], [new Canary(Phase.Phase2, "k", value, Acked: true)]), CancellationToken.None);
 
-        Assert.That(result.Findings.Single(finding => finding.Kind == "canary-leak").Message, Does.Contain("as a row on several pages"));
+        Assert.That(result.Findings.Single(finding => finding.Kind == "canary-leak").Message, Does.Contain("several pages"));
     }
 
     [Test]

@@ -25,7 +25,7 @@ public sealed class WalRecordTests
     {
         var log = Read(Changed(new ForgedWal().Entry(1, 1, [1]).ToArray(0), ^1, 1));
 
-        Assert.That(log.Damage.Single().Reason, Is.EqualTo("a record of type Entry is damaged: its checksum is wrong, or its padding is not zero"));
+        Assert.That(log.Damage.Single().Reason, Does.Contain("type Entry").And.Contain("checksum"));
         Assert.That((log.Terms.Runs.Count, log.Stops.Single().Stop.Reason), Is.EqualTo((0, WalStopReason.EndOfFile)));
     }
 

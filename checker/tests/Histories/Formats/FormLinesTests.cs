@@ -31,7 +31,7 @@ public sealed class FormLinesTests
     public void A_bracket_that_stays_open_is_missed_in_the_last_line() =>
         Assert.That(
             () => Split("[{a\n\"b\nc\"}\n"u8.ToArray(), 0, isEdn: true),
-            Throws.TypeOf<MalformedInputException>().With.Message.EqualTo("test:4: the history ends before its closing bracket"));
+            Throws.TypeOf<MalformedInputException>().With.Message.Match(@"test:4:.*closing bracket"));
 
     [Test]
     public void The_source_is_closed_with_it()

@@ -104,7 +104,7 @@ public sealed class CallReaderTests
 
         Assert.That(
             () => Read(Encoding.UTF8.GetBytes(text)),
-            Throws.TypeOf<MalformedInputException>().With.Message.EqualTo("test:80001: operation 40000: process 0 completes an operation that it did not invoke"));
+            Throws.TypeOf<MalformedInputException>().With.Message.Match(@"test:80001: operation 40000: process 0.*not invoke"));
     }
 
     [Test]

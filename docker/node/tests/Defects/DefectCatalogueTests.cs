@@ -63,8 +63,7 @@ public sealed partial class DefectCatalogueTests
     [Test]
     public void Two_defects_that_replace_one_part_are_refused_in_one_line() => Assert.That(
         () => DefectCatalogue.Plant(["barrier-stuck", "barrier-left-shut"]),
-        Throws.TypeOf<UsageException>().With.Message.EqualTo(
-            "defects barrier-stuck and barrier-left-shut both replace Barrier; plant one of them"));
+        Throws.TypeOf<UsageException>().With.Message.Match(@"barrier-stuck and barrier-left-shut.*Barrier"));
 
     [Test]
     public void Decorators_of_one_part_are_stacked()

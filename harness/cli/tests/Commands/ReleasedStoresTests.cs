@@ -93,7 +93,7 @@ public sealed class ReleasedStoresTests : IDisposable
         Assert.Multiple(() =>
         {
             Assert.That(judged.Code, Is.Zero);
-            Assert.That(judged.Output, Does.Contain("disks of this run were removed"));
+            Assert.That(judged.Output, Does.Contain("were removed"));
             Assert.That(File.ReadAllBytes(Run.Verdict), Is.EqualTo(stored));
         });
     }

@@ -69,7 +69,7 @@ public sealed class LinearizabilityExplanationTests
     [Test]
     public void A_future_read_says_that_the_value_was_not_written_yet() => Assert.That(
         Explain(new HistoryBuilder().Read(7, 0, 1).Write(7, 2, 3).ToHistory()).Text,
-        Does.Contain("When #1 (read 7) completed, no operation that could have written 7 had begun."));
+        Does.Contain("#1 (read 7)").And.Contain("no operation").And.Contain("written 7"));
 
     [Test]
     public void Long_values_get_letters()

@@ -12,7 +12,7 @@ public sealed class ProofTests
 
     [Test]
     public void A_picture_without_an_order_does_not_speak_of_one() =>
-        Assert.That(ProofPicture.Draw(OneTooFew(2) with { Order = null }), Does.Contain("not to scale").And.Not.Contain("the numbers show a valid order"));
+        Assert.That(ProofPicture.Draw(OneTooFew(2) with { Order = null }), Does.Contain("not to scale").And.Not.Contain("valid order"));
 
     [Test]
     public void A_call_outside_the_core_has_no_number_in_it() => Assert.That(

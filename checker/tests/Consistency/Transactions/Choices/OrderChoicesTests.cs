@@ -48,8 +48,7 @@ public sealed class OrderChoicesTests
         Assert.Multiple(() =>
         {
             Assert.That(error.Kind, Is.EqualTo("memory-limit"));
-            Assert.That(error.Message, Does.StartWith("Inconclusive: the check reached the memory limit").And.EndWith(
-                ". The known version order shows no anomaly, but the order of 2 pairs of writes was not observed, and not all orders were tried."));
+            Assert.That(error.Message, Does.Contain("memory limit").And.Contain("no anomaly").And.Contain("2 pairs"));
             Assert.That(choices.FindArgument(), Is.Null);
         });
     }

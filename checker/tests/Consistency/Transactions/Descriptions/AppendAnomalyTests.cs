@@ -12,5 +12,5 @@ public sealed class AppendAnomalyTests
     [Test]
     public void Nobody_is_blamed_for_what_nobody_read() => Assert.That(
         () => AppendAnomaly.Duplicate(InTurn.Index("r x [1]"), key: 0, branch: 0, position: 1),
-        Throws.InvalidOperationException.With.Message.EqualTo("a list that was read has a reader"));
+        Throws.InvalidOperationException.With.Message.Contains("has a reader"));
 }

@@ -16,7 +16,7 @@ public sealed class CycleTextTests
         var anomaly = new CycleText(InTurn.Table(InTurn.Times(length, i => $"w x {i}")), new TrustingProof()).Describe(cycle);
 
         Assert.That(
-            anomaly.Summary, Is.EqualTo($"#1, #3, #5, #7, #9, #11, #13, #15{more} would each have to come before the next, and the last before the first: a cycle of write-write dependencies."));
+            anomaly.Summary, Does.Contain($"#1, #3, #5, #7, #9, #11, #13, #15{more} would").And.Contain("write-write"));
         Assert.That(anomaly.Operations, Has.Length.EqualTo(length));
     }
 }

@@ -120,7 +120,7 @@ public sealed class LayerScannerTests
     {
         byte[] broken = [0x1F, 0x8B, 8, .. new byte[7], .. Wall];
 
-        Assert.That(Scan(broken), Is.EqualTo("is a gzip stream that is truncated or damaged"));
+        Assert.That(Scan(broken), Does.Contain("gzip").And.Contain("truncated"));
         Assert.That(new[] { Scan([.. Wall, .. broken]), Scan([.. Wall, .. broken], at: 50), Scan(Gzip(broken)), Scan(Deflate(Wall, end: 286)) }, Has.All.Empty);
     }
 

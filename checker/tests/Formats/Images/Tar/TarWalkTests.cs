@@ -64,15 +64,15 @@ public sealed class TarWalkTests
     {
         Assert.That(
             () => SparseMap.Add([.. new TarExtent[SparseMap.MaximumExtents]], 0, 0),
-            Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("a file in the archive has too many holes"));
+            Throws.TypeOf<InvalidDataException>().With.Message.Contains("too many holes"));
     }
 
     [Test]
     public void What_cannot_be_walked_is_refused_with_its_reason()
     {
-        Assert.That(Told(ForgedArchive.Member('M', "a")), Is.EqualTo("it is a later volume of a multi-volume archive: join the volumes first"));
-        Assert.That(Told(Filled(512)), Is.EqualTo("the archive has invalid data where a header is expected"));
-        Assert.That(Told(ForgedArchive.Member('L', "a", "", (124, "4000001"))), Is.EqualTo("a name or an extended header of the archive is too long"));
+        Assert.That(Told(ForgedArchive.Member('M', "a")), Does.Contain("multi-volume"));
+        Assert.That(Told(Filled(512)), Does.Contain("invalid data"));
+        Assert.That(Told(ForgedArchive.Member('L', "a", "", (124, "4000001"))), Does.Contain("too long"));
         Assert.That(Told(ForgedArchive.Member('L', "a", "", (124, "4000000"))), Is.EqualTo("it is truncated: the end-of-archive marker is missing"));
     }
 

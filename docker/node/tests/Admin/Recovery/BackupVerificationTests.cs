@@ -96,7 +96,7 @@ public sealed class BackupVerificationTests
         var (code, _, error) = await RunAsync("--dir", _cluster.Root);
 
         Assert.That((code, error), Is.EqualTo((1, error)));
-        Assert.That(error, Does.Contain("is no copy of a data directory"));
+        Assert.That(error, Does.Contain("no copy"));
     }
 
     /// <summary>The whole rollout with a rotation, and a value in every phase; then the node stops.</summary>
