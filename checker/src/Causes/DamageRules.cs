@@ -147,7 +147,8 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         if (events.Exists(happened => !(happened.Time > shown)
             && happened is { Name: StartReason.Newcomer, Data: NodeStarted { Result: StartResult.Ready } }))
             return "newcomer";
-        var installed = events.Exists(happened => happened.Data is SnapshotInstalled or RaftObserved { Change: RaftChange.SnapshotInstalled });
+        var installed = events.Exists(
+            happened => happened.Data is SnapshotInstalled or RaftObserved { Change: RaftChange.SnapshotInstalled });
         return installed || logs.FindRestoredSnapshots(node).Any() ? "snapshot" : null;
     }
 

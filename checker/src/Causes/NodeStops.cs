@@ -64,7 +64,8 @@ internal static partial class NodeStops
         run.Timeline.Any(happened =>
             happened.Time > time && happened.Nodes.FirstOrDefault() == node && happened.Data is NodeStarted { Result: StartResult.Ready });
 
-    private static NodeError? FindCrash(ImmutableArray<string> output, int? code) => FatalReports.Parse(output).LastOrDefault(error => error.IsCrash && (!error.IsRace || code == RaceCode));
+    private static NodeError? FindCrash(ImmutableArray<string> output, int? code) =>
+        FatalReports.Parse(output).LastOrDefault(error => error.IsCrash && (!error.IsRace || code == RaceCode));
 
     /// <summary>A node's background tasks may still log after it has said why it stops.</summary>
     private static string? FindFatalLine(ImmutableArray<string> output) =>

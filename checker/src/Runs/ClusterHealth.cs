@@ -5,7 +5,8 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Runs;
 
-/// <summary>Tells when a cluster owed service: no fault was active, a majority ran, no election was due, and no node had a spoilt disk.</summary>
+/// <summary>Tells when a cluster owed service: no fault was active, a majority ran, no election was due,
+/// and no node had a spoilt disk.</summary>
 internal sealed class ClusterHealth(RunRecord run, HealthyTime healthy)
 {
     /// <summary>How long a cluster may take to settle after a fault, a start or a rollout step, in nanoseconds.</summary>

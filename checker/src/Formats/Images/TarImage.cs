@@ -4,7 +4,8 @@ using Elastickv.Jepsen.Checker.Formats.Images.Tar;
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>
-/// Disk images from a tar stream, plain, gzip, xz or zstd, POSIX or GNU, sparse files included. The files are spilled to a private folder, with
+/// Disk images from a tar stream, plain, gzip, xz or zstd, POSIX or GNU, sparse files included.
+/// The files are spilled to a private folder, with
 /// holes where they hold zeros, and removed when this is disposed; their names inside the archive are never used as names on this machine.
 /// </summary>
 public sealed class TarImage : IDisposable
@@ -30,7 +31,8 @@ public sealed class TarImage : IDisposable
     /// <inheritdoc cref="DiskImage.Unseen"/>
     public ImmutableArray<string> Unseen { get; private set; } = [];
 
-    /// <summary>Whether a file begins as an archive does: with a compression header, or with a tar header whose checksum is right.</summary>
+    /// <summary>Whether a file begins as an archive does: with a compression header,
+    /// or with a tar header whose checksum is right.</summary>
     public static bool Begins(ReadOnlySpan<byte> head) =>
         UnpackedArchive.CompressionOf(head) is not null || TarHeader.IsHeader(head);
 

@@ -90,7 +90,8 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         var scenarios = names.IsEmpty ? [] : NameChoice.Read("scenario", names, AllScenarios);
         foreach (var run in part.Scenarios.Where(ScenarioFile.IsPath).SelectMany(path => FileRuns(path, part)))
             yield return run;
-        ImmutableArray<string?> workloads = part.Workloads.IsEmpty ? [part.Mix] : [.. NameChoice.Read("workload", part.Workloads, Workloads)];
+        ImmutableArray<string?> workloads =
+            part.Workloads.IsEmpty ? [part.Mix] : [.. NameChoice.Read("workload", part.Workloads, Workloads)];
         foreach (var seed in part.Seeds)
         {
             // A scenario that is asked for by name is planned in any case, and refused if it makes no sense.

@@ -13,7 +13,11 @@ internal static class DoctorCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var store = new Option<string>("--store") { Description = "The folder that stores the runs.", DefaultValueFactory = _ => StoreLocation.Default };
+        var store = new Option<string>("--store")
+        {
+            Description = "The folder that stores the runs.",
+            DefaultValueFactory = _ => StoreLocation.Default,
+        };
         var command = new Command("doctor", "Check whether this machine can run a cluster: node, memory, disk, ports, Docker Engine, images and kernel.") { store };
         command.SetAction((parsed, stop) => ExamineAsync(parsed.GetRequiredValue(store), faults, parsed.InvocationConfiguration.Output, stop));
         return command;

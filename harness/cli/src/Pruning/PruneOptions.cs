@@ -28,7 +28,8 @@ internal sealed partial class PruneOptions
     };
 
     private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Lists what would be removed, and removes nothing." };
-    private readonly Option<string> _store = new("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => StoreLocation.Default };
+    private readonly Option<string> _store =
+        new("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => StoreLocation.Default };
 
     public IEnumerable<Option> All => [_olderThan, _keep, _maxSize, _includeInvalid, _dryRun, _store];
 

@@ -52,7 +52,8 @@ internal sealed class ClusterOptions
         Description = "Leaves the files of the stored disks as the nodes wrote them, without trimming or compression.",
     };
 
-    private readonly Option<string> _store = new("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => StoreLocation.Default };
+    private readonly Option<string> _store =
+        new("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => StoreLocation.Default };
 
     public IEnumerable<Option> All =>
     [

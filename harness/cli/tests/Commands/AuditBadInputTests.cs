@@ -8,7 +8,8 @@ public sealed class AuditBadInputTests : AuditFixture
         Unpack("rotated.tar.gz");
 
         (await AuditAsync("--disk", $"n1={InFolder("rotated/n1")}", "--disk", $"n1={InFolder("rotated/n1/")}")).IsBadInput("given twice");
-        (await AuditAsync("--disk", $"n1={InFolder("rotated/n1")}", "--disk", $"n2={InFolder("rotated/n1")}")).IsBadInput("already given as n1");
+        (await AuditAsync("--disk", $"n1={InFolder("rotated/n1")}", "--disk", $"n2={InFolder("rotated/n1")}"))
+            .IsBadInput("already given as n1");
     }
 
     [TestCase("(\u00b5/\u00fd", "zstd")]
@@ -19,7 +20,9 @@ public sealed class AuditBadInputTests : AuditFixture
 
     [Test]
     public async Task A_value_of_an_unknown_phase_is_bad_input() =>
-        (await AuditAsync("--disk", Disk("rotated.tar.gz"), "--canaries", Write("given", """{"phase":"phase7","key":"k","value":"AAAA","acked":true}""" + "\n"))).IsBadInput("unknown phase 'phase7'");
+        (await AuditAsync("--disk", Disk("rotated.tar.gz"), "--canaries",
+            Write("given", """{"phase":"phase7","key":"k","value":"AAAA","acked":true}""" + "\n")))
+            .IsBadInput("unknown phase 'phase7'");
 
     [Test]
     public async Task An_archive_that_is_cut_off_is_bad_input()
@@ -41,10 +44,12 @@ public sealed class AuditBadInputTests : AuditFixture
         (await AuditAsync("--disk", Disk("rotated.tar.gz"), "--disk", $"n1={device}")).IsBadInput("device");
 
     [Test]
-    public async Task AFolder_with_nothing_of_a_node_is_bad_input() => (await AuditAsync("--disk", $"n1={Directory.CreateDirectory(InFolder("empty")).FullName}")).IsBadInput("wal/, fsm.db/");
+    public async Task A_folder_with_nothing_of_a_node_is_bad_input() =>
+        (await AuditAsync("--disk", $"n1={Directory.CreateDirectory(InFolder("empty")).FullName}"))
+        .IsBadInput("wal/, fsm.db/");
 
     [Test]
-    public async Task AFolder_of_several_nodes_must_hold_the_one_that_is_named()
+    public async Task A_folder_of_several_nodes_must_hold_the_one_that_is_named()
     {
         Unpack("rotated.tar.gz");
         CopyFolder(InFolder("rotated/n1"), InFolder("rotated/n2"));
@@ -54,13 +59,17 @@ public sealed class AuditBadInputTests : AuditFixture
     }
 
     [Test]
-    public async Task A_damaged_archive_is_bad_input() => (await AuditAsync("--disk", $"n1={Write("bad.tar.gz", "\u001f\u008bnonsense")}")).IsBadInput("bad.tar.gz");
+    public async Task A_damaged_archive_is_bad_input() =>
+        (await AuditAsync("--disk", $"n1={Write("bad.tar.gz", "\u001f\u008bnonsense")}"))
+        .IsBadInput("bad.tar.gz");
 
     [Test]
     public async Task A_kek_that_is_no_key_or_another_cluster_s_is_bad_input()
     {
-        (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", Write("short", "31 bytes are not enough for it."))).IsBadInput("32 raw bytes");
-        (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", Write("other", new string('k', 32)))).IsBadInput("the KEK of this cluster");
+        (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", Write("short", "31 bytes are not enough for it.")))
+            .IsBadInput("32 raw bytes");
+        (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", Write("other", new string('k', 32))))
+            .IsBadInput("the KEK of this cluster");
         (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", InFolder("missing"))).IsBadInput("missing");
         (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", Folder)).IsBadInput("is a folder");
     }

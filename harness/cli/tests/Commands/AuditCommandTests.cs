@@ -23,7 +23,7 @@ public sealed class AuditCommandTests : AuditFixture
     }
 
     [Test]
-    public async Task GroupFolders_are_one_node_and_its_Raft_logs_are_reported_as_readable()
+    public async Task Group_folders_are_one_node_and_its_Raft_logs_are_reported_as_readable()
     {
         foreach (var group in new[] { "group-1", "group-2" })
         {

@@ -22,7 +22,8 @@ public abstract class AuditFixture
     [TearDown]
     public void RemoveFolder() => Directory.Delete(Folder, recursive: true);
 
-    private protected Task<CommandLineRun> AuditAsync(params string[] options) => CommandLineRun.OfAsync(["audit", .. options, "--kek", InFolder("kek")]);
+    private protected Task<CommandLineRun> AuditAsync(params string[] options) =>
+        CommandLineRun.OfAsync(["audit", .. options, "--kek", InFolder("kek")]);
 
     private protected string InFolder(string name) => Path.Combine(Folder, name);
 

@@ -242,7 +242,8 @@ public sealed class NodeKeeper : INodeKeeper
         if (_cluster.Groups > 1)
             return await _members.HasAnyKeysAsync(cancellationToken)
                 && await _sidecars.RebuildAndStartAsync(node, limit, cancellationToken);
-        if (!_cluster.Abilities.ResyncsSidecar && node.Status.Membership == Membership.Voter && await _members.HasAnyKeysAsync(cancellationToken))
+        if (!_cluster.Abilities.ResyncsSidecar && node.Status.Membership == Membership.Voter
+            && await _members.HasAnyKeysAsync(cancellationToken))
             return await _sidecars.RebuildAndStartAsync(node, limit, cancellationToken);
         _timeline.Record(
             RunEventKind.Note,

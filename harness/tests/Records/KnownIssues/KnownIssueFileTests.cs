@@ -60,7 +60,8 @@ public sealed class KnownIssueFileTests : IDisposable
             Throws.TypeOf<MalformedInputException>().With.Message.Contains("unknown issue x"));
     }
 
-    [TestCase("is in clear, though", "the row of r1 on n1 is in cleartext, although it was written at index 9, after the storage cutover (5)")]
+    [TestCase("is in clear, though",
+        "the row of r1 on n1 is in cleartext, although it was written at index 9, after the storage cutover (5)")]
     [TestCase("^n2 ended by itself at .* s: exit 1", "n2 exited unexpectedly at 3.7 s: exit 1: halt")]
     [TestCase(
         "stands in clear in the store of n2, which is sealed since",

@@ -15,7 +15,8 @@ internal sealed class RegisterProofTests
     [TestCase("w x 1; w y 1 | w y 2 | w y 3; w z 1 | r x 1; r y 3 | r z 1; r y 2 | r x 1; r y 2", "#11")]
     public void An_inferred_order_is_proven_by_the_reader_that_saw_both_writers(string history, string reader) => Assert.That(
         Explain(history, DependencyKind.Inferred),
-        Does.Contain("T1 wrote 1 to y").And.Contain("older than T2's 2").And.Contain($"{reader} read 2").And.Contain("x as 1").And.Contain("#1 wrote"));
+        Does.Contain("T1 wrote 1 to y").And.Contain("older than T2's 2")
+            .And.Contain($"{reader} read 2").And.Contain("x as 1").And.Contain("#1 wrote"));
 
     [Test]
     public void A_missed_write_is_proven_by_its_order_with_the_version_that_was_read() => Assert.That(

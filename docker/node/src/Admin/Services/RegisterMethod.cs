@@ -31,7 +31,8 @@ internal sealed class RegisterMethod(IEncryptionState state, MutationGate gate, 
             && state.FindWriter(writer.DekId, writer.NodeId16) is not { LastSeenEpoch: > 0 };
         if (!(TakesStrangers && isHarmless))
             await CheckAsync(writer, sidecar, cancellationToken);
-        return new RegisterEncryptionWriterResponse { AppliedIndex = await proposer.ProposeAsync(RegistrationEntry.Encode(writer), ProposalKind.Admin, turn.Term) };
+        var index = await proposer.ProposeAsync(RegistrationEntry.Encode(writer), ProposalKind.Admin, turn.Term);
+        return new RegisterEncryptionWriterResponse { AppliedIndex = index };
     }
 
     private async Task CheckAsync(Registration writer, Sidecar sidecar, CancellationToken cancellationToken)

@@ -30,7 +30,10 @@ export const short = number => number === null || number === undefined ? "–" :
 
 export function facts({ seed, settings, scenario }, card) {
   return {
-    started: moment(card.started), seed: String(card.seed ?? seed), scenario: scenario?.name, defect: settings.defect, workload: settings.workload,
-    nodes: settings.nodes, load: `${settings.concurrency} clients, up to ${settings.rate} operations a second, ${settings["time-limit"]} s`, faults: settings.faults?.join(", "),
+    started: moment(card.started), seed: String(card.seed ?? seed), scenario: scenario?.name,
+    defect: settings.defect, workload: settings.workload,
+    nodes: settings.nodes,
+    load: `${settings.concurrency} clients, up to ${settings.rate} operations a second, ${settings["time-limit"]} s`,
+    faults: settings.faults?.join(", "),
   };
 }

@@ -11,7 +11,8 @@ const [AxisHeight, RowHeight, KeyHeight, LogHeight] = [20, 20, 17, 14];
 
 /** What the cluster went through, row by row: phases, steps of the rollout, nodes, data keys and logs. */
 export const lanes = new Surface(
-  "Phases, rollout steps, nodes with their faults and leaders, data keys and logs over time. The Events and Logs tabs list the same as text.",
+  "Phases, rollout steps, nodes with their faults and leaders, data keys and logs over time. " +
+    "The Events and Logs tabs list the same as text.",
   () => AxisHeight + RowHeight * (2 + hasFindings() + app.content.nodes.length) + KeyHeight * purposes().length + 6
     + LogHeight * loggingNodes().length,
   (context, area) => {
