@@ -5,7 +5,7 @@ internal static class Eventually
 {
     public static async Task IsTrue(Func<bool> condition, string what)
     {
-        for (var i = 0; i < 6000; i++)
+        for (var i = 0; i < 30_000; i++)
         {
             if (condition())
                 return;

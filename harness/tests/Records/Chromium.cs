@@ -18,12 +18,14 @@ internal sealed class Chromium(IPlaywright playwright, IBrowser browser) : IAsyn
             Assert.Ignore("There is no Chromium on the PATH: apt-get install chromium");
         Assertions.SetDefaultExpectTimeout(Patience);
         var playwright = await Playwright.CreateAsync();
-        return new Chromium(playwright, await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions { ExecutablePath = program, Args = ["--no-sandbox"] }));
+        return new Chromium(playwright, await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions { ExecutablePath = program, Args = ["--no-sandbox", "--disable-gpu", "--disable-software-rasterizer"] }));
     }
 
-    /// <summary>A new page; what it complains of is added to the list.</summary>
+    /// <summary>A new page in place of the last; what it complains of is added to the list.</summary>
     public async Task<IPage> OpenAsync(List<string> troubles, ColorScheme scheme = ColorScheme.Light)
     {
+        foreach (var context in browser.Contexts.ToList())
+            await context.CloseAsync();
         var page = await browser.NewPageAsync(new BrowserNewPageOptions { ColorScheme = scheme, ViewportSize = new ViewportSize { Width = 1400, Height = 860 } });
         page.SetDefaultTimeout(Patience);
         page.PageError += (_, error) => troubles.Add(error);

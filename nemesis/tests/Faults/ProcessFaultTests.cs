@@ -35,7 +35,7 @@ public class ProcessFaultTests : FaultFixture
         var fault = On("n2", new ClockDrift { Seconds = -2 });
 
         await BeginAsync(fault);
-        await Task.Delay(200);
+        await Task.Delay(TimeSpan.FromSeconds(10), Events.Clock.Time);
         await EndAsync(fault);
 
         var offsets = Cluster.MemoryNodes[1].Calls.Where(call => call.StartsWith("clock ", StringComparison.Ordinal)).Select(call => double.Parse(call[6..], CultureInfo.CurrentCulture)).ToList();
@@ -49,7 +49,7 @@ public class ProcessFaultTests : FaultFixture
         var fault = On("n2", new ClockStrobe { Seconds = 5 });
 
         await BeginAsync(fault);
-        await Task.Delay(200);
+        await Task.Delay(TimeSpan.FromSeconds(10), Events.Clock.Time);
         await EndAsync(fault);
 
         Assert.That(Cluster.MemoryNodes[1].Calls, Does.Contain("clock 5"));

@@ -1,3 +1,4 @@
+using DotNet.Testcontainers.Images;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
@@ -13,6 +14,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 /// Containers of nodes that ask each other by datagrams: what only packets show, for a stream loses nothing and brings nothing twice, and what is done to the clock and the disk of a container
 /// in another way than to those of a process.
 /// </summary>
+[Parallelizable(ParallelScope.Children)]
 public sealed class ContainerBiteTests
 {
     private const double Share = 0.3;
@@ -28,7 +30,7 @@ public sealed class ContainerBiteTests
     }.ToDictionary(bite => bite.Fault.Name);
 
     private EngineClient? _engine;
-    private SmallImage? _images;
+    private IFutureDockerImage? _image;
 
     /// <summary>The faults that are shown here.</summary>
     public static IEnumerable<string> Names => Bites.Keys;
@@ -37,14 +39,18 @@ public sealed class ContainerBiteTests
     public async Task OneTimeSetUpAsync()
     {
         _engine = await RealEngine.ConnectAsync();
-        _images = await SmallImage.CreateAsync(_engine);
+        _image = await SmallImage.CreateAsync(_engine);
     }
 
     [OneTimeTearDown]
     public async Task OneTimeTearDownAsync()
     {
-        if (_images is not null)
-            await _images.DisposeAsync();
+        if (_image is not null)
+        {
+            await _image.DeleteAsync();
+            await _image.DisposeAsync();
+        }
+
         _engine?.Dispose();
     }
 
@@ -58,14 +64,13 @@ public sealed class ContainerBiteTests
         Assert.That((await RunAsync(flaw, fault)).Verdict, Is.EqualTo(Verdict.Invalid));
     }
 
-    /// <summary>Without the fault nobody would know; unless the machine is so busy that a datagram is overtaken by itself.</summary>
+    /// <summary>Without the fault nobody would know.</summary>
     [TestCase(Flaw.Unconfirmed)]
     [TestCase(Flaw.Orderly)]
     [TestCase(Flaw.Dated)]
     [TestCase(Flaw.Unflushed)]
     [TestCase(Flaw.Overfull)]
     [TestCase(Flaw.Hasty)]
-    [Retry(3)]
     public async Task Nothing_is_found_where_nothing_happens(Flaw flaw) => IsValid(await RunAsync(flaw));
 
     [Test]
@@ -74,10 +79,19 @@ public sealed class ContainerBiteTests
     private static void IsValid(RunVerdict verdict) =>
         Assert.That(verdict.Verdict, Is.EqualTo(Verdict.Valid), string.Join('\n', verdict.Results.SelectMany(result => result.Findings.Select(finding => $"{result.Checker}: {finding.Message}"))));
 
-    private async Task<RunVerdict> RunAsync(Flaw flaw, params Fault[] faults)
+    private static async Task<RunVerdict> RunAsync(Flaw flaw, params Fault[] faults)
     {
         using var folder = new TestFolder();
-        var options = new DockerClusterOptions { Engine = EngineAddress.FromEnvironment(), Image = await _images!.WithAsync(flaw), RunDirectory = folder.At("run"), HasVolumes = faults.Any(fault => fault.NeedsVolumes) };
+        var options = new DockerClusterOptions
+        {
+            Engine = EngineAddress.FromEnvironment(),
+            Image = SmallImage.Name,
+            Tuning = Trial.TuningOf(flaw, faults),
+            RunDirectory = folder.At("run"),
+            HasVolumes = faults.Any(fault => fault.NeedsVolumes),
+        };
+        if (options.HasVolumes && !Environment.IsPrivilegedProcess)
+            Assert.Ignore("disk faults need root");
         await using var cluster = await DockerCluster.CreateAsync(options, TimeProvider.System, default);
         Assert.That(faults.Select(fault => fault.ObstacleOn(cluster.Machine)), Is.All.Null);
         return await Trial.RunAsync(cluster, faults);

@@ -7,8 +7,6 @@ namespace Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 /// <summary>How <see cref="SmallNode"/>s ask their leader where packets are lost or doubled: one datagram is a question, another its answer.</summary>
 internal sealed class DatagramLink(Flaw flaw, IPEndPoint leader) : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(250);
-
     private readonly SemaphoreSlim _turn = new(1);
     private readonly UdpClient _shared = Open(leader);
 
@@ -59,7 +57,7 @@ internal sealed class DatagramLink(Flaw flaw, IPEndPoint leader) : IDisposable
         await socket.SendAsync(Encoding.ASCII.GetBytes($"{Guid.NewGuid():N} {line}"));
         if (flaw == Flaw.Unconfirmed && line.StartsWith("SET", StringComparison.Ordinal))
             return "OK";
-        using var patience = new CancellationTokenSource(Patience);
+        using var patience = new CancellationTokenSource(SmallNode.Patience);
         try
         {
             return Encoding.ASCII.GetString((await socket.ReceiveAsync(patience.Token)).Buffer);

@@ -15,7 +15,7 @@ internal sealed class LineWorkload : IWorkload
 {
     /// <summary>Written by everyone all the time, and read.</summary>
     private const string Busy = "a";
-    private const int MostKeys = 100;
+    private const int MostKeys = 300;
 
     private static readonly Invocation Read = ReadOf(Busy);
 

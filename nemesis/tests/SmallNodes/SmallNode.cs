@@ -16,10 +16,16 @@ internal sealed class SmallNode(Flaw flaw, SmallStore? store, IPEndPoint leader,
     /// <summary>The variable that is there if nodes ask each other by datagrams, and not by streams.</summary>
     public const string DatagramVariable = "SMALL_NODE_DATAGRAMS";
 
+    /// <summary>The variable that is set if no fault is planned.</summary>
+    public const string CalmVariable = "SMALL_NODE_CALM";
+
     private const string First = "n1";
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(250);
 
     private readonly ConcurrentDictionary<string, string> _known = new();
+
+    /// <summary>How long an answer may take. Without faults it is long, or a busy machine would act as one.</summary>
+    public static TimeSpan Patience { get; } =
+        TimeSpan.FromSeconds(Environment.GetEnvironmentVariable(CalmVariable) is null ? 0.25 : 60);
 
     public static async Task<int> RunAsync(string[] arguments)
     {
@@ -62,7 +68,9 @@ internal sealed class SmallNode(Flaw flaw, SmallStore? store, IPEndPoint leader,
                     continue;
                 }
 
-                await connection.WriteAsync(store is null ? await AskAsync(line, words) : Execute(words));
+                // The first node asks itself, so that its reads queue behind the writes that nobody waited for.
+                var asks = store is null || (flaw == Flaw.Unconfirmed && datagrams is not null);
+                await connection.WriteAsync(asks ? await AskAsync(line, words) : Execute(words));
             }
         }
         catch (Exception exception) when (exception is IOException or SocketException)

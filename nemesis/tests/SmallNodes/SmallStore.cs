@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 internal sealed class SmallStore(string folder, bool isEncrypted, Flaw flaw)
 {
     private const int Block = 4096;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(0.5);
+    private static readonly TimeSpan Patience = SmallNode.Patience * 2;
 
     private readonly Lock _lock = new();
     private readonly string _path = Path.Combine(folder, flaw == Flaw.Forgetful && isEncrypted ? "sealed" : "log");

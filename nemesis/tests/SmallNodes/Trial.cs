@@ -11,6 +11,7 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Harness.Runs.Workers;
+using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
 using Elastickv.Jepsen.Harness.Tests.Plans;
 
@@ -20,6 +21,8 @@ namespace Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 internal static class Trial
 {
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(0.4);
+
+    /// <summary>How long a fault lasts at first. Each retry of a test triples it.</summary>
     private static readonly TimeSpan Lasts = TimeSpan.FromSeconds(0.8);
 
     /// <param name="flaw">What the nodes do wrongly.</param>
@@ -34,7 +37,7 @@ internal static class Trial
                 NodeBinary = TestProgram.Path,
                 RunDirectory = Path.Combine(folder.FullName, "run"),
                 RegistryFolder = Path.Combine(folder.FullName, "registry"),
-                Environment = ImmutableDictionary<string, string>.Empty.Add(SmallNode.Variable, $"{flaw}"),
+                Tuning = TuningOf(flaw, faults),
                 HasVolumes = faults.Any(fault => fault.NeedsVolumes),
             };
             await using var cluster = await ProcessCluster.CreateAsync(options, TimeProvider.System, default);
@@ -50,6 +53,13 @@ internal static class Trial
         {
             folder.Delete(recursive: true);
         }
+    }
+
+    /// <summary>Tells the nodes their flaw, and whether faults are planned.</summary>
+    public static NodeTuning TuningOf(Flaw flaw, Fault[] faults)
+    {
+        var variables = ImmutableSortedDictionary<string, string>.Empty.Add(SmallNode.Variable, $"{flaw}");
+        return new() { ExtraVariables = faults.Length > 0 ? variables : variables.Add(SmallNode.CalmVariable, "yes") };
     }
 
     /// <summary>The same with nodes that are there, and not started yet.</summary>
@@ -72,11 +82,11 @@ internal static class Trial
         var watch = new ExitWatch(cluster, keeper, events.Timeline, time).WatchAsync(watching.Token);
         using var working = new CancellationTokenSource();
         var work = new WorkerPool(cluster, workload, history, numbers, (ClientGate)scene.Clients, time).RunAsync(PlanSample.Settings with { Rate = 300, Concurrency = 6 }, new SeededRandom(7), working.Token);
-        await Task.Delay(Calm);
+        await Task.WhenAll(Task.Delay(Calm), Eventually.IsTrue(() => cluster.Nodes.All(HasServed), "all nodes serve"));
         foreach (var fault in faults)
         {
             await fault.BeginAsync(scene, default);
-            await Task.Delay(Lasts);
+            await Task.Delay(Lasts * Math.Pow(3, TestContext.CurrentContext.CurrentRepeatCount));
             await fault.EndAsync(scene, default);
             await Task.Delay(Calm);
         }
@@ -90,5 +100,10 @@ internal static class Trial
         await watch;
         var run = new RunRecord { History = new History([.. operations]), Timeline = [.. events.All], Nodes = [.. cluster.Nodes.Select(node => node.Id)], Disks = [] };
         return RunVerdict.Judge(run, [.. workload.Checkers, new LivenessChecker(LivenessProbe.Limit), new RefusalChecker()], default);
+
+        bool HasServed(INode node) => operations
+            .Where(operation => operation.Node == node.Id && operation.Type == OperationType.Ok)
+            .CountBy(operation => operation.Function)
+            .Count(function => function.Value > 2) == 2;
     }
 }

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Elastickv.Jepsen.Workloads.Redis;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Redis;
 
@@ -118,10 +119,14 @@ public sealed class RespClientTests
     [Test]
     public async Task A_timeout_after_sending_leaves_no_answer_and_a_late_reply_is_never_taken_for_another()
     {
-        var exchange = _client.ExchangeAsync(Ping, TimeSpan.FromMilliseconds(50), default);
+        var time = new FakeTimeProvider();
+        await using var client = new RespClient(_server.Address, time);
+        var exchange = client.ExchangeAsync(Ping, Long, default);
         using var connection = await _server.AcceptAsync();
+        await ScriptedServer.ExpectAsync(connection, PingWire);
+        time.Advance(Long);
         Assert.That(await exchange, Is.EqualTo(new RespExchange.NoAnswer("timeout")));
-        Assert.That(await _client.ExchangeAsync(Ping, Long, default), Is.InstanceOf<RespExchange.NotSent>());
+        Assert.That(await client.ExchangeAsync(Ping, Long, default), Is.InstanceOf<RespExchange.NotSent>());
     }
 
     [Test]

@@ -17,7 +17,7 @@ public sealed class MissingPartsOfFolderTests
 
     [Test]
     public void A_store_of_Pebble_has_its_small_files() => Assert.That(
-        Lacks(Sketch.Node("n1").WithStore()), Does.Contain("fsm.db/OPTIONS-").And.No.Member("its store (fsm.db)"));
+        Lacks(Sketch.Node("n1").WithStore()), Does.Contain("the options file of its store (fsm.db/OPTIONS-…)").And.No.Member("its store (fsm.db)"));
 
     [TestCase(1UL, false, false, null)]
     [TestCase(2UL, false, true, "the Raft snapshot at index 2, which its log refers to")]

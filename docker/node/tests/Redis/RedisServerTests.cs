@@ -55,7 +55,7 @@ public sealed class RedisServerTests
         using RawClient other = await ConnectToLeaderAsync(fixture);
         using (RawClient client = await ConnectToLeaderAsync(fixture))
             await client.SendAsync(RawClient.Encode("BLPOP", "l", "0"));
-        await Task.Delay(TimeSpan.FromMilliseconds(300));
+        await Task.Delay(TimeSpan.FromSeconds(2));
 
         await other.CallAsync("RPUSH", "l", "a");
         await Task.Delay(TimeSpan.FromMilliseconds(150));

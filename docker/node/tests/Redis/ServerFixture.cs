@@ -29,6 +29,7 @@ internal sealed class ServerFixture : IAsyncDisposable
         Address = "127.0.0.1:0",
         Inner = FrontEndCommands.All,
         RedisByRaftAddress = ImmutableDictionary<string, string>.Empty,
+        DialLimit = TimeSpan.FromSeconds(10),
         LeaderSearch = TimeSpan.FromMilliseconds(200),
         LeaderPoll = TimeSpan.FromMilliseconds(5),
     };

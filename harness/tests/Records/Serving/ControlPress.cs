@@ -13,6 +13,11 @@ internal static class ControlPress
               last = document.body.innerHTML;
           };
           const seen = () => document.documentElement.outerHTML + document.querySelectorAll(":checked").length + location.hash;
+          const changes = async before => {
+            for (let tries = 0; tries < 100 && seen() === before; tries++)
+              await settled();
+            return seen() !== before;
+          };
           const nameOf = control => [control.closest("main, header")?.id, control.className, control.dataset.verdict, control.matches(".mark") ? "" : control.textContent].filter(Boolean).join(" ");
           const isNew = control => control.checkVisibility() && !pressed.has(nameOf(control));
           for (const address of [`run=${run}`, `run=${run}&with=${other}`, "view=campaigns", "view=trends"])
@@ -24,7 +29,7 @@ internal static class ControlPress
                 break;
               pressed.add(nameOf(next));
               const before = seen();
-              if (next.target === "_blank" ? !(await fetch(next.href)).ok : (next.click(), await settled(), seen() === before))
+              if (next.target === "_blank" ? !(await fetch(next.href)).ok : (next.click(), await settled(), !await changes(before)))
                 dead.push(nameOf(next));
             }
           return [[...pressed], dead];

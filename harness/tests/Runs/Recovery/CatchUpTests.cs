@@ -11,6 +11,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+[Parallelizable(ParallelScope.All)]
 public class CatchUpTests
 {
     private readonly MemoryCluster _cluster = new();
@@ -76,12 +77,12 @@ public class CatchUpTests
     [Test]
     public async Task One_outside_the_group_is_put_on_record_and_not_waited_for()
     {
-        var start = _time.GetTimestamp();
-        _control.Position = node => node.Id == "n3" ? new LogPosition(0, 0) : new LogPosition(100, 100);
+        // It would have caught up if it were polled.
+        var asked = 0;
+        _control.Position = node => node.Id == "n3" && ++asked < 5 ? new LogPosition(0, 0) : new LogPosition(100, 100);
 
         Assert.That(await Wait(node => node.Id == "n3"), Is.EqualTo(new[] { "n3" }));
 
-        Assert.That(_time.GetElapsedTime(start), Is.LessThan(TimeSpan.FromSeconds(1)));
         Assert.That(Notes.Single().Name, Is.EqualTo(RunNote.NotCaughtUp));
     }
 

@@ -12,7 +12,7 @@ namespace Elastickv.Node.Tests.Hosting.Clusters;
 internal sealed class RolloutClient(TestCluster cluster) : IDisposable
 {
     private const int MostAttempts = 100;
-    private static readonly TimeSpan CallLimit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan CallLimit = TimeSpan.FromSeconds(30);
     private readonly RpcClient _rpc = new();
     private readonly KekWrapper _kek = KekFile.Load(cluster.KekFile());
 

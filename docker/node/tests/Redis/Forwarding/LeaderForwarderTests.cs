@@ -157,7 +157,7 @@ public sealed class LeaderForwarderTests
             await Task.Delay(Timeout.Infinite, self.Stopping);
         });
         await using var fixture = new ServerFixture();
-        RedisServerOptions options = ServerFixture.Options with { ForwardLimit = TimeSpan.FromMilliseconds(50) };
+        RedisServerOptions options = ServerFixture.Options with { ForwardLimit = TimeSpan.FromSeconds(2) };
         using RawClient client = await FollowAsync(fixture, peer.Address, options);
 
         Assert.That(await client.CallAsync("SET", "k", "v"), Is.EqualTo($"-ERR context deadline exceeded: leader {peer.Address}: i/o timeout"));

@@ -44,7 +44,7 @@ public class PeerSenderTests
         // More than the peer takes without reading, and less than the kernel takes from the sender.
         sender.Send(new Message { Type = MessageType.Append, From = 1, To = 2, Term = 3, Entries = [new Entry(3, 1, EntryType.Normal, new byte[16 * 1024])] });
 
-        using var second = await AcceptAsync(listener).WaitAsync(PeerConnection.Limit * 2);
+        using var second = await AcceptAsync(listener).WaitAsync(PeerConnection.Limit * 10);
     }
 
     [Test]
