@@ -124,7 +124,7 @@ soak: build ## Run rollouts without a defect over SEEDS; every one must be valid
 	@bad=0; for seed in $(SEEDS); do code=0; $(JEPSEN) rollout --seed $$seed --name soak $(call option,--driver,DRIVER) $(call option,--store,STORE) >/dev/null 2>&1 || code=$$?; \
 	  echo "seed $$seed: exit $$code"; [ $$code -eq 0 ] || bad=1; done; exit $$bad
 
-test: ## Build with analyzers and run every test; the last line is N passed, N failed, N skipped
+test: ## Build and run every test; the last line is N passed, N failed, N skipped
 	@CONFIGURATION=$(CONFIGURATION) .ci/test
 
 test-one: ## Run the tests whose name contains NAME: make test-one NAME=Sidecar
@@ -139,14 +139,14 @@ FORMAT := dotnet format $(SOLUTION) --no-restore --exclude-diagnostics CS8618
 format: ## Format the code
 	@dotnet restore $(SOLUTION) -v q && $(FORMAT)
 
-# The build runs the analyzers, so their slow pass is not repeated here.
+# make lint runs the analyzers, so their slow pass is not repeated here.
 format-check: ## Fail if the code is not formatted
 	@dotnet restore $(SOLUTION) -v q
 	@dotnet format whitespace $(SOLUTION) --no-restore --verify-no-changes
 	@dotnet format style $(SOLUTION) --no-restore --verify-no-changes --exclude-diagnostics CS8618
 
-lint: ## Lint the shell scripts and the JavaScript; make test lints C#
-	@.ci/lint
+lint: ## Run the C# analyzers, and lint the shell scripts, the Go and the JavaScript
+	@CONFIGURATION=$(CONFIGURATION) .ci/lint
 
 docs: build ## Regenerate docs/faults.md, docs/scenarios.md and the JSON Schemas
 	@$(JEPSEN) docs docs

@@ -25,7 +25,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [trouble, upstream-like, defects, signals, compatibility]
+        part: [trouble, upstream-like, defects, signals, compatibility, thorough]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-dotnet@v4

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Histories.Formats;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Banks;
@@ -38,6 +39,8 @@ namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 public class WorkloadRehearsals
 {
     private static IEnumerable<WorkloadKind> Kinds => Rehearsal.Kinds;
+
+    private static IEnumerable<ulong> Seeds => new ulong[] { 1, 2, 3 }.Take(Thoroughness.Of(3, quick: 1));
 
     /// <summary>For each workload stores that do it wrongly.</summary>
     private static readonly Mistake[] Mistakes =
@@ -116,7 +119,8 @@ public class WorkloadRehearsals
     ];
 
     [Test]
-    public async Task A_sound_store_is_valid([ValueSource(nameof(Kinds))] WorkloadKind kind, [Values(1ul, 2ul, 3ul)] ulong seed)
+    public async Task A_sound_store_is_valid(
+        [ValueSource(nameof(Kinds))] WorkloadKind kind, [ValueSource(nameof(Seeds))] ulong seed)
     {
         var result = await Rehearsal.RunAsync(new MemoryRedis(), seed, kind);
 

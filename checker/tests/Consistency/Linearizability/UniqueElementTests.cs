@@ -13,9 +13,9 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 /// <summary>The fast ways to decide sets and queues whose elements are unique, against the search, on histories too large for brute force.</summary>
 public sealed class UniqueElementTests
 {
-    private const int Histories = 10_000;
     private const int Calls = 30;
     private const int Elements = 8;
+    private static readonly int Histories = Thoroughness.Of(10_000, quick: 2_000);
 
     [Test]
     public void Queues_by_pattern_and_by_search_agree() => Compare(
@@ -96,7 +96,7 @@ public sealed class UniqueElementTests
         Assert.That(new GrowingSetProcedure().Decide(Partitions.Single(history.ToHistory()), Partitions.Budget()) is not null, Is.EqualTo(applies));
     }
 
-    private static OperationValue[] Subsets =>
+    private static OperationValue[] Subsets { get; } =
     [
         .. Enumerable.Range(0, 1 << Elements).Select(bits =>
             OperationValue.Of([.. Enumerable.Range(1, Elements).Where(i => (bits & (1 << (i - 1))) != 0).Select(i => OperationValue.Of(i))])),

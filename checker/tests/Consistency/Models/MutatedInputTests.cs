@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 public sealed class MutatedInputTests
 {
     /// <summary>A million of them where it is thorough.</summary>
-    private static readonly int InputsPerFormat = Thoroughness.Of(200_000);
+    private static readonly int InputsPerFormat = Thoroughness.Of(200_000, quick: 2_000);
 
     private const string JsonLines = """
         {"index":0,"time":1,"process":0,"type":"invoke","f":"write","key":"x","value":1}

@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Benchmarks;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
@@ -11,6 +12,8 @@ public sealed class LargeHistoryTests
 {
     private const int Transactions = 5000;
     private const int Many = 1000;
+
+    private static IEnumerable<int> Seeds => Enumerable.Range(1, Thoroughness.Of(3, quick: 1));
 
     [Test]
     public void A_store_that_behaves_is_found_to([Values] TransactionModel model, [Values(1, 2, 3)] int seed) =>
@@ -26,7 +29,7 @@ public sealed class LargeHistoryTests
 
     /// <summary>One read near the end sees its key as it was a while before.</summary>
     [Test]
-    public void One_stale_read_is_found_and_named([Values] TransactionModel model, [Values(1, 2, 3)] int seed)
+    public void One_stale_read_is_found_and_named([Values] TransactionModel model, [ValueSource(nameof(Seeds))] int seed)
     {
         var operations = Make(model, seed);
         var index = operations.FindIndex(Transactions, operation => operation.Type == OperationType.Ok && operation.Value[0][0].Text == "r" && CanAge(operation.Value[0][2]));

@@ -9,13 +9,14 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>
-/// A hundred thousand damaged files of each format that a disk is read from: no reader may throw, hang or take memory out of proportion, and where a format has checksums,
-/// nothing may be lost or changed without being listed.
+/// Damaged files of each format that a disk is read from: no reader may throw, hang or take memory out of proportion,
+/// and where a format has checksums, nothing may be lost or changed without being listed.
 /// </summary>
 public sealed class DamagedInputTests
 {
@@ -24,7 +25,7 @@ public sealed class DamagedInputTests
 
     private const int Seed = 20261122;
 
-    private const int Times = 100_000;
+    private static readonly int Times = Thoroughness.Of(100_000, quick: 10_000);
 
     private static readonly ForgedCluster Cluster = new();
     private static readonly ForgedNode Node = Cluster["n2"];
@@ -125,7 +126,8 @@ public sealed class DamagedInputTests
     {
         var value = Cluster.Bytes(32);
         var canary = new Canary(Phase.Phase2, "k", value, Acked: true);
-        Damage([.. "some text before "u8, .. Encodings.All[encoding](value), .. " and behind"u8], 600, "core", (image, notes) =>
+        var times = Thoroughness.Of(600, quick: 150);
+        Damage([.. "some text before "u8, .. Encodings.All[encoding](value), .. " and behind"u8], times, "core", (image, notes) =>
         {
             var result = new CanaryScanChecker().Check(TestRun.Of([image], [canary]), CancellationToken.None);
             return result.Findings.Select(finding => finding.Kind);

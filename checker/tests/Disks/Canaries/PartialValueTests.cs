@@ -2,6 +2,7 @@ using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Canaries;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
@@ -9,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 /// <summary>Values that are not all there: cut off, or cut in two by something that a format puts in between.</summary>
 public sealed class PartialValueTests
 {
-    private const int Rounds = 300;
+    private static readonly int Rounds = Thoroughness.Of(300, quick: 64);
     private static readonly byte[] Control = "a-value-of-phase-0-g7Qx9Lw2Zk"u8.ToArray();
 
     private readonly Random _random = new(17);

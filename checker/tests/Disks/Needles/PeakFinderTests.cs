@@ -19,7 +19,7 @@ public sealed class PeakFinderTests
             var peaks = Peaks(text, window);
 
             Assert.That(peaks.Except(found), Is.Empty, $"length {length}");
-            Assert.That(found, Is.Ordered.Ascending.And.Unique, $"length {length}");
+            Assert.That(found.SequenceEqual(found.Distinct().Order()), $"length {length}");
             Assert.That(found.All(position => position >= Margin && position < length - Margin), Is.True, $"length {length}");
             Assert.That(found.Except(peaks).Where(position => position >= window + Margin && position < length - 160), Is.Empty, $"length {length}");
         }

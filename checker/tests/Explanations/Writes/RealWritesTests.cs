@@ -32,10 +32,11 @@ public sealed class RealWritesTests
     [TestCaseSource(nameof(Cuts))]
     public void Only_its_own_mechanism_explains_a_run(string cut, string model, string kind)
     {
+        var run = LoggedRun.Read(cut);
         foreach (var (name, explanation) in Kinds)
         {
             var expected = (Verdict.Invalid, name == kind ? Verdict.Valid : Verdict.Invalid);
-            Assert.That(LoggedRun.Read(cut).Check(model, explanation), Is.EqualTo(expected), name);
+            Assert.That(run.Check(model, explanation), Is.EqualTo(expected), name);
         }
     }
 

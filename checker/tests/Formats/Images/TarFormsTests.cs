@@ -1,6 +1,7 @@
 using System.Text;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images;
 
@@ -48,7 +49,7 @@ public sealed class TarFormsTests
     {
         var bytes = Plain(form);
         var end = bytes.AsSpan().LastIndexOfAnyExcept((byte)0) + 1;
-        for (var length = 0; length <= end; length += 509)
+        for (var length = 0; length <= end; length += Thoroughness.Of(509, quick: 5 * 509))
             Assert.That(() => Dispose(bytes[..length]), Throws.TypeOf<InvalidDataException>(), $"cut at {length}");
     }
 

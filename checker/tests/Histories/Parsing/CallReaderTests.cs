@@ -5,12 +5,13 @@ using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Histories.Formats;
 using Elastickv.Jepsen.Checker.Histories.Parsing;
 using Elastickv.Jepsen.Checker.Tests.Consistency.Models;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Parsing;
 
 public sealed class CallReaderTests
 {
-    private const int MutatedTexts = 20_000;
+    private static readonly int MutatedTexts = Thoroughness.Of(20_000, quick: 5_000);
 
     private const string Lines = """
         {"index":0,"time":1,"process":0,"type":"invoke","f":"write","key":"x","value":1,"node":"n1"}

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
@@ -71,7 +72,7 @@ public sealed class AcceptKnownTests : IDisposable
     private static IEnumerable<TestCaseData> Damages() =>
         from run in new (string Name, int Seeds)[] { ("unregistered-nonce", 4), ("wiped-sidecar", 2), ("groups-lost-write", 1) }
         from damage in Enum.GetValues<Damage>()
-        from seed in Enumerable.Range(1, run.Seeds)
+        from seed in Enumerable.Range(1, Thoroughness.Of(run.Seeds, quick: 1))
         select new TestCaseData(run.Name, damage, seed);
 
     private static List<JsonNode> ReadLines(string path) =>

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Cli.Tests.Kills;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Tests;
@@ -47,10 +48,11 @@ public sealed partial class ClusterShapeTests : IDisposable
             node, $"#!/bin/sh\nenv >>'{_folder.At("env")}'\nexec '{SuiteProcess.Node}' \"$@\"\n");
         File.SetUnixFileMode(node, UnixFileMode.UserRead | UnixFileMode.UserExecute);
 
+        var scenario = ShortRollout.Write(_folder.Path, "short", nodes: Thoroughness.Of(3, quick: 1));
         var run = await RunAsync(
-            node, $"scenario rollout-quiet --no-compact --kek-service {kind.ToString().ToLowerInvariant()}");
+            node, $"scenario {scenario} --no-compact --kek-service {kind.ToString().ToLowerInvariant()}");
         var stored = Path.GetDirectoryName(Directory.GetFiles(
-            _folder.At("store", "rollout-quiet"), "plan.json", SearchOption.AllDirectories)
+            _folder.At("store", "short"), "plan.json", SearchOption.AllDirectories)
             .First())!;
         var token =
             System.Text.Encoding.ASCII.GetBytes(Token().Match(await File.ReadAllTextAsync(_folder.At("env"))).Value);

@@ -17,8 +17,11 @@ public sealed class KilledCampaignTests : IDisposable
     public async Task What_was_recorded_stays_and_only_the_rest_is_run()
     {
         var file = Path.Combine(_store, "two.json");
-        await File.WriteAllTextAsync(file, """{"complete": true, "parts": [{"scenarios": ["rollout-quiet", "incapable-joins"]}]}""");
-        string[] command = ["campaign", file, "--driver", "process", "--node-binary", SuiteProcess.Node, "--store", _store];
+        var (first, second) = (ShortRollout.Write(_store, "first", 1), ShortRollout.Write(_store, "second", 1));
+        await File.WriteAllTextAsync(
+            file, $$"""{"complete": true, "parts": [{"scenarios": ["{{first}}", "{{second}}"]}]}""");
+        string[] command =
+            ["campaign", file, "--jobs", "1", "--driver", "process", "--node-binary", SuiteProcess.Node, "--store", _store];
         string journal;
         using (var campaign = SuiteProcess.Start(command))
         {
@@ -28,7 +31,7 @@ public sealed class KilledCampaignTests : IDisposable
         }
 
         var recorded = JournalFile.Read<CampaignEntry>(journal).Single();
-        await File.AppendAllTextAsync(journal, """{"id":"incapable-no""");
+        await File.AppendAllTextAsync(journal, """{"id":"seco""");
 
         var again = await SuiteProcess.RunAsync(command);
 
@@ -40,7 +43,7 @@ public sealed class KilledCampaignTests : IDisposable
             // A busy machine may leave a run undecided, which is then tried once more.
             Assert.That(entries.Count(entry => entry.Id == recorded.Id), Is.EqualTo(VerdictOf(recorded) == Verdict.Unknown ? 2 : 1));
             Assert.That(entries.Select(entry => entry.Id).Distinct(), Has.Exactly(2).Items);
-            Assert.That(File.ReadAllText(Path.Combine(Path.GetDirectoryName(journal)!, "junit.xml")), Does.Contain("rollout-quiet ").And.Contain("incapable-joins "));
+            Assert.That(File.ReadAllText(Path.Combine(Path.GetDirectoryName(journal)!, "junit.xml")), Does.Contain("first").And.Contain("second"));
         });
     }
 

@@ -293,6 +293,7 @@ public sealed class DockerClusterTests
     }
 
     [Test]
+    [Category("Exclusive")]
     public async Task A_port_that_is_taken_is_told_and_nothing_is_left()
     {
         using var taken = new System.Net.Sockets.TcpListener(System.Net.IPAddress.Any, 0);
@@ -307,6 +308,7 @@ public sealed class DockerClusterTests
     }
 
     [Test]
+    [Category("Exclusive")]
     public async Task What_a_dead_run_left_behind_is_removed_and_what_lives_stays()
     {
         var dead = new Dictionary<string, string>(StringComparer.Ordinal)
@@ -326,6 +328,7 @@ public sealed class DockerClusterTests
 
     [TestCase(true)]
     [TestCase(false)]
+    [Category("Exclusive")]
     public async Task The_disks_of_a_killed_run_are_saved_to_its_folder_unless_told_not_to(bool saveDisks)
     {
         var folder = _folder.At($"killed-{saveDisks}");

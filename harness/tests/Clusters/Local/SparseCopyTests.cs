@@ -20,7 +20,8 @@ public sealed class SparseCopyTests
         }
         File.SetUnixFileMode(source, UnixFileMode.UserRead);
         await SparseCopy.CopyAsync(source, folder.At("copy"), default);
-        Assert.That(await File.ReadAllBytesAsync(folder.At("copy")), Is.EqualTo(await File.ReadAllBytesAsync(source)));
+        var (copy, original) = (await File.ReadAllBytesAsync(folder.At("copy")), await File.ReadAllBytesAsync(source));
+        Assert.That(copy.AsSpan().SequenceEqual(original));
         Assert.That(File.GetUnixFileMode(folder.At("copy")), Is.EqualTo(UnixFileMode.UserRead));
     }
 

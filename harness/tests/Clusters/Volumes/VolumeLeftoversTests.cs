@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Volumes;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Volumes;
 
 /// <summary>Moments at which a suite can be killed and nothing is mounted.</summary>
+[Category("Exclusive")]
 public sealed class VolumeLeftoversTests
 {
     private const string NameOfADeadOne = "elastickv-jepsen-999999999-1-n1";

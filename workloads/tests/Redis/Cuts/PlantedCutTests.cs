@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Redis;
 
@@ -12,8 +13,8 @@ namespace Elastickv.Jepsen.Workloads.Tests.Redis.Cuts;
 [TestFixture]
 internal sealed class PlantedCutTests
 {
-    /// <summary>Four writes, two kinds of replies and five places: 10,000 cuts in all.</summary>
-    private const int CutsPerPlace = 250;
+    /// <summary>Four writes, two kinds of replies and five places: 10,000 cuts in a thorough run.</summary>
+    private static readonly int CutsPerPlace = Thoroughness.Of(250, quick: 50);
     private const int AtOnce = 8;
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
@@ -25,7 +26,7 @@ internal sealed class PlantedCutTests
 
     [Test]
     public Task The_client_without_a_library_says_the_same([ValueSource(typeof(Write), nameof(Write.All))] Write write, [Values] bool isFollower) =>
-        CheckAsync(ClientKind.Raw, write, isFollower, CutsPerPlace / 10);
+        CheckAsync(ClientKind.Raw, write, isFollower, cutsPerPlace: 25);
 
     private static async Task CheckAsync(ClientKind client, Write write, bool isFollower, int cutsPerPlace)
     {

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Canaries;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
@@ -17,7 +18,10 @@ public sealed class EncodedAlignmentTests
     [TestCaseSource(typeof(Encodings), nameof(Encodings.All))]
     public void A_value_of_any_length_is_found_at_every_alignment(KeyValuePair<string, Func<byte[], byte[]>> encoding)
     {
-        foreach (var length in new[] { 16, 17, 20, 23, 24, 31, 32, 33, 47, 64, 100 })
+        int[] lengths = [16, 17, 20, 23, 24, 31, 32, 33, 47, 64, 100];
+        // The shortest is the hardest to find, so it is in every sample.
+        new Random(encoding.Key.Sum(letter => letter)).Shuffle(lengths.AsSpan(1));
+        foreach (var length in lengths.Take(Thoroughness.Of(lengths.Length, quick: 2)))
         {
             var value = NewBytes(length);
             var leak = encoding.Value(value);

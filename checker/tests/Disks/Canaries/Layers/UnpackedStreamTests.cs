@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Checker.Verdicts;
 using K4os.Compression.LZ4.Streams;
 using PackedMode = SharpCompress.Compressors.CompressionMode;
@@ -43,7 +44,8 @@ public sealed class UnpackedStreamTests
     [TestCaseSource(nameof(Pairs))]
     public void A_value_is_found_in_each_packing_and_in_each_inside_another(string inner, string outer)
     {
-        var content = Packings[inner](Log(length: 1_000_000));
+        var length = Thoroughness.Of(1_000_000, quick: outer == "gzip" ? 1_000_000 : 100_000);
+        var content = Packings[inner](Log(length));
 
         var alone = Scan("old", content);
         var inside = Scan("old", Packings[outer](content));

@@ -1,4 +1,5 @@
 using System.Text;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Encryption.Sidecars;
@@ -45,8 +46,8 @@ public sealed class KillSweepTests
     }
 
     /// <summary>The steps of an entry are the log's record (1) and its flush (2), the four of the sidecar (3 to 6) and the rows (7).</summary>
-    [Test]
-    public async Task Node_killed_in_the_midst_of_every_operation_starts_again_and_agrees([Values(2, 3, 5, 6, 7)] int step, [Values] bool leads)
+    [TestCaseSource(nameof(Kills))]
+    public async Task Node_killed_in_the_midst_of_every_operation_starts_again_and_agrees(int step, bool leads)
     {
         await _victim.StartAsync(step);
         foreach (var (name, run, isDone) in Operations)
@@ -80,6 +81,12 @@ public sealed class KillSweepTests
         Assert.That(_acknowledged.Where(pair => !values.Any(row => IsVersion(row, pair))), Is.Empty);
         Assert.That(_acknowledged, Has.Count.GreaterThanOrEqualTo(Operations.Count()), "control: something was acknowledged");
     }
+
+    /// <summary>Every step, in alternating roles; a thorough run takes each in both.</summary>
+    private static IEnumerable<TestCaseData> Kills =>
+        from step in new[] { 2, 3, 5, 6, 7 }.Index()
+        from role in Enumerable.Range(step.Index, Thoroughness.Of(2, quick: 1))
+        select new TestCaseData(step.Item, role % 2 == 1);
 
     /// <summary>In their order: what is done, how, and how it is seen to be done.</summary>
     private IEnumerable<(string Name, Func<Task> Run, Func<bool> IsDone)> Operations =>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Node.Raft;
 
 namespace Elastickv.Node.Tests.Raft.Simulation;
@@ -8,8 +9,8 @@ namespace Elastickv.Node.Tests.Raft.Simulation;
 /// </summary>
 public sealed class SimulationTests
 {
-    private const int DefaultSeeds = 1000;
     private const int MostSeedsForADefect = 10_000;
+    private static readonly int DefaultSeeds = Thoroughness.Of(1000, quick: 300);
 
     [Test]
     public void No_seed_breaks_a_property_of_Raft()
