@@ -68,7 +68,7 @@ public sealed record AvoidedFault(string Fault)
         All => true,
         Restarts => fault.RestartsNodes,
         Transfers => fault.TransfersLeadership,
-        Lagging => fault.DisablesNodes || fault.Group is "network" or "disk",
+        Lagging => fault.DisablesNodes || fault.Group is FaultGroup.Network or FaultGroup.Disk,
         Snapshots => fault.ForcesSnapshot || fault.WipesNodes,
         _ => Fault == fault.Name || Fault == fault.Group,
     };

@@ -31,4 +31,6 @@ public sealed record Plan
 
     /// <summary>What happens. A step may only wait for steps that stand before it.</summary>
     public required ImmutableArray<Step> Steps { get; init; }
+
+    internal PlanPolicy Policy => PlanPolicy.Of(this);
 }

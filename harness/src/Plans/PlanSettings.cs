@@ -97,9 +97,6 @@ public sealed record PlanSettings
     /// <summary>Whether a known issue asks for this <see cref="Workaround"/>.</summary>
     internal bool Uses(string workaround) => Avoid.Any(avoidance => avoidance.Workarounds.Contains(workaround));
 
-    /// <summary>Whether the user asked for a fault by its name.</summary>
-    internal bool Names(string fault) => (EveryPhase ? NamedFaults : Faults).Contains(fault);
-
     /// <summary>The same for those who start nodes.</summary>
     [JsonIgnore]
     public NodeTuning Tuning => new()

@@ -12,9 +12,7 @@ internal sealed record MakeLeader : NodeFault
 
     public override string Summary => "Transfers the leadership to a given node.";
 
-    public override bool OnlyByName => true;
-
-    public override bool TransfersLeadership => true;
+    public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.TransfersLeadership;
 
     public override ImmutableArray<Witness> Witnesses() => [RaftWitness.LeadsAgain];
 

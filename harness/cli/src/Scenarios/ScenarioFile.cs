@@ -105,7 +105,7 @@ internal sealed partial class ScenarioFile
         if (document.Steps.Count == 0)
             throw new PlanException("it has no steps; add one, such as {\"wait\": {\"delay\": 5}}.");
         var steps = StepReader.Read(document.Steps, settings.Nodes);
-        settings = settings with { Faults = [.. steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name).Distinct(StringComparer.Ordinal)] };
+        settings = settings with { Faults = PlanBuilder.ListFaults(steps) };
         if (document.RandomPlan is { } origin)
         {
             ScenarioNames.Require("required fault", origin.RequiredFaults, settings.Faults);

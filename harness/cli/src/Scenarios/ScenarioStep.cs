@@ -54,9 +54,6 @@ internal sealed record ScenarioStep
 
     public Trigger? When { get; init; }
 
-    /// <summary>The id of the step that heals a fault, unless the file gives another.</summary>
-    public static string HealId(string fault) => $"{fault}-end";
-
     /// <summary>Whether a trigger says when its wait begins. If it does not, its step follows the one before it.</summary>
     public static bool IsAnchored(Trigger when) => when.At is not null || !when.After.IsEmpty || when.During is not null;
 }

@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Cli.Scenarios;
 /// <summary>Turns the steps of a scenario file into those of a plan.</summary>
 internal sealed class StepReader
 {
-    private readonly List<Step> _steps = [];
+    private readonly PlanBuilder _plan = new();
     private readonly int _nodes;
 
     private StepReader(int nodes) => _nodes = nodes;
@@ -36,10 +36,10 @@ internal sealed class StepReader
             }
         }
 
-        var healed = reader._steps.OfType<FaultEndStep>().Select(step => step.Fault).ToList();
-        return reader._steps.OfType<FaultBeginStep>().FirstOrDefault(step => !healed.Contains(step.Id)) is { } open
+        var healed = reader._plan.Steps.OfType<FaultEndStep>().Select(step => step.Fault).ToList();
+        return reader._plan.Steps.OfType<FaultBeginStep>().FirstOrDefault(step => !healed.Contains(step.Id)) is { } open
             ? throw new PlanException($"the fault {open.Fault.Name} is never healed: give it \"seconds\", or add the step {{\"heal\": \"{open.Id}\"}}.")
-            : [.. reader._steps];
+            : reader._plan.Steps;
     }
 
     private static ScenarioStep Parse(JsonObject step)
@@ -62,23 +62,23 @@ internal sealed class StepReader
         else if (step.RolloutTo is { } last)
             AddRollout(last, when);
         else if (step.Rollout is { } action)
-            _steps.Add(new RolloutStep { Id = step.Id ?? action, When = when, Action = action, Key = step.Key });
+            _plan.Take(action, when, step.Key, step.Id);
         else if (step.Heal is { } healed)
-            _steps.Add(new FaultEndStep { Id = step.Id ?? ScenarioStep.HealId(healed), When = when, Fault = healed });
+            _plan.Heal(healed, when, step.Id);
         else if (step.Capture is { } stopped)
-            _steps.Add(new CaptureStep { Id = step.Id ?? $"{stopped}-capture", When = when, Fault = stopped, Label = step.Label ?? stopped });
+            _plan.Capture(stopped, when, step.Label ?? stopped, step.Id);
         else
-            _steps.Add(new WaitStep { Id = step.Id ?? $"wait-{_steps.OfType<WaitStep>().Count() + 1}", When = when, Quiet = step.Quiet });
+            _plan.Wait(when, step.Quiet, step.Id);
     }
 
     private Trigger Anchor(Trigger? when)
     {
         if (when is { Entries: < 0 })
             throw new PlanException("\"entries\" must not be negative.");
-        if (_steps.Count == 0)
+        if (_plan.LastId is not { } previous)
             return when ?? new Trigger { Entries = ScenarioStep.WarmUp };
         when ??= new Trigger();
-        return ScenarioStep.IsAnchored(when) ? when : when with { After = [_steps[^1].Id] };
+        return ScenarioStep.IsAnchored(when) ? when : when with { After = [previous] };
     }
 
     private void AddFault(string name, ScenarioStep step, Trigger when)
@@ -88,22 +88,21 @@ internal sealed class StepReader
         ScenarioNames.Require($"{name} parameter", parameters.Select(item => item.Key), ScenarioNames.ParametersOf(type).Select(property => property.Name));
         var targets = (step.Targets ?? [FaultTarget.Leader]).SelectMany(target => target == ScenarioStep.AllNodes ? NodeIds.All(_nodes) : [target]);
         var fault = (Fault)ConfigFile.Bind(parameters, type) with { Targets = [.. targets] };
-        var id = step.Id ?? $"f{_steps.OfType<FaultBeginStep>().Count() + 1}";
-        _steps.Add(new FaultBeginStep { Id = id, When = when, Fault = fault, MayCostQuorum = step.MayCostQuorum });
+        var id = _plan.Inject(fault, when, step.MayCostQuorum, step.Id);
         if (step.Seconds is { } length)
-            _steps.Add(new FaultEndStep { Id = ScenarioStep.HealId(id), When = new Trigger { After = [id], Delay = length }, Fault = id });
+            _plan.Heal(id, new Trigger { After = [id], Delay = length });
     }
 
     private void AddRollout(string last, Trigger when)
     {
         var order = RolloutAction.InOrder;
         ScenarioNames.Require("rollout step", [last], order);
-        var next = _steps.OfType<RolloutStep>().LastOrDefault() is { } taken ? ScenarioNames.Actions.IndexOf(taken.Action) + 1 : 0;
+        var next = _plan.Steps.OfType<RolloutStep>().LastOrDefault() is { } taken ? ScenarioNames.Actions.IndexOf(taken.Action) + 1 : 0;
         if (next > order.IndexOf(last))
             throw new PlanException($"the rollout is already past {last}; the order is {string.Join(", ", order)}.");
         foreach (var action in order[next..(order.IndexOf(last) + 1)])
         {
-            _steps.Add(new RolloutStep { Id = action, When = when, Action = action });
+            _plan.Take(action, when);
             when = new Trigger { After = [action] };
         }
     }

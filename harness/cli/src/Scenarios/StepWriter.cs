@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Cli.Scenarios;
@@ -33,7 +34,7 @@ internal static class StepWriter
             Id = step.Id,
             When = when,
         },
-        FaultEndStep end => new() { Heal = end.Fault, Id = step.Id == ScenarioStep.HealId(end.Fault) ? null : step.Id, When = when },
+        FaultEndStep end => new() { Heal = end.Fault, Id = step.Id == PlanBuilder.HealId(end.Fault) ? null : step.Id, When = when },
         CaptureStep capture => new() { Capture = capture.Fault, Label = capture.Label, Id = step.Id, When = when },
         RolloutStep rollout => new() { Rollout = rollout.Action, Key = rollout.Key, Id = step.Id == rollout.Action ? null : step.Id, When = when },
         _ => new() { Wait = when ?? new Trigger(), Quiet = step is WaitStep { Quiet: true }, Id = step.Id },
@@ -60,7 +61,7 @@ internal static class StepWriter
     }
 
     private static bool IsPlainEnd(Step step, string fault) =>
-        step is FaultEndStep end && end.Fault == fault && end.Id == ScenarioStep.HealId(fault)
+        step is FaultEndStep end && end.Fault == fault && end.Id == PlanBuilder.HealId(fault)
         && Shorten(end.When with { Delay = TimeSpan.Zero }, fault) is null;
 
     private static JsonObject ToJson(ScenarioStep step)

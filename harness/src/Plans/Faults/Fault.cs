@@ -20,11 +20,14 @@ public abstract record Fault
     /// <summary>One line for those who choose.</summary>
     public abstract string Summary { get; }
 
-    /// <summary>Whether it is done only where it is asked for by its own name.</summary>
-    public virtual bool OnlyByName => false;
+    /// <summary>What it does to a cluster. The flags below follow from it, so a new fault need not set them.</summary>
+    public virtual FaultTraits Traits => FaultTraits.None;
+
+    /// <summary>Whether a classic plan has it only if it is named.</summary>
+    public virtual bool OnlyByName => (Traits & (FaultTraits.OnlyByName | FaultTraits.SwarmOnly)) != FaultTraits.None;
 
     /// <summary>Whether it keeps its nodes from touching their disks until it ends, so that those can be captured.</summary>
-    public virtual bool StopsNodes => false;
+    public virtual bool StopsNodes => Traits.HasFlag(FaultTraits.Stops);
 
     /// <summary>Whether it writes into a stopped node's files what no node wrote. Then that disk is not captured, for it would be judged as the node's own.</summary>
     public virtual bool ForgesFiles => false;
@@ -33,25 +36,25 @@ public abstract record Fault
     public virtual bool NeedsVolumes => false;
 
     /// <summary>Whether nodes lose their disks and join the group anew.</summary>
-    public virtual bool WipesNodes => false;
+    public virtual bool WipesNodes => Traits.HasFlag(FaultTraits.Wipes);
 
     /// <summary>The step of the rollout, one of <see cref="RolloutAction"/>, before which it makes no sense; null for none.</summary>
     public virtual string? After => null;
 
     /// <summary>Whether it ends a node's process and starts it again.</summary>
-    public virtual bool RestartsNodes => StopsNodes || WipesNodes;
+    public virtual bool RestartsNodes => StopsNodes || WipesNodes || Traits.HasFlag(FaultTraits.Restarts);
 
     /// <summary>Whether it keeps its nodes from taking part in the group while it lasts.</summary>
-    public virtual bool DisablesNodes => StopsNodes || RestartsNodes;
+    public virtual bool DisablesNodes => StopsNodes || RestartsNodes || Traits.HasFlag(FaultTraits.Disables);
 
     /// <summary>Whether its nodes get a snapshot when it is healed, which replaces what their disks held.</summary>
-    public virtual bool ForcesSnapshot => false;
+    public virtual bool ForcesSnapshot => Traits.HasFlag(FaultTraits.ForcesSnapshot);
 
     /// <summary>Whether its effect depends on timing, so that one witnessed injection stands for all of a plan.</summary>
-    public virtual bool IsSporadic => false;
+    public virtual bool IsSporadic => Traits.HasFlag(FaultTraits.Sporadic);
 
     /// <summary>Whether it asks a leader to transfer its leadership.</summary>
-    public virtual bool TransfersLeadership => false;
+    public virtual bool TransfersLeadership => Traits.HasFlag(FaultTraits.TransfersLeadership);
 
     /// <summary>Whether it gives the Raft groups different leaders.</summary>
     public virtual bool ScattersLeaders => false;
@@ -72,7 +75,9 @@ public abstract record Fault
     public virtual bool IsDueAfterCutover => false;
 
     /// <summary>The stream of a swarm plan that it belongs to: its group, with partitions apart from other link faults.</summary>
-    internal string Stream => Group == "network" && DisablesNodes ? "partition" : Group;
+    internal string Stream => Group == FaultGroup.Network && DisablesNodes ? "partition" : Group;
+
+    internal bool RunsAlone => Traits.HasFlag(FaultTraits.RunsAlone);
 
     /// <summary>Whether it decides if its nodes run, so that no other such fault may have them.</summary>
     internal bool ControlsProcess => StopsNodes || RestartsNodes;
@@ -110,7 +115,7 @@ public abstract record Fault
             ? new Obstacle("it needs a KEK file", "leave out the fault or --kek-service")
         : null;
 
-    /// <summary>Whether a classic plan with these settings may choose it without being asked by name.</summary>
+    /// <summary>Whether a generated plan with these settings may choose it without being asked by name.</summary>
     public virtual bool IsUsualWith(PlanSettings settings) => true;
 
     /// <summary>How a random plan has it.</summary>

@@ -16,22 +16,23 @@ internal static class CapturePlacement
     /// <summary>Adds a capture behind the begin of each chosen fault.</summary>
     /// <param name="steps">The plan.</param>
     /// <param name="captures">How many at most.</param>
-    /// <param name="wanted">A fault that is chosen first; null for none.</param>
-    public static ImmutableArray<Step> Add(ImmutableArray<Step> steps, int captures, string? wanted = null)
+    /// <param name="wanted">The faults that are chosen first.</param>
+    public static ImmutableArray<Step> Add(
+        ImmutableArray<Step> steps, int captures, params IEnumerable<string?> wanted)
     {
         var lag = steps.OfType<FaultBeginStep>().LastOrDefault(step => step.Fault.ForcesSnapshot)?.Id;
-        var chosen = new[] { wanted, lag }.OfType<string>().Take(captures).ToHashSet(StringComparer.Ordinal);
+        var chosen = wanted.Append(lag).OfType<string>().Take(captures).ToHashSet(StringComparer.Ordinal);
         chosen.UnionWith(Choose(Candidates(steps).FindAll(candidate => !chosen.Contains(candidate.Fault)), captures - chosen.Count));
-        return [.. steps.SelectMany(step => step is FaultBeginStep fault && chosen.Contains(fault.Id) ? [step, CaptureOf(fault)] : new[] { step })];
-    }
+        var plan = new PlanBuilder();
+        foreach (var step in steps)
+        {
+            var id = plan.Add(step);
+            if (step is FaultBeginStep begin && chosen.Contains(id))
+                plan.Capture(id, new Trigger { After = [id] }, $"{id}-{begin.Fault.Name}");
+        }
 
-    private static CaptureStep CaptureOf(FaultBeginStep fault) => new()
-    {
-        Id = $"{fault.Id}-capture",
-        When = new Trigger { After = [fault.Id] },
-        Fault = fault.Id,
-        Label = $"{fault.Id}-{fault.Fault.Name}",
-    };
+        return plan.Steps;
+    }
 
     private static HashSet<string> Choose(List<Candidate> candidates, int captures)
     {

@@ -19,9 +19,8 @@ internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
     private static readonly TimeSpan Closest = TimeSpan.FromMilliseconds(1);
     private static readonly TimeSpan Farthest = TimeSpan.FromMilliseconds(30);
 
-    private readonly ImmutableArray<Step>.Builder _steps = ImmutableArray.CreateBuilder<Step>();
+    private readonly PlanBuilder _plan = new();
     private ImmutableArray<string> _before = [];
-    private int _faults;
 
     public ImmutableArray<Step> Write(List<Slot> slots)
     {
@@ -41,21 +40,21 @@ internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
         // Without a rollout to spread over the time limit, the clients would stop with the last fault.
         if (settings.Unencrypted)
         {
-            var end = Round(settings.TimeLimit * EpisodeSelection.PlannedShare);
-            _steps.Add(new WaitStep { Id = "end", When = new Trigger { At = end, After = _before } });
+            var end = PlanBuilder.Round(settings.TimeLimit * EpisodeSelection.PlannedShare);
+            _plan.Wait(new Trigger { At = end, After = _before }, id: "end");
         }
 
-        return _steps.ToImmutable();
+        return _plan.Steps;
     }
 
     private void Write(Slot slot, TimeSpan at)
     {
         var gap = slot.Episode is { } next ? EpisodeSelection.GapBefore(next) : EpisodeSelection.MeanGap;
-        var opening = new Trigger { At = Round(at), After = _before, Delay = random.Between(gap * 0.5, gap * 1.5) };
+        var opening = new Trigger { At = PlanBuilder.Round(at), After = _before, Delay = random.Between(gap * 0.5, gap * 1.5) };
         if (slot.Episode is not { } episode)
-            _before = [AddRollout(slot.Action!, opening)];
+            _before = [_plan.Take(slot.Action!, opening)];
         else if (slot.Action is not { } action)
-            _before = AddEpisode(episode, opening);
+            _before = AddEpisode(episode, opening).Ends;
         else if (random.NextBoolean())
             _before = AddRolloutThenEpisode(action, episode, opening);
         else
@@ -64,55 +63,44 @@ internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
 
     private ImmutableArray<string> AddRolloutThenEpisode(string action, Episode episode, Trigger opening)
     {
-        var rollout = AddRollout(action, opening);
-        return AddEpisode(episode, new Trigger { During = rollout, Delay = Closely() }).Add(rollout);
+        var rollout = _plan.Take(action, opening);
+        return AddEpisode(episode, new Trigger { During = rollout, Delay = Closely() }).Ends.Add(rollout);
     }
 
     private ImmutableArray<string> AddEpisodeThenRollout(string action, Episode episode, Trigger opening)
     {
-        var first = FaultId(_faults + 1);
-        var ends = AddEpisode(episode, opening);
-        return ends.Add(AddRollout(action, new Trigger { During = first, Delay = Closely() }));
+        var (first, ends) = AddEpisode(episode, opening);
+        return ends.Add(_plan.Take(action, new Trigger { During = first, Delay = Closely() }));
     }
 
     private void AddQuiet(Slot slot)
     {
         var when = new Trigger { After = _before, Leader = slot.Episode is not null, Delay = QuietTimes.Length };
-        _before = [$"{slot.Action ?? FaultId(_faults)}-quiet"];
-        _steps.Add(new WaitStep { Id = _before[0], When = when });
+        var subject = slot.Action ?? _plan.Steps.OfType<FaultBeginStep>().Last().Id;
+        _before = [_plan.Wait(when, id: $"{subject}-quiet")];
     }
 
-    private string AddRollout(string action, Trigger when)
+    /// <summary>Adds every fault of an episode. Returns the id of the first, and those of all their ends.</summary>
+    private (string First, ImmutableArray<string> Ends) AddEpisode(Episode episode, Trigger opening)
     {
-        _steps.Add(new RolloutStep { Id = action, When = when, Action = action });
-        return action;
-    }
-
-    /// <summary>Adds every fault of an episode, in the order in which they begin, and returns the ids of their ends.</summary>
-    private ImmutableArray<string> AddEpisode(Episode episode, Trigger opening)
-    {
-        var first = FaultId(_faults + 1);
-        var ends = ImmutableArray.CreateBuilder<string>();
-        foreach (var part in episode.Parts)
+        var first = _plan.Inject(episode.Parts[0].Fault, opening);
+        List<string> ends = [_plan.Heal(first, End(first, episode.Parts[0]))];
+        foreach (var part in episode.Parts[1..])
         {
-            var id = FaultId(++_faults);
-            var when = id == first ? opening : new Trigger { During = first, Delay = Round(part.Begins) };
-            var targets = part.Fault.Targets.Select(target => FaultTarget.SameAsFault(target) is null ? target : FaultTarget.SameAs(first));
-            _steps.Add(new FaultBeginStep { Id = id, When = when, Fault = part.Fault with { Targets = [.. targets] } });
-            _steps.Add(new FaultEndStep { Id = $"{id}-end", When = End(id, part), Fault = id });
-            ends.Add($"{id}-end");
+            var when = new Trigger { During = first, Delay = PlanBuilder.Round(part.Begins) };
+            var targets = part.Fault.Targets
+                .Select(target => FaultTarget.SameAsFault(target) is null ? target : FaultTarget.SameAs(first));
+            var id = _plan.Inject(part.Fault with { Targets = [.. targets] }, when);
+            ends.Add(_plan.Heal(id, End(id, part)));
         }
 
-        return ends.ToImmutable();
+        return (first, [.. ends]);
     }
 
     private static Trigger End(string fault, EpisodePart part) =>
-        part.Entries > 0 ? new Trigger { After = [fault], Entries = part.Entries } : new Trigger { After = [fault], Delay = Round(part.Lasts) };
-
-    private static string FaultId(int number) => string.Create(CultureInfo.InvariantCulture, $"f{number}");
+        part.Entries > 0
+            ? new Trigger { After = [fault], Entries = part.Entries }
+            : new Trigger { After = [fault], Delay = PlanBuilder.Round(part.Lasts) };
 
     private TimeSpan Closely() => random.Between(Closest, Farthest);
-
-    /// <summary>To whole milliseconds, as the file has them.</summary>
-    private static TimeSpan Round(TimeSpan time) => TimeSpan.FromMilliseconds(Math.Round(time.TotalMilliseconds));
 }

@@ -15,9 +15,8 @@ public sealed class Script(int nodes, ulong seed)
     /// <summary>Enough values for every later search to have found something in the clear.</summary>
     private const int WarmUp = 60;
 
-    private readonly ImmutableArray<Step>.Builder _steps = ImmutableArray.CreateBuilder<Step>();
+    private readonly PlanBuilder _plan = new();
     private Trigger _next = new() { Entries = WarmUp };
-    private int _faults;
     private int _rolloutSteps;
 
     /// <summary>Whether steps of the rollout only wait for their triggers.</summary>
@@ -29,10 +28,10 @@ public sealed class Script(int nodes, ulong seed)
     public ImmutableArray<string> Everyone { get; } = [.. Clusters.NodeIds.All(nodes)];
 
     /// <summary>What was written so far.</summary>
-    public ImmutableArray<Step> Steps => _steps.ToImmutable();
+    public ImmutableArray<Step> Steps => _plan.Steps;
 
     /// <summary>The kinds of faults in it.</summary>
-    public ImmutableArray<string> Faults => [.. _steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name).Distinct(StringComparer.Ordinal)];
+    public ImmutableArray<string> Faults => PlanBuilder.ListFaults(Steps);
 
     /// <summary>What follows waits this much longer, in seconds.</summary>
     public Script Pause(double seconds)
@@ -72,9 +71,8 @@ public sealed class Script(int nodes, ulong seed)
     /// <summary>Clients work undisturbed for so many seconds, even if no step follows.</summary>
     public Script Rest(double seconds)
     {
-        var id = string.Create(CultureInfo.InvariantCulture, $"rest-{_steps.Count}");
-        _steps.Add(new WaitStep { Id = id, When = Pause(seconds)._next });
-        Follow(id);
+        var id = string.Create(CultureInfo.InvariantCulture, $"rest-{Steps.Length}");
+        Follow(_plan.Wait(Pause(seconds)._next, id: id));
         return this;
     }
 
@@ -90,10 +88,7 @@ public sealed class Script(int nodes, ulong seed)
     public Script Take(string action)
     {
         _rolloutSteps++;
-        _steps.Add(SkipsRollout
-            ? new WaitStep { Id = action, When = _next }
-            : new RolloutStep { Id = action, When = _next, Action = action });
-        Follow(action);
+        Follow(SkipsRollout ? _plan.Wait(_next, id: action) : _plan.Take(action, _next));
         return this;
     }
 
@@ -113,9 +108,7 @@ public sealed class Script(int nodes, ulong seed)
     public Script End(string fault, double seconds = 0)
     {
         Pause(seconds);
-        var id = $"{fault}-end";
-        _steps.Add(new FaultEndStep { Id = id, When = _next, Fault = fault });
-        Follow(id);
+        Follow(_plan.Heal(fault, _next));
         return this;
     }
 
@@ -133,10 +126,6 @@ public sealed class Script(int nodes, ulong seed)
 
     private void Follow(string step) => _next = new Trigger { After = [step] };
 
-    private string AddBegin(Fault fault, ImmutableArray<string> targets, Trigger when)
-    {
-        var id = string.Create(CultureInfo.InvariantCulture, $"f{++_faults}");
-        _steps.Add(new FaultBeginStep { Id = id, When = when, Fault = fault with { Targets = targets } });
-        return id;
-    }
+    private string AddBegin(Fault fault, ImmutableArray<string> targets, Trigger when) =>
+        _plan.Inject(fault with { Targets = targets }, when);
 }

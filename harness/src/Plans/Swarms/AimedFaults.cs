@@ -45,7 +45,8 @@ internal sealed class AimedFaults(Draft draft, IEnumerable<Fault> faults)
 
     /// <summary>Whether a fault takes effect at once, and heals without help.</summary>
     private static bool IsQuick(Fault fault) =>
-        fault is { NeedsCluster: false, NeedsEncryption: false, ForcesSnapshot: false, Group: "process" or "network" or "disk" };
+        fault is { NeedsCluster: false, NeedsEncryption: false, ForcesSnapshot: false }
+            and { Group: FaultGroup.Process or FaultGroup.Network or FaultGroup.Disk };
 
     private static List<Moment> ListMoments(Fault fault) => fault switch
     {

@@ -19,7 +19,8 @@ internal sealed class Draft(PlanSettings settings, SeededRandom random)
     /// <summary>The lengths of faults, as shares of what they plan for a node with slow elections.</summary>
     private static readonly double[] Scales = [0.1, 0.2, 0.3, 0.5, 1];
 
-    private readonly List<(TimeSpan At, Step Step)> _steps = [];
+    private readonly PlanBuilder _plan = new();
+    private readonly Dictionary<string, TimeSpan> _times = new(StringComparer.Ordinal);
 
     public PlanSettings Settings => settings;
 
@@ -37,13 +38,10 @@ internal sealed class Draft(PlanSettings settings, SeededRandom random)
     public TimeSpan ElectionTimeout => settings.ElectionTimeout ?? TimeSpan.FromSeconds(2);
 
     /// <summary>No stream begins anything later.</summary>
-    public TimeSpan End => Round(settings.TimeLimit * EpisodeSelection.PlannedShare);
+    public TimeSpan End => PlanBuilder.Round(settings.TimeLimit * EpisodeSelection.PlannedShare);
 
     /// <summary>In the order of their times. A step is never expected before one that it waits for.</summary>
-    public ImmutableArray<Step> Steps => [.. _steps.OrderBy(step => step.At).Select(step => step.Step)];
-
-    /// <summary>To whole milliseconds, as the file has them.</summary>
-    public static TimeSpan Round(TimeSpan time) => TimeSpan.FromMilliseconds(Math.Round(time.TotalMilliseconds));
+    public ImmutableArray<Step> Steps => [.. _plan.Steps.OrderBy(step => _times[step.Id])];
 
     public bool Draw(double probability) => random.NextDouble() < probability;
 
@@ -67,11 +65,16 @@ internal sealed class Draft(PlanSettings settings, SeededRandom random)
         return episode with { Parts = [part], Aftermath = episode.Aftermath * RecoveryShare };
     }
 
-    public void Add(TimeSpan at, Step step)
+    public void AddKeyStep(TimeSpan at, string id, string action, uint? key, Trigger when)
     {
-        _steps.Add((at, step));
-        if (step is RolloutStep keyStep)
-            KeySteps.Add((at, keyStep));
+        _times[_plan.Take(action, when, key, id)] = at;
+        KeySteps.Add((at, (RolloutStep)_plan.Steps[^1]));
+    }
+
+    public string AddWait(TimeSpan at, string id, Trigger when, bool isQuiet)
+    {
+        _times[_plan.Wait(when, isQuiet, id)] = at;
+        return id;
     }
 
     /// <summary>Adds the first fault of an episode, with its end.</summary>
@@ -82,14 +85,13 @@ internal sealed class Draft(PlanSettings settings, SeededRandom random)
     public DraftFault AddFault(TimeSpan at, Episode episode, Trigger when, bool mayCostQuorum = false)
     {
         var part = episode.Parts[0];
-        var fault = new DraftFault(string.Create(CultureInfo.InvariantCulture, $"f{Faults.Count + 1}"), part.Fault, at, at + episode.Length);
+        var fault = new DraftFault(_plan.Inject(part.Fault, when, mayCostQuorum), part.Fault, at, at + episode.Length);
 
         // Of a pause and a partition that wait for the same entries, the pause ends first: the node wakes up cut off.
         var linger = part.Fault.StopsNodes || part.Fault.ForcesSnapshot ? TimeSpan.Zero : ElectionTimeout;
-        var delay = Round(part.Entries > 0 ? linger : part.Lasts);
+        var delay = PlanBuilder.Round(part.Entries > 0 ? linger : part.Lasts);
         var end = new Trigger { After = [fault.Id], Entries = part.Entries, Delay = delay };
-        Add(at, new FaultBeginStep { Id = fault.Id, When = when, Fault = part.Fault, MayCostQuorum = mayCostQuorum });
-        Add(at, new FaultEndStep { Id = fault.EndId, When = end, Fault = fault.Id });
+        _times[fault.Id] = _times[_plan.Heal(fault.Id, end)] = at;
         Faults.Add(fault);
         return fault;
     }

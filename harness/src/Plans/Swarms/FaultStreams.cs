@@ -67,7 +67,7 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults
         var awaited = new[] { fault.After, FaultTarget.SameAsFault(targets[0]), keyStep }.OfType<string>();
         var when = new Trigger
         {
-            At = Draft.Round(at - LeastPause),
+            At = PlanBuilder.Round(at - LeastPause),
             After = [.. stream.Last.Union(awaited, StringComparer.Ordinal)],
             Delay = LeastPause,
         };

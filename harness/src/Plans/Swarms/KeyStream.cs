@@ -43,7 +43,7 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
 
     /// <summary>Whether a fault makes sense only between two particular steps, or may take a step itself.</summary>
     public static bool IsTiedToRollout(Fault fault) =>
-        fault.MayTakeStep || fault.Group == "admin" || fault.PlanEpisode(new Chance(3, new SeededRandom(0))).Behind is not null;
+        fault.MayTakeStep || fault.Group == FaultGroup.Admin || fault.PlanEpisode(new Chance(3, new SeededRandom(0))).Behind is not null;
 
     /// <param name="tied">The plan's faults that are tied to the rollout.</param>
     public void Write(List<Fault> tied)
@@ -141,7 +141,7 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
 
     private DraftFault AddFault(Episode episode)
     {
-        var fault = draft.AddFault(_clock, episode, new Trigger { At = Draft.Round(_clock), After = Last });
+        var fault = draft.AddFault(_clock, episode, new Trigger { At = PlanBuilder.Round(_clock), After = Last });
         (_clock, Last) = (fault.To, [fault.EndId]);
         return fault;
     }
@@ -149,8 +149,8 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
     private void AddStep(string id, string action, uint? key)
     {
         var isRotation = action is RolloutAction.RotateStorage or RolloutAction.RotateRaft;
-        var when = new Trigger { At = Draft.Round(_clock), After = Last, Entries = isRotation ? EntriesPerKey : 0 };
-        draft.Add(_clock, new RolloutStep { Id = id, When = when, Action = action, Key = key });
+        var when = new Trigger { At = PlanBuilder.Round(_clock), After = Last, Entries = isRotation ? EntriesPerKey : 0 };
+        draft.AddKeyStep(_clock, id, action, key, when);
         Last = [id];
     }
 }

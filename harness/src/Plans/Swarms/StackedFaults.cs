@@ -76,13 +76,14 @@ internal sealed class StackedFaults(Draft draft, SwarmOffer offer)
     /// <summary>Whether a fault is a lasting state of one node's process, clock, disk or links.</summary>
     private static bool CanCarry(EpisodePart part) =>
         part.Lasts > TimeSpan.Zero && part.Fault.Targets.Length == 1
-        && (Isolates(part.Fault) || part.Fault is { DisablesNodes: false, Group: "clock" or "disk" or "network" });
+        && (Isolates(part.Fault)
+            || part.Fault is { DisablesNodes: false, Group: FaultGroup.Clock or FaultGroup.Disk or FaultGroup.Network });
 
     private DraftFault Add(EpisodePart part, DraftFault first)
     {
         // A reset comes halfway through, when the other nodes have a leader that has sent something.
         var entries = Isolates(part.Fault) ? 0 : Entries / 2;
-        var when = new Trigger { After = [first.Id], Entries = entries, Delay = Draft.Round(part.Begins) };
+        var when = new Trigger { After = [first.Id], Entries = entries, Delay = PlanBuilder.Round(part.Begins) };
         var aimed = part with { Fault = part.Fault with { Targets = [FaultTarget.SameAs(first.Id)] } };
         var episode = new Episode([aimed with { Begins = TimeSpan.Zero }], TimeSpan.Zero);
         return draft.AddFault(first.From + part.Begins, episode, when);

@@ -57,8 +57,8 @@ public static class SwarmGenerator
             if (fault.To < last + QuietInterval || fault.To > draft.End)
                 continue;
             last = fault.To;
-            ids.Add($"{fault.Id}-quiet");
-            draft.Add(fault.To, new WaitStep { Id = ids[^1], When = new Trigger { After = [fault.EndId] }, Quiet = true });
+            var when = new Trigger { After = [fault.EndId] };
+            ids.Add(draft.AddWait(fault.To, $"{fault.Id}-quiet", when, isQuiet: true));
         }
 
         return ids;
@@ -66,7 +66,7 @@ public static class SwarmGenerator
 
     private static void AddEnding(Draft draft, SwarmOffer offer, ImmutableArray<string> last)
     {
-        draft.Add(TimeSpan.MaxValue, new WaitStep { Id = "calm", When = new Trigger { At = draft.End, After = last }, Quiet = true });
+        draft.AddWait(TimeSpan.MaxValue, "calm", new Trigger { At = draft.End, After = last }, isQuiet: true);
         var when = new Trigger { After = ["calm"] };
         if (offer.Kill is { } kill)
         {
@@ -74,6 +74,6 @@ public static class SwarmGenerator
             when = new Trigger { After = [draft.AddFault(TimeSpan.MaxValue, restart, when).EndId], Leader = true };
         }
 
-        draft.Add(TimeSpan.MaxValue, new WaitStep { Id = "end", When = when });
+        draft.AddWait(TimeSpan.MaxValue, "end", when, isQuiet: false);
     }
 }

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Generation;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
@@ -58,7 +59,7 @@ public static class SwarmSettings
 
         var moments = new AllowedMoments(settings);
         var spareClocks = workloads.Intersect(offer.NeedRightClocks, StringComparer.Ordinal).Any();
-        var streams = offer.Faults.Where(fault => moments.Allows(fault) && !(spareClocks && fault.Group == "clock"))
+        var streams = offer.Faults.Where(fault => moments.Allows(fault) && !(spareClocks && fault.Group == FaultGroup.Clock))
             .GroupBy(fault => fault.Stream, fault => fault.Name, StringComparer.Ordinal).ToArray();
         random.Shuffle(streams);
         var count = Math.Max(2, (int)Math.Round(streams.Length * random.Pick(StreamShares)));

@@ -37,7 +37,7 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
     private static bool IsCovered(Untested item, Plan plan, HashSet<string> tested) => item switch
     {
         // A generated plan is not about its waits; the faults and steps that it misses are listed by themselves.
-        { Reason: UntestedReason.NotReached, Name: WaitExpired.Subject } => plan.Scenario is null,
+        { Reason: UntestedReason.NotReached, Name: WaitExpired.Subject } => !plan.Policy.RequiresEveryStep,
         { Reason: UntestedReason.NotReached } => tested.Contains(item.Name),
 
         // No node has the raft envelope with several groups. A waiver would also hide its absence with one.

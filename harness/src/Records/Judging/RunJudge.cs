@@ -106,7 +106,9 @@ public static class RunJudge
         {
             // A scenario that takes the step is about it.
             MayBeRefused =
-                run.Plan is { Scenario: null, Settings.GroupCount: > 1 } ? [RolloutAction.EnableRaftEnvelope] : [],
+                run.Plan is { Policy.RequiresEveryStep: false, Settings.GroupCount: > 1 }
+                    ? [RolloutAction.EnableRaftEnvelope]
+                    : [],
         },
     ];
 

@@ -117,7 +117,7 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
     private List<Task> FindRivals(Fault fault, List<AvoidanceWindow> windows) =>
     [
         .. from running in _running.Values
-           where plan.Settings.Overlap
+           where plan.Policy.BudgetsFaults
            where windows.Exists(window => window is { HasOpened: true, Rule.Spaced: true } && window.Rule.Selects(running.Fault))
                || MayChangeKeysDuring(fault, running.Fault) || MayChangeKeysDuring(running.Fault, fault)
            select running.Healed.Task,

@@ -106,14 +106,15 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     internal void Announce(Plan plan)
     {
         var commands = plan.Settings.Avoid.SelectMany(avoidance => avoidance.Commands);
-        Budget = plan.Settings.Overlap ? new FaultBudget(plan.Settings.Nodes) : null;
+        Budget = plan.Policy.BudgetsFaults ? new FaultBudget(plan.Settings.Nodes) : null;
         Scene = Scene with { AvoidedCommands = commands.ToImmutableHashSet(StringComparer.OrdinalIgnoreCase) };
         var planned = plan.Steps.OfType<FaultBeginStep>().Select(step => new PlannedFault(step.Id, step.Fault.Name)
         {
-            IsNamed = plan.Settings.Names(step.Fault.Name),
+            IsNamed = plan.Policy.RequiredFaults.Contains(step.Fault.Name),
             IsSporadic = step.Fault.IsSporadic,
         });
-        var began = new PlanBegan(plan.Scenario is not null, [.. planned], [.. PlanCoverage.ListAvoided(plan.Settings)]);
+        var began = new PlanBegan(
+            plan.Policy.RequiresEveryStep, [.. planned], [.. PlanCoverage.ListAvoided(plan.Settings)]);
         timeline.RecordData(PlanBegan.Kind, "began", [], began);
     }
 

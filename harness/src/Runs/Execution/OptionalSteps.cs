@@ -20,12 +20,13 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
 
     /// <summary>Whether an aimed fault or a quiet period was to follow a fault that was left out.</summary>
     public bool LacksCause(Step step) =>
-        plan.Settings.Overlap && FindCause(step) is { } cause
+        plan.Policy.DropsLateSteps && FindCause(step) is { } cause
         && faults.WasLeftOut(plan.Steps.OfType<FaultEndStep>().FirstOrDefault(end => end.Id == cause)?.Fault ?? cause);
 
     /// <summary>Whether the fault of a stream comes too late, once the key operations are over.</summary>
     public bool IsLate(FaultBeginStep step) =>
-        plan.Settings.Overlap && step.When.At is not null && elapsed() > plan.Settings.TimeLimit && !plan.Settings.Names(step.Fault.Name);
+        plan.Policy.DropsLateSteps && step.When.At is not null && elapsed() > plan.Settings.TimeLimit
+        && !plan.Policy.RequiredFaults.Contains(step.Fault.Name);
 
     /// <summary>Returns whether a step is left out, and records why.</summary>
     public bool TryDrop(RolloutStep step)
@@ -45,7 +46,7 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
 
     private string? FindReason(RolloutStep step)
     {
-        if (!plan.Settings.Overlap || (step.Key is null && RolloutAction.InOrder.Contains(step.Action)))
+        if (!plan.Policy.DropsLateSteps || (step.Key is null && RolloutAction.InOrder.Contains(step.Action)))
             return null;
         if (elapsed() > plan.Settings.TimeLimit * KeyTimeFactor)
             return "the time limit was reached";

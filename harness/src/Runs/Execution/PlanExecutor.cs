@@ -184,7 +184,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
             await Order.BeforeFaultAsync(step.Fault, run.Interruption.Stop);
 
             // A scenario holds back the leader's clients in order to have writes forwarded. That breaks no connection.
-            if (Forwarding is not null && (plan.Scenario is null || step.Fault.Group != "clients"))
+            if (Forwarding is not null && (!plan.Policy.RequiresEveryStep || step.Fault.Group != FaultGroup.Clients))
                 await Forwarding.CloseAsync(step.Id, run.Interruption.Stop);
             await faults.BeginAsync(step, _progress[step.Id].Begin, run.Interruption.Stop);
         }
@@ -239,7 +239,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         var limit = faults.Scene.Profile.ElectionTimeout(_hasStepFailed ? RolloutLimitAfterFailure : RolloutLimit);
         var isDone = await WithinBudgetAsync(() => rollout.TakeAsync(step, limit, progress.Begin, stop), stop);
         isDone |= step.Action == RolloutAction.EnableRaftEnvelope && rollout.LogIsClear;
-        _hasStepFailed = !isDone && (plan.Settings.Overlap || RolloutAction.OptionalCall(step.Action) is null);
+        _hasStepFailed = !isDone && (plan.Policy.DropsLateSteps || RolloutAction.OptionalCall(step.Action) is null);
         if (isDone)
             run.Stall.NoteProgress();
     }
@@ -287,7 +287,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
                 return true; // A fault that was not injected is not kept up.
             if (trigger.WaitsForCluster)
                 await WaitForClusterAsync(step, run);
-            var isScaled = step is FaultEndStep && plan.Scenario is null;
+            var isScaled = step is FaultEndStep && plan.Policy.ScalesFaults;
             await Task.Delay(isScaled ? faults.Scene.Profile.FaultLength(trigger.Delay) : trigger.Delay, time, timeUp);
             return true;
         }
@@ -325,7 +325,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         // A random plan only hopes for its moments, and its coverage tells which of them it reached.
         async Task<bool> ForMomentAsync() => await _raft.WaitAsync(trigger.On!.Value, timeUp) is { } node
             ? _observed.TryAdd(step.Id, node)
-            : plan.Scenario is null;
+            : !plan.Policy.RequiresEveryStep;
 
         void Count(ulong soFar) => _awaited[step.Id] = $"{entries} ({soFar} so far)";
 

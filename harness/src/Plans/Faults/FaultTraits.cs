@@ -1,0 +1,40 @@
+namespace Elastickv.Jepsen.Harness.Plans.Faults;
+
+/// <summary>What generators and the executor must know about a fault.</summary>
+[Flags]
+public enum FaultTraits
+{
+    None = 0,
+
+    /// <summary>Its nodes do not touch their disks until it ends.</summary>
+    Stops = 1 << 0,
+
+    /// <summary>It ends a process and starts it again.</summary>
+    Restarts = 1 << 1,
+
+    /// <summary>Its nodes take no part in the group while it lasts.</summary>
+    Disables = 1 << 2,
+
+    /// <summary>Its nodes lose their disks and join anew.</summary>
+    Wipes = 1 << 3,
+
+    /// <summary>Its nodes get a snapshot when it is healed.</summary>
+    ForcesSnapshot = 1 << 4,
+
+    TransfersLeadership = 1 << 5,
+
+    /// <summary>It makes a node rotate the data keys by itself.</summary>
+    RotatesKeys = 1 << 6,
+
+    /// <summary>Its effect depends on timing, so one witnessed injection stands for all of a plan.</summary>
+    Sporadic = 1 << 7,
+
+    /// <summary>No generator draws it.</summary>
+    OnlyByName = 1 << 8,
+
+    /// <summary>Swarm plans draw it. Classic plans do not, so their seeds keep their plans.</summary>
+    SwarmOnly = 1 << 9,
+
+    /// <summary>It needs a healthy cluster, and no other fault may be active during it.</summary>
+    RunsAlone = 1 << 10,
+}
