@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -53,7 +54,7 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
             .First();
     }
 
-    private static string Describe(Mechanism mechanism, Clue first) => first.Signature.Split(": ", 2) switch
+    private static string Describe(Mechanism mechanism, Clue first) => SplitSignature(first) switch
     {
         [_, var variant] when !first.Finding.Frames.IsEmpty => $"a node crashes with {variant}",
         [_, var variant] when HaltedFirst(mechanism, first) => $"a node halted and cannot restart: {variant}",
@@ -62,6 +63,11 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
         [_, var variant] => $"{mechanism.What}: {variant}",
         _ => mechanism.What,
     };
+
+    private static string[] SplitSignature(Clue clue) =>
+        (IsStop(clue) || clue.Finding.Kind == "step-refused"
+            ? ErrorSignature.AddPlaceholders(clue.Signature, clue.Finding.Message)
+            : clue.Signature).Split(": ", 2);
 
     /// <summary>Whether a node that refuses to start had gone down by itself, with the same error.</summary>
     private static bool HaltedFirst(Mechanism mechanism, Clue first) =>

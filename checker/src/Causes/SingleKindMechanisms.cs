@@ -23,6 +23,23 @@ internal static class SingleKindMechanisms
             "dequeued-twice",
             "an element was dequeued twice",
             "an element that was enqueued once is dequeued at most once"),
+        Create(
+            "committed-without-quorum",
+            "a leader committed entries that no majority of the voters holds",
+            "only voters count towards a quorum"),
+        Create(
+            "rewrite-incomplete",
+            "a finished rewrite left rows behind",
+            "after a rewrite, every version in every group is encrypted under the active key"),
+        Create(
+            "retired-key-needed",
+            "a key was retired while a node still needs it",
+            "a key is retired only once no store, newest snapshot or later log entry is encrypted under it"),
+        Create("retired-key-kept", "a node keeps a retired key", "a retirement removes the key from every sidecar"),
+        Create(
+            "step-refused",
+            "a healthy cluster keeps refusing a legal step",
+            "a healthy cluster carries out every legal key operation"),
         Create("data-race", "goroutines race on shared memory", "accesses to shared memory are synchronized"),
         Create("duplicate-id", "two requests were given the same id", "every generated id is unique"),
         Create(

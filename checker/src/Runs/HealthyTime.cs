@@ -78,6 +78,12 @@ internal sealed class HealthyTime
     {
         foreach (var fault in Period.Faults(run.Timeline))
             yield return (fault.Begin, fault.End ?? long.MaxValue);
+        foreach (var entry in run.Timeline)
+        {
+            if (entry.Data is KeyOperationCaptured paused)
+                yield return (entry.Time - (long)(paused.Seconds * Second), entry.Time);
+        }
+
         foreach (var node in run.Nodes)
         {
             long? down = null;

@@ -9,7 +9,8 @@ namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
 /// Asks whether a replica stood still behind its leader after all faults were healed and the leader had committed new
-/// writes. A replica that is behind and still moving is only slow. Replicas that caught up must list the same members.
+/// writes. A replica that is behind and still moving is only slow. Replicas that caught up must list the same members,
+/// and a leader must not commit ahead of its voters.
 /// </summary>
 public sealed class ProgressChecker : IChecker
 {
@@ -31,6 +32,7 @@ public sealed class ProgressChecker : IChecker
                where !NodeStops.HasSpoiltDisk(run, happened.Nodes[0], happened.Time)
                select Explain(happened, replica),
             .. replicas.GroupBy(happened => PlaceOf((ReplicaObserved)happened.Data!)).SelectMany(CompareMembers),
+            .. run.Timeline.Select(CheckQuorum).OfType<Finding>(),
         ];
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("replicas", replicas.Count);
         return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
@@ -62,4 +64,10 @@ public sealed class ProgressChecker : IChecker
             message += " It has applied nothing since its snapshot.";
         return new Finding(MechanismCatalogue.ReplicaStalled, message) { Node = happened.Nodes[0], Time = happened.Time };
     }
+
+    private static Finding? CheckQuorum(RunEvent entry) =>
+        entry is { Data: QuorumObserved seen, Nodes: [var node] }
+        && seen.Logged.Count(logged => logged >= seen.Committed) * 2 <= seen.Logged.Length
+            ? new Finding("committed-without-quorum", $"{node} {seen.Describe()}.") { Node = node, Time = entry.Time }
+            : null;
 }

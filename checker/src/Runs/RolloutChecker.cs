@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -7,7 +9,8 @@ namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
 /// Asks whether the rollout came to its end: what a run did not reach, or the node does not support, it cannot have
-/// tested. It answers <see cref="Verdict.Invalid"/> only for an acknowledged rewrap that left keys under the old KEK.
+/// tested. It answers <see cref="Verdict.Invalid"/> only for a legal step that a healthy cluster kept refusing, and for
+/// an acknowledged rewrap that left keys under the old KEK.
 /// </summary>
 /// <param name="actions">The steps that must have been taken, by name, each as often as it was planned.</param>
 public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
@@ -36,6 +39,7 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
             .Select(action => Missing(action, LastFailure(ends[action])))
             .ToList();
         var violations = IncompleteRewraps(run, ends[Rewrap].FirstOrDefault(end => Is(end, RolloutResult.Done))).ToList();
+        violations.AddRange(run.Timeline.Select(FindRefusal).OfType<Finding>());
 
         // Released versions did not owe a step that the node lacks, and their runs keep their verdicts.
         var doubts = PlanBegan.Find(run) is null
@@ -90,4 +94,12 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
             yield return new Finding("rewrap-incomplete", message) { Node = node, Time = happened.Time };
         }
     }
+
+    private static Finding? FindRefusal(RunEvent end) => end.Data is RolloutEnded { Refusal: { } reason }
+        ? new Finding("step-refused", $"A healthy cluster kept refusing {end.Name}: {reason}")
+        {
+            Time = end.Time,
+            Variant = Signatures.Join(end.Name, ErrorSignature.Of(reason)),
+        }
+        : null;
 }

@@ -35,6 +35,19 @@ internal static partial class ErrorSignature
         };
     }
 
+    /// <summary>A signature for a reader, with N wherever the error has a number beside its words.</summary>
+    public static string AddPlaceholders(string signature, string error)
+    {
+        const string Numbers = @"(?:,? \d+\b,?)*";
+        var timeout = TimeSpan.FromMilliseconds(Timeout);
+        return string.Join(": ", signature.Split(": ").Select(clause =>
+        {
+            var pattern = string.Join(",? ", clause.Split(' ').Select(word => Regex.Escape(word) + Numbers));
+            var match = Regex.Match(error, pattern, Options, timeout);
+            return match.Success ? Number().Replace(match.Value, " N").TrimEnd(',') : clause;
+        }));
+    }
+
     /// <summary>Removes what a logger or gRPC has put around an error.</summary>
     public static string Innermost(string line)
     {
@@ -74,6 +87,9 @@ internal static partial class ErrorSignature
 
     [GeneratedRegex(@"\e\[[\d;]*[A-Za-z]", Options, Timeout)]
     private static partial Regex Colour();
+
+    [GeneratedRegex(@" \d+\b", Options, Timeout)]
+    private static partial Regex Number();
 
     [GeneratedRegex(@"^[a-z]{0,12}\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? ?", Options, Timeout)]
     private static partial Regex TimeStamp();

@@ -17,6 +17,8 @@ internal sealed class PendingLocks
     /// <summary>Whether a row of any collection is locked.</summary>
     public bool HasParts => Held.Any(row => PartFinder.KindOf(row.UserKey.Span[Prefix.Length..]) != PartRows.None);
 
+    public int Count => Held.Count();
+
     private static ReadOnlySpan<byte> Prefix => "!txn|lock|"u8;
 
     private IEnumerable<StoredRow> Held => _newest.Values.Where(row => !row.Header.IsTombstone);

@@ -53,4 +53,16 @@ public enum Effect
 
     /// <summary>The key service denied a node's request, or stayed down for longer than a client retries.</summary>
     KeyServiceFailed,
+
+    /// <summary>The leader took a snapshot while a connected follower still waited for the one before.</summary>
+    SnapshotOvertaken,
+
+    /// <summary>A leadership transfer failed, or left two nodes that claimed to lead.</summary>
+    TransferInterrupted,
+
+    /// <summary>A learner had so many entries that no majority of the voters had.</summary>
+    LearnerAhead,
+
+    /// <summary>A node was killed while its stores held so many locks of prepared transactions.</summary>
+    KilledInCommit,
 }

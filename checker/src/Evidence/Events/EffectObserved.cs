@@ -26,6 +26,10 @@ public sealed record EffectObserved(Effect Effect, long Count) : EventData
         Effect.KeyServiceFailed => $"requests to the key service failed, retries included: {Count}",
         Effect.KeyServiceCalled => $"requests to the key service affected: {Count}",
         Effect.KilledInBacklog => $"it was killed while it applied a backlog of {Count} entries",
+        Effect.SnapshotOvertaken => "the leader took a snapshot while the follower waited for the one before",
+        Effect.TransferInterrupted => "a leadership transfer was interrupted",
+        Effect.LearnerAhead => $"entries that the learner had, and no quorum: {Count}",
+        Effect.KilledInCommit => $"locks of prepared transactions: {Count}",
         _ => "it was killed after its first snapshot",
     };
 }

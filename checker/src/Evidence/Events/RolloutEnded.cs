@@ -15,6 +15,9 @@ public sealed record RolloutEnded(RolloutResult Result) : EventData
     /// <summary>What a completed step did, for a person.</summary>
     public string? Note { get; init; }
 
+    /// <summary>The node's reason, if it kept refusing a legal step while the cluster was healthy.</summary>
+    public string? Refusal { get; init; }
+
     public override string Describe() => Result switch
     {
         RolloutResult.Done => $"{RolloutOutcome.Done}: {Note}",

@@ -1,0 +1,42 @@
+using Elastickv.Jepsen.Checker.Disks.Groups;
+using Elastickv.Jepsen.Checker.Disks.States;
+using Elastickv.Jepsen.Checker.Disks.Values;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Disks.Audits;
+
+/// <summary>Finds the two-phase transactions that a disk shows between their phases.</summary>
+public static class PreparedTransactions
+{
+    /// <summary>The locks in the stores of all Raft groups.</summary>
+    public static int CountLocks(DiskImage image) =>
+        new RaftGroups(new RunRecord { History = new History([]), Disks = [image] }).All
+            .Select(group => group.Run.Disks[0])
+            .Select(disk => disk with { Files = disk.Files.RemoveAll(file => Places.Of(file.Path) != Place.Store) })
+            .SelectMany(disk => ReplicaStates.Of(disk, new AuditNotes()))
+            .Sum(CountLocks);
+
+    /// <summary>elastickv has a row for each lock. The reference node lists them in one, which counts once.</summary>
+    private static int CountLocks(ReplicaState store)
+    {
+        var locks = new PendingLocks();
+        StoredRow? list = null;
+        foreach (var row in store.Read().Where(row => row.Kind == RowKind.Version))
+        {
+            locks.Take(row);
+
+            // The newest version of a key comes first.
+            if (row.UserKey.Span.SequenceEqual("!txn|prepared"u8))
+                list ??= row;
+        }
+
+        var hasList = list is not null && list.Body.Length > (list.Header.IsSealed ? Envelope.Overhead : 0);
+        return locks.Count + (hasList ? 1 : 0);
+    }
+}
