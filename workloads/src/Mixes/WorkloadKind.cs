@@ -1,4 +1,6 @@
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Workloads.Canaries;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
@@ -23,4 +25,14 @@ public sealed record WorkloadKind(string Name, char Letter, string Summary, Func
 
     /// <summary>Whether a wrong clock stalls it, as when a message stays invisible for the hour of the error.</summary>
     public bool NeedsRightClocks { get; init; }
+
+    /// <summary>The ordered pairs of the commands that it must be seen to send.</summary>
+    public int CountCommandPairs()
+    {
+        using var codec = new CanaryCodec(0);
+        var workload = Create(new WorkloadTools(this, new SeededRandom(0), codec));
+        using var resources = workload as IDisposable;
+        var commands = workload.Witnesses.SelectMany(witness => witness.Commands).ToHashSet(StringComparer.Ordinal);
+        return commands.Count * commands.Count;
+    }
 }

@@ -40,6 +40,9 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
 
     private readonly HashSet<string> _groupsWithSortedSets = new(StringComparer.Ordinal);
 
+    /// <summary>How often one command was drawn after another on a private key.</summary>
+    private readonly Dictionary<(string Function, string First, string Second), int> _pairs = [];
+
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, RedisHistory.ModelName)];
 
     public override ImmutableArray<Witness> Witnesses =>
@@ -215,10 +218,26 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
         // A command on two keys must check both types before it changes either.
         if (hasPrelude && type == RedisGrammar.List && tools.Random.NextBoolean())
             program.AddMoveToString();
+        var previous = first;
         for (var i = 0; i < (wanted is not null ? 1 : size > 0 ? PrivateCommands / 2 : PrivateCommands); i++)
-            program.Add(
-                wanted ?? Draw(program, function, Vary(type)), program.Keys[tools.Random.Next(5) == 0 ? 1 : 0], type);
+        {
+            var key = tools.Random.Next(5) == 0 ? 1 : 0;
+            var rule = wanted ?? DrawAfter(previous, program, function, Vary(type));
+            program.Add(rule, program.Keys[key], type);
+            previous = key == 0 && !rule.IsRead ? rule : previous;
+        }
+
         return program.Build();
+    }
+
+    /// <summary>Of two commands, the one that has followed this write less often.</summary>
+    private CommandRule DrawAfter(CommandRule write, RedisProgram program, string function, string type)
+    {
+        var rule = new[] { Draw(program, function, type), Draw(program, function, type) }.MinBy(Count)!;
+        _pairs[(function, write.Name, rule.Name)] = Count(rule) + 1;
+        return rule;
+
+        int Count(CommandRule next) => _pairs.GetValueOrDefault((function, write.Name, next.Name));
     }
 
     /// <summary>Mostly the given type. Commands of another one meet WRONGTYPE, or change the type of the key.</summary>
