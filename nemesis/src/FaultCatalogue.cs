@@ -67,5 +67,9 @@ public static class FaultCatalogue
         new ColdRestore(),
         new SnapshotRestore(),
         new KeyServiceOutage(),
+        new OvertakeSnapshot(),
+        new InterruptTransfer(),
+        new LearnerAlone(),
+        new KillInCommit(),
     ];
 }

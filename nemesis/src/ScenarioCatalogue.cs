@@ -65,6 +65,7 @@ public static class ScenarioCatalogue
         new LearnerCrashes(),
         new KillInBacklog(),
         new SnapshotOvertaken(),
+        new RaftWindows(),
         new UnregisteredEpoch(),
         new DoubleRotation(),
         new RotationOvertakesRegistration(),

@@ -17,6 +17,8 @@ public sealed class FaultBudgetTests
     [TestCase(5, "wipe-sidecar n1", "replace-member n2", true, false)]
     [TestCase(3, "replace-member n1", "kill n2", true, true)]
     [TestCase(3, "slow-link n1", "kill n1,n2,n3", false, true)]
+    [TestCase(5, "slow-link n1", "key-service-outage n2", true, false)]
+    [TestCase(5, "learner-alone n1", "reset n2", true, false)]
     public void A_fault_is_admitted_only_if_the_cluster_can_take_it(int nodes, string active, string next, bool mayCostQuorum, bool isAdmitted)
     {
         var budget = new FaultBudget(nodes);

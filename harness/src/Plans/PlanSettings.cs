@@ -76,6 +76,10 @@ public sealed record PlanSettings
     /// <summary>How many Raft groups each node runs; null for one.</summary>
     public int? Groups { get; init; }
 
+    /// <summary>Whether the user asked for one group, so that a swarm plan must not draw more.</summary>
+    [JsonIgnore]
+    public bool KeepsOneGroup { get; init; }
+
     /// <summary>The key service that holds the KEK; null for a KEK file.</summary>
     public KeyServiceKind? KekService { get; init; }
 

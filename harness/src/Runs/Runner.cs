@@ -24,6 +24,9 @@ public sealed class Runner
     /// <summary>A run that falls behind may take this multiple of its time limit: a late verdict is worth more than none.</summary>
     private const double TimeLimitFactor = 2.5;
 
+    /// <summary>The time limit of a swarm plan covers its streams. This is added for what follows them.</summary>
+    private static readonly TimeSpan EndingTime = TimeSpan.FromSeconds(60);
+
     /// <summary>What nodes do on their own after a write, such as registering a writer, is done before they are stopped.</summary>
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan StopGrace = TimeSpan.FromSeconds(5);
@@ -196,7 +199,9 @@ public sealed class Runner
         Begin(RunStage.Running);
         using var workDone = CancellationTokenSource.CreateLinkedTokenSource(interruption.Abandon);
         var work = _clients.WorkAsync(new SeededRandom(_setup.Plan.Seed).Fork(), workDone.Token);
-        using var timeLimit = new CancellationTokenSource(_setup.Plan.Settings.TimeLimit * TimeLimitFactor, time);
+        var length = _setup.Plan.Settings.TimeLimit * TimeLimitFactor;
+        using var timeLimit = new CancellationTokenSource(
+            _setup.Plan.Policy.DropsLateSteps ? profile.SwarmLength(length) + EndingTime : length, time);
         using var timeUp = CancellationTokenSource.CreateLinkedTokenSource(timeLimit.Token, stop);
         var rollout = new RolloutDriver(control, calls, _timeline, _phases, time)
         {

@@ -29,6 +29,8 @@ public sealed record ColdRestore : Fault
 
     public override bool OnlyByName => true;
 
+    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone;
+
     public override bool StopsNodes => true;
 
     public override bool NeedsKekFile => true;

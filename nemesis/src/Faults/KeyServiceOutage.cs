@@ -31,6 +31,8 @@ public sealed record KeyServiceOutage : Fault
         "With --kek-service, makes the service unreachable, slow or denying, during a start or a rotation. "
         + "No node may fall back to cleartext.";
 
+    public override FaultTraits Traits => FaultTraits.RunsAlone;
+
     public override bool InEveryPlan => true;
 
     public override bool RestartsNodes => Restarts;
@@ -50,9 +52,7 @@ public sealed record KeyServiceOutage : Fault
     ];
 
     public override Obstacle? ObstacleWith(PlanSettings settings) =>
-        settings.KekService is null ? new Obstacle("it needs a key service", "add --kek-service vault")
-        : settings.Overlap ? new Obstacle("no node can start during it", "use --generator classic")
-        : null;
+        settings.KekService is null ? new Obstacle("it needs a key service", "add --kek-service vault") : null;
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(
         this with

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
 using Elastickv.Jepsen.Nemesis.Witnesses;
@@ -29,9 +30,10 @@ internal sealed record KillCatchingUp : PartitionFault
     public override string Summary =>
         "Partitions a follower, and kills it while it applies the entries that it has missed. None of them may be lost.";
 
-    public override bool OnlyByName => true;
+    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Restarts;
 
-    public override bool RestartsNodes => true;
+    /// <summary>A follower that gets a snapshot has no backlog.</summary>
+    public override bool IsUsualWith(PlanSettings settings) => settings is { SnapshotCount: >= 10_000, Nodes: > 2 };
 
     public override ImmutableArray<Witness> Witnesses() =>
     [
@@ -40,7 +42,9 @@ internal sealed record KillCatchingUp : PartitionFault
     ];
 
     public override Episode PlanEpisode(Chance chance) =>
-        Episode.Of(this with { Targets = [chance.Follower()] }, chance.Seconds(1.5, 2.5), TimeSpan.FromSeconds(3));
+        new(
+            [new(this with { Targets = [chance.Follower()] }, TimeSpan.Zero, chance.Seconds(1.5, 2.5)) { Entries = 250 }],
+            TimeSpan.FromSeconds(3));
 
     public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
     {

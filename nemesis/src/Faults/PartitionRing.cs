@@ -12,8 +12,7 @@ public sealed record PartitionRing : PartitionFault
         "Leaves each node a majority, and no two nodes the same one. Of three, only the middle one reaches both "
         + "others.";
 
-    /// <summary>Swarm plans draw it. The plans of classic seeds stay as they were.</summary>
-    public override bool OnlyByName => true;
+    public override FaultTraits Traits => FaultTraits.SwarmOnly;
 
     public override Episode PlanEpisode(Chance chance)
     {

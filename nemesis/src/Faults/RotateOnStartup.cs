@@ -26,6 +26,8 @@ public sealed record RotateOnStartup : NodeFault
 
     public override bool OnlyByName => true;
 
+    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.RotatesKeys;
+
     public override bool RestartsNodes => true;
 
     public override bool TransfersLeadership => true;

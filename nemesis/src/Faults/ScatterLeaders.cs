@@ -28,6 +28,8 @@ public sealed record ScatterLeaders : NodeFault
 
     public override bool ScattersLeaders => true;
 
+    public override FaultTraits Traits => FaultTraits.RunsAlone;
+
     public override bool InEveryPlan => true;
 
     public override ImmutableArray<Witness> Witnesses() =>

@@ -31,9 +31,7 @@ internal sealed record SnapshotRestore : Fault
         $"Publishes a snapshot with {SnapshotTool.Name}, and replaces every node's data by a restore of it. "
         + "No value may be lost or readable, and no nonce reused.";
 
-    public override bool OnlyByName => true;
-
-    public override bool RestartsNodes => true;
+    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Restarts;
 
     public override string? After => RolloutAction.RotateRaft;
 
@@ -44,9 +42,10 @@ internal sealed record SnapshotRestore : Fault
         : null;
 
     public override Obstacle? ObstacleWith(PlanSettings settings) =>
-        settings.GroupCount > 1 ? new Obstacle("it restores one Raft group", "leave out --groups")
-        : settings.Overlap ? new Obstacle("no other fault or step may run during it", "use --generator classic")
-        : null;
+        settings.GroupCount > 1 ? new Obstacle("it restores one Raft group", "leave out --groups") : null;
+
+    /// <summary>It writes until the leader takes a snapshot.</summary>
+    public override bool IsUsualWith(PlanSettings settings) => settings.SnapshotCount <= 500;
 
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = NodeIds.All(chance.Nodes) }, TimeSpan.Zero, TimeSpan.FromSeconds(12));

@@ -23,6 +23,8 @@ public sealed record TornWrite : NodeFault
     /// <summary>It copies a whole disk twice.</summary>
     public override bool OnlyByName => true;
 
+    public override FaultTraits Traits => FaultTraits.SwarmOnly;
+
     public override bool ForgesFiles => true;
 
     public override ImmutableArray<Witness> Witnesses() =>

@@ -17,6 +17,9 @@ public sealed class CoordinatorKilled : Scenario
 {
     private const int Kills = 15;
 
+    /// <summary>These read the disk, so they come first, while it is small.</summary>
+    private const int AimedKills = 4;
+
     public override string Name => "coordinator-killed";
 
     public override string Summary =>
@@ -46,6 +49,6 @@ public sealed class CoordinatorKilled : Scenario
     {
         script.RollOut(RolloutAction.EnableStorageEnvelope);
         for (var kill = 0; kill < Kills; kill++)
-            script.Do(new Kill(), 0, FaultTarget.Leader).Elect().Grow(20);
+            script.Do(kill < AimedKills ? new KillInCommit() : new Kill(), 0, FaultTarget.Leader).Elect().Grow(20);
     }
 }

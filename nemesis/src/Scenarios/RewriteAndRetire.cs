@@ -22,14 +22,14 @@ public sealed class RewriteAndRetire : Scenario
         "Under load, re-encrypts old values, retires the first keys and restarts each node. A key must not be retired "
         + "while it is in use.";
 
-    public override ImmutableArray<string> Ids => ["D-131", "D-164", "D-165", "D-166"];
+    public override ImmutableArray<string> Ids => ["D-30", "D-131", "D-164", "D-165", "D-166"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
         new("A key is not retired while any node holds data encrypted under it.", ["admin", "refusals", "envelopes"]),
         new(
             "After the rewrite and a compaction, the old keys can be retired and no cleartext value remains.",
-            ["rollout", "canary-scan"]),
+            ["rollout", "canary-scan", "key-operations"]),
         new("Re-encryption changes no value.", ["linearizable", "durable", "replicas"]),
     ];
 

@@ -29,8 +29,7 @@ internal sealed class SnapshotOvertaken : Scenario
 
     public override void Write(Script script)
     {
-        var cut = script.RollOut().Grow(30).Begin(new SnapshotLag(), FaultTarget.Follower(1));
-        var slow = script.Grow(150).Begin(new SlowLink { Delay = TimeSpan.FromSeconds(0.5) }, FaultTarget.SameAs(cut));
-        script.End(cut).Grow(60).End(slow);
+        var cut = script.RollOut().Grow(500).Begin(new OvertakeSnapshot(), FaultTarget.Follower(1));
+        script.Grow(150).End(cut).Grow(60).Rest(0);
     }
 }

@@ -56,9 +56,11 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     /// <exception cref="PlanException">A random plan cannot be made.</exception>
     public IEnumerable<CampaignRun> Plan(CampaignPart part) => Runs(part).Where(run => FindObstacle(run) is null);
 
-    /// <summary>The run of the swarm plan with this seed.</summary>
-    public CampaignRun PlanSwarm(ulong seed) =>
-        Rollout(SwarmGenerator.Name, ["--generator", SwarmGenerator.Name, "--seed", $"{seed}"], upgrades: false);
+    /// <summary>The run of the swarm plan with this seed. Every third begins on the previous build, if any.</summary>
+    public CampaignRun PlanSwarm(ulong seed) => Rollout(
+        SwarmGenerator.Name,
+        ["--generator", SwarmGenerator.Name, "--seed", $"{seed}"],
+        upgrades: HasPreviousBuild && seed % 3 == 0);
 
     /// <summary>The scenarios of a part that need a fault which this machine cannot inject.</summary>
     public IEnumerable<SkippedRun> Skipped(CampaignPart part) =>

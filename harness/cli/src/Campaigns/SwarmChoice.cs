@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Situations;
+using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
@@ -10,7 +11,7 @@ namespace Elastickv.Jepsen.Cli.Campaigns;
 internal sealed record SwarmChoice(ulong Seed, IReadOnlyDictionary<Situation, int>? Reached)
 {
     /// <summary>Each run is the best of so many plans. With many more, only the densest plans would be left.</summary>
-    private const int Candidates = 16;
+    private const int Candidates = 32;
 
     /// <summary>More runs than any night has time for.</summary>
     private const int MaxRuns = 5_000;
@@ -23,7 +24,11 @@ internal sealed record SwarmChoice(ulong Seed, IReadOnlyDictionary<Situation, in
     /// <param name="longest">The time of one machine.</param>
     public List<CampaignRun> Choose(CampaignPlanner planner, TimeSpan total, TimeSpan longest)
     {
-        var guidance = Reached is null ? null : new Guidance(Reached);
+        var guidance = Reached is null ? null : new Guidance(Reached)
+        {
+            CommandPairs = WorkloadCatalogue.All
+                .ToDictionary(kind => kind.Name, kind => kind.CountCommandPairs(), StringComparer.Ordinal),
+        };
         var (runs, seed) = (new List<CampaignRun>(), FirstSeed(Seed));
         while (runs.Count < MaxRuns)
         {

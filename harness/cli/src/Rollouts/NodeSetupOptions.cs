@@ -34,7 +34,8 @@ internal sealed class NodeSetupOptions : SettingOptions
             "--groups",
             $"Number of Raft groups, 1 to {ShardLayout.MaxGroups}. "
             + "With several, values stay readable in the Raft logs. [default: 1]",
-            (settings, count) => count == 1 ? settings : settings with { Groups = count });
+            (settings, count) =>
+                count == 1 ? settings with { KeepsOneGroup = true } : settings with { Groups = count });
         Add<string>(
             "--kek-service",
             "Keeps the KEK in a key service that the suite starts: vault, aws (moto_server) or gcp (built in). "

@@ -1,8 +1,10 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Clusters.Volumes;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -26,6 +28,12 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
             TakesKekUri = true,
         }, NodeProfile.Assumed);
 
+    /// <summary>
+    /// The key services that a swarm plan may draw. Google Cloud's is left out: a node that ignores the address of
+    /// the emulator would call the real one.
+    /// </summary>
+    public ImmutableArray<KeyServiceKind> KeyServices { get; init; } = [];
+
     /// <summary>A plan that only starts a cluster.</summary>
     public static Plan EmptyPlan(PlanSettings settings) => new() { Version = Plan.CurrentVersion, Seed = 1, Settings = settings, Steps = [] };
 
@@ -39,7 +47,12 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
             await using var cluster = await ClusterFactory.CreateAsync(request, folder, _ => { }, stop);
             await cluster.StartAsync(stop);
             var missing = await NodeProbe.FindUnimplementedCallsAsync(cluster, new ClusterControl(cluster, TimeProvider.System), stop);
-            return new NodeSupport(cluster.Abilities, new NodeProfile { UnimplementedCalls = missing });
+            ImmutableArray<KeyServiceKind> services = [KeyServiceKind.Vault, KeyServiceKind.Aws];
+            return new NodeSupport(cluster.Abilities, new NodeProfile { UnimplementedCalls = missing })
+            {
+                KeyServices = services.RemoveAll(
+                    kind => !request.Engines.IsEmpty || KeyServiceHost.FindMissingProgram(kind) is not null),
+            };
         }
         finally
         {

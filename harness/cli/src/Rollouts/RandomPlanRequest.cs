@@ -33,8 +33,6 @@ internal sealed record RandomPlanRequest
     /// <summary>Refuses what is wrong on any node, so that none is started in vain.</summary>
     public void Check(Driver driver, ImmutableArray<Fault> faults)
     {
-        if (Generator != Generator.Classic && Setup.Upgrades)
-            throw new BadInputException("a swarm plan upgrades no node: leave out --upgrade-from or --generator.");
         FaultNames.Parse(Faults, driver, faults);
         PlanLimits.Check(Settings);
     }

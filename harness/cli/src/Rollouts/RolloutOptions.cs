@@ -55,6 +55,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         var wanted = _random.Read(parsed, RandomPlans.Defaults with
         {
             Upgrades = _cluster.Upgrades(parsed),
+            KeepsOneGroup = _cluster.EngineCount(parsed) > 0,
             Avoid = _cluster.Avoidances(parsed, driver, scenario: null),
         });
         if (_cluster.EngineCount(parsed) is > 0 and var engines)

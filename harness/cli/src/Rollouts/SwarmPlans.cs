@@ -6,8 +6,10 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Swarms;
 using Elastickv.Jepsen.Nemesis.Faults;
 using Elastickv.Jepsen.Workloads;
+using Elastickv.Jepsen.Workloads.Banks;
 using Elastickv.Jepsen.Workloads.ColdValues;
 using Elastickv.Jepsen.Workloads.KeyParts;
+using Elastickv.Jepsen.Workloads.Registers;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
 
@@ -30,7 +32,6 @@ internal sealed class SwarmPlans
         if (_named.FirstOrDefault(name => !IsPossible(faults.Named(name)) || !IsSurvivable(faults.Named(name))) is { } refused)
             throw new BadInputException($"a swarm plan cannot have the fault {refused} here: leave it out of --faults.");
 
-        // A torn write is too slow for the default plan, but every node must survive it.
         var isEverything = wanted == FaultNames.Everything;
         _offer = new SwarmOffer(
             [.. faults.Where(fault => names.Contains(fault.Name) || (isEverything && IsSurvivable(fault))).Where(IsPossible)],
@@ -41,6 +42,11 @@ internal sealed class SwarmPlans
             NeedRightClocks = [.. WorkloadCatalogue.All.Where(kind => kind.NeedsRightClocks).Select(kind => kind.Name)],
             UnimplementedCalls = node.Profile.UnimplementedCalls,
             SecondKek = isEverything ? faults.OfType<NewKek>().FirstOrDefault(IsPossible) : null,
+            OnlyNextKek = new NewKek { Alone = true },
+            MakeLeader = isEverything ? faults.Named("make-leader") : null,
+            Builds = faults.RemoveAll(fault => !fault.UpgradesNode),
+            GroupWorkloads = [RegistersWorkload.Kind.Name, BankWorkload.Kind.Name],
+            KeyServices = node.Abilities.TakesKekUri ? node.KeyServices : [],
         };
 
         bool IsPossible(Fault fault) =>
@@ -56,23 +62,24 @@ internal sealed class SwarmPlans
     /// <exception cref="PlanException">The plan cannot be made.</exception>
     public Plan Generate(ulong seed, PlanSettings given, Func<PlanSettings, PlanSettings>? adjust = null)
     {
-        var misfits =
-            _offer.Faults.Where(fault => fault.ObstacleWith(given with { Overlap = true }) is not null).ToList();
-        if (misfits.Find(fault => _named.Contains(fault.Name)) is { } misfit)
-            throw new PlanException(
-                $"the fault {misfit.Name} is impossible here: {misfit.ObstacleWith(given with { Overlap = true })}.");
-        var offer = _offer with
+        var drawn = SwarmSettings.Draw(seed, given with { NamedFaults = _named }, _offer);
+        var settings = adjust?.Invoke(drawn) ?? drawn;
+
+        // Drawn groups need the drawn nodes, and the workloads that reach every group.
+        if ((settings.Nodes, settings.Workload) != (drawn.Nodes, drawn.Workload))
+            settings = settings with { Groups = given.Groups };
+        foreach (var name in _named)
         {
-            Faults = _offer.Faults.RemoveRange(misfits),
-            SecondKek = given.KekService is null ? _offer.SecondKek : null,
-        };
-        var drawn = SwarmSettings.Draw(seed, given with { NamedFaults = _named }, offer);
-        var plan = SwarmGenerator.Generate(seed, RandomPlans.AddKeyParts(adjust?.Invoke(drawn) ?? drawn), offer);
+            if (_offer.Faults.Named(name).ObstacleWith(settings) is { } obstacle)
+                throw new PlanException($"the fault {name} is impossible here: {obstacle}.");
+        }
+
+        var plan = SwarmGenerator.Generate(seed, RandomPlans.AddKeyParts(settings), _offer);
         return _named.FirstOrDefault(name => !plan.Settings.Faults.Contains(name)) is { } missing
             ? throw new PlanException($"the plan of seed {seed} has no room for {missing}: use another seed, a longer --time-limit or fewer --faults.")
             : plan;
     }
 
     /// <summary>Whether a correct node must survive it at any moment. The others are injected only by name.</summary>
-    private static bool IsSurvivable(Fault fault) => !fault.OnlyByName || fault is TornWrite or PartitionRing;
+    private static bool IsSurvivable(Fault fault) => !fault.OnlyByName || fault.Traits.HasFlag(FaultTraits.SwarmOnly);
 }

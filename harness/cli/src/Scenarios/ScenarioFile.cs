@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Files;
-using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Scenarios;

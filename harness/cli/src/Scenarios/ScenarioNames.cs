@@ -37,7 +37,7 @@ internal static class ScenarioNames
         string[] ofRuns =
         [
             "live", ProgressChecker.Title, CompactionChecker.Title, "persistent-errors", "availability",
-            "refusals", "admin",
+            "refusals", "admin", KeyOperationChecker.Title,
             ErrorCodeChecker.Title, ShardChecker.Title, CoverageChecker.Title, RolloutChecker.Title,
         ];
         return [.. workload.Checkers.Concat(DiskAudit.Checkers).Select(checker => checker.Name).Union(ofRuns, StringComparer.Ordinal).Order(StringComparer.Ordinal)];

@@ -20,4 +20,8 @@ public static class ProfileTimes
     /// <summary>How long a fault of a random plan lasts that was planned for <paramref name="planned"/>.</summary>
     internal static TimeSpan FaultLength(this NodeProfile profile, TimeSpan planned) =>
         planned * Math.Clamp(profile.ElectionTime / PlannedElection, 1, MaxFactor);
+
+    /// <summary>Swarm plans are timed for short elections. A node with slow ones gets up to twice as long.</summary>
+    internal static TimeSpan SwarmLength(this NodeProfile profile, TimeSpan planned) =>
+        planned * Math.Clamp(profile.ElectionTime / TimeSpan.FromSeconds(2), 1, 2);
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Steps;

@@ -3,8 +3,10 @@ namespace Elastickv.Jepsen.Harness.Plans.Rollouts;
 /// <summary>The data keys of a cluster whose rollout is complete, and the operations that are legal on them.</summary>
 internal sealed class KeyLifecycle
 {
+    public const uint FirstStorageKey = 1, FirstRaftKey = 2;
+
     /// <summary>The keys of each purpose, the active one last.</summary>
-    private readonly List<uint> _storage = [1, 3], _raft = [2, 4];
+    private readonly List<uint> _storage = [FirstStorageKey, 3], _raft = [FirstRaftKey, 4];
     private uint _highest = 4;
 
     /// <summary>Every rotation and retirement that may come next, with its key.</summary>

@@ -10,4 +10,12 @@ public sealed record RolloutStep : Step
 
     /// <summary>After the rollout: the id of the key that a rotation brings, or that a retirement ends.</summary>
     public uint? Key { get; init; }
+
+    /// <summary>Null unless it is a retirement.</summary>
+    internal uint? RetiredKey => Action switch
+    {
+        RolloutAction.RetireStorage => Key ?? KeyLifecycle.FirstStorageKey,
+        RolloutAction.RetireRaft => Key ?? KeyLifecycle.FirstRaftKey,
+        _ => null,
+    };
 }

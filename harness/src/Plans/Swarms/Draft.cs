@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Generation;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
@@ -26,7 +25,7 @@ internal sealed class Draft(PlanSettings settings, SeededRandom random)
 
     public SeededRandom Random => random;
 
-    public Chance Chance { get; } = new(settings.Nodes, random);
+    public Chance Chance { get; } = new(settings.Nodes, random) { Groups = settings.GroupCount };
 
     public AllowedMoments Moments { get; } = new(settings);
 
@@ -46,7 +45,8 @@ internal sealed class Draft(PlanSettings settings, SeededRandom random)
     public bool Draw(double probability) => random.NextDouble() < probability;
 
     /// <summary>How long clients take to write so many log entries, if every other operation is a write.</summary>
-    public TimeSpan TimeOfEntries(double entries) => TimeSpan.FromSeconds(2 * entries / settings.Rate);
+    public TimeSpan TimeOfEntries(double entries) =>
+        TimeSpan.FromSeconds(2 * entries * settings.GroupCount / settings.Rate);
 
     /// <summary>How many steps of the rollout are expected to be done at a time.</summary>
     public int StepsDoneAt(TimeSpan time) => Math.Min(KeySteps.Count(step => step.At <= time), Moments.Steps.Length);
@@ -56,7 +56,7 @@ internal sealed class Draft(PlanSettings settings, SeededRandom random)
     {
         var episode = fault.PlanEpisode(Chance).Scale(random.Pick(Scales));
         var part = episode.Parts[0];
-        if (part.Entries > 0)
+        if (part.Entries > 0 && fault.ForcesSnapshot)
         {
             var entries = (int)Math.Min(settings.Tuning.EntriesPerSnapshot, int.MaxValue / 2) + LagEntries;
             part = part with { Entries = entries, Lasts = TimeOfEntries(entries) };
@@ -88,7 +88,7 @@ internal sealed class Draft(PlanSettings settings, SeededRandom random)
         var fault = new DraftFault(_plan.Inject(part.Fault, when, mayCostQuorum), part.Fault, at, at + episode.Length);
 
         // Of a pause and a partition that wait for the same entries, the pause ends first: the node wakes up cut off.
-        var linger = part.Fault.StopsNodes || part.Fault.ForcesSnapshot ? TimeSpan.Zero : ElectionTimeout;
+        var linger = part.Fault.ControlsProcess || part.Fault.ForcesSnapshot ? TimeSpan.Zero : ElectionTimeout;
         var delay = PlanBuilder.Round(part.Entries > 0 ? linger : part.Lasts);
         var end = new Trigger { After = [fault.Id], Entries = part.Entries, Delay = delay };
         _times[fault.Id] = _times[_plan.Heal(fault.Id, end)] = at;

@@ -91,6 +91,8 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults
         var targets = fault is { DisablesNodes: true, Targets: [FaultTarget.Leader] } && draft.Draw(AnyNodeShare)
             ? [draft.Chance.Follower()]
             : fault.Targets;
+        if (fault.DisablesNodes && targets is [FaultTarget.Leader])
+            targets = [FaultTarget.LeaderOf(1 + draft.Random.Next(draft.Settings.GroupCount))];
         var excess = rivals.Sum(other => other.Fault.Targets.Length) + targets.Length - Math.Max(1, (draft.Settings.Nodes - 1) / 2);
         if (rivals.Count == 0 || (excess <= 0 && !fault.NeedsCluster))
             return (targets, false);

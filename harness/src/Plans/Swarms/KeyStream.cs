@@ -24,10 +24,10 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
     private const int MostSteps = 20;
 
     /// <summary>The shares of the plan that the rollout may take.</summary>
-    private static readonly double[] RolloutShares = [0.2, 0.4, 0.7, 1];
+    private static readonly double[] RolloutShares = [0.1, 0.2, 0.3, 0.5];
 
     /// <summary>The longest pauses between two key operations, in seconds.</summary>
-    private static readonly double[] Paces = [1, 3, 5];
+    private static readonly double[] Paces = [0.5, 1.5, 3];
     private static readonly TimeSpan LongestRetirement = TimeSpan.FromSeconds(6);
 
     private readonly KeyLifecycle _keys = new();
@@ -60,7 +60,8 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
             AddStep(action, action, key: null);
         }
 
-        WriteLifecycle();
+        if (!SwarmSettings.IsBulky(draft.Settings))
+            WriteLifecycle();
     }
 
     private void AddTiedFaults(List<Fault> tied, int stepsDone)
@@ -118,7 +119,7 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
         _ when IsMissing(RolloutAction.OptionalCall(action)!) => false,
         RolloutAction.RewrapKeys => offer.SecondKek is { } fault && draft.Moments.Allows(fault),
         RolloutAction.RetireStorage => RetirementTime <= LongestRetirement && !IsMissing(AdminCall.Rewrite),
-        RolloutAction.RetireRaft => RetirementTime <= LongestRetirement,
+        RolloutAction.RetireRaft => RetirementTime <= LongestRetirement && draft.Settings.GroupCount == 1,
         _ => true,
     };
 

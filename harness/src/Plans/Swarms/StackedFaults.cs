@@ -71,7 +71,8 @@ internal sealed class StackedFaults(Draft draft, SwarmOffer offer)
 
     /// <summary>Whether a fault takes a node out of the group and leaves it its memory.</summary>
     private static bool Isolates(Fault fault) =>
-        fault is { DisablesNodes: true, RestartsNodes: false, ForcesSnapshot: false, NeedsEncryption: false };
+        fault is { DisablesNodes: true, RestartsNodes: false, ForcesSnapshot: false, NeedsEncryption: false }
+            and { RunsAlone: false };
 
     /// <summary>Whether a fault is a lasting state of one node's process, clock, disk or links.</summary>
     private static bool CanCarry(EpisodePart part) =>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Generation;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
@@ -8,8 +6,8 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
 /// <summary>
-/// Makes a plan whose faults run in independent streams beside the life of the keys. It ends with a restart of every
-/// node, so that the final reads must decrypt what was written under each key from what is on disk.
+/// Makes a plan whose faults run in independent streams beside the life of the keys. See also
+/// <see cref="Ending"/>.
 /// </summary>
 public static class SwarmGenerator
 {
@@ -27,29 +25,34 @@ public static class SwarmGenerator
         PlanLimits.Check(settings);
         var draft = new Draft(settings, new SeededRandom(seed));
         offer = offer with { Faults = offer.Faults.RemoveAll(fault => !draft.Moments.Allows(fault)) };
-        var faults = offer.Faults.Where(fault => settings.Faults.Contains(fault.Name)).ToLookup(KeyStream.IsTiedToRollout);
+        var drawn = offer.Faults.Where(fault => settings.Faults.Contains(fault.Name)).ToLookup(fault => fault.RunsAlone);
+        var faults = drawn[false].ToLookup(KeyStream.IsTiedToRollout);
 
         var keys = new KeyStream(draft, offer);
         keys.Write([.. faults[true]]);
         var aimed = new AimedFaults(draft, faults[false].Append(offer.Kill).OfType<Fault>().Distinct());
         aimed.MeetKeySteps();
+        var upgrades = UpgradeStream.Write(draft, offer);
         var stacked = new StackedFaults(draft, offer);
         var streams = new FaultStreams(draft, aimed, stacked).Write(faults[false]).ToList();
 
-        var quiet = AddQuietPeriods(draft);
+        var quiet = AddQuietPeriods(draft, offer);
+        var ending = new Ending(draft, offer);
+        ending.Write([.. keys.Last, .. streams, .. upgrades, .. aimed.Ends, .. quiet], drawn[true]);
 
         // The last restart gets no capture: the final one follows.
         var body = draft.Steps;
-        AddEnding(draft, offer, [.. keys.Last, .. streams, .. aimed.Ends, .. quiet]);
-        var steps = CapturePlacement.Add(body, settings.Captures, keys.CaptureFault).AddRange(draft.Steps.Skip(body.Length));
-        var planned = steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name).Distinct(StringComparer.Ordinal);
-        var plan = new Plan { Version = Plan.CurrentVersion, Seed = seed, Settings = settings with { Faults = [.. planned] }, Steps = steps };
+        ending.WriteRestart();
+        var steps = CapturePlacement.Add(body, settings.Captures, [keys.CaptureFault, .. ending.Captures])
+            .AddRange(draft.Steps.Skip(body.Length));
+        settings = settings with { Faults = PlanBuilder.ListFaults(steps) };
+        var plan = new Plan { Version = Plan.CurrentVersion, Seed = seed, Settings = settings, Steps = steps };
         PlanValidator.Validate(plan, "generated plan");
         return plan;
     }
 
     /// <summary>Each follows a fault that may leave a node stuck, some seconds after the one before.</summary>
-    private static List<string> AddQuietPeriods(Draft draft)
+    private static List<string> AddQuietPeriods(Draft draft, SwarmOffer offer)
     {
         var (ids, last) = (new List<string>(), TimeSpan.Zero);
         foreach (var fault in draft.Faults.Where(fault => fault.Fault.DisablesNodes || fault.Fault.TransfersLeadership).OrderBy(fault => fault.To))
@@ -59,21 +62,10 @@ public static class SwarmGenerator
             last = fault.To;
             var when = new Trigger { After = [fault.EndId] };
             ids.Add(draft.AddWait(fault.To, $"{fault.Id}-quiet", when, isQuiet: true));
+            if (offer.PlanLead(fault) is { } lead && draft.Moments.AllowsAfter(lead, draft.StepsDoneAt(fault.To)))
+                ids.Add(draft.AddFault(fault.To, lead, new Trigger { After = [ids[^1], fault.EndId] }).EndId);
         }
 
         return ids;
-    }
-
-    private static void AddEnding(Draft draft, SwarmOffer offer, ImmutableArray<string> last)
-    {
-        draft.AddWait(TimeSpan.MaxValue, "calm", new Trigger { At = draft.End, After = last }, isQuiet: true);
-        var when = new Trigger { After = ["calm"] };
-        if (offer.Kill is { } kill)
-        {
-            var restart = Episode.Of(kill with { Targets = NodeIds.All(draft.Settings.Nodes) }, TimeSpan.Zero);
-            when = new Trigger { After = [draft.AddFault(TimeSpan.MaxValue, restart, when).EndId], Leader = true };
-        }
-
-        draft.AddWait(TimeSpan.MaxValue, "end", when, isQuiet: false);
     }
 }

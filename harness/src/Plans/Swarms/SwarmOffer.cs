@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
@@ -20,6 +21,21 @@ public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<str
     /// <summary>The workloads whose final reads cannot finish after a node's clock was far ahead. They get no clock faults.</summary>
     public ImmutableArray<string> NeedRightClocks { get; init; } = [];
 
+    /// <summary>The fault that restarts a node with the next KEK alone.</summary>
+    public Fault? OnlyNextKek { get; init; }
+
+    /// <summary>The fault that makes its target the leader.</summary>
+    public Fault? MakeLeader { get; init; }
+
+    /// <summary>The faults that upgrade a node and roll it back.</summary>
+    public ImmutableArray<Fault> Builds { get; init; } = [];
+
+    /// <summary>The key services that the node takes and this machine can start.</summary>
+    public ImmutableArray<KeyServiceKind> KeyServices { get; init; } = [];
+
+    /// <summary>The workloads that write to every Raft group, and across groups.</summary>
+    public ImmutableArray<string> GroupWorkloads { get; init; } = [];
+
     /// <summary>The fault that only pauses a node, if it is on offer.</summary>
     internal Fault? Pause => Faults.FirstOrDefault(fault => fault is { StopsNodes: true, RestartsNodes: false });
 
@@ -27,5 +43,15 @@ public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<str
     internal Fault? Reset => Faults.FirstOrDefault(fault => fault.Name == "reset");
 
     /// <summary>The fault that only kills a node, if it is on offer.</summary>
-    internal Fault? Kill => Faults.FirstOrDefault(fault => fault is { IsEssential: true, RestartsNodes: true });
+    internal Fault? Kill => Faults.FirstOrDefault(fault => fault.Name == "kill");
+
+    /// <summary>
+    /// Makes a node lead that has rebuilt its state, from its disk or a snapshot; null for other faults. A follower
+    /// forwards reads, so clients see its state only then.
+    /// </summary>
+    internal Episode? PlanLead(DraftFault victim) =>
+        MakeLeader is not null
+        && victim.Fault is { Targets.Length: 1 } and ({ RestartsNodes: true } or { ForcesSnapshot: true })
+            ? Episode.Of(MakeLeader with { Targets = [FaultTarget.SameAs(victim.Id)] }, TimeSpan.Zero)
+            : null;
 }

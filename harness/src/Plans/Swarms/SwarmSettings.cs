@@ -11,7 +11,10 @@ namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 /// </summary>
 public static class SwarmSettings
 {
-    private const int MostWorkloads = 3, MostKindsPerStream = 3, Captures = 4, ClientsPerNode = 3;
+    private const int MostWorkloads = 4, MostKindsPerStream = 3, MostAlone = 2, Captures = 5, ClientsPerNode = 3;
+
+    /// <summary>elastickv sends snapshots in chunks of 16 MiB. This load writes more than that in the shortest plan.</summary>
+    private const int BulkyRate = 60, BulkySize = 40_000;
 
     /// <summary>Larger values come at a lower rate, so that snapshots and captures stay small.</summary>
     private static readonly (int Rate, int ValueSize)[] Loads = [(250, 0), (150, 0), (150, 0), (150, 300), (100, 1_000), (40, 5_000)];
@@ -35,14 +38,36 @@ public static class SwarmSettings
     /// <param name="offer">What can be drawn from.</param>
     public static PlanSettings Draw(ulong seed, PlanSettings given, SwarmOffer offer)
     {
-        const int FiveNodesOneIn = 8, ShortestSeconds = 25, LongestSeconds = 45;
+        const int MaxDraws = 200;
         var random = new SeededRandom(~seed);
-        var nodes = random.Next(FiveNodesOneIn) == 0 ? 5 : 3;
-        var (load, log) = (random.Pick(Loads), random.Pick(Logs));
-        var workloads = Some(offer.Workloads, MostWorkloads, random).Union(offer.StandingWorkloads, StringComparer.Ordinal).ToList();
-        var settings = given with
+        var named = offer.Faults.RemoveAll(fault => !given.NamedFaults.Contains(fault.Name));
+        var draws = Enumerable.Range(0, MaxDraws)
+            .Select(_ => DrawLoad(ClusterShape.Draw(given, offer, random), offer, random));
+        var settings = draws.FirstOrDefault(drawn => named.All(fault => Suits(fault, drawn))) ?? draws.First();
+        return settings with
         {
-            Nodes = nodes,
+            Faults = [.. DrawFaults(settings, offer, random).Union(given.NamedFaults, StringComparer.Ordinal)],
+        };
+    }
+
+    /// <summary>Whether its snapshots span several chunks. Such a plan does little else, to keep its disks small.</summary>
+    internal static bool IsBulky(PlanSettings settings) => settings.ValueSize >= BulkySize;
+
+    /// <summary>The suite cannot register the nodes ahead of a rotation that a node makes by itself.</summary>
+    private static bool Suits(Fault fault, PlanSettings settings) =>
+        fault.ObstacleWith(settings) is null
+        && (!fault.RunsAlone || fault.IsUsualWith(settings))
+        && !(fault.Traits.HasFlag(FaultTraits.RotatesKeys) && settings.Uses(Workaround.RegisterBeforeRotation));
+
+    private static PlanSettings DrawLoad(PlanSettings cluster, SwarmOffer offer, SeededRandom random)
+    {
+        const int BulkyOneIn = 25, ShortestSeconds = 16, LongestSeconds = 28;
+        var (nodes, load, log) = (cluster.Nodes, random.Pick(Loads), random.Pick(Logs));
+        var workloads = Some(offer.Workloads, MostWorkloads, random)
+            .Concat(cluster.GroupCount > 1 ? offer.GroupWorkloads : [])
+            .Union(offer.StandingWorkloads, StringComparer.Ordinal);
+        var settings = cluster with
+        {
             TimeLimit = TimeSpan.FromSeconds(ShortestSeconds + random.Next(LongestSeconds - ShortestSeconds + 1)),
             Rate = load.Rate * 3 / nodes,
             Concurrency = nodes * (ClientsPerNode + random.Next(2)),
@@ -57,14 +82,40 @@ public static class SwarmSettings
             Overlap = true,
         };
 
+        var mayBeBulky = cluster is { Nodes: 3, Groups: null } && !offer.StandingWorkloads.IsEmpty;
+        return random.Next(BulkyOneIn) > 0 || !mayBeBulky ? settings : settings with
+        {
+            TimeLimit = TimeSpan.FromSeconds(ShortestSeconds),
+            Rate = BulkyRate,
+            Workload = string.Join(',', offer.StandingWorkloads),
+            ValueSize = BulkySize,
+            ValueShape = ValueShape.Random,
+            SnapshotCount = Logs[0].SnapshotCount,
+            CatchUpEntries = Logs[0].CatchUp,
+            Captures = 0,
+        };
+    }
+
+    private static IEnumerable<string> DrawFaults(PlanSettings settings, SwarmOffer offer, SeededRandom random)
+    {
         var moments = new AllowedMoments(settings);
-        var spareClocks = workloads.Intersect(offer.NeedRightClocks, StringComparer.Ordinal).Any();
-        var streams = offer.Faults.Where(fault => moments.Allows(fault) && !(spareClocks && fault.Group == FaultGroup.Clock))
-            .GroupBy(fault => fault.Stream, fault => fault.Name, StringComparer.Ordinal).ToArray();
+        var spareClocks = settings.Workload.Split(',').Any(offer.NeedRightClocks.Contains);
+        var possible = offer.Faults
+            .Where(fault => moments.Allows(fault) && Suits(fault, settings))
+            .Where(fault => !(spareClocks && fault.Group == FaultGroup.Clock))
+            .ToLookup(fault => fault.RunsAlone);
+        if (IsBulky(settings) && possible[true].FirstOrDefault(fault => fault.ForcesSnapshot) is { } install)
+            return [install.Name];
+        var streams = possible[false].GroupBy(fault => fault.Stream, StringComparer.Ordinal).ToArray();
         random.Shuffle(streams);
         var count = Math.Max(2, (int)Math.Round(streams.Length * random.Pick(StreamShares)));
-        var faults = streams.Take(count).SelectMany(stream => Some(stream, MostKindsPerStream, random));
-        return settings with { Faults = [.. faults.Union(given.NamedFaults, StringComparer.Ordinal)] };
+
+        // Groups and key services are rare, so what needs them is always taken.
+        var plain = settings with { Groups = null, KekService = null };
+        var special = possible[true].Where(fault => fault.ObstacleWith(plain) is not null).ToList();
+        return streams.Take(count).SelectMany(stream => Some(stream, MostKindsPerStream, random))
+            .Concat(special.Count > 0 ? special : Some(possible[true], MostAlone, random))
+            .Select(fault => fault.Name);
     }
 
     /// <summary>From one to so many items.</summary>

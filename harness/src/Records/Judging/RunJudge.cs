@@ -96,6 +96,7 @@ public static class RunJudge
         new PersistentErrorChecker(invocation => DescribeRequests(workload)(invocation).Commands[0]),
         new AvailabilityChecker(DescribeRequests(workload)),
         .. DiskAudit.Checkers,
+        .. KeyOperationChecker.AppliesTo(run.Timeline) ? [new KeyOperationChecker()] : ImmutableArray<IChecker>.Empty,
         new RefusalChecker(),
         new AdminChecker(),
         .. run.Plan.Settings.GroupCount > 1 ? [new ShardChecker()] : ImmutableArray<IChecker>.Empty,

@@ -1,15 +1,24 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Situations;
 
-/// <summary>Prefers the plans that promise the most situations which have been reached seldom or never.</summary>
+/// <summary>Prefers the plans that promise the most situations, workloads and faults that are still rare.</summary>
 /// <param name="reached">How many earlier runs reached each situation.</param>
 public sealed class Guidance(IReadOnlyDictionary<Situation, int> reached)
 {
+    /// <summary>A workload or fault that the night has not had yet is worth so many new situations.</summary>
+    private const double FirstUse = 30;
+
+    private readonly Dictionary<string, int> _uses = new(StringComparer.Ordinal);
+
     private readonly Dictionary<Situation, int> _counts = reached.SelectMany(known => Aspects(known.Key), (known, aspect) => (aspect, known.Value))
         .AggregateBy(item => item.aspect, 0, (sum, item) => sum + item.Value)
         .ToDictionary();
+
+    /// <summary>For each workload, the pairs of its commands that can follow each other on a key.</summary>
+    public IReadOnlyDictionary<string, int> CommandPairs { get; init; } = ImmutableDictionary<string, int>.Empty;
 
     /// <summary>Picks one of some plans, and counts what it promises as reached.</summary>
     /// <param name="candidates">At least one.</param>
@@ -18,7 +27,10 @@ public sealed class Guidance(IReadOnlyDictionary<Situation, int> reached)
     {
         var best = candidates
             .Select(plan => (Plan: plan, Aspects: ExpectedSituations.Of(plan).SelectMany(Aspects).Distinct().ToList()))
-            .MaxBy(candidate => candidate.Aspects.Sum(Novelty) / cost(candidate.Plan).TotalSeconds);
+            .MaxBy(candidate => (candidate.Aspects.Sum(Novelty) + PlanFeatures.Of(candidate.Plan).Sum(Novelty))
+                / cost(candidate.Plan).TotalSeconds);
+        foreach (var feature in PlanFeatures.Of(best.Plan))
+            _uses[feature] = _uses.GetValueOrDefault(feature) + 1;
         foreach (var aspect in best.Aspects)
             _counts[aspect] = _counts.GetValueOrDefault(aspect) + 1;
         return best.Plan;
@@ -28,4 +40,9 @@ public sealed class Guidance(IReadOnlyDictionary<Situation, int> reached)
     private static IEnumerable<Situation> Aspects(Situation situation) => SituationMatrix.CellsOf(situation).Append(situation).Distinct();
 
     private double Novelty(Situation aspect) => Math.Pow(1 + _counts.GetValueOrDefault(aspect), -2);
+
+    /// <summary>One run tries only some of a workload's pairs, so one with many stays worth repeating.</summary>
+    private double Novelty(string feature) => _uses.TryGetValue(feature, out var uses)
+        ? Math.Sqrt(CommandPairs.GetValueOrDefault(feature, 1)) / Math.Pow(1 + uses, 1.5)
+        : FirstUse;
 }

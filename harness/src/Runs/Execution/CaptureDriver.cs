@@ -52,25 +52,19 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
 
     private CaptureWindow WindowOf(string fault) => _windows.GetOrAdd(fault, _ => new CaptureWindow());
 
-    /// <summary>A node that is cut off until it needs a snapshot is paused for the copy.</summary>
-    private async Task TakeAsync(CaptureStep step, INode node, CancellationToken givenUp)
+    /// <summary>Pauses a running node for a capture, unless a fault controls it. Returns whether there is one.</summary>
+    internal async Task<bool> TakePausedAsync(string label, INode node, CancellationToken givenUp)
     {
-        if (faults.Find(step.Fault) is not { StopsNodes: false, ForcesSnapshot: true })
-        {
-            await CopyAsync(step.Label, node, givenUp);
-            return;
-        }
-
         if (node.State != NodeState.Running || faults.Budget?.TryBeginCapture(node.Id) == false)
         {
-            Skip(step.Label, [node.Id], "another fault had stopped the node");
-            return;
+            Skip(label, [node.Id], "another fault had stopped the node");
+            return false;
         }
 
         try
         {
             await node.PauseAsync(CancellationToken.None);
-            await CopyAsync(step.Label, node, givenUp);
+            return await CopyAsync(label, node, givenUp);
         }
         finally
         {
@@ -79,12 +73,18 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
         }
     }
 
-    private async Task CopyAsync(string label, INode node, CancellationToken givenUp)
+    /// <summary>A node that is cut off until it needs a snapshot is paused for the copy.</summary>
+    private Task<bool> TakeAsync(CaptureStep step, INode node, CancellationToken givenUp) =>
+        faults.Find(step.Fault) is { StopsNodes: false, ForcesSnapshot: true }
+            ? TakePausedAsync(step.Label, node, givenUp)
+            : CopyAsync(step.Label, node, givenUp);
+
+    private async Task<bool> CopyAsync(string label, INode node, CancellationToken givenUp)
     {
         if (node.State == NodeState.Running)
         {
             Skip(label, [node.Id], "the node was still running");
-            return;
+            return false;
         }
 
         try
@@ -93,6 +93,7 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
             timeline.Record(RunEventKind.Capture, label, [node.Id], CaptureText.Of(image));
             foreach (var unseen in image.Unseen)
                 timeline.RecordData(RunEventKind.Note, RunNote.CaptureIncomplete, [node.Id], new CaptureMissed(label, unseen));
+            return true;
         }
         catch (OperationCanceledException) when (givenUp.IsCancellationRequested)
         {
@@ -102,6 +103,8 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
         {
             GiveUp(label, node, exception.Message);
         }
+
+        return false;
     }
 
     private void Skip(string label, ImmutableArray<string> nodes, string reason) =>

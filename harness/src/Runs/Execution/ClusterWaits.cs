@@ -126,7 +126,7 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
         return false;
     }
 
-    private async Task<bool> ForAppliedAsync(int count, CancellationToken cancellationToken) =>
+    public async Task<bool> ForAppliedAsync(int count, CancellationToken cancellationToken) =>
         await ForEntriesAsync(count, _ => { }, cancellationToken)
         && await FirstCommittedAsync(cancellationToken) is { } committed
         && await UntilEveryNodeAsync(position => position.Applied >= committed, cancellationToken);

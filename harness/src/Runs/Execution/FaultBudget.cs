@@ -49,6 +49,8 @@ internal sealed class FaultBudget(int nodes)
         {
             if (_isStepOverdue || _isQuiet || (fault.WipesNodes && _isStepRunning))
                 return false;
+            if (_active.Values.Any(other => other.RunsAlone || fault.RunsAlone))
+                return false;
             if (fault.ControlsProcess && fault.Nodes.Any(IsControlled))
                 return false;
             var disabled = _active.Values.Where(other => other.DisablesNodes).SelectMany(other => other.Nodes).ToHashSet(StringComparer.Ordinal);

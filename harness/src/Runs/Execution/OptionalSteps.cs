@@ -1,6 +1,8 @@
+using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 
@@ -18,21 +20,31 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
     /// <summary>Key operations go on until this multiple of the time limit.</summary>
     private const double KeyTimeFactor = 1.5;
 
-    /// <summary>Whether an aimed fault or a quiet period was to follow a fault that was left out.</summary>
+    private readonly ConcurrentDictionary<string, bool> _dropped = new(StringComparer.Ordinal);
+
+    private TimeSpan Length => faults.Scene.Profile.SwarmLength(plan.Settings.TimeLimit);
+
+    /// <summary>Whether a step was to follow a fault or a key operation that was left out.</summary>
     public bool LacksCause(Step step) =>
         plan.Policy.DropsLateSteps && FindCause(step) is { } cause
-        && faults.WasLeftOut(plan.Steps.OfType<FaultEndStep>().FirstOrDefault(end => end.Id == cause)?.Fault ?? cause);
+        && (_dropped.ContainsKey(cause)
+            || faults.WasLeftOut(plan.Steps.OfType<FaultEndStep>().FirstOrDefault(end => end.Id == cause)?.Fault ?? cause));
 
-    /// <summary>Whether the fault of a stream comes too late, once the key operations are over.</summary>
-    public bool IsLate(FaultBeginStep step) =>
-        plan.Policy.DropsLateSteps && step.When.At is not null && elapsed() > plan.Settings.TimeLimit
-        && !plan.Policy.RequiredFaults.Contains(step.Fault.Name);
+    public string ExplainNotDue(Step step) =>
+        LacksCause(step) ? "the step that it was to follow was left out" : "the time limit was reached";
+
+    /// <summary>Whether the fault of a stream comes too late. It has longer while key operations go on.</summary>
+    public bool IsLate(FaultBeginStep step, bool areKeyStepsDone) =>
+        plan.Policy.DropsLateSteps && step.When.At is not null
+        && elapsed() > Length * (areKeyStepsDone ? 1 : KeyTimeFactor)
+        && !step.Fault.UpgradesNode && !plan.Policy.RequiredFaults.Contains(step.Fault.Name);
 
     /// <summary>Returns whether a step is left out, and records why.</summary>
     public bool TryDrop(RolloutStep step)
     {
         if (FindReason(step) is not { } reason)
             return false;
+        _dropped[step.Id] = true;
         faults.Timeline.RecordData(RunEventKind.Note, StepDropped.Name, [], new StepDropped(step.Action, reason));
         return true;
     }
@@ -40,6 +52,7 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
     private static string? FindCause(Step step) => step switch
     {
         FaultBeginStep { When.On: not null } => step.When.During,
+        FaultBeginStep { When: { At: null, After: [_, var needed] } } => needed,
         WaitStep { When: { At: null, After: [var end] } } => end,
         _ => null,
     };
@@ -48,7 +61,7 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
     {
         if (!plan.Policy.DropsLateSteps || (step.Key is null && RolloutAction.InOrder.Contains(step.Action)))
             return null;
-        if (elapsed() > plan.Settings.TimeLimit * KeyTimeFactor)
+        if (elapsed() > Length * KeyTimeFactor)
             return "the time limit was reached";
         return step.Action == RolloutAction.RewrapKeys && FollowsMissingFault(step) ? "not every node was given the new KEK" : null;
     }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.ComponentModel;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
@@ -48,8 +49,6 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     private OperationOrder Order =>
         new(faults.Scene, new WorkaroundLog(plan.Settings.Avoid, faults.Timeline), faults.IsHeldDown);
 
-    private OptionalSteps Optional => new(plan, faults, () => time.GetElapsedTime(_start));
-
     private bool AreKeyStepsDone => plan.Steps.OfType<RolloutStep>().All(step => _progress[step.Id].Done.IsCompleted);
 
     /// <summary>Runs until every step is over.</summary>
@@ -64,6 +63,9 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         var run = new Context(
             new AvoidanceGate(plan, rule => _waits.ForSettlingAsync(rule, lateToken)),
             new StallWatch(_waits, () => !faults.IsBusy && (!faults.Active.Any() || !_awaited.IsEmpty), time),
+            new OptionalSteps(plan, faults, () => time.GetElapsedTime(_start)),
+            new StepObligations(plan, faults, _waits),
+            new KeyOperationCaptures(faults, captures, _waits),
             interruption with { Stop = stopToken },
             lateToken);
         var watch = Task.WhenAll(GiveUpWhenStuckAsync(run.Stall, stop), _raft.WatchAsync(stopToken));
@@ -122,12 +124,12 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
                     await BeQuietAsync(step, run);
                     break;
                 case WaitStep { Quiet: true } when !stop.IsCancellationRequested:
-                    new QuietPeriod(step.Id, faults, _waits).Skip(ExplainNotDue(step));
+                    new QuietPeriod(step.Id, faults, _waits).Skip(run.Optional.ExplainNotDue(step));
                     break;
                 case RolloutStep action:
                     await rolloutBefore;
                     stop.ThrowIfCancellationRequested();
-                    if (!Optional.TryDrop(action))
+                    if (!run.Optional.TryDrop(action))
                         await TakeAsync(action, run);
                     break;
             }
@@ -153,16 +155,13 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         await Task.Delay(Timeout.InfiniteTimeSpan, run.Interruption.Stop);
     }
 
-    private string ExplainNotDue(Step step) =>
-        Optional.LacksCause(step) ? "the fault that it was to follow was left out" : "the time limit was reached";
-
     private async Task InjectAsync(FaultBeginStep step, bool isDue, Context run)
     {
         var admission = isDue ? await AdmitAsync(step, run) : null;
         if (admission is null)
         {
             if (!run.Interruption.Stop.IsCancellationRequested)
-                faults.Drop(step, ExplainNotDue(step));
+                faults.Drop(step, run.Optional.ExplainNotDue(step));
         }
         else if (admission.AvoidedBecause is { } reason)
         {
@@ -237,11 +236,18 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         await Order.BeforeStepAsync(step.Action, stop);
         _awaited[step.Id] = $"the step {step.Action}";
         var limit = faults.Scene.Profile.ElectionTimeout(_hasStepFailed ? RolloutLimitAfterFailure : RolloutLimit);
-        var isDone = await WithinBudgetAsync(() => rollout.TakeAsync(step, limit, progress.Begin, stop), stop);
+        var isDone = await WithinBudgetAsync(
+            () => rollout.TakeAsync(step, limit, progress.Begin, () => run.Obligations.IsOwedAsync(step, stop), stop),
+            stop);
         isDone |= step.Action == RolloutAction.EnableRaftEnvelope && rollout.LogIsClear;
         _hasStepFailed = !isDone && (plan.Policy.DropsLateSteps || RolloutAction.OptionalCall(step.Action) is null);
-        if (isDone)
-            run.Stall.NoteProgress();
+        run.Obligations.Record(step, isDone);
+        if (!isDone)
+            return;
+        run.Stall.NoteProgress();
+        await run.Results.TakeAsync(step, stop);
+        if (await run.Obligations.EndsCleartextAsync(step, stop))
+            rollout.Reach(Phase.Rewritten);
     }
 
     private async Task<bool> WithinBudgetAsync(Func<Task<bool>> take, CancellationToken stop)
@@ -278,7 +284,8 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
                 await _progress[id].Done.WaitAsync(timeUp);
             if (trigger.During is { } during)
                 await _progress[during].Begun.WaitAsync(timeUp);
-            if (Optional.LacksCause(step) || (step is FaultBeginStep begin && AreKeyStepsDone && Optional.IsLate(begin)))
+            if (run.Optional.LacksCause(step)
+                || (step is FaultBeginStep begin && run.Optional.IsLate(begin, AreKeyStepsDone)))
                 return false;
             var wait = (trigger.At ?? TimeSpan.Zero) - time.GetElapsedTime(_start);
             if (wait > TimeSpan.Zero)
@@ -347,5 +354,12 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     };
 
     /// <summary>What the steps of one run share.</summary>
-    private sealed record Context(AvoidanceGate Gate, StallWatch Stall, Interruption Interruption, CancellationToken TimeUp);
+    private sealed record Context(
+        AvoidanceGate Gate,
+        StallWatch Stall,
+        OptionalSteps Optional,
+        StepObligations Obligations,
+        KeyOperationCaptures Results,
+        Interruption Interruption,
+        CancellationToken TimeUp);
 }

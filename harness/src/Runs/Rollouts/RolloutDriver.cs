@@ -36,6 +36,9 @@ public sealed class RolloutDriver(
     /// <summary>Each attempt at a retirement makes every node open all that it keeps.</summary>
     private static readonly TimeSpan PauseBetweenRetirements = TimeSpan.FromMilliseconds(400);
 
+    /// <summary>How long a refused step is tried again once the cluster is known to owe it.</summary>
+    private static readonly TimeSpan ConfirmationTime = TimeSpan.FromSeconds(6);
+
     private bool _isRewrapped;
 
     /// <summary>Makes the calls of steps that name a key.</summary>
@@ -49,32 +52,62 @@ public sealed class RolloutDriver(
 
     /// <summary>Takes one step. Calls <paramref name="begun"/> right before the first call. Returns whether the step has taken effect within the limit.</summary>
     public Task<bool> TakeAsync(string action, TimeSpan limit, Action begun, CancellationToken cancellationToken) =>
-        TakeAsync(calls[action], RolloutPhase.Of(action), limit, begun, cancellationToken);
+        TakeAsync(
+            new RolloutStep { Id = action, Action = action, When = new Trigger() },
+            limit, begun, () => Task.FromResult(false), cancellationToken);
 
     /// <summary>The same for a step of a plan. One that names a key leads to no phase.</summary>
-    internal Task<bool> TakeAsync(RolloutStep step, TimeSpan limit, Action begun, CancellationToken cancellationToken) =>
-        step.Key is { } key
-            ? TakeAsync(Lifecycle!.Create(step.Action, key, _isRewrapped), phase: null, limit, begun, cancellationToken)
-            : TakeAsync(step.Action, limit, begun, cancellationToken);
-
-    private async Task<bool> TakeAsync(IRolloutCall call, string? phase, TimeSpan limit, Action begun, CancellationToken cancellationToken)
+    /// <param name="isOwed">Finds out whether the step is legal and the cluster healthy.</param>
+    internal async Task<bool> TakeAsync(
+        RolloutStep step, TimeSpan limit, Action begun, Func<Task<bool>> isOwed, CancellationToken cancellationToken)
     {
-        var action = call.Action;
+        var action = step.Action;
+        var call = step.Key is { } key ? Lifecycle!.Create(action, key, _isRewrapped) : calls[action];
         timeline.Record(RunEventKind.RolloutBegin, action);
-        using var deadline = new CancellationTokenSource(limit, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var ended = await RepeatAsync(call, begun, either.Token);
+        var first = await RepeatAsync(call, limit, begun, cancellationToken);
+        var ended = first with { Refusal = null };
         begun();
-        _isRewrapped |= action == RolloutAction.RewrapKeys && ended.Result == RolloutResult.Done;
-        if (ended.Result == RolloutResult.Done && phase is not null && !(LogIsClear && phase == Phase.Rewritten))
-            phases.Reach(phase);
+        try
+        {
+            if (first.Refusal is not null && await isOwed())
+                ended = await ConfirmAsync(call, first, isOwed, cancellationToken);
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // The step stays undecided.
+        }
+
+        var isDone = ended.Result == RolloutResult.Done;
+        _isRewrapped |= isDone && action == RolloutAction.RewrapKeys;
+        if (isDone && step.Key is null && RolloutPhase.Of(action) is { } phase)
+            Reach(phase);
         timeline.RecordData(RunEventKind.RolloutEnd, action, [], ended);
-        return ended.Result == RolloutResult.Done;
+        return isDone;
     }
 
-    private async Task<RolloutEnded> RepeatAsync(IRolloutCall call, Action begun, CancellationToken cancellationToken)
+    internal void Reach(string phase)
     {
+        if (!(LogIsClear && phase == Phase.Rewritten))
+            phases.Reach(phase);
+    }
+
+    /// <summary>A rewrite counts its rows in its answer, and is only slow while that changes.</summary>
+    private async Task<RolloutEnded> ConfirmAsync(
+        IRolloutCall call, RolloutEnded first, Func<Task<bool>> isOwed, CancellationToken cancellationToken)
+    {
+        var again = await RepeatAsync(call, Profile.ScaleTimeout(ConfirmationTime), () => { }, cancellationToken);
+        var isRefused = again.Refusal is not null && (call is not RewriteCall || again.Refusal == first.Refusal)
+            && await isOwed();
+        return again with { Attempts = first.Attempts + again.Attempts, Refusal = isRefused ? again.Refusal : null };
+    }
+
+    private async Task<RolloutEnded> RepeatAsync(IRolloutCall call, TimeSpan limit, Action begun, CancellationToken end)
+    {
+        using var deadline = new CancellationTokenSource(limit, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, end);
+        var cancellationToken = either.Token;
         var (attempts, refusals) = (0, 0);
+        string? refusal = null;
         var timeouts = new Dictionary<string, int>(StringComparer.Ordinal);
         try
         {
@@ -85,7 +118,7 @@ public sealed class RolloutDriver(
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            return new RolloutEnded(RolloutResult.NotDone) { Attempts = attempts };
+            return new RolloutEnded(RolloutResult.NotDone) { Attempts = attempts, Refusal = refusal };
         }
 
         async Task<RolloutEnded?> OnceAsync(CancellationToken stop)
@@ -107,6 +140,7 @@ public sealed class RolloutDriver(
 
             if (error == GrpcStatus.DeadlineExceeded)
                 timeouts[leader.Id] = factor;
+            refusal = error is GrpcStatus.DeadlineExceeded or GrpcStatus.Unavailable ? null : note;
             refusals = error == GrpcStatus.FailedPrecondition ? refusals + 1 : 0;
             if (refusals > 0 && refusals % RefusalsBeforeTransfer == 0)
                 await TransferAsync(leader, stop);

@@ -1,9 +1,12 @@
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 using Elastickv.Jepsen.Harness.Runs.Rollouts;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
+using Elastickv.Jepsen.Harness.Tests.Plans;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Rollouts;
 
@@ -125,6 +128,25 @@ public class RolloutDriverTests
         await TakeAsync(RolloutAction.Bootstrap);
 
         Assert.That(_control.Calls, Has.Exactly(1).EqualTo("transfer n1"));
+    }
+
+    [TestCase(GrpcStatus.FailedPrecondition, true, "step-refused")]
+    [TestCase(GrpcStatus.FailedPrecondition, false, "step-not-done")]
+    [TestCase(GrpcStatus.Unavailable, true, "step-not-done")]
+    public async Task Only_the_refusal_of_a_step_that_is_owed_is_a_violation(GrpcStatus status, bool isOwed, string kind)
+    {
+        var timeline = new List<RunEvent>();
+        _events.Timeline.Recorded += timeline.Add;
+        for (var i = 0; i < 5_000; i++)
+            _control.Trouble.Enqueue((new GrpcException(status, "the key is in use"), After: false));
+
+        await _driver.TakeAsync(
+            PlanSample.Rollout(RolloutAction.Bootstrap), TimeSpan.FromSeconds(10), () => { },
+            () => Task.FromResult(isOwed), CancellationToken.None);
+
+        var run = new RunRecord { History = new History([]), Timeline = [.. timeline] };
+        var result = new RolloutChecker([RolloutAction.Bootstrap]).Check(run, CancellationToken.None);
+        Assert.That(result.Findings[0].Kind, Is.EqualTo(kind));
     }
 
     [Test]

@@ -23,5 +23,5 @@ internal abstract class EncryptionStateDecorator(IEncryptionState state) : IEncr
 
     public virtual StoreReport VerifyStore() => state.VerifyStore();
 
-    public RewriteProgress Rewrite(int? rowsPerSecond) => state.Rewrite(rowsPerSecond);
+    public virtual RewriteProgress Rewrite(int? rowsPerSecond) => state.Rewrite(rowsPerSecond);
 }

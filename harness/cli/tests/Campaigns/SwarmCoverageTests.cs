@@ -1,0 +1,85 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Nemesis;
+using Elastickv.Jepsen.Workloads;
+
+namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
+
+[TestFixture]
+internal sealed class SwarmCoverageTests
+{
+    private static readonly MachineAbilities Able =
+        MachineAbilities.OfProcesses with { PowerObstacle = null, ClockObstacle = null };
+
+    private static readonly NodeSupport Support = NodeSupport.Everything with
+    {
+        Abilities = NodeSupport.Everything.Abilities with { SnapshotTool = new SnapshotTool("tool", "run") },
+        KeyServices = [KeyServiceKind.Vault],
+    };
+
+    /// <summary>Half an hour has time for about so many swarm plans beside its scenarios.</summary>
+    [Test]
+    public void Twenty_guided_plans_have_every_workload_fault_and_kind_of_cluster([Values(1ul, 2ul)] ulong night)
+    {
+        var node = Subjects.Name(Driver.Process, null, null, null) with { Previous = "/bin/false" };
+        var subject = new CampaignSubject(new DriverChoice(Driver.Process, ""), Able, node) { Support = Support };
+        var time = TimeSpan.FromMinutes(20);
+
+        var settings = new SwarmChoice(night, new Dictionary<Situation, int>())
+            .Choose(new CampaignPlanner(subject, FaultCatalogue.All), time, time)
+            .Take(20).Select(run => run.Plan.Settings).ToList();
+
+        Assert.Multiple(() =>
+        {
+            Assert.That(
+                FaultCatalogue.All.Where(fault => fault.ObstacleOn(Able) is null).Select(fault => fault.Name)
+                    .Except(settings.SelectMany(one => one.Faults)),
+                Is.EquivalentTo(["corrupt", "disk-rollback"]));
+            Assert.That(
+                WorkloadCatalogue.All.Select(kind => kind.Name)
+                    .Except(settings.SelectMany(one => one.Workload.Split(','))),
+                Is.EqualTo(["key-parts"]));
+            Assert.That(settings.Select(one => one.Nodes), Has.Member(5));
+            Assert.That(settings.SelectMany(one => one.NodeEnv.Values), Has.Member("nosync").And.Member("true"));
+            Assert.That(settings.Max(one => one.ValueSize), Is.GreaterThan(30_000));
+        });
+    }
+
+    [Test]
+    public void Nothing_is_drawn_against_the_user_or_a_workaround()
+    {
+        var swarms = new SwarmPlans(FaultNames.Everything, Driver.Process, Able, Support, FaultCatalogue.All);
+        var given = RandomPlans.Defaults with
+        {
+            KeepsOneGroup = true,
+            NodeEnv = RandomPlans.Defaults.NodeEnv.Add("ELASTICKV_PEBBLE_SST_INGEST_SNAPSHOT", "false"),
+            Avoid = [new Avoidance { Workarounds = Workaround.All }],
+        };
+
+        foreach (var settings in Enumerable.Range(0, 60).Select(seed => swarms.Generate((ulong)seed, given).Settings))
+        {
+            Assert.That((settings.GroupCount, settings.NodeEnv.Values.Single()), Is.EqualTo((1, "false")));
+            Assert.That(settings.Faults, Has.No.Member("rotate-on-startup"));
+        }
+    }
+
+    [TestCase("kill-catching-up")]
+    [TestCase("kill-in-commit")]
+    [TestCase("overtake-snapshot")]
+    [TestCase("snapshot-restore")]
+    [TestCase("key-service-outage")]
+    public void A_named_fault_gets_a_cluster_that_suits_it(string name)
+    {
+        var swarms = new SwarmPlans(name, Driver.Process, Able, Support, FaultCatalogue.All);
+
+        foreach (var plan in Enumerable.Range(0, 10).Select(seed => swarms.Generate((ulong)seed, RandomPlans.Defaults)))
+        {
+            Assert.That(plan.Settings.Faults, Has.Member(name));
+            Assert.That(FaultCatalogue.All.Named(name).IsUsualWith(plan.Settings));
+        }
+    }
+}

@@ -1,0 +1,40 @@
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+
+namespace Elastickv.Jepsen.Harness.Plans.Swarms;
+
+/// <summary>Draws the cluster of a swarm plan: its size, Raft groups, key service and the node's own modes.</summary>
+internal static class ClusterShape
+{
+    private const string SstSnapshots = "ELASTICKV_PEBBLE_SST_INGEST_SNAPSHOT";
+    private const string SyncMode = "ELASTICKV_FSM_SYNC_MODE";
+    private const int FiveNodesOneIn = 8, GroupsOneIn = 5, ServiceOneIn = 8, ModeOneIn = 4;
+
+    /// <summary>What the user or a known issue has set stays as it is.</summary>
+    public static PlanSettings Draw(PlanSettings given, SwarmOffer offer, SeededRandom random)
+    {
+        var drawn = given with { Nodes = random.Next(FiveNodesOneIn) == 0 ? 5 : 3 };
+        if (random.Next(GroupsOneIn) == 0 && drawn is { Groups: null, KeepsOneGroup: false, Nodes: 3 })
+            drawn = drawn with { Groups = 2 + random.Next(2) };
+
+        // The previous build was not asked whether it takes a key service.
+        var service = random.Fork();
+        if (service.Next(ServiceOneIn) == 0 && !offer.KeyServices.IsEmpty
+            && given is { KekService: null, Unencrypted: false, Upgrades: false })
+        {
+            drawn = drawn with { KekService = service.Pick(offer.KeyServices) };
+        }
+
+        if (random.Next(ModeOneIn) == 0)
+            drawn = SetMode(drawn, SstSnapshots, "true");
+
+        // That workaround needs a write to reach the store before the node is killed.
+        return random.Next(ModeOneIn) == 0 && !given.Uses(Workaround.WriteBeforeRestart)
+            ? SetMode(drawn, SyncMode, "nosync")
+            : drawn;
+    }
+
+    private static PlanSettings SetMode(PlanSettings settings, string variable, string value) =>
+        settings.Tuning.ExtraVariables.ContainsKey(variable)
+            ? settings
+            : settings with { NodeEnv = settings.NodeEnv.Add(variable, value) };
+}

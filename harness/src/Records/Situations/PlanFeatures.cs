@@ -1,0 +1,22 @@
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+
+namespace Elastickv.Jepsen.Harness.Records.Situations;
+
+/// <summary>What a plan exercises besides situations. A night should have each of these at least once.</summary>
+internal static class PlanFeatures
+{
+    public static IEnumerable<string> Of(Plan plan)
+    {
+        var settings = plan.Settings;
+        string[] cluster =
+        [
+            $"nodes {settings.Nodes}", $"key service {settings.KekService}", $"upgrade {settings.Upgrades}",
+            $"value size {settings.ValueSize}", .. settings.NodeEnv.Keys,
+        ];
+        var operations = plan.Steps.OfType<RolloutStep>()
+            .Select(step => settings.GroupCount > 1 ? $"{step.Action} in groups" : step.Action);
+        return cluster.Concat(operations).Concat(settings.Workload.Split(','))
+            .Union(PlanBuilder.ListFaults(plan.Steps), StringComparer.Ordinal);
+    }
+}

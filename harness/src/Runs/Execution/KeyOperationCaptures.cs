@@ -1,0 +1,80 @@
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+
+namespace Elastickv.Jepsen.Harness.Runs.Execution;
+
+/// <summary>Captures the disks on which the result of a rewrite, a rewrap or a retirement is checked.</summary>
+internal sealed class KeyOperationCaptures(FaultDriver faults, CaptureDriver captures, ClusterWaits waits)
+{
+    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
+
+    private readonly HashSet<string> _captured = new(StringComparer.Ordinal);
+    private int _operations;
+
+    /// <summary>
+    /// To be called when a step is done. The first of its kind is captured on every node that no fault disables. A
+    /// later one is captured on one node, because every checker reads each capture.
+    /// </summary>
+    public async Task TakeAsync(RolloutStep step, CancellationToken stop)
+    {
+        if (PromiseOf(step.Action) is not { } promise)
+            return;
+        var (nodes, time) = (faults.Scene.Cluster.Nodes, faults.Scene.Time);
+        var label = string.Create(CultureInfo.InvariantCulture, $"after-{step.Action}-{++_operations}");
+        var (start, taken) = (time.GetTimestamp(), new List<string>());
+        var committed = await waits.CommittedAsync(stop);
+        var wanted = _captured.Contains(step.Action) ? 1 : nodes.Count;
+        for (var turn = 0; turn < nodes.Count && taken.Count < wanted; turn++)
+        {
+            var node = nodes[(_operations + turn) % nodes.Count];
+
+            // A snapshot from before a rewrite brings old rows back, so the node must vouch for it on both sides.
+            if (!faults.IsHeldDown(node.Id) && await HasAppliedAsync(node, committed, stop)
+                && await VouchesAsync(node, promise, stop)
+                && await captures.TakePausedAsync(label, node, stop)
+                && await VouchesAsync(node, promise, stop))
+            {
+                taken.Add(node.Id);
+                _captured.Add(step.Action);
+            }
+        }
+
+        var captured = new KeyOperationCaptured(promise, label, time.GetElapsedTime(start).TotalSeconds)
+        {
+            Key = step.RetiredKey,
+        };
+        faults.Timeline.RecordData(RunEventKind.Note, step.Action, [.. taken], captured);
+    }
+
+    private static KeyPromise? PromiseOf(string action) => action switch
+    {
+        RolloutAction.RewriteValues => KeyPromise.Rewritten,
+        RolloutAction.RewrapKeys => KeyPromise.Rewrapped,
+        RolloutAction.RetireStorage or RolloutAction.RetireRaft => KeyPromise.Retired,
+        _ => null,
+    };
+
+    private async Task<bool> HasAppliedAsync(INode node, ulong? index, CancellationToken stop) =>
+        faults.Scene.Keeper.IsBack(node) && await Repeat.UntilAsync(
+            async token => (await faults.Scene.Control.FindPositionAsync(node, AskTimeout, token))?.Applied >= index,
+            PollInterval, AskTimeout, faults.Scene.Time, stop);
+
+    private async Task<bool> VouchesAsync(INode node, KeyPromise promise, CancellationToken stop)
+    {
+        try
+        {
+            return promise != KeyPromise.Rewritten
+                || (await faults.Scene.Control.RewriteAsync(node, AskTimeout, stop)).Finished;
+        }
+        catch (GrpcException)
+        {
+            return false;
+        }
+    }
+}

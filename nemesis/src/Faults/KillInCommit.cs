@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Audits;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
+
+namespace Elastickv.Jepsen.Nemesis.Faults;
+
+/// <summary>
+/// Kills the coordinator of two-phase transactions between their phases. It is paused, and killed only if its disk
+/// shows a lock; otherwise it runs on for a moment.
+/// </summary>
+internal sealed record KillInCommit : NodeFault
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(5);
+
+    public override string Name => "kill-in-commit";
+
+    public override string Summary =>
+        "With several Raft groups, kills the leader between the phases of a transaction. It must commit in all groups "
+        + "or in none.";
+
+    public override FaultTraits Traits =>
+        FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Sporadic | FaultTraits.Stops;
+
+    public override ImmutableArray<Witness> Witnesses() =>
+        [ProcessWitness.Ended, EffectWitness.Of(Effect.KilledInCommit, "its disk showed no prepared transaction")];
+
+    public override Obstacle? ObstacleWith(PlanSettings settings) => SeveralGroups.Require(settings);
+
+    public override Episode PlanEpisode(Chance chance) =>
+        Episode.Of(this with { Targets = [FaultTarget.Leader] }, TimeSpan.Zero, RestartTime);
+
+    protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
+    {
+        var victim = scene.Node(node);
+        try
+        {
+            var locks = await Repeat.UntilAsync(
+                stop => PauseIfPreparedAsync(victim, stop), count => count > 0, Interval, Timeout, scene.Time,
+                cancellationToken);
+            EffectWitness.Record(scene, this, node, Effect.KilledInCommit, locks);
+            return null;
+        }
+        finally
+        {
+            await victim.KillAsync(CancellationToken.None);
+        }
+    }
+
+    /// <summary>Returns the number of locks. The node stays paused if there is one.</summary>
+    private async Task<int> PauseIfPreparedAsync(INode node, CancellationToken stop)
+    {
+        await node.PauseAsync(stop);
+        var locks = PreparedTransactions.CountLocks(await node.CaptureAsync(Name, stop));
+        await node.DiscardCaptureAsync(Name, CancellationToken.None);
+        if (locks == 0)
+            await node.ResumeAsync(stop);
+        return locks;
+    }
+}

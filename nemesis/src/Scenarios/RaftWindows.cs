@@ -1,0 +1,33 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>Writes must go on after each fault, before the next one can cure the cluster.</summary>
+internal sealed class RaftWindows : Scenario
+{
+    public override string Name => "raft-windows";
+
+    public override string Summary =>
+        "Interrupts two leadership transfers, and leaves the leader with a learner in place of its quorum.";
+
+    public override ImmutableArray<string> Ids => ["D-182"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("Only what a majority of the voters holds is committed.", ["progress"]),
+        new("A leader that hands over serves no stale read, and resumes if that fails.", ["linearizable", "live"]),
+    ];
+
+    public override bool NeedsEncryption => false;
+
+    public override void Write(Script script)
+    {
+        script.RollOut().Do(new LearnerAlone(), 0, FaultTarget.Follower(1)).Elect().Grow(30);
+        script.Do(new InterruptTransfer(), 0, FaultTarget.Leader).Elect().Grow(30);
+        script.Do(new InterruptTransfer { CutsSuccessor = true }, 0, FaultTarget.Leader).Grow(30).Rest(0);
+    }
+}
