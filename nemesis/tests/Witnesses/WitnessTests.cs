@@ -33,9 +33,9 @@ public sealed class WitnessTests : IDisposable
         _scene = FaultScenes.Of(_cluster.Cluster, _control, _events);
     }
 
-    /// <summary>A restore runs a program on real disks, so its planted defects test it instead.</summary>
+    /// <summary>Two faults read real stores, so their planted defects test them instead.</summary>
     private static IEnumerable<string> Names =>
-        FaultCatalogue.All.Select(fault => fault.Name).Where(name => name != "snapshot-restore");
+        FaultCatalogue.All.Select(fault => fault.Name).Where(name => name is not ("snapshot-restore" or "kill-in-commit"));
 
     /// <summary>Faults whose whole effect is on processes, links, clocks or disks.</summary>
     private static IEnumerable<string> Physical =>
@@ -129,6 +129,7 @@ public sealed class WitnessTests : IDisposable
         {
             Corrupt corrupt => corrupt with { Way = Corrupt.Ways.Single(way => way.EndsWith("store", StringComparison.Ordinal)) },
             ForgedSidecar forged => forged with { Way = "empty" },
+            InterruptTransfer transfer => transfer with { CutsSuccessor = false },
             var other => other,
         };
 
@@ -172,6 +173,18 @@ public sealed class WitnessTests : IDisposable
                 ? new LogPosition(900, 900)
                 : new LogPosition(memory.MemoryNetwork.IsCut(node.Id) ? 10UL : 900, 10);
         }
+
+        var polls = 100UL;
+        _control.Position = fault switch
+        {
+            InterruptTransfer => _ => new LogPosition(10, 10) { Leads = true },
+            LearnerAlone => node =>
+                new LogPosition(10, 900) { Logged = memory.MemoryNetwork.IsCut(node.Id) ? 10UL : 20 },
+            OvertakeSnapshot when !_cluster.IsInert => node => node.Id == memory.Leader?.Id
+                ? new LogPosition(100, 100) { Logged = ++polls, Snapshot = polls }
+                : new LogPosition(10, 10) { Logged = 10, Follows = true },
+            _ => _control.Position,
+        };
 
         if (fault is SnapshotLag)
         {

@@ -175,10 +175,11 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         return New(name, plan, ["rollout", .. arguments]);
     }
 
-    private CampaignRun New(string name, Plan plan, IEnumerable<string> words) =>
-        new(
-            name,
-            subject.DriverName,
-            plan,
-            ShellWords.Join([Executable.Name, .. words, .. subject.WordsFor(plan.Settings.Upgrades)]));
+    private CampaignRun New(string name, Plan plan, IReadOnlyList<string> words)
+    {
+        // --groups 1 only keeps swarm plans from drawing more. A part that asks for several still gets them.
+        var common = subject.WordsFor(plan.Settings.Upgrades)
+            .Where(word => word != "--groups=1" || name == SwarmGenerator.Name);
+        return new(name, subject.DriverName, plan, ShellWords.Join([Executable.Name, .. words, .. common]));
+    }
 }

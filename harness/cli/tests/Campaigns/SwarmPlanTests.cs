@@ -60,7 +60,8 @@ internal sealed class SwarmPlanTests
     [Test]
     public void A_node_with_a_wrong_clock_a_slow_disk_or_a_slow_link_is_sometimes_paused_or_partitioned()
     {
-        var pairs = Plans(Planner()).SelectMany(ListStacked).Select(pair => $"{pair.Below.Name} {pair.Above.Name}");
+        var pairs = Plans(Planner(), seeds: 3 * Seeds).SelectMany(ListStacked)
+            .Select(pair => $"{pair.Below.Name} {pair.Above.Name}");
 
         Assert.That(
             pairs.Distinct(),
@@ -188,7 +189,8 @@ internal sealed class SwarmPlanTests
         }
     }
 
-    private static IEnumerable<Plan> Plans(CampaignPlanner planner) => Enumerable.Range(1, Seeds).Select(seed => planner.PlanSwarm((ulong)seed).Plan);
+    private static IEnumerable<Plan> Plans(CampaignPlanner planner, int seeds = Seeds) =>
+        Enumerable.Range(1, seeds).Select(seed => planner.PlanSwarm((ulong)seed).Plan);
 
     private static CampaignPlanner Planner(NodeSupport? support = null, MachineAbilities? machine = null) => new(
         new CampaignSubject(new DriverChoice(Driver.Process, ""), machine ?? Able, Subjects.Name(Driver.Process, null, null, null)) { Support = support },

@@ -18,7 +18,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan> elapsed)
 {
     /// <summary>Key operations go on until this multiple of the time limit.</summary>
-    private const double KeyTimeFactor = 1.5;
+    private const double KeyTimeFactor = 2;
 
     private readonly ConcurrentDictionary<string, bool> _dropped = new(StringComparer.Ordinal);
 
@@ -61,9 +61,11 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
     {
         if (!plan.Policy.DropsLateSteps || (step.Key is null && RolloutAction.InOrder.Contains(step.Action)))
             return null;
-        if (elapsed() > Length * KeyTimeFactor)
-            return "the time limit was reached";
-        return step.Action == RolloutAction.RewrapKeys && FollowsMissingFault(step) ? "not every node was given the new KEK" : null;
+
+        // A rewrap takes no time once the restarts before it are done.
+        if (step.Action == RolloutAction.RewrapKeys)
+            return FollowsMissingFault(step) ? "not every node was given the new KEK" : null;
+        return elapsed() > Length * KeyTimeFactor ? "the time limit was reached" : null;
     }
 
     /// <summary>Whether one of the faults between a step and the key operation before it was left out.</summary>

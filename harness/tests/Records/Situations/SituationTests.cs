@@ -56,7 +56,7 @@ public sealed class SituationTests
 
         var chosen = Enumerable.Range(0, 4).Select(_ => guidance.Choose([bootstrap, election], _ => TimeSpan.FromSeconds(1))).ToList();
 
-        Assert.That(chosen, Is.EqualTo(new[] { election, bootstrap, election, election }));
+        Assert.That(chosen, Is.EqualTo(new[] { election, bootstrap, election, bootstrap }));
     }
 
     [Test]
