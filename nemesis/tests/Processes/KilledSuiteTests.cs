@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Elastickv.Jepsen.Nemesis.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Processes;
@@ -8,7 +9,9 @@ namespace Elastickv.Jepsen.Nemesis.Tests.Processes;
 public class KilledSuiteTests
 {
     /// <summary>Packets are lost between containers only, and there in their own network namespaces, which end with them.</summary>
-    private static IEnumerable<string> Faults => FaultCatalogue.All.Where(fault => fault is not PacketFault).Select(fault => fault.Name);
+    /// <remarks>This cluster has no key service and no second build.</remarks>
+    private static IEnumerable<string> Faults => FaultCatalogue.All
+        .Where(fault => fault is not (PacketFault or KeyServiceOutage or RollbackNode)).Select(fault => fault.Name);
 
     [TestCaseSource(nameof(Faults))]
     public async Task Nothing_is_left_of_a_suite_that_was_killed_amid_a_fault_once_the_next_begins(string fault)

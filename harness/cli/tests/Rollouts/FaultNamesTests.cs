@@ -28,7 +28,9 @@ public class FaultNamesTests
 
     [Test]
     public void A_group_of_which_nothing_is_usual_means_all_of_it() =>
-        Assert.That(FaultNames.Parse("membership", Driver.Process, [.. FaultCatalogue.All.Where(fault => fault.OnlyByName)]), Is.EqualTo(["learner-alone"]));
+        Assert.That(
+            FaultNames.Parse("membership", Driver.Process, [.. FaultCatalogue.All.Where(fault => fault.OnlyByName)]),
+            Is.EqualTo(["learner-alone"]));
 
     [TestCase("-pause")]
     [TestCase("all,-pause")]
