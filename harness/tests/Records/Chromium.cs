@@ -18,7 +18,11 @@ internal sealed class Chromium(IPlaywright playwright, IBrowser browser) : IAsyn
             Assert.Ignore("There is no Chromium on the PATH: apt-get install chromium");
         Assertions.SetDefaultExpectTimeout(Patience);
         var playwright = await Playwright.CreateAsync();
-        return new Chromium(playwright, await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions { ExecutablePath = program, Args = ["--no-sandbox", "--disable-gpu", "--disable-software-rasterizer"] }));
+        return new Chromium(playwright, await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
+        {
+            ExecutablePath = program,
+            Args = ["--no-sandbox", "--disable-gpu", "--disable-software-rasterizer"],
+        }));
     }
 
     /// <summary>A new page in place of the last; what it complains of is added to the list.</summary>

@@ -52,7 +52,9 @@ public sealed class TrialTests
     {
         var crew = new Crew([new Scripted(_ => new Reply(Ending.Failed) { Tests = [Test("broken", 0).Name], Message = "why" })], TextWriter.Null);
 
-        Assert.That(() => Coverage.Measure(crew, new Regex(Mutant.Replacement)), Throws.TypeOf<InvalidDataException>().With.Message.Match(@"broken.*without a mutant.*why"));
+        Assert.That(
+            () => Coverage.Measure(crew, new Regex(Mutant.Replacement)),
+            Throws.TypeOf<InvalidDataException>().With.Message.Match(@"broken.*without a mutant.*why"));
     }
 
     private static CoveringTest Test(string name, double seconds) => new(new TestName("Tests", 0, name), 1000, seconds, [Mutant.Number]);

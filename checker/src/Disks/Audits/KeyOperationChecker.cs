@@ -38,6 +38,8 @@ public sealed class KeyOperationChecker : IChecker
             }
         }
 
+        if (notes.Counted("disks") == 0)
+            notes.Doubt(new Finding("no-disk", "no disk was captured after a rewrite, a rewrap or a retirement"));
         var unseen = operations.GroupBy(entry => entry.Name, StringComparer.Ordinal)
             .Where(same => same.All(entry => entry.Nodes.IsEmpty))
             .Select(same => new Untested(UntestedReason.NotReached, same.Key, "no disk could be captured after it"));

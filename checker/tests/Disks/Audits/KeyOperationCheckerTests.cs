@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Audits;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
@@ -58,6 +59,15 @@ public sealed class KeyOperationCheckerTests
     [Test]
     public void A_disk_without_a_store_proves_no_rewrite() =>
         Assert.That(Check(KeyPromise.Rewritten), Is.EqualTo(["unreadable"]));
+
+    [Test]
+    public void Without_any_captured_disk_the_result_is_unknown()
+    {
+        var captured = new KeyOperationCaptured(KeyPromise.Rewritten, "after", 0);
+        var run = _cluster.Run() with { Timeline = [RunEvent.Of(1, RunEventKind.Note, "step", [], captured)] };
+
+        Assert.That(new KeyOperationChecker().Check(run, CancellationToken.None).Verdict, Is.EqualTo(Verdict.Unknown));
+    }
 
     [TestCase("!txn|lock|a", 1)]
     [TestCase("!txn|prepared", 1)]

@@ -81,7 +81,9 @@ public sealed class CanaryScanTests
 
         var result = Scans.Check(TestRun.Of(images, [], kek: Upstream.Kek));
 
-        Assert.That(result.Findings.Single().Message, Does.Contain("positive control").And.Contain("n2 (final)").And.Contain("wrapped keys"));
+        Assert.That(
+            result.Findings.Single().Message,
+            Does.Contain("positive control").And.Contain("n2 (final)").And.Contain("wrapped keys"));
         Assert.That(result.Looked["searched-in-parts"], Is.EqualTo(5));
         Assert.That(Scans.Check(TestRun.Of(images, [])).Findings, Is.Empty);
     }

@@ -32,7 +32,9 @@ public sealed class PartialValueTests
             // What stands beside the part is not what stands beside it in the value.
             var result = Scan(value, [.. Bytes(100 + round), (byte)~value[Math.Max(0, from - 1)], .. value[from..to], (byte)~value[Math.Min(to, length - 1)], .. Bytes(30)]);
 
-            Assert.That(result.Findings.Select(finding => finding.Message).FirstOrDefault() ?? "", Does.Contain($"{to - from} of the {length} bytes").And.Contain("key k"), $"round {round}");
+            Assert.That(
+                result.Findings.Select(finding => finding.Message).FirstOrDefault() ?? "",
+                Does.Contain($"{to - from} of the {length} bytes").And.Contain("key k"), $"round {round}");
         }
     }
 

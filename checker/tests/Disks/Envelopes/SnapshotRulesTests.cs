@@ -29,7 +29,9 @@ public sealed class SnapshotRulesTests
 
         Assert.That(Said(ForgedSnapshot.Token(9, checksum)), Is.Null);
         Assert.That(Said([1]), Does.Contain("unreadable?").And.Contain($"{Name} of n1").And.Contain("damaged"));
-        Assert.That(Said(ForgedSnapshot.Token(8, checksum)), Does.Contain("snapshot-header:").And.Contain($"{Name} of n1").And.Contain("index 8"));
+        Assert.That(
+            Said(ForgedSnapshot.Token(8, checksum)),
+            Does.Contain("snapshot-header:").And.Contain($"{Name} of n1").And.Contain("index 8"));
         Assert.That(Said(ForgedSnapshot.Token(9, 7)), Does.Contain($"checksum {checksum:x8}").And.Contain($"{Name} expects 00000007"));
     }
 

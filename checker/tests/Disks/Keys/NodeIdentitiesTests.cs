@@ -32,7 +32,9 @@ public sealed class NodeIdentitiesTests
 
     [Test]
     public void A_disk_under_the_name_of_another_member_is_doubted() =>
-        Assert.That(Identify("n2", "n1/wal/f", hasMembers: true).Doubt, Does.Contain("as n2").And.Contain("belongs to n1").And.Contain("folder name"));
+        Assert.That(
+            Identify("n2", "n1/wal/f", hasMembers: true).Doubt,
+            Does.Contain("as n2").And.Contain("belongs to n1").And.Contain("folder name"));
 
     [Test]
     public void So_is_one_disk_under_two_names()

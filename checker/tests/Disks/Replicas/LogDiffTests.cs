@@ -67,7 +67,9 @@ public sealed class LogDiffTests
     {
         Judge([Sketch.Put(2, "a", [1]), Sketch.Put(3, "fence", []), Sketch.Put(4, "gone", null), Sketch.Put(5, "b", [1], ("c", [1])), Sketch.Put(6, "later", [1])], 5);
 
-        Assert.That(_notes.Said().Single(), Does.Contain("part-missing?").And.Contain("n1").And.Contain("index 5").And.Contain("2 log entries").And.Contain("entry 2"));
+        Assert.That(
+            _notes.Said().Single(),
+            Does.Contain("part-missing?").And.Contain("n1").And.Contain("index 5").And.Contain("2 log entries").And.Contain("entry 2"));
         Assert.That(_notes.Result().Findings[0].Whereabouts(), Is.EqualTo("n1 final store a"));
     }
 

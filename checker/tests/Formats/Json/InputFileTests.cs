@@ -35,7 +35,9 @@ public sealed class InputFileTests
     [Test]
     public void What_is_no_file_is_refused()
     {
-        Assert.That(() => InputFile.Open(_folder), Throws.TypeOf<MalformedInputException>().With.Message.Contains($"{_folder}: is a folder"));
+        Assert.That(
+            () => InputFile.Open(_folder),
+            Throws.TypeOf<MalformedInputException>().With.Message.Contains($"{_folder}: is a folder"));
         Assert.That(
             () => InputFile.Open(_folder + "/f"),
             Throws.TypeOf<MalformedInputException>().With.Message.Contains($"{_folder}/f: cannot be opened"));

@@ -36,7 +36,9 @@ public sealed class TablesPartTests
         Assert.That(TablesPart.Of(FileOf(bytes[..^5])).Select(found => Drain(found.Table.Open())), Is.EqualTo(new[] { Table }));
         Assert.That(Told(bytes), Is.EqualTo($"{first} {second}; "));
         Assert.That(Told(Changed(bytes, second, 0)), Is.EqualTo($"{first}; its table 000001.sst at offset {second} does not match the manifest"));
-        Assert.That(Told([.. bytes, 0]), Does.Contain($"{first} {second};").And.Contain("extra data").And.Contain($"offset {bytes.Length - 4}"));
+        Assert.That(
+            Told([.. bytes, 0]),
+            Does.Contain($"{first} {second};").And.Contain("extra data").And.Contain($"offset {bytes.Length - 4}"));
     }
 
     [Test]

@@ -66,7 +66,8 @@ public sealed class AuditBadInputTests : AuditFixture
     [Test]
     public async Task A_kek_that_is_no_key_or_another_cluster_s_is_bad_input()
     {
-        (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", Write("short", "31 bytes are not enough for it.")))
+        (await CommandLineRun.OfAsync(
+            "audit", "--disk", Disk("rotated.tar.gz"), "--kek", Write("short", "31 bytes are not enough for it.")))
             .IsBadInput("32 raw bytes");
         (await CommandLineRun.OfAsync("audit", "--disk", Disk("rotated.tar.gz"), "--kek", Write("other", new string('k', 32))))
             .IsBadInput("the KEK of this cluster");

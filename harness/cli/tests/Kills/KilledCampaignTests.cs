@@ -43,7 +43,9 @@ public sealed class KilledCampaignTests : IDisposable
             // A busy machine may leave a run undecided, which is then tried once more.
             Assert.That(entries.Count(entry => entry.Id == recorded.Id), Is.EqualTo(VerdictOf(recorded) == Verdict.Unknown ? 2 : 1));
             Assert.That(entries.Select(entry => entry.Id).Distinct(), Has.Exactly(2).Items);
-            Assert.That(File.ReadAllText(Path.Combine(Path.GetDirectoryName(journal)!, "junit.xml")), Does.Contain("first").And.Contain("second"));
+            Assert.That(
+                File.ReadAllText(Path.Combine(Path.GetDirectoryName(journal)!, "junit.xml")),
+                Does.Contain("first").And.Contain("second"));
         });
     }
 

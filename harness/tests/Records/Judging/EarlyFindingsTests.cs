@@ -15,7 +15,9 @@ public class EarlyFindingsTests
         Assert.Multiple(() =>
         {
             Assert.That(early.Add(Tampered), Is.Empty);
-            Assert.That(early.Add(Start(2, StartReason.WipedSidecar, StartOutcome.Ready)).Single(), Does.Contain("n2 started").And.Contain("sidecar removed").And.Contain("2.0 s"));
+            Assert.That(
+                early.Add(Start(2, StartReason.WipedSidecar, StartOutcome.Ready)).Single(),
+                Does.Contain("n2 started").And.Contain("sidecar removed").And.Contain("2.0 s"));
             Assert.That(early.Add(Start(3, StartReason.Restart, StartOutcome.Ready)), Is.Empty);
         });
     }

@@ -17,7 +17,9 @@ internal sealed class AppendProofTests
     [TestCase("append x 1 | append x 2; r x [1 2]", "T2")]
     [TestCase("append y 1; append x 1 | append x 2 | append y 2 | r y [1 2]; r x [1 2]", "#7")]
     public void The_order_of_two_appends_is_proven_by_the_first_read_of_both(string history, string reader) =>
-        Assert.That(Explain(InTurn.Index(history), DependencyKind.WriteWrite), Does.Contain("T1 appended 1 to x").And.Contain("T2 appended 2").And.Contain($"{reader} read"));
+        Assert.That(
+            Explain(InTurn.Index(history), DependencyKind.WriteWrite),
+            Does.Contain("T1 appended 1 to x").And.Contain("T2 appended 2").And.Contain($"{reader} read"));
 
     [TestCase("append x 1 | append x 2; r x [1 2]", "x as [1]")]
     [TestCase("append x 1 | r x [1 2 7] | fail append x 2", "x as [1 2 7]")]

@@ -32,7 +32,9 @@ public sealed class ZipMemberTests
     [TestCase(8, 1, "is encrypted")]
     [TestCase(98, 0, "uses compression method 98, which is not supported")]
     public void A_member_that_cannot_be_unpacked_is_told_wherever_it_stands(byte method, byte flags, string reason) =>
-        Assert.That(Scans.Of([0xFF, 0xFF, .. Header(method, flags: flags)]).Single().Message, Does.Contain("old of n1").And.Contain($"offset 2 {reason}"));
+        Assert.That(
+            Scans.Of([0xFF, 0xFF, .. Header(method, flags: flags)]).Single().Message,
+            Does.Contain("old of n1").And.Contain($"offset 2 {reason}"));
 
     /// <summary>With its name and an extra field of two bytes.</summary>
     private static byte[] Header(byte method, byte version = 20, int name = 3, byte flags = 8) =>
