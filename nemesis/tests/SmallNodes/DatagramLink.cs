@@ -7,6 +7,10 @@ namespace Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 /// <summary>How <see cref="SmallNode"/>s ask their leader where packets are lost or doubled: one datagram is a question, another its answer.</summary>
 internal sealed class DatagramLink(Flaw flaw, IPEndPoint leader) : IDisposable
 {
+    /// <summary>More writes in flight could overflow the socket of a slow leader, and be lost without a fault.</summary>
+    private const int Window = 8;
+
+    private readonly SemaphoreSlim _window = new(Window);
     private readonly SemaphoreSlim _turn = new(1);
     private readonly UdpClient _shared = Open(leader);
 
@@ -28,6 +32,13 @@ internal sealed class DatagramLink(Flaw flaw, IPEndPoint leader) : IDisposable
     /// <exception cref="IOException">There is no answer.</exception>
     public async Task<string> AskAsync(string line)
     {
+        if (flaw == Flaw.Unconfirmed && line.StartsWith("SET", StringComparison.Ordinal))
+        {
+            await _window.WaitAsync();
+            _ = TellAsync(line);
+            return "OK";
+        }
+
         if (flaw != Flaw.Orderly)
         {
             // What comes to a socket of its own is the answer, or that answer again.
@@ -50,13 +61,20 @@ internal sealed class DatagramLink(Flaw flaw, IPEndPoint leader) : IDisposable
     {
         _shared.Dispose();
         _turn.Dispose();
+        _window.Dispose();
     }
 
-    private async Task<string> AskAsync(UdpClient socket, string line)
+    private async Task TellAsync(string line)
     {
-        await socket.SendAsync(Encoding.ASCII.GetBytes($"{Guid.NewGuid():N} {line}"));
-        if (flaw == Flaw.Unconfirmed && line.StartsWith("SET", StringComparison.Ordinal))
-            return "OK";
+        using var own = Open(leader);
+        await ((Task)AskAsync(own, line)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _window.Release();
+    }
+
+    /// <summary>The question is sent before this method returns its task.</summary>
+    private static async Task<string> AskAsync(UdpClient socket, string line)
+    {
+        socket.Send(Encoding.ASCII.GetBytes($"{Guid.NewGuid():N} {line}"));
         using var patience = new CancellationTokenSource(SmallNode.Patience);
         try
         {
