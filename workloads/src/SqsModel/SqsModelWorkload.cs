@@ -146,7 +146,8 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     };
 
     /// <summary>
-    /// The life of a queue. Two groups get the same id, which is a duplicate only without partitions.
+    /// The life of a queue, and of another one with its name. Two groups get the same id, which is a duplicate only
+    /// without partitions. Some queues take a missing id from the body.
     /// </summary>
     private Invocation Sequence(OperationSlot slot)
     {
@@ -159,11 +160,19 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         var count = ReadAll(queue).Single();
         var receive =
             On(Receive, new() { ["MaxNumberOfMessages"] = 1, ["VisibilityTimeout"] = 30, ["WaitTimeSeconds"] = 0 });
+        var (third, create) =
+            (Message(slot, 2), new ServiceRequest("CreateQueue", new() { ["QueueName"] = queue, ["Attributes"] = attributes }));
+        if (tools.Random.NextBoolean())
+        {
+            attributes["ContentBasedDeduplication"] = "true";
+            third.Remove("MessageDeduplicationId");
+        }
+
+        var (repeated, last, delete) = (On(Send, third), On(Send, Message(slot, 3)), On("DeleteQueue", []));
         return ServiceRequest.Invoke(ServiceHistory.Sequence, group,
         [
-            new("CreateQueue", new() { ["QueueName"] = queue, ["Attributes"] = attributes }),
-            On(Send, first), On(Send, twin), On(Send, Message(slot, 2)), receive, count,
-            On("PurgeQueue", []), count, On(Send, Message(slot, 3)), receive, count, On("DeleteQueue", []),
+            create, On(Send, first), On(Send, twin), repeated, repeated, receive, count,
+            On("PurgeQueue", []), count, last, receive, count, delete, create, last, count, delete,
         ]);
 
         ServiceRequest On(string operation, JsonObject body)

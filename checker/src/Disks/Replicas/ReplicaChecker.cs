@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -71,7 +72,12 @@ public sealed class ReplicaChecker : IChecker
 
         skipped.Check([.. states.Where(state => !state.IsSnapshot && state.Label == last)]);
         new UnloggedRows(versions, different, notes).Judge(states, cancellationToken);
-        new OwnSnapshots(keys.Ring, [.. run.Disks.Where(FolderMarks.HasAny).Select(image => (image.Node, image.Label))], notes).Judge(states);
+        var own = new OwnSnapshots(
+            keys.Ring, [.. run.Disks.Where(FolderMarks.HasAny).Select(image => (image.Node, image.Label))], notes);
+        var rewrites = run.Timeline.Select(entry => entry.Data).OfType<KeyOperationCaptured>()
+            .Where(operation => operation.Promise == KeyPromise.Rewritten);
+        own.Judge(states);
+        own.JudgeRewrites(states, [.. rewrites.Select(operation => operation.Label)]);
         LogComparison.Judge(run, notes);
         Elections.Judge(run, keys, notes);
         var nodes = run.Disks.Select(image => image.Node).Distinct(StringComparer.Ordinal).Count();

@@ -2,12 +2,13 @@ using Elastickv.Jepsen.Checker.Disks.Registry;
 using Elastickv.Jepsen.Checker.Disks.Replicas;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 
-/// <summary>What a node held before a snapshot replaced its store.</summary>
+/// <summary>What a node held before a snapshot or a rewrite replaced its rows.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 public sealed class ReplacedStoreTests
 {
@@ -52,5 +53,31 @@ public sealed class ReplacedStoreTests
         var verdict = RunVerdict.Judge(run, [new ReplicaChecker(), new RegistryChecker()], CancellationToken.None);
 
         return verdict.Results.Select(result => result.Verdict == Verdict.Valid).Distinct().Single();
+    }
+
+    [TestCase(false, ExpectedResult = Verdict.Valid)]
+    [TestCase(true, ExpectedResult = Verdict.Invalid)]
+    public Verdict A_rewrite_must_keep_a_value_that_no_log_or_snapshot_has(bool changes)
+    {
+        var node = _cluster["n2"];
+        node.Log.Clear();
+        node.Snapshots.Clear();
+        var rewritten = new KeyOperationCaptured(KeyPromise.Rewritten, "after", 0);
+        var run = _cluster.Run() with
+        {
+            Disks = [Capture("before", 1, "a"u8), Capture("after", 3, changes ? "b"u8 : "a"u8)],
+            Timeline = [RunEvent.Of(1, RunEventKind.Note, "rewrite-values", ["n2"], rewritten)],
+        };
+
+        return new ReplicaChecker().Check(run, CancellationToken.None).Verdict;
+
+        DiskImage Capture(string label, uint key, ReadOnlySpan<byte> value)
+        {
+            var row = Sealer.Sealed(_cluster.Keys[key], key, node.NextNonce(), "k", ForgedCluster.TimestampAt(9), value);
+            node.Extra["data/n2/fsm.db/000004.log"] = new ForgedPebbleLog(4)
+                .Batch(1, [(row.Key, row.Value), ("_meta_applied_index"u8.ToArray(), ForgedSnapshot.Little(9))])
+                .ToArray();
+            return node.Image(label);
+        }
     }
 }

@@ -245,6 +245,10 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         if (!isDone)
             return;
         run.Stall.NoteProgress();
+
+        // A capture waits until its node has applied the step, which the next fault may be meant to prevent.
+        if (plan.Steps.Any(next => next is FaultBeginStep { Fault.ForcesSnapshot: true } && next.When.IsAtOnceAfter(step.Id)))
+            return;
         await run.Results.TakeAsync(step, stop);
         if (await run.Obligations.EndsCleartextAsync(step, stop))
             rollout.Reach(Phase.Rewritten);
