@@ -152,7 +152,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         };
         return new CampaignSource(CampaignCatalogue.Nightly, (planner, budget) => CampaignCatalogue.NightlyOf(seed, planner, budget, swarms, hasScenarios))
         {
-            NeedsProbe = swarms is not null,
+            NeedsProbe = swarms is not null || hasScenarios,
         };
     }
 
