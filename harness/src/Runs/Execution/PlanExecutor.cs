@@ -233,7 +233,8 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     {
         var (progress, stop) = (_progress[step.Id], run.Interruption.Stop);
         await run.Gate.EnterStepAsync(step.Action, progress.Done).WaitAsync(stop);
-        await Order.BeforeStepAsync(step.Action, stop);
+        if (!await Order.BeforeStepAsync(step.Action, stop) && run.Optional.TryDropRest(step))
+            return;
         _awaited[step.Id] = $"the step {step.Action}";
         var limit = faults.Scene.Profile.ElectionTimeout(_hasStepFailed ? RolloutLimitAfterFailure : RolloutLimit);
         var isDone = await WithinBudgetAsync(
