@@ -35,7 +35,7 @@ internal sealed class PowerLossEachOperation : Scenario
         foreach (var node in script.Everyone)
             script.Do(new NewKek(), 0, node).Grow(5);
         CutPower(script.Take(RolloutAction.RewrapKeys));
-        CutPower(script.Take(RolloutAction.RotateStorage, key: 5)).Rest(0);
+        CutPower(script.Take(RolloutAction.RotateStorage, key: 5));
     }
 
     private static Script CutPower(Script script) => script.Do(new PowerLoss(), 0, script.Everyone).Grow(30);

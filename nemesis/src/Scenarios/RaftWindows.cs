@@ -34,6 +34,6 @@ internal sealed class RaftWindows : Scenario
         script.RollOut().Do(new LearnerAlone(), 0, FaultTarget.Follower(1)).Elect().Grow(30);
         foreach (var cutsSuccessor in (bool[])[false, true, false])
             script.Do(new InterruptTransfer { CutsSuccessor = cutsSuccessor }, 0, FaultTarget.Leader).Elect().Grow(30);
-        script.Do(new Learner(), 0, FaultTarget.Leader).Grow(30).Rest(0);
+        script.Do(new Learner(), 0, FaultTarget.Leader).Grow(30);
     }
 }

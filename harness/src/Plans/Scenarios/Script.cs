@@ -131,6 +131,13 @@ public sealed class Script(int nodes, ulong seed)
         return this;
     }
 
+    /// <summary>Gives a wait that no step follows a step of its own.</summary>
+    internal void Finish()
+    {
+        if (!_next.After.IsEmpty && (_next.WaitsForCluster || _next.Delay > TimeSpan.Zero))
+            Rest(0);
+    }
+
     private void Follow(string step) => _next = new Trigger { After = [step] };
 
     private string AddBegin(Fault fault, ImmutableArray<string> targets, Trigger when) =>
