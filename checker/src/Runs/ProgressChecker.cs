@@ -72,7 +72,8 @@ public sealed class ProgressChecker : IChecker
             ? new Finding("committed-without-quorum", $"{node} {seen.Describe()}.") { Node = node, Time = entry.Time }
             : null;
 
-    private static Finding? CheckStepDown(RunEvent entry) => entry is { Data: RemovedMemberLeads seen, Nodes: [var node] }
-        ? new Finding("removed-member-leads", $"{node} {seen.Describe()}.") { Node = node, Time = entry.Time }
-        : null;
+    private static Finding? CheckStepDown(RunEvent entry) =>
+        entry is { Data: RemovedMemberLeads seen, Nodes: [var node] }
+            ? new Finding("removed-member-leads", $"{node} {seen.Describe()}.") { Node = node, Time = entry.Time }
+            : null;
 }

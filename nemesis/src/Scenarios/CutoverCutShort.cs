@@ -20,7 +20,9 @@ public sealed class CutoverCutShort : Scenario
     /// <summary>By how much each patience is longer than the one before, in milliseconds: far less than the marker is in the log, or a call may be through before one was cut short there.</summary>
     private const int Step = 15;
 
-    /// <summary>The links stay slow for so many seconds more, and so carry traffic even if the calls are avoided.</summary>
+    /// <summary>
+    /// The links stay slow for so many seconds more, and so carry traffic even if the calls are avoided.
+    /// </summary>
     private const double Linger = 0.5;
 
     public override string Name => "cutover-cut-short";

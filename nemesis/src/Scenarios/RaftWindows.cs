@@ -27,7 +27,8 @@ internal sealed class RaftWindows : Scenario
     public override bool NeedsEncryption => false;
 
     /// <summary>The lease is 300 ms shorter, and must leave clients time for a write and a read.</summary>
-    public override PlanSettings Settle(PlanSettings usual) => usual with { ElectionTimeout = TimeSpan.FromSeconds(1.5) };
+    public override PlanSettings Settle(PlanSettings usual) =>
+        usual with { ElectionTimeout = TimeSpan.FromSeconds(1.5) };
 
     public override void Write(Script script)
     {

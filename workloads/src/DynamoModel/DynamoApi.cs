@@ -44,7 +44,8 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
     /// <summary>elastickv calls an entry of a batch unprocessed after any error, so it may have been written.</summary>
     public async Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken)
     {
-        var answer = await Pages.AskAsync(request, page => _endpoint.AskAsync(page, isRead, IsReply, cancellationToken));
+        var answer =
+            await Pages.AskAsync(request, page => _endpoint.AskAsync(page, isRead, IsReply, cancellationToken));
         return answer.Reply?["UnprocessedItems"] is JsonObject { Count: > 0 }
             ? new ServiceAnswer(OperationType.Info, Reply: null, "UnprocessedItems: an entry failed or timed out")
             : answer;

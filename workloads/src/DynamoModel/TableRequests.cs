@@ -69,7 +69,9 @@ internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, str
     public List<ServiceRequest> UseOwnTable()
     {
         var create = Create(table, tools.Random.NextBoolean() ? "ALL" : "KEYS_ONLY");
-        var uses = tools.Random.NextBoolean() ? ChangeAndScan() : [.. ReadInPages(), On("DeleteTable", []), create, .. ScanBoth()];
+        var uses = tools.Random.NextBoolean()
+            ? ChangeAndScan()
+            : [.. ReadInPages(), On("DeleteTable", []), create, .. ScanBoth()];
         return [create, .. uses, On("DeleteTable", [])];
     }
 

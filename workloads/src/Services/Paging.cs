@@ -16,7 +16,9 @@ internal sealed record Paging(string Limit, string Start, string Next, string It
     /// <summary>The member of a request that asks for this.</summary>
     public const string PageSize = "PageSize";
 
-    /// <summary>Far more than any private listing has. One that goes round in circles then shows its items twice.</summary>
+    /// <summary>
+    /// Far more than any private listing has. One that goes round in circles then shows its items twice.
+    /// </summary>
     private const int MaxPages = 12;
 
     public async Task<ServiceAnswer> AskAsync(ServiceRequest request, Func<ServiceRequest, Task<ServiceAnswer>> ask)

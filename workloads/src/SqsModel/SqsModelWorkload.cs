@@ -43,7 +43,9 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     private readonly Dictionary<string, string[]> _receipts = new(StringComparer.Ordinal);
     private readonly Dictionary<string, OperationValue> _lastSend = new(StringComparer.Ordinal);
 
-    /// <summary>The queue of the last send, and the last receipt with the longest timeout, until a witness uses them.</summary>
+    /// <summary>
+    /// The queue of the last send, and the last receipt with the longest timeout, until a witness uses them.
+    /// </summary>
     private string? _filled;
     private (string Queue, string Receipt)? _held;
 
@@ -163,8 +165,8 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         (twin["MessageGroupId"], twin["MessageDeduplicationId"]) = ("i", $"{first["MessageDeduplicationId"]}");
         var count = ReadAll(queue).Single();
         var receive = On(Receive, Take(1, Timeouts[^1]));
-        var (third, create) =
-            (Message(slot, 2), new ServiceRequest("CreateQueue", new() { ["QueueName"] = queue, ["Attributes"] = attributes }));
+        var third = Message(slot, 2);
+        var create = new ServiceRequest("CreateQueue", new() { ["QueueName"] = queue, ["Attributes"] = attributes });
         if (tools.Random.NextBoolean())
         {
             attributes["ContentBasedDeduplication"] = "true";
@@ -188,7 +190,9 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     private static JsonObject Take(int most, int timeout) =>
         new() { ["MaxNumberOfMessages"] = most, ["VisibilityTimeout"] = timeout, ["WaitTimeSeconds"] = 0 };
 
-    /// <summary>The next step towards a use of a valid receipt, which drawn requests seldom have at a low rate.</summary>
+    /// <summary>
+    /// The next step towards a use of a valid receipt, which drawn requests seldom have at a low rate.
+    /// </summary>
     private Invocation Approach(OperationSlot slot, string operation)
     {
         var (held, filled) = (_held, _filled);

@@ -70,7 +70,12 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
         }
 
         if (lost > 0 && whole.Contains((store.Node, store.Label)))
-            notes.Doubt("part-missing", store.Node, kind => new Finding(kind, $"part of the store of {store.Node} may be missing: at index {store.Index} it has no trace of the writes of {lost} rows that are in its {NameOf(snapshot)} at index {snapshot.Index}") { Node = store.Node, Capture = store.Label, File = store.File });
+        {
+            var message = $"part of the store of {store.Node} may be missing: at index {store.Index} it has no trace "
+                + $"of the writes of {lost} rows that are in its {NameOf(snapshot)} at index {snapshot.Index}";
+            notes.Doubt("part-missing", store.Node, kind =>
+                new Finding(kind, message) { Node = store.Node, Capture = store.Label, File = store.File });
+        }
     }
 
     private void Found(ReplicaState snapshot, ReplicaState store, StoredRow row, string what) => notes.Violation("snapshot-differs", snapshot.Node, kind => new Finding(

@@ -14,7 +14,9 @@ internal static class SeedStores
 {
     private const string Workaround = "seed-store";
 
-    /// <summary>Whether no snapshot had replaced the seed on this disk yet. By the end of a run, one must have.</summary>
+    /// <summary>
+    /// Whether no snapshot had replaced the seed on this disk yet. By the end of a run, one must have.
+    /// </summary>
     public static bool IsOn(DiskImage image, RunRecord run) =>
         image.Label != CaptureLabel.Final
         && run.Timeline.Any(recorded =>

@@ -73,7 +73,8 @@ public sealed class ReplacedStoreTests
 
         DiskImage Capture(string label, uint key, ReadOnlySpan<byte> value)
         {
-            var row = Sealer.Sealed(_cluster.Keys[key], key, node.NextNonce(), "k", ForgedCluster.TimestampAt(9), value);
+            var row =
+                Sealer.Sealed(_cluster.Keys[key], key, node.NextNonce(), "k", ForgedCluster.TimestampAt(9), value);
             node.Extra["data/n2/fsm.db/000004.log"] = new ForgedPebbleLog(4)
                 .Batch(1, [(row.Key, row.Value), ("_meta_applied_index"u8.ToArray(), ForgedSnapshot.Little(9))])
                 .ToArray();

@@ -197,7 +197,8 @@ internal sealed class SwarmPlanTests
     {
         var (planner, budget) = (Planner(Upstream), TimeSpan.FromMinutes(10));
 
-        var (runs, skipped) = CampaignSchedule.Plan([(planner, CampaignCatalogue.NightlyOf(1, planner, budget))], budget, 1);
+        var (runs, skipped) =
+            CampaignSchedule.Plan([(planner, CampaignCatalogue.NightlyOf(1, planner, budget))], budget, 1);
 
         Assert.That(skipped.Select(one => one.Run.Name), Is.SupersetOf((string[])["rewrap-kek", "rewrite-and-retire"]));
         Assert.That(runs.Select(run => run.Name), Has.None.EqualTo("rewrap-kek").And.Some.EqualTo("sharded-rollout"));

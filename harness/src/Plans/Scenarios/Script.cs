@@ -92,7 +92,9 @@ public sealed class Script(int nodes, ulong seed)
         return this;
     }
 
-    /// <summary>After the rollout, rotates to a key or retires it. A retirement makes the rewrites that it needs.</summary>
+    /// <summary>
+    /// After the rollout, rotates to a key or retires it. A retirement makes the rewrites that it needs.
+    /// </summary>
     public Script Take(string action, uint key)
     {
         Follow(_plan.Take(action, _next, id: string.Create(CultureInfo.InvariantCulture, $"{action}-{key}"), key: key));

@@ -50,7 +50,9 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
         return true;
     }
 
-    /// <summary>The same for a step that a lagging node would miss. Later operations may need its key, and go too.</summary>
+    /// <summary>
+    /// The same for a step that a lagging node would miss. Later operations may need its key, and go too.
+    /// </summary>
     public bool TryDropRest(RolloutStep step)
     {
         _isNodeBehind = true;

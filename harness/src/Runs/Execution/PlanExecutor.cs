@@ -248,7 +248,8 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         run.Stall.NoteProgress();
 
         // A capture waits until its node has applied the step, which the next fault may be meant to prevent.
-        if (plan.Steps.Any(next => next is FaultBeginStep { Fault.ForcesSnapshot: true } && next.When.IsAtOnceAfter(step.Id)))
+        var following = plan.Steps.OfType<FaultBeginStep>().Where(next => next.When.IsAtOnceAfter(step.Id));
+        if (following.Any(next => next.Fault.ForcesSnapshot))
             return;
         await run.Results.TakeAsync(step, stop);
         if (await run.Obligations.EndsCleartextAsync(step, stop))

@@ -77,9 +77,11 @@ public sealed class WorkaroundTests
             _cluster, _keeper, new SidecarArchive(_control, _events.Clock), _control,
             new RolloutCaller(_cluster, _control, RolloutCalls.Create(_cluster, _control)), clients,
             new FaultEvidence(_events.Timeline), new FastTime(50));
-        _control.Position = node => new LogPosition(20, node != _node || (catchesUpWhenIdle && ArePaused()) ? 20UL : 10);
+        _control.Position =
+            node => new LogPosition(20, node != _node || (catchesUpWhenIdle && ArePaused()) ? 20UL : 10);
 
-        var isReady = await new OperationOrder(scene, _log, _ => false).BeforeStepAsync(RolloutAction.RotateStorage, default);
+        var isReady =
+            await new OperationOrder(scene, _log, _ => false).BeforeStepAsync(RolloutAction.RotateStorage, default);
 
         Assert.That((isReady, Uses.Single().Failure is null), Is.EqualTo((catchesUpWhenIdle, catchesUpWhenIdle)));
         Assert.That(ArePaused(), Is.False);
