@@ -11,13 +11,14 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 /// <param name="writes">What the log writes.</param>
 /// <param name="ring">Opens rows.</param>
 /// <param name="told">Rows of which it was told already that the nodes differ, by the digest of their key.</param>
-/// <param name="skipped">Knows what other replicas wrote.</param>
 /// <param name="notes">Takes what is found.</param>
-internal sealed class LogDiff(
-    LogWrites writes, KeyRing ring, HashSet<UInt128> told, SkippedEntries skipped, AuditNotes notes)
+internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> told, AuditNotes notes)
 {
     /// <summary>Rows without a value are fences between transactions: nothing is lost with them.</summary>
     private static readonly UInt128 Nothing = RowDigest.Of([]);
+
+    /// <summary>Knows what other replicas wrote. Without it, an entry that left no row is only inconclusive.</summary>
+    public SkippedEntries? Skipped { get; init; }
 
     public void Judge(ReplicaState state)
     {
@@ -67,7 +68,7 @@ internal sealed class LogDiff(
     {
         var absent = writes.Rows.Where(row => !told.Contains(row.Key)).Select(row => row.Value).Where(row => state.Meta.Retains(row.Commit))
             .Where(row => row.IsCertain && row.Index <= state.Index && row.Plaintext is { } text && text != Nothing && !entries.Contains(row.Index)).ToList();
-        absent.RemoveAll(row => skipped.TryReport(state, row));
+        absent.RemoveAll(row => Skipped?.TryReport(state, row) == true);
         if (absent.Count == 0)
             return;
         var first = absent.MinBy(row => row.Index)!;

@@ -63,7 +63,7 @@ public sealed class ReplicaChecker : IChecker
         var versions = LoggedVersions.Of(run, keys, committed);
         var writes = LogWrites.Of(run, keys, committed, versions);
         var skipped = new SkippedEntries(run, states, writes, notes);
-        var log = new LogDiff(writes, keys.Ring, different, skipped, notes);
+        var log = new LogDiff(writes, keys.Ring, different, notes) { Skipped = skipped };
         foreach (var state in states)
         {
             cancellationToken.ThrowIfCancellationRequested();

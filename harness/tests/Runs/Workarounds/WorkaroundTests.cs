@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Harness.Runs.Execution;
 using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Harness.Runs.Rollouts;
 using Elastickv.Jepsen.Harness.Runs.Workarounds;
