@@ -7,9 +7,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 /// <summary>How <see cref="SmallNode"/>s ask their leader where packets are lost or doubled: one datagram is a question, another its answer.</summary>
 internal sealed class DatagramLink(Flaw flaw, IPEndPoint leader) : IDisposable
 {
-    /// <summary>
-    /// More writes in flight could overflow the socket of a slow leader, and be lost without a fault.
-    /// </summary>
+    /// <summary>More writes in flight could overflow the socket of a slow leader, and be lost without a fault.</summary>
     private const int Window = 8;
 
     private readonly SemaphoreSlim _window = new(Window);

@@ -14,9 +14,6 @@ internal static partial class ErrorSignature
     private const int MaxWords = 14;
     private const int MaxWordLength = 40;
 
-    /// <summary>A number, or a name with a digit in it, such as that of a file.</summary>
-    private const string Value = @"[\w./-]*\d[\w./-]*\b";
-
     /// <summary>Returns an empty text if the error has no words.</summary>
     public static string Of(string error)
     {
@@ -41,7 +38,7 @@ internal static partial class ErrorSignature
     /// <summary>A signature for a reader, with N wherever the error has a number beside its words.</summary>
     public static string AddPlaceholders(string signature, string error)
     {
-        const string Numbers = $"(?:,? {Value},?)*";
+        const string Numbers = @"(?:,? \d+\b,?)*";
         var timeout = TimeSpan.FromMilliseconds(Timeout);
         return string.Join(": ", signature.Split(": ").Select(clause =>
         {
@@ -91,7 +88,7 @@ internal static partial class ErrorSignature
     [GeneratedRegex(@"\e\[[\d;]*[A-Za-z]", Options, Timeout)]
     private static partial Regex Colour();
 
-    [GeneratedRegex($" {Value}", Options, Timeout)]
+    [GeneratedRegex(@" \d+\b", Options, Timeout)]
     private static partial Regex Number();
 
     [GeneratedRegex(@"^[a-z]{0,12}\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? ?", Options, Timeout)]

@@ -90,7 +90,7 @@ internal static class QueueOperations
         return view =>
         {
             JsonObject answer = purge(view);
-            QueueRows.Remove(view, queue);
+            view.Delete(QueueRows.Queue(queue));
             return answer;
         };
     }
