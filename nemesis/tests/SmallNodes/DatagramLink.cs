@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 /// <summary>How <see cref="SmallNode"/>s ask their leader where packets are lost or doubled: one datagram is a question, another its answer.</summary>
 internal sealed class DatagramLink(Flaw flaw, IPEndPoint leader) : IDisposable
 {
-    /// <summary>More writes in flight could overflow the socket of a slow leader, and be lost without a fault.</summary>
+    /// <summary>More writes in flight could overflow a slow leader's socket, and be lost without a fault.</summary>
     private const int Window = 8;
 
     private readonly SemaphoreSlim _window = new(Window);
@@ -64,6 +64,7 @@ internal sealed class DatagramLink(Flaw flaw, IPEndPoint leader) : IDisposable
         _window.Dispose();
     }
 
+    /// <summary>A new socket has room, so the datagram is sent before this method returns its task.</summary>
     private async Task TellAsync(string line)
     {
         using var own = Open(leader);
@@ -71,10 +72,9 @@ internal sealed class DatagramLink(Flaw flaw, IPEndPoint leader) : IDisposable
         _window.Release();
     }
 
-    /// <summary>The question is sent before this method returns its task.</summary>
     private static async Task<string> AskAsync(UdpClient socket, string line)
     {
-        socket.Send(Encoding.ASCII.GetBytes($"{Guid.NewGuid():N} {line}"));
+        await socket.SendAsync(Encoding.ASCII.GetBytes($"{Guid.NewGuid():N} {line}"));
         using var patience = new CancellationTokenSource(SmallNode.Patience);
         try
         {
