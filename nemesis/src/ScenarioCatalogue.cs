@@ -53,6 +53,8 @@ public static class ScenarioCatalogue
         new S3Requests(),
         new RewrapKek(),
         new RewriteAndRetire(),
+        new KeyOperationsMissed(),
+        new PowerLossEachOperation(),
         new DamagedDisk(),
         new DiskRestored(),
         new LeaderLeftAlone(),

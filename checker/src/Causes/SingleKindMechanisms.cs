@@ -28,6 +28,10 @@ internal static class SingleKindMechanisms
             "a leader committed entries that no majority of the voters holds",
             "only voters count towards a quorum"),
         Create(
+            "removed-member-leads",
+            "a leader keeps leading after its removal",
+            "a leader steps down once it has applied its own removal"),
+        Create(
             "rewrite-incomplete",
             "a finished rewrite left rows behind",
             "after a rewrite, every version in every group is encrypted under the active key"),

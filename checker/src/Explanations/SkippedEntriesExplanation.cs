@@ -1,9 +1,12 @@
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Disks.Groups;
-using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.States;
+using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -67,7 +70,7 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
     }
 
     /// <summary>
-    /// The requests of which a store of the node has no row, although it is past them or is its last.
+    /// The requests of which a store or snapshot of the node has no row, although it is past them or is its last store.
     /// </summary>
     private static List<LoggedRequest> FindSkipped(
         ExplanationContext context, LogReplay replay, string node, List<LoggedRequest> exposed)
@@ -75,16 +78,16 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
         var skipped = new List<LoggedRequest>();
         foreach (var group in new RaftGroups(context.Run).All)
         {
-            using var keys = new DiskKeys(group.Run, group.IsDefault);
             var images = group.Run.Disks.RemoveAll(image => image.Node != node);
-            foreach (var image in images)
+            foreach (var state in images.SelectMany(image => ReplicaStates.Of(image, new AuditNotes())))
             {
-                if (GroupStore.Read(group.Run with { Disks = [image] }, keys.Ring) is not { } store)
-                    continue;
-                var held = store.Versions.Select(version => (version.Row.Key, version.Timestamp)).ToHashSet();
+                var held = state.Read().Where(row => row.Kind == RowKind.Version)
+                    .Select(row => (Encoding.Latin1.GetString(row.UserKey.Span), row.CommitTimestamp))
+                    .ToHashSet();
+                var isLast = !state.IsSnapshot && state.Label == images[^1].Label;
                 skipped.AddRange(exposed.Where(request => replay.GroupOf(request).Id == group.Id
-                    && (request.Index <= store.Index || image == images[^1])
-                    && request.Commit > store.RetentionMark
+                    && (request.Index <= state.Index || isLast)
+                    && request.Commit > state.Meta.RetentionMark
                     && !request.Written.Exists(version => held.Contains((version.Row.Key, version.Timestamp)))));
             }
         }

@@ -33,6 +33,7 @@ public sealed class ProgressChecker : IChecker
                select Explain(happened, replica),
             .. replicas.GroupBy(happened => PlaceOf((ReplicaObserved)happened.Data!)).SelectMany(CompareMembers),
             .. run.Timeline.Select(CheckQuorum).OfType<Finding>(),
+            .. run.Timeline.Select(CheckStepDown).OfType<Finding>(),
         ];
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("replicas", replicas.Count);
         return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
@@ -69,5 +70,10 @@ public sealed class ProgressChecker : IChecker
         entry is { Data: QuorumObserved seen, Nodes: [var node] }
         && seen.Logged.Count(logged => logged >= seen.Committed) * 2 <= seen.Logged.Length
             ? new Finding("committed-without-quorum", $"{node} {seen.Describe()}.") { Node = node, Time = entry.Time }
+            : null;
+
+    private static Finding? CheckStepDown(RunEvent entry) =>
+        entry is { Data: RemovedMemberLeads seen, Nodes: [var node] }
+            ? new Finding("removed-member-leads", $"{node} {seen.Describe()}.") { Node = node, Time = entry.Time }
             : null;
 }

@@ -19,4 +19,15 @@ public sealed class QuorumTests
 
         Assert.That(new ProgressChecker().Check(run, CancellationToken.None).Verdict, Is.EqualTo(expected));
     }
+
+    [Test]
+    public void A_leader_that_outlasts_its_removal_is_a_violation()
+    {
+        var seen = RunEvent.Of(1, RunEventKind.Note, "step-down", ["n1"], new RemovedMemberLeads(10));
+        var run = new RunRecord { History = new History([]), Timeline = [seen] };
+
+        var found = new ProgressChecker().Check(run, CancellationToken.None).Violations.Single();
+
+        Assert.That((found.Kind, found.Node), Is.EqualTo(("removed-member-leads", "n1")));
+    }
 }

@@ -27,6 +27,10 @@ internal sealed class ForgedCalls(IClusterControl control, INode leader, byte[] 
     [
         ("a rotation that reuses the active key id with different key material",
             stop => RotateAsync(Key(state.ActiveStorageId), proposer, stop)),
+        ("a rotation that reuses the oldest key id with different key material",
+            stop => RotateAsync(Key(state.WrappedDeksById.Keys.DefaultIfEmpty().Min()), proposer, stop)),
+        ("a storage rotation to the id of the Raft key",
+            stop => RotateAsync(Key(state.ActiveRaftId), proposer, stop)),
         ("a rotation to key id 0",
             stop => RotateAsync(new DataKey(0, Key(FreshId).Wrapped), proposer, stop)),
         ("a rotation to a key wrapped under a different KEK",

@@ -17,8 +17,8 @@ public sealed class ClockJumpLeader : Scenario
     public override string Name => "clock-jump-leader";
 
     public override string Summary =>
-        "Moves the leader's clock by ±5 s and ±1 h, and transfers leadership after each jump. Later writes must still "
-        + "win.";
+        "Moves the leader's clock by ±5 s and ±1 h, and transfers leadership after each jump. Then restarts all "
+        + "nodes with their clocks set back. Later writes must still win.";
 
     public override bool NeedsEncryption => false;
 
@@ -40,6 +40,7 @@ public sealed class ClockJumpLeader : Scenario
             script.Grow(40).Do(new TransferLeader(), 0, FaultTarget.SameAs(clock)).Grow(40).End(clock);
         }
 
-        script.RollOut();
+        var behind = script.RollOut().WaitForSnapshot().Begin(new ClockJump { Seconds = Jumps[^1] }, script.Everyone);
+        script.Do(new Kill(), 0, script.Everyone).Grow(60).End(behind);
     }
 }

@@ -20,11 +20,16 @@ public sealed class CutoverCutShort : Scenario
     /// <summary>By how much each patience is longer than the one before, in milliseconds: far less than the marker is in the log, or a call may be through before one was cut short there.</summary>
     private const int Step = 15;
 
+    /// <summary>
+    /// The links stay slow for so many seconds more, and so carry traffic even if the calls are avoided.
+    /// </summary>
+    private const double Linger = 0.5;
+
     public override string Name => "cutover-cut-short";
 
     public override string Summary =>
         "Calls the Raft cutover with deadlines from 1 to 436 ms while the leader's links are slow, then completes it. "
-        + "Writes must continue, and be encrypted after the cutover.";
+        + "The rotation that follows is cut short too. Writes must continue, and be encrypted after the cutover.";
 
     public override ImmutableArray<string> Ids => ["H-11", "D-50", "D-52", "D-53"];
 
@@ -43,6 +48,9 @@ public sealed class CutoverCutShort : Scenario
             script.Do(new AdminCutShort { Action = RolloutAction.EnableRaftEnvelope, Patience = TimeSpan.FromMilliseconds(patience) }, 0, FaultTarget.Leader);
 
         // Nothing before this waits for the log to grow: where writes are shut out it does not.
-        script.End(late).RollOut();
+        script.End(late, Linger).RollOut(RolloutAction.EnableRaftEnvelope);
+        late = script.Begin(new SlowLink { Delay = Delay }, FaultTarget.Leader);
+        script.Do(new AdminCutShort { Action = RolloutAction.RotateRaft, Patience = Delay }, 0, FaultTarget.Leader);
+        script.End(late, Linger).RollOut();
     }
 }

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
 using Elastickv.Jepsen.Nemesis.Faults;
 
@@ -20,7 +21,7 @@ internal static class MissedStep
     public static Script Miss(this Script script, string action)
     {
         var late = script.Begin(new SlowLink { Delay = Delay }, FaultTarget.Follower(1));
-        script.RollOut(action);
+        _ = RolloutAction.InOrder.Contains(action) ? script.RollOut(action) : script.Take(action);
         var cut = script.Begin(new SnapshotLag(), FaultTarget.SameAs(late));
         return script.Grow(Compacted).End(cut).End(late).Grow(60).Do(new Kill(), 0, FaultTarget.SameAs(late));
     }

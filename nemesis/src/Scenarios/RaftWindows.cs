@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -12,7 +13,8 @@ internal sealed class RaftWindows : Scenario
     public override string Name => "raft-windows";
 
     public override string Summary =>
-        "Interrupts two leadership transfers, and leaves the leader with a learner in place of its quorum.";
+        "Leaves the leader with a learner in place of its quorum, interrupts leadership transfers, and removes the "
+        + "leader from the cluster.";
 
     public override ImmutableArray<string> Ids => ["D-182"];
 
@@ -24,10 +26,15 @@ internal sealed class RaftWindows : Scenario
 
     public override bool NeedsEncryption => false;
 
+    /// <summary>The lease is 300 ms shorter, and must leave clients time for a write and a read.</summary>
+    public override PlanSettings Settle(PlanSettings usual) =>
+        usual with { ElectionTimeout = TimeSpan.FromSeconds(1.5) };
+
     public override void Write(Script script)
     {
         script.RollOut().Do(new LearnerAlone(), 0, FaultTarget.Follower(1)).Elect().Grow(30);
-        script.Do(new InterruptTransfer(), 0, FaultTarget.Leader).Elect().Grow(30);
-        script.Do(new InterruptTransfer { CutsSuccessor = true }, 0, FaultTarget.Leader).Grow(30).Rest(0);
+        foreach (var cutsSuccessor in (bool[])[false, true, false])
+            script.Do(new InterruptTransfer { CutsSuccessor = cutsSuccessor }, 0, FaultTarget.Leader).Elect().Grow(30);
+        script.Do(new Learner(), 0, FaultTarget.Leader).Grow(30);
     }
 }

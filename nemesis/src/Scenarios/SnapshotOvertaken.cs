@@ -30,6 +30,6 @@ internal sealed class SnapshotOvertaken : Scenario
     public override void Write(Script script)
     {
         var cut = script.RollOut().Grow(500).Begin(new OvertakeSnapshot(), FaultTarget.Follower(1));
-        script.Grow(150).End(cut).Grow(60).Rest(0);
+        script.Grow(150).End(cut).Grow(60);
     }
 }

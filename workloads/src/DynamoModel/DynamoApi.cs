@@ -29,6 +29,8 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
     private static readonly string[] ValidationWords =
         ["attribute", "expression", "operand", "document path", "parameter", "multiple operations", "duplicate"];
 
+    private static readonly Paging Pages = new("Limit", "ExclusiveStartKey", "LastEvaluatedKey", "Items");
+
     private readonly JsonEndpoint _endpoint = new(server, "DynamoDB_20120810", limit);
 
     /// <summary>Creates the table, unless it exists.</summary>
@@ -42,7 +44,8 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
     /// <summary>elastickv calls an entry of a batch unprocessed after any error, so it may have been written.</summary>
     public async Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken)
     {
-        var answer = await _endpoint.AskAsync(request, isRead, IsReply, cancellationToken);
+        var answer =
+            await Pages.AskAsync(request, page => _endpoint.AskAsync(page, isRead, IsReply, cancellationToken));
         return answer.Reply?["UnprocessedItems"] is JsonObject { Count: > 0 }
             ? new ServiceAnswer(OperationType.Info, Reply: null, "UnprocessedItems: an entry failed or timed out")
             : answer;

@@ -53,7 +53,7 @@ internal sealed class DynamoTablesWorkload(WorkloadTools tools) : ServiceWorkloa
     public override Invocation Next(OperationSlot slot) => tools.Random.Next(100) switch
     {
         < 42 => Shared(slot, FunctionName.Read, Groups.NextToRead(), requests => requests.Query()),
-        < 94 => Shared(slot, ServiceHistory.Request, Groups.Next(), requests => requests.Write()),
+        < 92 => Shared(slot, ServiceHistory.Request, Groups.Next(), requests => requests.Write()),
         _ => Sequence(slot),
     };
 

@@ -65,10 +65,18 @@ internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, str
         _ => Batch(SortKeys.Except([tools.Random.Pick(SortKeys)]), mayDelete: true),
     };
 
-    /// <summary>The whole life of a table that no other operation uses.</summary>
-    public List<ServiceRequest> UseOwnTable() =>
+    /// <summary>The whole life of a table that no other operation uses, and of another one with its name.</summary>
+    public List<ServiceRequest> UseOwnTable()
+    {
+        var create = Create(table, tools.Random.NextBoolean() ? "ALL" : "KEYS_ONLY");
+        var uses = tools.Random.NextBoolean()
+            ? ChangeAndScan()
+            : [.. ReadInPages(), On("DeleteTable", []), create, .. ScanBoth()];
+        return [create, .. uses, On("DeleteTable", [])];
+    }
+
+    private List<ServiceRequest> ChangeAndScan() =>
     [
-        Create(table, tools.Random.NextBoolean() ? "ALL" : "KEYS_ONLY"),
         Batch(SortKeys, mayDelete: false),
         On("Scan", new() { ["Limit"] = 1, ["ExclusiveStartKey"] = Key(tools.Random.Pick(SortKeys)) }),
         Update("SET n = n - :a", new() { [":a"] = ItemValues.Number(tools.Random.Next(3) - 1) }),
@@ -79,8 +87,40 @@ internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, str
         Write(),
         On("Scan", new() { ["IndexName"] = Index }),
         Query(),
-        On("DeleteTable", []),
     ];
+
+    /// <summary>Items share keys of the index here, so that a page can end between equal ones.</summary>
+    private IEnumerable<ServiceRequest> ReadInPages()
+    {
+        foreach (var item in SortKeys.Select(Item))
+        {
+            item["r"] = ItemValues.Of("S", tools.Random.NextBoolean() ? "x" : "y");
+            yield return On("PutItem", new() { ["Item"] = item });
+        }
+
+        foreach (var read in (ServiceRequest[])[Query(), Query(), Filtered(), .. ScanBoth()])
+        {
+            read.Body.Remove("Limit");
+            read.Body[Paging.PageSize] = 1 + tools.Random.Next(2);
+            yield return read;
+        }
+
+        var narrowed = Filtered();
+        var (option, value) = tools.Random.Pick<(string, JsonNode)>(
+            [("Select", "COUNT"), ("ProjectionExpression", "sk, v"), ("Limit", 2)]);
+        narrowed.Body[option] = value;
+        yield return narrowed;
+    }
+
+    private ServiceRequest[] ScanBoth() => [On("Scan", []), On("Scan", new() { ["IndexName"] = Index })];
+
+    private ServiceRequest Filtered()
+    {
+        var query = QueryAll(table, partition, byIndex: false);
+        query.Body["FilterExpression"] = "r = :b";
+        query.Body["ExpressionAttributeValues"]![":b"] = ItemValues.Of("S", "x");
+        return query;
+    }
 
     private ServiceRequest On(string operation, JsonObject body)
     {

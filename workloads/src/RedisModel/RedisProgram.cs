@@ -63,6 +63,10 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
                 Clock = 1 + _commands.Count + (IsPrivate ? 0 : slot.Index),
             };
         Send([rule.Name, .. rule.Arguments(draw)]);
+
+        // Only a script on shared keys meets stored rows, which its own writes must hide.
+        if (!IsPrivate && !rule.IsRead && function == RedisHistory.Script)
+            Send(RedisGrammar.ReadAll(key, rule.Type ?? type));
         if (!IsPrivate || rule.IsRead || function == RedisHistory.Multi)
             return;
         foreach (var used in draw.UsedKeys)

@@ -17,7 +17,7 @@ namespace Elastickv.Jepsen.Workloads.S3Model;
 /// </summary>
 internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
 {
-    private const string Bucket = "jepsen-model", NoSuchKey = "NoSuchKey";
+    private const string Bucket = "jepsen-model", NoSuchKey = "NoSuchKey", Token = "ContinuationToken";
     private const int LargeTimeoutFactor = 8;
 
     /// <summary>The errors that follow from the objects, and not from the state of the cluster.</summary>
@@ -25,13 +25,18 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
         [NoSuchKey, "InvalidRange", "PreconditionFailed", "InvalidRequest", "BucketAlreadyOwnedByYou"];
 
     private static readonly (string Member, string Parameter)[] ListParameters =
-        [("Prefix", "prefix"), ("StartAfter", "start-after"), ("MaxKeys", "max-keys")];
+        [("Prefix", "prefix"), ("StartAfter", "start-after"), ("MaxKeys", "max-keys"), (Token, "continuation-token")];
+
+    private static readonly Paging Pages = new("MaxKeys", Token, $"Next{Token}", "Contents");
 
     private static readonly (string Member, string Header, string Prefix)[] Headers =
         [("Range", "Range", ""), ("IfNoneMatch", "If-None-Match", ""),
             ("CopySource", "x-amz-copy-source", $"/{Bucket}/")];
 
     public Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken) =>
+        Pages.AskAsync(request, page => AskOnceAsync(page, isRead, cancellationToken));
+
+    private Task<ServiceAnswer> AskOnceAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken) =>
         AwsCall.AskAsync(
             ChunkedObject.IsUsedBy(request) ? limit * LargeTimeoutFactor : limit,
             async stop => ServiceAnswer.Ok(await SendAsync(request, stop)),
@@ -69,6 +74,7 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
                 ["Size"] = long.TryParse(Text(entry, "Size"), CultureInfo.InvariantCulture, out var size) ? size : null,
             })]),
             ["IsTruncated"] = Text(listing, "IsTruncated") == "true",
+            [Pages.Next] = Text(listing, Pages.Next) is { Length: > 0 } token ? token : null,
         };
 
     /// <summary>The response to HEAD has no body that could name its error.</summary>

@@ -30,7 +30,8 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
 
     private const int PrivateWrites = 3, MaxPadding = 40;
 
-    private static readonly ImmutableArray<string> Names = ["a", "b", "c"];
+    /// <summary>One name begins with another, which a careless scan by prefix confuses.</summary>
+    private static readonly ImmutableArray<string> Names = ["a", "ab", "c"];
 
     private readonly ChunkedObject _chunked = new(tools);
 
@@ -153,9 +154,10 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
                 ? On("CopyObject", Key(group), "CopySource", Key(group))
                 : Write(slot, group, number))
             .Prepend(Put(slot, group, 0));
-        return ServiceRequest.Invoke(
-            ServiceHistory.Sequence,
-            group,
-            [.. writes.SelectMany(write => new[] { write, On("GetObject", $"{write.Body["Key"]}") }), Read(group)]);
+        var steps = writes.SelectMany(write => new[] { write, On("GetObject", $"{write.Body["Key"]}") });
+        var pages = List(group);
+        pages.Body.Remove("MaxKeys");
+        pages.Body[Paging.PageSize] = 1;
+        return ServiceRequest.Invoke(ServiceHistory.Sequence, group, [.. steps, Read(group), pages]);
     }
 }

@@ -43,12 +43,18 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     private readonly Dictionary<string, string[]> _receipts = new(StringComparer.Ordinal);
     private readonly Dictionary<string, OperationValue> _lastSend = new(StringComparer.Ordinal);
 
+    /// <summary>
+    /// The queue of the last send, and the last receipt with the longest timeout, until a witness uses them.
+    /// </summary>
+    private string? _filled;
+    private (string Queue, string Receipt)? _held;
+
     public override ImmutableArray<Witness> Witnesses =>
     [
         Witness.Succeeded(Send),
         Replied(Receive, "ReceiptHandle", "no message was received"),
-        Replied(Delete, "{}", "no message was deleted"),
-        Replied(Change, "{}", "no visibility timeout was changed"),
+        Replied(Delete, "{}", "no message was deleted") with { Generate = slot => Approach(slot, Delete) },
+        Replied(Change, "{}", "no visibility timeout was changed") with { Generate = slot => Approach(slot, Change) },
         Witness.Succeeded(Count),
         Witness.Optional(Send + Batch),
         Witness.Optional(Delete + Batch),
@@ -70,12 +76,8 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
             < 18 when _lastSend.TryGetValue(queue, out var sent) => new Invocation(ServiceHistory.Request, queue, sent),
             < 34 => Request(Send, queue, Message(slot, 0)),
             < 40 => InBatch(Send, queue, Enumerable.Range(0, 2 + tools.Random.Next(2)).Select(i => Message(slot, i))),
-            _ when draw < 64 || receipts.Length == 0 => Request(Receive, queue, new JsonObject
-            {
-                ["MaxNumberOfMessages"] = 1 + tools.Random.Next(2),
-                ["VisibilityTimeout"] = tools.Random.Pick(Timeouts),
-                ["WaitTimeSeconds"] = 0,
-            }),
+            _ when draw < 64 || receipts.Length == 0 =>
+                Request(Receive, queue, Take(1 + tools.Random.Next(2), tools.Random.Pick(Timeouts))),
             < 78 => Request(Delete, queue, Use(Recent(receipts), Delete)),
             < 84 => InBatch(Delete, queue, receipts.TakeLast(2).Select(receipt => Use(receipt, Delete))),
             < 95 => Request(Change, queue, Use(Recent(receipts), Change)),
@@ -89,7 +91,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     {
         base.Invoked(invocation, slot);
         if (invocation.Value[0][0].Text is Send or Send + Batch)
-            _lastSend[invocation.Key!] = invocation.Value;
+            _lastSend[_filled = invocation.Key!] = invocation.Value;
     }
 
     public override void Completed(Invocation invocation, Completion completion)
@@ -98,9 +100,13 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         if (completion.Type != OperationType.Ok || invocation.Value[0][0].Text != Receive)
             return;
         var received = SqsApi.Objects(JsonNode.Parse(completion.Value[0][2].Text!)!["Messages"])
-            .Select(message => $"{message["ReceiptHandle"]}");
+            .Select(message => $"{message["ReceiptHandle"]}")
+            .ToList();
         _receipts[invocation.Key!] =
             [.. _receipts.GetValueOrDefault(invocation.Key!, []).Concat(received).TakeLast(RecentReceipts)];
+        var timeout = (int?)ServiceRequest.Parse(invocation.Value[0]).Body["VisibilityTimeout"];
+        if (timeout == Timeouts[^1] && received.FirstOrDefault() is { } receipt)
+            _held = (invocation.Key!, receipt);
     }
 
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken) =>
@@ -146,7 +152,8 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     };
 
     /// <summary>
-    /// The life of a queue. Two groups get the same id, which is a duplicate only without partitions.
+    /// The life of a queue, and of another one with its name. Two groups get the same id, which is a duplicate only
+    /// without partitions. Some queues take a missing id from the body.
     /// </summary>
     private Invocation Sequence(OperationSlot slot)
     {
@@ -157,13 +164,20 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         var (first, twin) = (Message(slot, 0), Message(slot, 1));
         (twin["MessageGroupId"], twin["MessageDeduplicationId"]) = ("i", $"{first["MessageDeduplicationId"]}");
         var count = ReadAll(queue).Single();
-        var receive =
-            On(Receive, new() { ["MaxNumberOfMessages"] = 1, ["VisibilityTimeout"] = 30, ["WaitTimeSeconds"] = 0 });
+        var receive = On(Receive, Take(1, Timeouts[^1]));
+        var third = Message(slot, 2);
+        var create = new ServiceRequest("CreateQueue", new() { ["QueueName"] = queue, ["Attributes"] = attributes });
+        if (tools.Random.NextBoolean())
+        {
+            attributes["ContentBasedDeduplication"] = "true";
+            third.Remove("MessageDeduplicationId");
+        }
+
+        var (repeated, last, delete) = (On(Send, third), On(Send, Message(slot, 3)), On("DeleteQueue", []));
         return ServiceRequest.Invoke(ServiceHistory.Sequence, group,
         [
-            new("CreateQueue", new() { ["QueueName"] = queue, ["Attributes"] = attributes }),
-            On(Send, first), On(Send, twin), On(Send, Message(slot, 2)), receive, count,
-            On("PurgeQueue", []), count, On(Send, Message(slot, 3)), receive, count, On("DeleteQueue", []),
+            create, On(Send, first), On(Send, twin), repeated, repeated, receive, count,
+            On("PurgeQueue", []), count, last, receive, count, delete, create, last, count, delete,
         ]);
 
         ServiceRequest On(string operation, JsonObject body)
@@ -171,6 +185,21 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
             body.Insert(0, "QueueUrl", queue);
             return new ServiceRequest(operation, body);
         }
+    }
+
+    private static JsonObject Take(int most, int timeout) =>
+        new() { ["MaxNumberOfMessages"] = most, ["VisibilityTimeout"] = timeout, ["WaitTimeSeconds"] = 0 };
+
+    /// <summary>
+    /// The next step towards a use of a valid receipt, which drawn requests seldom have at a low rate.
+    /// </summary>
+    private Invocation Approach(OperationSlot slot, string operation)
+    {
+        var (held, filled) = (_held, _filled);
+        (_held, _filled) = (null, null);
+        return held is var (queue, receipt) ? Request(operation, queue, Use(receipt, operation))
+            : filled is not null ? Request(Receive, filled, Take(1, Timeouts[^1]))
+            : Probe(slot);
     }
 
     private string Recent(string[] receipts) => tools.Random.NextBoolean() ? receipts[^1] : tools.Random.Pick(receipts);

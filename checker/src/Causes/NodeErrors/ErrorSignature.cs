@@ -14,6 +14,9 @@ internal static partial class ErrorSignature
     private const int MaxWords = 14;
     private const int MaxWordLength = 40;
 
+    /// <summary>A number, or a name with a digit in it, such as that of a file.</summary>
+    private const string Value = @"[\w./-]*\d[\w./-]*\b";
+
     /// <summary>Returns an empty text if the error has no words.</summary>
     public static string Of(string error)
     {
@@ -38,7 +41,7 @@ internal static partial class ErrorSignature
     /// <summary>A signature for a reader, with N wherever the error has a number beside its words.</summary>
     public static string AddPlaceholders(string signature, string error)
     {
-        const string Numbers = @"(?:,? \d+\b,?)*";
+        const string Numbers = $"(?:,? {Value},?)*";
         var timeout = TimeSpan.FromMilliseconds(Timeout);
         return string.Join(": ", signature.Split(": ").Select(clause =>
         {
@@ -88,7 +91,7 @@ internal static partial class ErrorSignature
     [GeneratedRegex(@"\e\[[\d;]*[A-Za-z]", Options, Timeout)]
     private static partial Regex Colour();
 
-    [GeneratedRegex(@" \d+\b", Options, Timeout)]
+    [GeneratedRegex($" {Value}", Options, Timeout)]
     private static partial Regex Number();
 
     [GeneratedRegex(@"^[a-z]{0,12}\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? ?", Options, Timeout)]

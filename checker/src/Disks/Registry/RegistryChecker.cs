@@ -44,7 +44,7 @@ public sealed class RegistryChecker : IChecker
                 states.Add(store);
         }
 
-        states.RemoveAll(state => state.IsPart);
+        states.RemoveAll(state => state.IsPart || (!state.IsSnapshot && SeedStores.IsOn(state.Image, run)));
         var rules = new RegistryRules(keys, new EndedKeys(run, keys, states), notes)
         {
             AnnouncedKeys = [.. WorkaroundUsed.In(run.Timeline).SelectMany(used => used.Keys)],

@@ -17,6 +17,9 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
     /// <summary>Rows without a value are fences between transactions: nothing is lost with them.</summary>
     private static readonly UInt128 Nothing = RowDigest.Of([]);
 
+    /// <summary>Knows what other replicas wrote. Without it, an entry that left no row is only inconclusive.</summary>
+    public SkippedEntries? Skipped { get; init; }
+
     public void Judge(ReplicaState state)
     {
         var seen = new HashSet<UInt128>();
@@ -65,6 +68,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
     {
         var absent = writes.Rows.Where(row => !told.Contains(row.Key)).Select(row => row.Value).Where(row => state.Meta.Retains(row.Commit))
             .Where(row => row.IsCertain && row.Index <= state.Index && row.Plaintext is { } text && text != Nothing && !entries.Contains(row.Index)).ToList();
+        absent.RemoveAll(row => Skipped?.TryReport(state, row) == true);
         if (absent.Count == 0)
             return;
         var first = absent.MinBy(row => row.Index)!;

@@ -26,6 +26,23 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
         }
     }
 
+    /// <summary>A rewrite touches every version, so the store after it is compared with the one before.</summary>
+    /// <param name="states">In the order of their captures.</param>
+    /// <param name="rewritten">The captures that follow a rewrite.</param>
+    public void JudgeRewrites(IEnumerable<ReplicaState> states, HashSet<string> rewritten)
+    {
+        foreach (var node in states.Where(state => !state.IsSnapshot).GroupBy(state => state.Node, StringComparer.Ordinal))
+        {
+            foreach (var (before, after) in node.Zip(node.Skip(1)))
+            {
+                if (rewritten.Contains(after.Label) && before.Index <= after.Index)
+                    Compare(before, after);
+            }
+        }
+    }
+
+    private static string NameOf(ReplicaState earlier) => earlier.IsSnapshot ? "snapshot" : "earlier store";
+
     private void Compare(ReplicaState snapshot, ReplicaState store)
     {
         notes.Count("snapshots-compared-with-store");
@@ -53,11 +70,17 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
         }
 
         if (lost > 0 && whole.Contains((store.Node, store.Label)))
-            notes.Doubt("part-missing", store.Node, kind => new Finding(kind, $"part of the store of {store.Node} may be missing: at index {store.Index} it has no trace of the writes of {lost} rows that are in its snapshot at index {snapshot.Index}") { Node = store.Node, Capture = store.Label, File = store.File });
+        {
+            var message = $"part of the store of {store.Node} may be missing: at index {store.Index} it has no trace "
+                + $"of the writes of {lost} rows that are in its {NameOf(snapshot)} at index {snapshot.Index}";
+            notes.Doubt("part-missing", store.Node, kind =>
+                new Finding(kind, message) { Node = store.Node, Capture = store.Label, File = store.File });
+        }
     }
 
     private void Found(ReplicaState snapshot, ReplicaState store, StoredRow row, string what) => notes.Violation("snapshot-differs", snapshot.Node, kind => new Finding(
-        kind, $"the snapshot of {snapshot.Node} at index {snapshot.Index} has version {row.CommitTimestamp} of {PrintableKey.Of(row.UserKey.Span)}, {what}, at index {store.Index}")
+        kind, $"the {NameOf(snapshot)} of {snapshot.Node} at index {snapshot.Index} "
+            + $"has version {row.CommitTimestamp} of {PrintableKey.Of(row.UserKey.Span)}, {what}, at index {store.Index}")
     {
         Node = snapshot.Node,
         Capture = snapshot.Label,

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -36,7 +37,10 @@ public sealed class ReplicaChecker : IChecker
         var run = raftGroup.Run;
         var pairsBefore = notes.Counted("state-pairs");
         var origins = new Origins(keys, written);
-        var states = run.Disks.SelectMany(image => ReplicaStates.Of(image, notes)).ToList();
+        var states = run.Disks
+            .SelectMany(image =>
+                ReplicaStates.Of(image, notes).Where(state => state.IsSnapshot || !SeedStores.IsOn(image, run)))
+            .ToList();
         notes.Count("states", states.Count);
         var last = run.Disks.IsEmpty ? "" : run.Disks[^1].Label;
         var groups = states.Where(state => state.IsSnapshot).GroupBy(state => $"snapshot {state.Index}", StringComparer.Ordinal)
@@ -58,17 +62,22 @@ public sealed class ReplicaChecker : IChecker
         var committed = CommittedLog.Of(run);
         var versions = LoggedVersions.Of(run, keys, committed);
         var writes = LogWrites.Of(run, keys, committed, versions);
-        var log = new LogDiff(writes, keys.Ring, different, notes);
+        var skipped = new SkippedEntries(run, states, writes, notes);
+        var log = new LogDiff(writes, keys.Ring, different, notes) { Skipped = skipped };
         foreach (var state in states)
         {
             cancellationToken.ThrowIfCancellationRequested();
             log.Judge(state);
         }
 
-        new SkippedEntries(run, writes, notes)
-            .Check([.. states.Where(state => !state.IsSnapshot && state.Label == last)]);
+        skipped.Check([.. states.Where(state => !state.IsSnapshot && state.Label == last)]);
         new UnloggedRows(versions, different, notes).Judge(states, cancellationToken);
-        new OwnSnapshots(keys.Ring, [.. run.Disks.Where(FolderMarks.HasAny).Select(image => (image.Node, image.Label))], notes).Judge(states);
+        var own = new OwnSnapshots(
+            keys.Ring, [.. run.Disks.Where(FolderMarks.HasAny).Select(image => (image.Node, image.Label))], notes);
+        var rewrites = run.Timeline.Select(entry => entry.Data).OfType<KeyOperationCaptured>()
+            .Where(operation => operation.Promise == KeyPromise.Rewritten);
+        own.Judge(states);
+        own.JudgeRewrites(states, [.. rewrites.Select(operation => operation.Label)]);
         LogComparison.Judge(run, notes);
         Elections.Judge(run, keys, notes);
         var nodes = run.Disks.Select(image => image.Node).Distinct(StringComparer.Ordinal).Count();

@@ -14,8 +14,27 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 /// Finds a store that has passed committed entries without writing their rows, although another replica wrote them.
 /// Stores at the same index are compared by <see cref="ReplicaDiff"/>; this covers one that only seems to be behind.
 /// </summary>
-internal sealed class SkippedEntries(RunRecord run, LogWrites writes, AuditNotes notes)
+internal sealed class SkippedEntries(
+    RunRecord run, IReadOnlyList<ReplicaState> states, LogWrites writes, AuditNotes notes)
 {
+    private ILookup<ulong, string>? _writers;
+
+    /// <summary>
+    /// Reports a row that a snapshot lacks, if another replica wrote it. A snapshot is one file with a checksum, so no
+    /// part of it was lost in the capture, and it keeps the evidence after the store was replaced.
+    /// </summary>
+    public bool TryReport(ReplicaState state, LoggedRow absent)
+    {
+        if (!state.IsSnapshot)
+            return false;
+        _writers ??= states.SelectMany(LoggedRows, (other, row) => (row.Index, other.Node)).Distinct()
+            .ToLookup(written => written.Index, written => written.Node);
+        if (_writers[absent.Index].FirstOrDefault(node => node != state.Node) is not { } peer)
+            return false;
+        Report(state, state.Index, absent, peer);
+        return true;
+    }
+
     /// <param name="stores">The stores of the last capture.</param>
     public void Check(IReadOnlyList<ReplicaState> stores)
     {
@@ -45,20 +64,21 @@ internal sealed class SkippedEntries(RunRecord run, LogWrites writes, AuditNotes
             .DistinctBy(row => row.Index)
             .OrderBy(row => row.Index);
         foreach (var row in lost)
-        {
-            notes.Violation("log-not-applied", store.Node, kind => new Finding(
-                kind,
-                $"{store.Node} has passed index {passed} of its log, but its store lacks version {row.Commit} of "
-                    + $"{row.Name}, which the committed entry {row.Index} wrote on {peer.Node}")
-            {
-                Node = store.Node,
-                Capture = store.Label,
-                File = store.File,
-                Key = row.Name,
-                Variant = "entries skipped",
-            });
-        }
+            Report(store, passed, row, peer.Node);
     }
+
+    private void Report(ReplicaState state, ulong passed, LoggedRow row, string peer) =>
+        notes.Violation("log-not-applied", state.Node, kind => new Finding(
+            kind,
+            $"{state.Node} has passed index {passed} of its log, but its {(state.IsSnapshot ? "snapshot" : "store")} "
+                + $"lacks version {row.Commit} of {row.Name}, which the committed entry {row.Index} wrote on {peer}")
+        {
+            Node = state.Node,
+            Capture = state.Label,
+            File = state.File,
+            Key = row.Name,
+            Variant = "entries skipped",
+        });
 
     private IEnumerable<LoggedRow> LoggedRows(ReplicaState state) => state.Read()
         .Where(row => row.Kind == RowKind.Version)

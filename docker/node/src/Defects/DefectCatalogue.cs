@@ -78,6 +78,7 @@ internal static class DefectCatalogue
         new ForwardRetried(),
         new MajorityMiscounted(),
         new LearnerCounted(),
+        new LeaseOutlivesTransfer(),
         new LogKeptOnConflict(),
         new LostLogForgiven(),
         new SecondBootstrapProposed(),

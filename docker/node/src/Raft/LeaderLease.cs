@@ -47,7 +47,7 @@ public class LeaderLease(long length)
     }
 
     /// <summary>The lead is being handed over: from now on somebody may be elected at any time, also by a message that was long on its way. No more lease in this term.</summary>
-    public void Bar(ulong term, long now)
+    public virtual void Bar(ulong term, long now)
     {
         _barredTerm = term;
         End(now);

@@ -90,7 +90,7 @@ internal static class QueueOperations
         return view =>
         {
             JsonObject answer = purge(view);
-            view.Delete(QueueRows.Queue(queue));
+            QueueRows.Remove(view, queue);
             return answer;
         };
     }

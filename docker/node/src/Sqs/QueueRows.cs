@@ -46,6 +46,14 @@ internal static class QueueRows
             view.Delete(row);
     }
 
+    /// <summary>Removes a queue that is empty, so that another with its name inherits no deduplication id.</summary>
+    public static void Remove(WriteView view, string queue)
+    {
+        foreach ((byte[] row, _) in view.Read.Scan(Sent(queue, "")).ToList())
+            view.Delete(row);
+        view.Delete(Queue(queue));
+    }
+
     private static byte[] Messages(string queue) => [.. "!sqs|message|"u8, .. Sized(queue)];
 
     private static byte[] Flights(string queue) => [.. "!sqs|flight|"u8, .. Sized(queue)];

@@ -13,11 +13,13 @@ internal static class CampaignJobs
     private const int Max = 64;
 
     /// <summary>
-    /// A cluster keeps about two thirds of a core busy. Only the gate follows the machine, because a nightly's shards
-    /// must choose the same runs on any.
+    /// A cluster keeps about two thirds of a core busy. The shards of a nightly do not follow the machine,
+    /// because they must all choose the same runs.
     /// </summary>
-    public static int ChooseDefault(string campaign) =>
-        campaign == CampaignCatalogue.Gate ? Math.Min(Environment.ProcessorCount * 3 / 2, MaxByDefault) : 1;
+    public static int ChooseDefault(string campaign, Shard shard, int cores) =>
+        campaign == CampaignCatalogue.Gate || (campaign == CampaignCatalogue.Nightly && shard.Count == 1)
+            ? Math.Min(cores * 3 / 2, MaxByDefault)
+            : 1;
 
     /// <exception cref="BadInputException">The number is out of range.</exception>
     public static int Check(int jobs) => jobs is >= 1 and <= Max

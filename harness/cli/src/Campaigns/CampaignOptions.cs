@@ -32,7 +32,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly Option<int?> _jobs = new("--jobs")
     {
         Description = "How many clusters run at the same time. "
-            + $"[default: for gate three for every two cores, up to {CampaignJobs.MaxByDefault}; otherwise 1]",
+            + "[default: for gate, and nightly without shards, three for every two cores, "
+            + $"up to {CampaignJobs.MaxByDefault}; otherwise 1]",
     };
 
     private readonly GeneratorOption _generator = new(
@@ -66,7 +67,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
             ? await NightlyAsync(parsed, archive, shard, stop)
             : Source(parsed);
         var jobs = CampaignJobs.Check(
-            parsed.GetValue(_jobs) ?? CampaignJobs.ChooseDefault(parsed.GetRequiredValue(_campaign)));
+            parsed.GetValue(_jobs)
+            ?? CampaignJobs.ChooseDefault(parsed.GetRequiredValue(_campaign), shard, Environment.ProcessorCount));
         var baseline = _baseline.Read(parsed, faults);
         var known = _known.Read(parsed);
         var setup = _setup.Read(parsed);
@@ -150,7 +152,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         };
         return new CampaignSource(CampaignCatalogue.Nightly, (planner, budget) => CampaignCatalogue.NightlyOf(seed, planner, budget, swarms, hasScenarios))
         {
-            NeedsProbe = swarms is not null,
+            NeedsProbe = swarms is not null || hasScenarios,
         };
     }
 

@@ -69,6 +69,12 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         where obstacle is not null
         select new SkippedRun(run, obstacle);
 
+    /// <summary>The first thing that a scenario needs and the node lacks; null if there is none, or no probe.</summary>
+    public Untested? FindUnsupported(CampaignRun run) => run.Plan.Scenario is not null && subject.Support is { } support
+        ? PlanCoverage.FindSkipped(run.Plan, subject.Machine, support.Abilities, support.Profile)
+            .FirstOrDefault(item => item.Reason == UntestedReason.Unsupported)
+        : null;
+
     /// <summary>
     /// One run of the scenario of each known issue that is avoided, to learn whether it is fixed. A scenario never
     /// avoids its own issues, so these take the place of all other runs of the same scenarios.

@@ -23,9 +23,19 @@ internal static class CampaignSchedule
         {
             ImmutableArray<CampaignRun> planned = [.. definition.Parts.SelectMany(planner.Plan).DistinctBy(run => run.Id)];
             var reproductions = definition.AddsReproductions ? planner.Reproductions(planned) : [];
-            required.AddRange(reproductions);
-            others.AddRange(planned.Where(run => !reproductions.Any(reproduction => reproduction.Name == run.Name)));
+
+            // A gate runs what it can of such a scenario. A night has better uses for its time, and asks for no waiver.
+            var unsupported = (
+                from run in planned
+                let reason = definition.OffersChoice ? planner.FindUnsupported(run) : null
+                where reason is not null
+                select new SkippedRun(run, reason)).DistinctBy(one => one.Run.Name).ToList();
+            skipped.AddRange(unsupported);
+            required.AddRange(reproductions.Where(IsSupported));
+            others.AddRange(planned.Where(run => IsSupported(run) && !reproductions.Any(other => other.Name == run.Name)));
             skipped.AddRange(definition.Parts.SelectMany(planner.Skipped).DistinctBy(run => run.Run.Subject));
+
+            bool IsSupported(CampaignRun run) => !unsupported.Exists(one => one.Run.Name == run.Name);
         }
 
         if (!subjects[0].Definition.OffersChoice)

@@ -192,6 +192,18 @@ internal sealed class SwarmPlanTests
     private static IEnumerable<Plan> Plans(CampaignPlanner planner, int seeds = Seeds) =>
         Enumerable.Range(1, seeds).Select(seed => planner.PlanSwarm((ulong)seed).Plan);
 
+    [Test]
+    public void A_night_skips_and_lists_the_scenarios_that_the_node_does_not_support()
+    {
+        var (planner, budget) = (Planner(Upstream), TimeSpan.FromMinutes(10));
+
+        var (runs, skipped) =
+            CampaignSchedule.Plan([(planner, CampaignCatalogue.NightlyOf(1, planner, budget))], budget, 1);
+
+        Assert.That(skipped.Select(one => one.Run.Name), Is.SupersetOf((string[])["rewrap-kek", "rewrite-and-retire"]));
+        Assert.That(runs.Select(run => run.Name), Has.None.EqualTo("rewrap-kek").And.Some.EqualTo("sharded-rollout"));
+    }
+
     private static CampaignPlanner Planner(NodeSupport? support = null, MachineAbilities? machine = null) => new(
         new CampaignSubject(new DriverChoice(Driver.Process, ""), machine ?? Able, Subjects.Name(Driver.Process, null, null, null)) { Support = support },
         FaultCatalogue.All);

@@ -59,6 +59,7 @@ public abstract class Scenario
             throw new PlanException($"the scenario {Name} tests encryption: choose another one, or run with encryption.");
         var script = new Script(settings.Nodes, seed) { SkipsRollout = settings.Unencrypted };
         Write(script);
+        script.Finish();
         if (settings.SnapshotCount == usual.SnapshotCount)
             settings = AvoidanceRules.KeepOverlaps(settings, script.Steps);
         var always = Expectation.Always.RemoveAll(

@@ -92,6 +92,15 @@ public sealed class Script(int nodes, ulong seed)
         return this;
     }
 
+    /// <summary>
+    /// After the rollout, rotates to a key or retires it. A retirement makes the rewrites that it needs.
+    /// </summary>
+    public Script Take(string action, uint key)
+    {
+        Follow(_plan.Take(action, _next, id: string.Create(CultureInfo.InvariantCulture, $"{action}-{key}"), key: key));
+        return this;
+    }
+
     /// <summary>A fault from its begin to its end; several targets are hurt at once.</summary>
     public Script Do(Fault fault, double seconds, params ImmutableArray<string> targets) => End(Begin(fault, targets), seconds);
 
@@ -122,6 +131,13 @@ public sealed class Script(int nodes, ulong seed)
         End(id, seconds);
         _next = _next with { After = [action, .. _next.After] };
         return this;
+    }
+
+    /// <summary>Gives a wait that no step follows a step of its own.</summary>
+    internal void Finish()
+    {
+        if (!_next.After.IsEmpty && (_next.WaitsForCluster || _next.Delay > TimeSpan.Zero))
+            Rest(0);
     }
 
     private void Follow(string step) => _next = new Trigger { After = [step] };

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Disks.Envelopes;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -59,13 +60,18 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         if (outcome.Judgement is not { } judgement)
             return [];
         var plan = outcome.Run.Plan;
-        return plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name)
+        var faults = plan.Steps.OfType<FaultBeginStep>().ToLookup(step => step.Fault.Name, StringComparer.Ordinal);
+        return faults.Select(kind => kind.Key)
             .Concat(plan.Steps.OfType<RolloutStep>().Select(step => step.Action))
             .Concat(plan.Settings.Workload.Split(','))
             .Except(
                 judgement.NotTested
-                    .Where(item => item.Reason != UntestedReason.NotApplicable)
+                    .Where(item => item.Reason != UntestedReason.NotApplicable && !IsPartlyAvoided(item))
                     .Select(item => item.Name),
                 StringComparer.Ordinal);
+
+        bool IsPartlyAvoided(Untested item) => item.Reason == UntestedReason.Avoided
+            && judgement.Results.Sum(result => result.Looked.GetValueOrDefault(CoverageChecker.AvoidedCount(item.Name)))
+                < faults[item.Name].Count();
     }
 }

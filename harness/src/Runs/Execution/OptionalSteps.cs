@@ -21,6 +21,7 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
     private const double KeyTimeFactor = 2;
 
     private readonly ConcurrentDictionary<string, bool> _dropped = new(StringComparer.Ordinal);
+    private bool _isNodeBehind;
 
     private TimeSpan Length => faults.Scene.Profile.SwarmLength(plan.Settings.TimeLimit);
 
@@ -49,6 +50,15 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
         return true;
     }
 
+    /// <summary>
+    /// The same for a step that a lagging node would miss. Later operations may need its key, and go too.
+    /// </summary>
+    public bool TryDropRest(RolloutStep step)
+    {
+        _isNodeBehind = true;
+        return TryDrop(step);
+    }
+
     private static string? FindCause(Step step) => step switch
     {
         FaultBeginStep { When.On: not null } => step.When.During,
@@ -61,6 +71,9 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
     {
         if (!plan.Policy.DropsLateSteps || (step.Key is null && RolloutAction.InOrder.Contains(step.Action)))
             return null;
+
+        if (_isNodeBehind)
+            return "a node did not catch up, and would have met a known issue";
 
         // A rewrap takes no time once the restarts before it are done.
         if (step.Action == RolloutAction.RewrapKeys)

@@ -233,7 +233,8 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     {
         var (progress, stop) = (_progress[step.Id], run.Interruption.Stop);
         await run.Gate.EnterStepAsync(step.Action, progress.Done).WaitAsync(stop);
-        await Order.BeforeStepAsync(step.Action, stop);
+        if (!await Order.BeforeStepAsync(step.Action, stop) && run.Optional.TryDropRest(step))
+            return;
         _awaited[step.Id] = $"the step {step.Action}";
         var limit = faults.Scene.Profile.ElectionTimeout(_hasStepFailed ? RolloutLimitAfterFailure : RolloutLimit);
         var isDone = await WithinBudgetAsync(
@@ -245,6 +246,11 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         if (!isDone)
             return;
         run.Stall.NoteProgress();
+
+        // A capture waits until its node has applied the step, which the next fault may be meant to prevent.
+        var following = plan.Steps.OfType<FaultBeginStep>().Where(next => next.When.IsAtOnceAfter(step.Id));
+        if (following.Any(next => next.Fault.ForcesSnapshot))
+            return;
         await run.Results.TakeAsync(step, stop);
         if (await run.Obligations.EndsCleartextAsync(step, stop))
             rollout.Reach(Phase.Rewritten);

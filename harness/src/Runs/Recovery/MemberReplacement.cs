@@ -28,6 +28,9 @@ internal sealed class MemberReplacement(
     /// <summary>How long a learner that has caught up may still be without the keys.</summary>
     private static readonly TimeSpan KeyLimit = TimeSpan.FromSeconds(5);
 
+    /// <summary>How long a leader may go on after its own removal: several of the slowest elections.</summary>
+    private static readonly TimeSpan StepDownLimit = TimeSpan.FromSeconds(10);
+
     private readonly GroupMembership _group = new(control, () => starter.IsMajorityLost, time);
     private readonly Turn _removal = new();
 
@@ -49,6 +52,7 @@ internal sealed class MemberReplacement(
             return false;
 
         // It is no member any more, so these steps must not be left half done.
+        await WaitForStepDownAsync(node);
         await node.Node.KillAsync(CancellationToken.None);
         await evidence.KeepDiskAsync(node);
         var sidecar = await node.Node.ReadSidecarAsync(CancellationToken.None);
@@ -128,6 +132,29 @@ internal sealed class MemberReplacement(
     {
         using var wait = timeline.Waits.Begin($"the leader to add {node.Node.Id}");
         return await _group.AddAsync(node.Node, node.Status.RaftId, role == MemberRole.Learner, limit, cancellationToken);
+    }
+
+    /// <summary>Killing a removed leader at once would hide that it keeps the others from electing one.</summary>
+    private async Task WaitForStepDownAsync(SupervisedNode node)
+    {
+        if (await Repeat.UntilAsync(HasSteppedDownAsync, Pause, StepDownLimit, time, CancellationToken.None))
+            return;
+        var seen = new RemovedMemberLeads(StepDownLimit.TotalSeconds);
+        timeline.RecordData(RunEventKind.Note, "step-down", [node.Node.Id], seen);
+
+        async Task<bool> HasSteppedDownAsync(CancellationToken stop)
+        {
+            try
+            {
+                return node.Node.State != NodeState.Running
+                    || !(await control.GetPositionAsync(node.Node, AskLimit, stop)).Leads
+                    || (await control.GetMembersAsync(node.Node, AskLimit, stop)).Any(one => one.Id == node.Status.RaftId);
+            }
+            catch (GrpcException)
+            {
+                return true;
+            }
+        }
     }
 
     private IEnumerable<SupervisedNode> Absent(SupervisedNode node) => nodes.Where(other => other != node && !other.IsBack);

@@ -11,6 +11,12 @@ namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 /// </summary>
 internal sealed class RetireCall(IClusterControl control, string action, uint key) : IRolloutCall
 {
+    /// <summary>The last rewriter waits for at most so many refusals.</summary>
+    private const int MaxRefusalsWithoutLast = 8;
+
+    private int _refusals;
+    private bool _asksLast;
+
     public string Action => action;
 
     /// <summary>Every node opens all that it keeps first, which takes as long as it takes.</summary>
@@ -32,7 +38,10 @@ internal sealed class RetireCall(IClusterControl control, string action, uint ke
         }
         catch (GrpcException refusal) when (refusal.Status == GrpcStatus.FailedPrecondition)
         {
-            Task rewrites = Task.WhenAll(Rewriters
+            // For a while only one node needs the key, and a leader that overlooks it retires the key too soon.
+            _asksLast |= ++_refusals > MaxRefusalsWithoutLast
+                || (Rewriters is [.., var last] && refusal.Message.Contains(last.Id, StringComparison.Ordinal));
+            Task rewrites = Task.WhenAll(Rewriters.SkipLast(_asksLast ? 0 : 1)
                 .Where(node => node.State == NodeState.Running)
                 .Select(node => control.RewriteAsync(node, limit, cancellationToken)));
             await rewrites.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

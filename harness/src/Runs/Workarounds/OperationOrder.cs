@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -19,8 +20,8 @@ internal sealed class OperationOrder(FaultScene scene, WorkaroundLog log, Func<s
     /// <summary>Time for an election, and for the 5 s between two attempts of a node to register.</summary>
     private static readonly TimeSpan LeastTimeout = TimeSpan.FromSeconds(12);
 
-    /// <summary>While another fault is active, the cluster may be unable to do what is waited for.</summary>
-    private static readonly TimeSpan TimeoutDuringFault = TimeSpan.FromSeconds(2);
+    /// <summary>It is all the time there is during another fault, which may rule out what is waited for.</summary>
+    private static readonly TimeSpan TimeoutUnderLoad = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);
@@ -45,34 +46,36 @@ internal sealed class OperationOrder(FaultScene scene, WorkaroundLog log, Func<s
             cancellationToken);
     }
 
-    public async Task BeforeStepAsync(string action, CancellationToken cancellationToken)
+    /// <summary>Returns false if a node is still behind, and would miss the change.</summary>
+    public async Task<bool> BeforeStepAsync(string action, CancellationToken cancellationToken)
     {
         if (!AvoidanceRules.KeyChanges.Contains(action))
-            return;
+            return true;
         if (action == RolloutAction.RotateRaft)
         {
             await WaitAsync(
                 Workaround.WaitForRegistration, "every node to register", AreRegisteredAsync, cancellationToken);
         }
 
-        await WaitAsync(
+        return await WaitAsync(
             Workaround.CatchUpBeforeKeyChange,
             "every node to catch up",
             (leader, stop) => AreCaughtUpAsync(leader, Healthy, stop),
             cancellationToken);
     }
 
-    private async Task WaitAsync(
+    private async Task<bool> WaitAsync(
         string workaround, string what, Func<INode, CancellationToken, Task<bool>> holds,
         CancellationToken cancellationToken)
     {
         if (log.Find(workaround) is not { } used)
-            return;
+            return true;
         using var wait = log.Timeline.Waits.Begin(what);
         var isCalm = Healthy.Count == scene.Cluster.Nodes.Count;
-        var timeout = isCalm ? scene.Profile.ElectionTimeout(LeastTimeout) : TimeoutDuringFault;
-        var isDone = await Repeat.UntilAsync(AskAsync, PollInterval, timeout, scene.Time, cancellationToken);
+        var isDone = await Repeat.UntilAsync(AskAsync, PollInterval, TimeoutUnderLoad, scene.Time, cancellationToken)
+            || (isCalm && await WaitWithoutClientsAsync(AskAsync, cancellationToken));
         log.Record(isDone ? used : used with { Failure = $"timed out waiting for {what}" });
+        return isDone;
 
         async Task<bool> AskAsync(CancellationToken stop)
         {
@@ -86,6 +89,22 @@ internal sealed class OperationOrder(FaultScene scene, WorkaroundLog log, Func<s
             {
                 return false;
             }
+        }
+    }
+
+    /// <summary>Under load, each snapshot for a follower can be outdated before it arrives.</summary>
+    private async Task<bool> WaitWithoutClientsAsync(Func<CancellationToken, Task<bool>> holds, CancellationToken stop)
+    {
+        ImmutableArray<string> nodes = [.. scene.Cluster.Nodes.Select(node => node.Id)];
+        scene.Clients.Hold(nodes);
+        try
+        {
+            var timeout = scene.Profile.ElectionTimeout(LeastTimeout);
+            return await Repeat.UntilAsync(holds, PollInterval, timeout, scene.Time, stop);
+        }
+        finally
+        {
+            scene.Clients.Release(nodes);
         }
     }
 

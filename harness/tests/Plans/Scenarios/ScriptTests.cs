@@ -36,6 +36,15 @@ public class ScriptTests
         Assert.That(_script.Steps[^1].When.Entries, Is.Zero);
     }
 
+    [TestCase(0, ExpectedResult = "bootstrap 0")]
+    [TestCase(300, ExpectedResult = "rest-2 300")]
+    public string A_wait_at_the_end_is_kept(int entries)
+    {
+        _script.RollOut(RolloutAction.Bootstrap).Grow(entries).Finish();
+
+        return $"{_script.Steps[^1].Id} {_script.Steps[^1].When.Entries}";
+    }
+
     [Test]
     public void A_fault_amid_a_step_begins_with_its_first_call_and_what_follows_waits_for_both()
     {

@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Tests.Plans;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
@@ -211,6 +212,27 @@ public class CampaignGapTests
 
         static CampaignOutcome Valid(CampaignRun run, params ImmutableArray<Untested> untested) =>
             CampaignSample.Outcome(run, Verdict.Valid) with { Judgement = Judgement(Verdict.Valid, untested, []) };
+    }
+
+    [TestCase(1, ExpectedResult = false)]
+    [TestCase(2, ExpectedResult = true)]
+    public bool A_fault_that_another_run_avoided_only_at_times_is_no_gap(int avoided)
+    {
+        var kill = PlanSample.Kill("a", "n1");
+        var other = Other with { Plan = Other.Plan with { Steps = [kill, PlanSample.Kill("b", "n1")] } };
+
+        var gaps = CampaignGap.Of(
+            new Campaign("gate", IsComplete: true, [Quiet, other]),
+            [Without(Quiet, UntestedReason.NotReached), Without(other, UntestedReason.Avoided)]);
+
+        return gaps.Any(gap => gap.Item.Reason == UntestedReason.NotReached);
+
+        CampaignOutcome Without(CampaignRun run, UntestedReason reason)
+        {
+            var result = Judgement(Verdict.Valid, [new Untested(reason, kill.Fault.Name, "why")], []).Results[0];
+            result = result with { Looked = result.Looked.Add($"{kill.Fault.Name}-avoided", avoided) };
+            return CampaignSample.Outcome(run, Verdict.Valid) with { Judgement = new RunVerdict([result]) };
+        }
     }
 
     private static CampaignOutcome Lacking(CampaignRun run, UntestedReason reason) =>

@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Harness.Runs.Execution;
 using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Harness.Runs.Rollouts;
 using Elastickv.Jepsen.Harness.Runs.Workarounds;
@@ -66,6 +67,27 @@ public sealed class WorkaroundTests
         Assert.That((await ReadSidecarAsync()).RaftAppliedIndex, Is.EqualTo(index));
         Assert.That(_events.All[0].Data, Is.EqualTo(new SidecarKept(Encoding.UTF8.GetString(before), snapshot)));
         Assert.That(Uses.Single().Failure is null, Is.EqualTo(index == snapshot));
+    }
+
+    [TestCase(true)]
+    [TestCase(false)]
+    public async Task Clients_pause_until_a_lagging_node_is_ready_for_a_key_change(bool catchesUpWhenIdle)
+    {
+        var clients = new ClientGate();
+        var scene = new FaultScene(
+            _cluster, _keeper, new SidecarArchive(_control, _events.Clock), _control,
+            new RolloutCaller(_cluster, _control, RolloutCalls.Create(_cluster, _control)), clients,
+            new FaultEvidence(_events.Timeline), new FastTime(50));
+        _control.Position =
+            node => new LogPosition(20, node != _node || (catchesUpWhenIdle && ArePaused()) ? 20UL : 10);
+
+        var isReady =
+            await new OperationOrder(scene, _log, _ => false).BeforeStepAsync(RolloutAction.RotateStorage, default);
+
+        Assert.That((isReady, Uses.Single().Failure is null), Is.EqualTo((catchesUpWhenIdle, catchesUpWhenIdle)));
+        Assert.That(ArePaused(), Is.False);
+
+        bool ArePaused() => !clients.PassAsync("n1", default).IsCompleted;
     }
 
     [Test]

@@ -24,7 +24,7 @@ internal sealed class DynamoQuery
         request.AllowOnly(
         [
             "TableName", "IndexName", "ExpressionAttributeNames", "ExpressionAttributeValues", "FilterExpression",
-            "ProjectionExpression", "Select", "Limit", "ExclusiveStartKey", "ConsistentRead", .. own,
+            "ProjectionExpression", "Select", "Limit", "ExclusiveStartKey", "ConsistentRead", "PageSize", .. own,
         ]);
         (_table, _reply, _selection) = (table, reply, new ItemSelection(request, table));
         _seen = reply?[DynamoSpecification.Malformed] is null

@@ -98,7 +98,7 @@ internal sealed class S3Specification : IServiceSpecification
     /// <summary>A full page that no key follows may or may not be called truncated.</summary>
     private static ServiceStep List(JsonObject request, JsonObject? reply)
     {
-        request.AllowOnly("Prefix", "StartAfter", "MaxKeys");
+        request.AllowOnly("Prefix", "StartAfter", "MaxKeys", "PageSize");
         var (prefix, after) = ((string?)request["Prefix"] ?? "", (string?)request["StartAfter"]);
         var limit = ((int?)request["MaxKeys"] ?? MaxKeys) is > 0 and <= MaxKeys and var most
             ? most

@@ -1,0 +1,11 @@
+using System.Globalization;
+
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>A node still led so many seconds after its removal, although its own list of members lacked it.</summary>
+[EventType("removed-member-leads")]
+public sealed record RemovedMemberLeads(double Seconds) : EventData
+{
+    public override string Describe() =>
+        string.Create(CultureInfo.InvariantCulture, $"still led {Seconds:0} s after it had applied its own removal");
+}

@@ -1,0 +1,49 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Consistency.Services;
+
+namespace Elastickv.Jepsen.Workloads.Services;
+
+/// <summary>
+/// Reads all pages of a listing and joins them. Whatever order a service pages in, the result must be that of one
+/// request. Only for data that no other client changes.
+/// </summary>
+/// <param name="Limit">The request's member for the size of a page.</param>
+/// <param name="Start">The request's member for where a page begins.</param>
+/// <param name="Next">The reply's member for where the next page begins.</param>
+/// <param name="Items">The reply's list.</param>
+internal sealed record Paging(string Limit, string Start, string Next, string Items)
+{
+    /// <summary>The member of a request that asks for this.</summary>
+    public const string PageSize = "PageSize";
+
+    /// <summary>
+    /// Far more than any private listing has. One that goes round in circles then shows its items twice.
+    /// </summary>
+    private const int MaxPages = 12;
+
+    public async Task<ServiceAnswer> AskAsync(ServiceRequest request, Func<ServiceRequest, Task<ServiceAnswer>> ask)
+    {
+        if ((int?)request.Body[PageSize] is not { } size)
+            return await ask(request);
+        var (body, items) = (request.Body.DeepClone().AsObject(), new JsonArray());
+        body.Remove(PageSize);
+        body[Limit] = size;
+        for (var page = 1; ; page++)
+        {
+            var answer = await ask(request with { Body = body });
+            if (answer.Reply is not { } reply || reply.ContainsKey(ServiceHistory.ErrorMember))
+                return answer;
+            foreach (var item in reply[Items] as JsonArray ?? [])
+                items.Add(item?.DeepClone());
+            if (reply[Next] is not { } next || page == MaxPages)
+            {
+                reply.Remove("Count");
+                reply.Remove("ScannedCount");
+                reply[Items] = items;
+                return answer;
+            }
+
+            body[Start] = next.DeepClone();
+        }
+    }
+}
