@@ -28,7 +28,7 @@ internal sealed class ForgedCalls(IClusterControl control, INode leader, byte[] 
         ("a rotation that reuses the active key id with different key material",
             stop => RotateAsync(Key(state.ActiveStorageId), proposer, stop)),
         ("a rotation that reuses the oldest key id with different key material",
-            stop => RotateAsync(Key(state.WrappedDeksById.Keys.DefaultIfEmpty().Min()), proposer, stop)),
+            stop => RotateAsync(Key(OldestId), proposer, stop)),
         ("a storage rotation to the id of the Raft key",
             stop => RotateAsync(Key(state.ActiveRaftId), proposer, stop)),
         ("a rotation to key id 0",
@@ -48,6 +48,8 @@ internal sealed class ForgedCalls(IClusterControl control, INode leader, byte[] 
         ("a bootstrap with the same id for the storage key and the Raft key",
             stop => control.BootstrapAsync(leader, Key(FreshId), Key(FreshId), [proposer], limit, stop)),
     ];
+
+    private uint OldestId => state.WrappedDeksById.Keys.Append(state.ActiveStorageId).Min();
 
     private static WriterRegistryEntry Of(ulong node, uint epoch) => new() { FullNodeId = node, LocalEpoch = epoch };
 

@@ -29,8 +29,9 @@ public class KilledSuiteTests
 
         var after = Traces.Of(folder);
         Directory.Delete(folder, recursive: true);
+        Assert.That(word, Is.Not.Null, "the suite ended by itself");
         if (word != FaultySuite.Begun)
-            Assert.Ignore(word ?? "the suite ended by itself");
+            Assert.Ignore(word);
         Assert.That(before, Is.Not.Empty, "nothing was looked at");
         Assert.That(after, Is.Empty);
     }

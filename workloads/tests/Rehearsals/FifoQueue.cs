@@ -14,7 +14,8 @@ internal sealed class FifoQueue(bool deduplicatesByGroup)
 
     public JsonObject Execute(string operation, JsonObject request, long now) => operation switch
     {
-        "CreateQueue" or "PurgeQueue" or "DeleteQueue" => Clear(),
+        "CreateQueue" or "DeleteQueue" => Reset(),
+        "PurgeQueue" => Clear(),
         "SendMessage" => Send(request),
         "ReceiveMessage" => Receive(request, now),
         "DeleteMessage" or "ChangeMessageVisibility" => UseReceipt(request, now),
@@ -26,6 +27,12 @@ internal sealed class FifoQueue(bool deduplicatesByGroup)
                 .Select(entry => new JsonObject { ["Id"] = entry!["Id"].Text() })]),
         },
     };
+
+    private JsonObject Reset()
+    {
+        _sent.Clear();
+        return Clear();
+    }
 
     private JsonObject Clear()
     {
@@ -44,8 +51,8 @@ internal sealed class FifoQueue(bool deduplicatesByGroup)
 
     private JsonObject Send(JsonObject request)
     {
-        if (_sent.Add(
-            $"{(deduplicatesByGroup ? request["MessageGroupId"] : null)} {request["MessageDeduplicationId"]}"))
+        var id = request["MessageDeduplicationId"] ?? request["MessageBody"];
+        if (_sent.Add($"{(deduplicatesByGroup ? request["MessageGroupId"] : null)} {id}"))
             _messages.Add(new Message(request["MessageGroupId"].Text(), request["MessageBody"].Text()));
         return [];
     }
