@@ -1,13 +1,14 @@
 namespace Elastickv.Jepsen.Harness.Tests.Fakes;
 
 /// <summary>
-/// A clock that runs faster while the test that created it waits for a timer. While one of the test's tasks runs, or a
-/// timer is overdue, it runs at normal speed, so that the delays of a busy machine are not multiplied.
+/// A clock that runs faster while the test that created it waits for a timer, and stands still while it has none.
+/// Timers fire one by one in the order of their times. The clock moves only in short steps, so the stalls of a busy
+/// machine make a test slower, and do not use up its timeouts.
 /// </summary>
 internal sealed class FastTime : TimeProvider
 {
-    /// <summary>How late the system's timers fire on an idle machine.</summary>
-    private static readonly TimeSpan Resolution = TimeSpan.FromMilliseconds(4);
+    /// <summary>The real time between two steps, and the most that one step counts.</summary>
+    private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(4);
 
     private static readonly AsyncLocal<FastTime?> Current = new(change =>
     {
@@ -19,10 +20,11 @@ internal sealed class FastTime : TimeProvider
     });
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<FastTimer, TimeSpan> _due = [];
+    private readonly List<FastTimer> _timers = [];
     private readonly int _factor;
-    private long _lastRead = System.GetTimestamp();
     private TimeSpan _now = TimeSpan.FromDays(1);
+    private ITimer? _nextStep;
+    private long _steps;
     private int _running;
 
     public FastTime(int factor)
@@ -33,9 +35,13 @@ internal sealed class FastTime : TimeProvider
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
-    public override long GetTimestamp() => Advance().Ticks;
+    public override long GetTimestamp()
+    {
+        lock (_lock)
+            return (_now += TimeSpan.FromTicks(1)).Ticks;
+    }
 
-    public override DateTimeOffset GetUtcNow() => DateTimeOffset.UnixEpoch + Advance();
+    public override DateTimeOffset GetUtcNow() => DateTimeOffset.UnixEpoch.AddTicks(GetTimestamp());
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
@@ -44,83 +50,80 @@ internal sealed class FastTime : TimeProvider
         return timer;
     }
 
-    private TimeSpan Advance()
+    private void CountRunning(int change) => Interlocked.Add(ref _running, change);
+
+    private void ScheduleStep()
     {
-        lock (_lock)
-        {
-            var read = System.GetTimestamp();
-            var passed = System.GetElapsedTime(_lastRead, read);
-            var room = _running > 0 || _due.Count == 0 ? passed : _due.Values.Min() + (Resolution * _factor) - _now;
-            _lastRead = read;
-            _now += TimeSpan.FromTicks(1 + Math.Clamp(room.Ticks, passed.Ticks, passed.Ticks * _factor));
-            return _now;
-        }
+        if (_nextStep is not null || _timers.Count == 0)
+            return;
+        using (ExecutionContext.SuppressFlow())
+            _nextStep = System.CreateTimer(_ => TakeStep(), null, Step, Timeout.InfiniteTimeSpan);
     }
 
-    private void CountRunning(int change)
+    /// <summary>A task that runs may be blocked on a timer, so the clock then goes on at normal speed.</summary>
+    private void TakeStep()
     {
+        TimeSpan end;
+        long step;
         lock (_lock)
         {
-            Advance();
-            _running += change;
+            _nextStep?.Dispose();
+            _nextStep = null;
+            ScheduleStep();
+            (end, step) = (_now + (Step * (_running > 0 ? 1 : _factor)), ++_steps);
         }
+
+        FireNext(end, step);
     }
 
-    private sealed class FastTimer : ITimer
+    private void FireNext(TimeSpan end, long step)
     {
-        private readonly FastTime _time;
-        private readonly ITimer _alarm;
-        private TimeSpan _period;
-
-        public FastTimer(FastTime time, Action fire)
+        FastTimer? next;
+        lock (_lock)
         {
-            _time = time;
-            _alarm = System.CreateTimer(_ => FireIfDue(fire), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            if (step != _steps || (next = _timers.MinBy(timer => timer.Due)) is null)
+                return;
+            if (_running > 0 && end > _now + Step)
+                end = _now + Step;
+            _now = TimeSpan.FromTicks(Math.Max(_now.Ticks, Math.Min(next.Due.Ticks, end.Ticks)));
+            if (next.Due > _now)
+                return;
+            next.Change(next.Period, next.Period);
         }
+
+        next.Fire();
+
+        // What the timer has set off is ahead in the queue.
+        ThreadPool.UnsafeQueueUserWorkItem(_ => FireNext(end, step), null);
+    }
+
+    private sealed class FastTimer(FastTime time, Action fire) : ITimer
+    {
+        public TimeSpan Due { get; private set; }
+
+        public TimeSpan Period { get; private set; }
+
+        public void Fire() => fire();
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
-            lock (_time._lock)
+            lock (time._lock)
             {
-                var now = _time.Advance();
-                _period = period > TimeSpan.Zero ? period : Timeout.InfiniteTimeSpan;
-                _time._due.Remove(this);
-                return dueTime == Timeout.InfiniteTimeSpan || (Arm(dueTime) && _time._due.TryAdd(this, now + dueTime));
+                (Due, Period) = (time._now + dueTime, period > TimeSpan.Zero ? period : Timeout.InfiniteTimeSpan);
+                time._timers.Remove(this);
+                if (dueTime != Timeout.InfiniteTimeSpan)
+                    time._timers.Add(this);
+                time.ScheduleStep();
+                return true;
             }
         }
 
-        public void Dispose()
-        {
-            _alarm.Dispose();
-            Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        }
+        public void Dispose() => Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
 
         public ValueTask DisposeAsync()
         {
             Dispose();
             return ValueTask.CompletedTask;
-        }
-
-        private bool Arm(TimeSpan left) => _alarm.Change(
-            TimeSpan.FromMilliseconds(Math.Ceiling(left.TotalMilliseconds / _time._factor)), Timeout.InfiniteTimeSpan);
-
-        private void FireIfDue(Action fire)
-        {
-            lock (_time._lock)
-            {
-                if (!_time._due.TryGetValue(this, out var due))
-                    return;
-                var left = due - _time.Advance();
-                if (left > TimeSpan.Zero)
-                {
-                    Arm(left);
-                    return;
-                }
-
-                Change(_period, _period);
-            }
-
-            fire();
         }
     }
 }

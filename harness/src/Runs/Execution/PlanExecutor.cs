@@ -58,7 +58,10 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     {
         faults.Announce(plan);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(interruption.Stop);
-        using var late = CancellationTokenSource.CreateLinkedTokenSource(timeUp, stop.Token);
+        using var late = CancellationTokenSource.CreateLinkedTokenSource(stop.Token);
+
+        // An interruption may end the time as well. The waiting steps must then see it first, or they would be taken.
+        await using var ending = timeUp.Register(() => (interruption.Stop.IsCancellationRequested ? stop : late).Cancel());
         var (stopToken, lateToken) = (stop.Token, late.Token);
         var run = new Context(
             new AvoidanceGate(plan, rule => _waits.ForSettlingAsync(rule, lateToken)),
