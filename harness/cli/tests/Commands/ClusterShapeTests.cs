@@ -28,7 +28,7 @@ public sealed partial class ClusterShapeTests : IDisposable
     [TestCase("scenario cold-restore --kek-service gcp", "KEK file")]
     public async Task An_impossible_combination_is_refused_before_anything_starts(string line, string reason)
     {
-        (await RunAsync(SuiteProcess.Node, line)).IsBadInput(reason);
+        (await RunAsync(BuiltPrograms.Node, line)).IsBadInput(reason);
 
         Assert.That(Directory.GetFiles(_folder.Path, "*.log", SearchOption.AllDirectories), Is.Empty);
     }
@@ -45,7 +45,7 @@ public sealed partial class ClusterShapeTests : IDisposable
         LocalKeyService.Require(kind);
         var node = _folder.At("node.sh");
         await File.WriteAllTextAsync(
-            node, $"#!/bin/sh\nenv >>'{_folder.At("env")}'\nexec '{SuiteProcess.Node}' \"$@\"\n");
+            node, $"#!/bin/sh\nenv >>'{_folder.At("env")}'\nexec '{BuiltPrograms.Node}' \"$@\"\n");
         File.SetUnixFileMode(node, UnixFileMode.UserRead | UnixFileMode.UserExecute);
 
         var scenario = ShortRollout.Write(_folder.Path, "short", nodes: Thoroughness.Of(3, quick: 1));

@@ -1,9 +1,9 @@
-using System.Reflection;
 using Elastickv.Jepsen.Cli.Defects;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
 
@@ -11,14 +11,11 @@ namespace Elastickv.Jepsen.Cli.Tests.Defects;
 
 public sealed class NodeDefectsTests
 {
-    private static string Binary =>
-        typeof(NodeDefectsTests).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "ReferenceNode").Value!;
-
     /// <summary>Node and suite share no code: a name that one of them changes would leave a defect that nothing looks for.</summary>
     [Test]
     public async Task Every_defect_of_the_node_names_a_scenario_and_a_checker_of_the_suite()
     {
-        var defects = await NodeDefects.AskAsync(Binary, CancellationToken.None);
+        var defects = await NodeDefects.AskAsync(BuiltPrograms.Node, CancellationToken.None);
 
         Assert.That(defects, Is.Not.Empty);
         Assert.That(defects.Select(defect => defect.Scenario).Distinct(), Is.SubsetOf(ScenarioCatalogue.All.Select(scenario => scenario.Name)));

@@ -21,7 +21,7 @@ public sealed class KilledCampaignTests : IDisposable
         await File.WriteAllTextAsync(
             file, $$"""{"complete": true, "parts": [{"scenarios": ["{{first}}", "{{second}}"]}]}""");
         string[] command =
-            ["campaign", file, "--jobs", "1", "--driver", "process", "--node-binary", SuiteProcess.Node, "--store", _store];
+            ["campaign", file, "--jobs", "1", "--driver", "process", "--node-binary", BuiltPrograms.Node, "--store", _store];
         string journal;
         using (var campaign = SuiteProcess.Start(command))
         {

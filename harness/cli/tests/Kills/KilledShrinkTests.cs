@@ -22,7 +22,7 @@ public sealed class KilledShrinkTests : IDisposable
     public async Task What_was_tried_is_not_tried_again_and_nothing_of_a_killed_run_is_left()
     {
         var run = Store();
-        string[] command = ["shrink", run.Root, "--driver", "process", "--node-binary", SuiteProcess.Node];
+        string[] command = ["shrink", run.Root, "--driver", "process", "--node-binary", BuiltPrograms.Node];
         string journal;
         using (var shrink = SuiteProcess.Start(command))
         {

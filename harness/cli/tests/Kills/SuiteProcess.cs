@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using System.Reflection;
+using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Jepsen.Cli.Tests.Kills;
 
@@ -16,13 +16,9 @@ internal sealed class SuiteProcess : IDisposable
         (_output, _error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
     }
 
-    /// <summary>The reference node of this build.</summary>
-    public static string Node { get; } =
-        typeof(SuiteProcess).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "ReferenceNode").Value!;
-
     public bool HasEnded => _process.HasExited;
 
-    public static SuiteProcess Start(params string[] line) => new(Process.Start(new ProcessStartInfo(Path.Combine(AppContext.BaseDirectory, "elastickv-jepsen"), line)
+    public static SuiteProcess Start(params string[] line) => new(Process.Start(new ProcessStartInfo(BuiltPrograms.Suite, line)
     {
         UseShellExecute = false,
         RedirectStandardOutput = true,

@@ -1,5 +1,5 @@
-using Elastickv.Jepsen.Cli.Tests.Kills;
 using Elastickv.Jepsen.Cli.Tests.Repository;
+using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Jepsen.Cli.Tests.Manual;
 
@@ -51,7 +51,7 @@ internal sealed class DocumentedCommandsTests
         {
             var run = await CommandLineRun.OfAsync(
                 "scenario", "rollout-quiet", "--defect", "storage-envelope-skipped", "--driver", "process",
-                "--node-binary", SuiteProcess.Node);
+                "--node-binary", BuiltPrograms.Node);
             Assert.That(run.Code, Is.EqualTo(1), run.Output + run.Error);
 
             var results = await RunQuickCommandsAsync();

@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Cli.Tests.Kills;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Tests;
 
@@ -50,7 +49,7 @@ internal sealed class GitBisectTests : IDisposable
         await GitAsync("bisect", "start", "HEAD", good);
         var log = await GitAsync(
         [
-            "bisect", "run", Path.Combine(AppContext.BaseDirectory, "elastickv-jepsen"),
+            "bisect", "run", BuiltPrograms.Suite,
             "rollout", "--plan", "runs/latest/plan.json", "--bisect", "--repeat", "2", .. node,
         ]);
 
@@ -61,7 +60,7 @@ internal sealed class GitBisectTests : IDisposable
     private async Task<string> CommitAsync(string behaviour)
     {
         var node = _repository.At("node");
-        await File.WriteAllTextAsync(node, $"#!/bin/sh\n{behaviour}\nexec '{SuiteProcess.Node}' \"$@\"\n");
+        await File.WriteAllTextAsync(node, $"#!/bin/sh\n{behaviour}\nexec '{BuiltPrograms.Node}' \"$@\"\n");
         File.SetUnixFileMode(node, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         await GitAsync("add", "node");
         await GitAsync("commit", "-q", "--allow-empty", "--no-gpg-sign", "-m", "Change the node");

@@ -31,7 +31,13 @@ internal sealed class GoProgram : IDisposable
         await File.WriteAllTextAsync(folder.At("main.go"), Source);
         var build = new ProcessStartInfo("go", ["build", "-o", folder.At("clock"), folder.At("main.go")])
         {
-            Environment = { ["GOCACHE"] = folder.At("cache"), ["GO111MODULE"] = "off", ["CGO_ENABLED"] = "0" },
+            Environment =
+            {
+                ["GOCACHE"] = Path.Combine(AppContext.BaseDirectory, "go-cache"),
+                ["GOFLAGS"] = "-gcflags=all=-l",
+                ["GO111MODULE"] = "off",
+                ["CGO_ENABLED"] = "0",
+            },
         };
         try
         {

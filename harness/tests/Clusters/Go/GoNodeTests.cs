@@ -115,7 +115,8 @@ public sealed class GoNodeTests(string driver)
         await File.WriteAllTextAsync(_folder.At("go.mod"), "module node\ngo 1.19\n");
         await RunAsync("gcc", "--version");
         _covers = (await RunAsync("go", "help", "build")).Contains("\t-cover\n", StringComparison.Ordinal);
-        await RunAsync("go", ["build", "-race", .. _covers ? (string[])["-cover"] : [], "-o", "node", "."]);
+        string[] cover = _covers ? ["-cover"] : [];
+        await RunAsync("go", ["build", "-race", "-gcflags=all=-N -l -dwarf=false", .. cover, "-o", "node", "."]);
         if (engine is null)
         {
             return await FakeCluster.CreateAsync(

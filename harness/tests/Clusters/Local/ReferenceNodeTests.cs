@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using System.Reflection;
 using System.Text;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -22,7 +21,7 @@ public sealed class ReferenceNodeTests
     public async Task StartAsync()
     {
         _folder = new TestFolder();
-        _cluster = await FakeCluster.StartAsync(FakeCluster.Options(_folder) with { NodeBinary = Binary });
+        _cluster = await FakeCluster.StartAsync(FakeCluster.Options(_folder) with { NodeBinary = BuiltPrograms.Node });
         _finder = new LeaderFinder(_cluster, TimeProvider.System);
     }
 
@@ -32,9 +31,6 @@ public sealed class ReferenceNodeTests
         await _cluster.DisposeAsync();
         _folder.Dispose();
     }
-
-    private static string Binary =>
-        typeof(ReferenceNodeTests).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "ReferenceNode").Value!;
 
     [Test]
     public async Task Every_node_serves_the_same_data_over_links()

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Node.Tests.Hosting.Clusters;
 
@@ -9,8 +10,7 @@ internal static class NodeProcess
 
     public static Process Start(IEnumerable<string> arguments, IEnumerable<KeyValuePair<string, string>>? environment = null)
     {
-        var start = new ProcessStartInfo(Environment.ProcessPath!) { UseShellExecute = false, RedirectStandardError = true, RedirectStandardOutput = true };
-        start.ArgumentList.Add(Path.Combine(AppContext.BaseDirectory, "elastickv-node.dll"));
+        var start = new ProcessStartInfo(BuiltPrograms.Node) { UseShellExecute = false, RedirectStandardError = true, RedirectStandardOutput = true };
         foreach (var argument in arguments)
             start.ArgumentList.Add(argument);
         // A killed process leaves its debugger sockets in the temporary folder.
