@@ -204,6 +204,6 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
             Follow(Open(IsAboutEnvelopes), entry);
     }
 
-    [GeneratedRegex(@"unknown key|sidecar.*(no such file|missing|not found)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"unknown key|sidecar.*(no such file|missing|not found)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex MissingKeys();
 }

@@ -70,6 +70,6 @@ public sealed partial class NodeLog(string node, DiskFile file, ImmutableArray<R
             : null;
 
     /// <summary>As Go's log package writes it, behind a prefix such as <c>raft</c>.</summary>
-    [GeneratedRegex(@"^[a-z]{0,12}(?<time>\d{4}/\d\d/\d\d \d\d:\d\d:\d\d)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(@"^[a-z]{0,12}(?<time>\d{4}/\d\d/\d\d \d\d:\d\d:\d\d)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex TimeStamp();
 }

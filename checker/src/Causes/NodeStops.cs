@@ -102,6 +102,6 @@ internal static partial class NodeStops
     [GeneratedRegex(
         @"(^|: )flag (--?\w|provided|needs)|^invalid .* for flag -",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000)]
+        matchTimeoutMilliseconds: 60_000)]
     private static partial Regex FlagError();
 }

@@ -145,7 +145,7 @@ internal sealed partial class NodeWithoutKeys(
     }
 
     [GeneratedRegex(
-        "unknown key|sidecar|envelope|not bootstrapped|no cipher|\\bKEK\\b|\\bDEK\\b", RegexOptions.None, 1000)]
+        "unknown key|sidecar|envelope|not bootstrapped|no cipher|\\bKEK\\b|\\bDEK\\b", RegexOptions.None, 60_000)]
     private static partial Regex KeyError();
 
     private bool Lacks(MissedChanges changes) => (missed & changes) != MissedChanges.None;

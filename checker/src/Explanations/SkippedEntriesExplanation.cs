@@ -99,6 +99,6 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
     [GeneratedRegex(
         @"INFO: newRaft .*, commit: (?<commit>[0-9]{1,18}), applied: (?<applied>[0-9]{1,18})\b",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1_000)]
+        matchTimeoutMilliseconds: 60_000)]
     private static partial Regex RaftStart();
 }

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 internal static partial class ImproperErrors
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture;
-    private const int Timeout = 1000;
+    private const int Timeout = 60_000;
 
     /// <summary>Returns the signature of an operation's error; null if it has none, or a proper one.</summary>
     public static string? SignatureOf(Operation operation)

@@ -45,9 +45,9 @@ public sealed partial class ConformanceTableTests
 
     private static bool IsTest(MethodInfo method) => method.GetCustomAttributes().Any(attribute => attribute is ISimpleTestBuilder or ITestBuilder);
 
-    [GeneratedRegex(@"^\| (?<section>[0-9]+(\.[0-9]+)?|H-[0-9]+) \| (?<text>.*) \| (?<tests>.*) \|$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"^\| (?<section>[0-9]+(\.[0-9]+)?|H-[0-9]+) \| (?<text>.*) \| (?<tests>.*) \|$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Row();
 
-    [GeneratedRegex("`(?<test>[A-Za-z]+\\.[A-Za-z0-9_]+)`", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("`(?<test>[A-Za-z]+\\.[A-Za-z0-9_]+)`", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex TestName();
 }

@@ -45,6 +45,6 @@ public sealed partial record DataFile(string Path, long Length)
     [GeneratedRegex(
         @"^[^/]+/(group-1/)?snap/[0-9a-f]{16}-(?<index>[0-9a-f]{16})\.snap\z",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000)]
+        matchTimeoutMilliseconds: 60_000)]
     private static partial Regex SnapshotName();
 }

@@ -24,6 +24,6 @@ internal sealed partial record FlagRejection(string Node, string Reason)
         @"flag provided but not defined: -|flag needs an argument: -|bad flag syntax: |invalid (boolean )?value .*for (flag )?-\w"
         + @"|\bflags? --\w+ (and --\w+ are mutually|requires|cannot be combined|must include|is required|local address)",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000)]
+        matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Pattern();
 }

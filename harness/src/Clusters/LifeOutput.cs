@@ -63,9 +63,9 @@ internal sealed partial class LifeOutput
     [GeneratedRegex(
         @"^(panic: |fatal error: |Unhandled exception|flag provided but not defined|flag needs an argument|invalid .*for (flag )?-)",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000)]
+        matchTimeoutMilliseconds: 60_000)]
     private static partial Regex ReportStart();
 
-    [GeneratedRegex(@"\d{4}[/-]\d\d[/-]\d\d[ T]\d\d:\d\d", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\d{4}[/-]\d\d[/-]\d\d[ T]\d\d:\d\d", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Timestamp();
 }

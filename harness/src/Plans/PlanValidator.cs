@@ -99,7 +99,7 @@ public static partial class PlanValidator
             throw new PlanException($"step {step.Id} has the label {step.Label}, which is already in use.");
     }
 
-    [GeneratedRegex("^[A-Za-z0-9][A-Za-z0-9-]{0,63}\\z", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("^[A-Za-z0-9][A-Za-z0-9-]{0,63}\\z", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex FolderName();
 
     private static int CheckRollout(RolloutStep step, int taken, KeyLifecycle keys)

@@ -17,7 +17,7 @@ internal static partial class DocumentedModels
             .SelectMany(row => row.Groups["model"].Captures.Select(model => model.Value.Split(' '))),
     ];
 
-    [GeneratedRegex(@"^\| (?<workloads>[a-z0-9, -]+) \| (`(?<model>[^`]+)`(, )?)+ \|$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(@"^\| (?<workloads>[a-z0-9, -]+) \| (`(?<model>[^`]+)`(, )?)+ \|$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Row();
 
     private static string ThisFile([CallerFilePath] string path = "") => path;

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
 internal static partial class ErrorSignature
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture;
-    private const int Timeout = 1000;
+    private const int Timeout = 60_000;
     private const int MaxLength = 4000;
     private const int MaxWords = 14;
     private const int MaxWordLength = 40;

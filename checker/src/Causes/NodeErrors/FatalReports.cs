@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
 internal static partial class FatalReports
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture;
-    private const int Timeout = 1000;
+    private const int Timeout = 60_000;
     private const int MaxFrames = 3;
 
     /// <summary>A panic with fewer words, like every runtime error, could come from anywhere.</summary>

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 internal static partial class TimelineUpgrade
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.Singleline;
-    private const int Timeout = 1000;
+    private const int Timeout = 60_000;
 
     public static EventData? Parse(string kind, string name, string? detail) => (kind, name, detail) switch
     {

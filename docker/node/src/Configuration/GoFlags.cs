@@ -94,10 +94,10 @@ public sealed partial class GoFlags
         _ => true,
     };
 
-    [GeneratedRegex("^([0-9]+|0[xX][0-9a-fA-F]+|0[oO][0-7]+|0[bB][01]+)$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("^([0-9]+|0[xX][0-9a-fA-F]+|0[oO][0-7]+|0[bB][01]+)$", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Unsigned();
 
-    [GeneratedRegex(@"^[-+]?(0|(([0-9]+(\.[0-9]*)?|\.[0-9]+)(ns|us|µs|ms|s|m|h))+)$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^[-+]?(0|(([0-9]+(\.[0-9]*)?|\.[0-9]+)(ns|us|µs|ms|s|m|h))+)$", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Duration();
 
     private static bool ParseBool(string name, string value) => value switch

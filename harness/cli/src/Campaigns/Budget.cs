@@ -21,6 +21,6 @@ internal static partial class Budget
         int Part(string unit) => match.Groups[unit] is { Success: true, Value: var value } ? int.Parse(value, CultureInfo.InvariantCulture) : 0;
     }
 
-    [GeneratedRegex("^((?<h>[0-9]{1,4})h)?((?<m>[0-9]{1,5})m)?((?<s>[0-9]{1,6})s)?$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("^((?<h>[0-9]{1,4})h)?((?<m>[0-9]{1,5})m)?((?<s>[0-9]{1,6})s)?$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Form();
 }

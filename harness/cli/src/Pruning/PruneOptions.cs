@@ -79,6 +79,6 @@ internal sealed partial class PruneOptions
         ? (double.Parse(match.Groups["number"].Value, CultureInfo.InvariantCulture), match.Groups["unit"].Value)
         : (0, "");
 
-    [GeneratedRegex(@"^(?<number>[0-9]{1,6}(\.[0-9]+)?)(?<unit>[A-Za-z]+)\z", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(@"^(?<number>[0-9]{1,6}(\.[0-9]+)?)(?<unit>[A-Za-z]+)\z", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Quantity();
 }

@@ -69,7 +69,7 @@ public sealed partial class ClusterShapeTests : IDisposable
     [GeneratedRegex(
         "(?<=^(VAULT_TOKEN|AWS_SECRET_ACCESS_KEY|ELASTICKV_GCP_KMS_TOKEN)=)[0-9a-f]{32}$",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture,
-        1_000)]
+        60_000)]
     private static partial Regex Token();
 
     private Task<CommandLineRun> RunAsync(string node, string line) =>

@@ -42,6 +42,6 @@ public sealed partial class TemporaryFolder : IDisposable
         }
     }
 
-    [GeneratedRegex("^elastickv-jepsen-(?<pid>[0-9]{1,9})-(?<start>[0-9]{1,18})-[a-z]+-", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("^elastickv-jepsen-(?<pid>[0-9]{1,9})-(?<start>[0-9]{1,18})-[a-z]+-", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Name();
 }

@@ -133,6 +133,6 @@ public static partial class VolumeLeftovers
     /// <summary>The kernel writes a space in a path as \040.</summary>
     private static string Unescape(string path) => path.Replace("\\040", " ", StringComparison.Ordinal);
 
-    [GeneratedRegex("^elastickv-jepsen-(?<pid>[0-9]{1,9})-(?<start>[0-9]{1,18})-n[0-9]$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("^elastickv-jepsen-(?<pid>[0-9]{1,9})-(?<start>[0-9]{1,18})-n[0-9]$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Name();
 }

@@ -115,6 +115,6 @@ public sealed partial class RunStore(string root)
         }
     }
 
-    [GeneratedRegex("^[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}$", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("^[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}$", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex PlainName();
 }

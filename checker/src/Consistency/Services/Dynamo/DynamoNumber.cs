@@ -50,6 +50,6 @@ internal readonly partial record struct DynamoNumber(BigInteger Units)
     [GeneratedRegex(
         @"^[+-]?(?=\.?[0-9])(?<whole>[0-9]*)(\.(?<fraction>[0-9]*))?([eE](?<power>[+-]?[0-9]{1,9}))?\z",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000)]
+        matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Spelling();
 }

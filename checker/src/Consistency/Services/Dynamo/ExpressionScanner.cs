@@ -80,6 +80,6 @@ internal sealed partial class ExpressionScanner(string text, JsonObject request)
         return item => (JsonObject?)item[name];
     }
 
-    [GeneratedRegex(@"[#:]?\w+|<>|<=|>=|\S", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"[#:]?\w+|<>|<=|>=|\S", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Word();
 }

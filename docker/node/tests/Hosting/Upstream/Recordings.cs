@@ -30,12 +30,12 @@ internal static partial class Recordings
         Tuning = Tuning.OfUpstream(_ => null) with { HeartbeatMs = 20, ElectionMs = 500, HastensFirstElection = true },
     };
 
-    [GeneratedRegex("^(TIME|[0-9/]{10} [0-9:]{8}) ", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("^(TIME|[0-9/]{10} [0-9:]{8}) ", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Time();
 
-    [GeneratedRegex("(RUN|(?<=[ \"]))/[^ \":]+", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("(RUN|(?<=[ \"]))/[^ \":]+", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex FilePath();
 
-    [GeneratedRegex("0x[0-9a-f]{12,}|[0-9]+", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("0x[0-9a-f]{12,}|[0-9]+", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Number();
 }

@@ -50,9 +50,9 @@ internal sealed partial class OldSummary(CampaignFolder folder)
     [GeneratedRegex(
         @"^\| (?<id>[^|]+) \| (?<verdict>valid|invalid|unknown) \| (?<seconds>[0-9]+) \| (?<why>.*) \|$",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000)]
+        matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Row();
 
-    [GeneratedRegex(@"\\(?<letter>.)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\\(?<letter>.)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Escaped();
 }

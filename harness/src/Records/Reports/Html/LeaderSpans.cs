@@ -71,6 +71,6 @@ internal static partial class LeaderSpans
         new(node, NodeSpanState.Leader, from, to, string.Create(CultureInfo.InvariantCulture, $"leader of term {term}"));
 
     /// <summary>The words of etcd's raft library, and those of the reference node.</summary>
-    [GeneratedRegex(@"(?<won>became leader at|raft: leads) term (?<term>\d+)|became (follower|candidate|pre-candidate) at term|raft: lost the lead", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"(?<won>became leader at|raft: leads) term (?<term>\d+)|became (follower|candidate|pre-candidate) at term|raft: lost the lead", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Change();
 }

@@ -31,9 +31,9 @@ internal static partial class ScriptJoin
         script.Append(CultureInfo.InvariantCulture, $"modules[\"{name}\"] = (() => {{\n{body}return {{ {exports} }};\n}})();\n");
     }
 
-    [GeneratedRegex(@"^import \{(?<names>[^}]*)\} from ""\./(?<module>[^""]+)"";\r?\n", RegexOptions.Multiline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"^import \{(?<names>[^}]*)\} from ""\./(?<module>[^""]+)"";\r?\n", RegexOptions.Multiline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Import();
 
-    [GeneratedRegex(@"^export (?<kind>(async )?(function|const|class) )(?<name>\w+)", RegexOptions.Multiline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"^export (?<kind>(async )?(function|const|class) )(?<name>\w+)", RegexOptions.Multiline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Export();
 }
