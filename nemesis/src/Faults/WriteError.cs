@@ -17,6 +17,8 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 public sealed record WriteError : DiskFault
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ExitTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     private static readonly ImmutableSortedDictionary<string, Place> Places = new Dictionary<string, Place>
     {
@@ -68,6 +70,13 @@ public sealed record WriteError : DiskFault
         // A node that survived a failed snapshot must take the next one by itself, and a restart would hide that it does not.
         if (Places[Part] != Place.Snapshots)
             await victim.StopAsync(Grace, cancellationToken);
+        else
+            await AllowExitAsync(scene, victim, cancellationToken);
         return await base.RepairAsync(scene, node, cancellationToken) ?? fate;
     }
+
+    /// <summary>A node whose write failed at the last moment is still shutting down, and that exit is expected.</summary>
+    private static Task<bool> AllowExitAsync(FaultScene scene, INode node, CancellationToken stop) => Repeat.UntilAsync(
+        _ => Task.FromResult(node.State == NodeState.Stopped), PollInterval, scene.Profile.ScaleTimeout(ExitTime),
+        scene.Time, stop);
 }

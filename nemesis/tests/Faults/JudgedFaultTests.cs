@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Nemesis.Faults;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
@@ -76,6 +77,21 @@ public class JudgedFaultTests : FaultFixture
         await EndAsync(fault);
 
         Assert.That((isExcused, Judge(new RefusalChecker())), Is.EqualTo((true, isSound ? Verdict.Valid : Verdict.Invalid)));
+    }
+
+    [Test]
+    public async Task A_node_that_exits_just_after_its_last_failed_write_is_not_blamed()
+    {
+        var time = new FakeTimeProvider();
+        var fault = On("n2", new WriteError { Part = "snapshots" });
+        await BeginAsync(fault);
+
+        var healing = fault.EndAsync(Scene with { Time = time }, CancellationToken.None);
+        Cluster.MemoryNodes[1].Die("cannot write the snapshot");
+        while (await Task.WhenAny(healing, Task.Delay(1)) != healing)
+            time.Advance(TimeSpan.FromMilliseconds(50));
+
+        Assert.That(Events.Names(RunEventKind.NodeExit), Is.EqualTo([ExitReason.Excused]));
     }
 
     /// <param name="after">Whether the call has taken effect all the same.</param>

@@ -94,9 +94,11 @@ internal sealed class MemberReplacement(
         var role = asLearner || !await HasKeysAsync(node.Node, cancellationToken) ? MemberRole.Learner : MemberRole.Voter;
         if (!Record(node, role, await AddAsync(node, role, limit, cancellationToken)))
             return false;
-        if (role == MemberRole.Voter)
-            node.Apply(status => status.Promote());
-        return asLearner || await PromoteAsync(node, limit, cancellationToken);
+        if (role == MemberRole.Learner)
+            return asLearner || await PromoteAsync(node, limit, cancellationToken);
+        node.Apply(status => status.Promote());
+        await WaitForLogAsync(node.Node, limit, cancellationToken);
+        return true;
     }
 
     /// <summary>Takes whatever steps a running newcomer lacks to a vote. Returns whether it has one.</summary>
@@ -132,6 +134,22 @@ internal sealed class MemberReplacement(
     {
         using var wait = timeline.Waits.Begin($"the leader to add {node.Node.Id}");
         return await _group.AddAsync(node.Node, node.Status.RaftId, role == MemberRole.Learner, limit, cancellationToken);
+    }
+
+    /// <summary>
+    /// A newcomer need not serve clients until it has caught up, even with a vote. One that never does is left to the
+    /// checkers.
+    /// </summary>
+    private async Task WaitForLogAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        using var wait = timeline.Waits.Begin($"{node.Id} to catch up");
+        await Repeat.UntilAsync(HasCaughtUpAsync, Pause, limit, time, cancellationToken);
+
+        async Task<bool> HasCaughtUpAsync(CancellationToken stop) => node.State == NodeState.Stopped
+            || (await control.FindLeaderAsync(AskLimit, stop) is { } leader
+                && await control.FindPositionAsync(leader, AskLimit, stop) is { } ahead
+                && await control.FindPositionAsync(node, AskLimit, stop) is { Applied: > 0 } own
+                && own.Applied >= ahead.Snapshot);
     }
 
     /// <summary>Killing a removed leader at once would hide that it keeps the others from electing one.</summary>

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
@@ -45,6 +46,22 @@ public class UnrepairableBuildTests
         Assert.That(_control.Calls, Is.EqualTo(["remove n2", "add learner n2", "promote n2"]));
         Assert.That(_control.Members.Single(member => member.Id == "n2").Address, Is.EqualTo("shared:1"));
         Assert.That(_keeper.IsBack(_node), Is.True);
+    }
+
+    [Test]
+    public async Task A_replacement_that_gets_its_vote_at_once_is_done_only_when_it_has_caught_up()
+    {
+        Bootstrap();
+        _cluster.Abilities = _cluster.Abilities with { ResyncsSidecar = true };
+        var polls = 0;
+        _control.Position = node => node == _node && _keeper.IsBack(node) && ++polls < 5
+            ? new LogPosition(0, 0)
+            : new LogPosition(90, 90) { Snapshot = 80 };
+
+        Assert.That(await _keeper.ReplaceAsync(_node, asLearner: false, Limit, default), Is.True);
+
+        Assert.That(_control.Calls, Is.EqualTo(["remove n2", "add voter n2"]));
+        Assert.That(polls, Is.EqualTo(5));
     }
 
     [Test]
