@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -10,6 +11,7 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     private readonly List<ExcusedEvidence> _counts = [];
     private readonly List<string> _declined = [];
     private int _triggers;
+    private long _from = long.MinValue;
 
     public ExplainedIssue Issue => issue;
 
@@ -38,6 +40,22 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
         Declined = [.. _declined.Distinct(StringComparer.Ordinal)],
     };
 
+    /// <summary>
+    /// From when the triggers of an explanation count; null for never. An avoided issue must not show, until the suite
+    /// has failed to work around it.
+    /// </summary>
+    public long? AppliesFrom(IssueExplanation explanation) => explanation.EvenIfAvoided || !issue.IsAvoided
+        ? long.MinValue
+        : Run.Timeline.FirstOrDefault(recorded =>
+            recorded.Data is WorkaroundUsed { Failure: not null } used && used.Issue == issue.Id
+            && explanation.Triggers.Any())?.Time;
+
+    public void Apply(IssueExplanation explanation)
+    {
+        _from = AppliesFrom(explanation) ?? long.MaxValue;
+        explanation.Apply(this);
+    }
+
     /// <summary>Records how often the bug had the chance to show.</summary>
     public void Witness(int triggers) => _triggers = Math.Max(_triggers, triggers);
 
@@ -61,7 +79,7 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     {
         if (trigger is null)
             return [TriggerWindow.Always];
-        var windows = trigger.FindWindows(evidence);
+        var windows = trigger.FindWindows(evidence).FindAll(window => window.End >= _from);
         Witness(windows.Count);
         return windows;
     }

@@ -80,14 +80,15 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
 
     private void Explain(ExplanationContext context, ExplanationStage stage, CheckResult[] results)
     {
-        var explanations = context.Issue.Explains.Where(explanation =>
-            explanation.Stage == stage && (explanation.EvenIfAvoided || !context.Issue.IsAvoided)).ToList();
+        var explanations = context.Issue.Explains
+            .Where(explanation => explanation.Stage == stage && context.AppliesFrom(explanation) is not null)
+            .ToList();
         var isNeeded = explanations.Count > 0 && (context.Issue.IsProvoked || Array.Exists(
             results, result => stage == ExplanationStage.Excuse ? result.Violations.Any() : DependsOnHistory(result)));
         if (!isNeeded)
             return;
         var version = context.History.Version;
-        explanations.ForEach(explanation => explanation.Apply(context));
+        explanations.ForEach(context.Apply);
         if (context.History.Version == version)
             return;
         var corrected = context.History.ApplyTo(run);

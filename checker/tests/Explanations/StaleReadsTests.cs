@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Tests.Causes;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -74,6 +76,24 @@ public sealed class StaleReadsTests
             new ExplainedIssue("K-1", "K-1", [Lease with { EvenIfAvoided = evenIfAvoided }]) { IsAvoided = true };
 
         Assert.That(Explaining.Explain(sketch.Run, issue).Labels(), Is.EqualTo(labels));
+    }
+
+    [TestCase(9, "K-1", "timed out", "known")]
+    [TestCase(9, "K-1", null, "new")]
+    [TestCase(9, "K-2", "timed out", "new")]
+    [TestCase(20, "K-1", "timed out", "new")]
+    public void An_avoided_issue_is_known_only_after_its_own_workaround_has_failed(
+        int second, string id, string? failure, string labels)
+    {
+        var sketch = Deposed("pause", "n1");
+        sketch.Call(14.5, "n1", "read", "r", value: "2");
+        var used = RunEvent.Of(
+            second * 1_000_000_000L, WorkaroundUsed.Kind, "wait", [], new WorkaroundUsed("wait", id) { Failure = failure });
+        var run = sketch.Run with { Timeline = [.. sketch.Run.Timeline.Add(used).OrderBy(entry => entry.Time)] };
+
+        var verdict = Explaining.Explain(run, new ExplainedIssue("K-1", "K-1", [Lease]) { IsAvoided = true });
+
+        Assert.That(verdict.Labels(), Is.EqualTo(labels));
     }
 
     [Test]
