@@ -10,13 +10,13 @@ public sealed record SnapshotTool(string Program, string RunDirectory)
     public const string Name = "elastickv-snapshot-offload";
 
     /// <summary>The node's binary if it has the tool's commands; otherwise the tool beside it or on the PATH.</summary>
-    internal static SnapshotTool? Find(NodeCommandLine node, string? binary, string runDirectory)
+    internal static SnapshotTool? Find(bool isInBinary, string? binary, string runDirectory)
     {
         var program = (Environment.GetEnvironmentVariable("PATH") ?? "")
             .Split(':', StringSplitOptions.RemoveEmptyEntries)
             .Prepend(Path.GetDirectoryName(binary))
             .Select(folder => folder is null ? null : Path.Combine(folder, Name))
-            .Prepend(node.OffloadsSnapshots ? binary : null)
+            .Prepend(isInBinary ? binary : null)
             .FirstOrDefault(File.Exists);
         return program is null ? null : new SnapshotTool(Path.GetFullPath(program), Path.GetFullPath(runDirectory));
     }

@@ -189,7 +189,11 @@ public sealed class DockerCluster : ICluster
                 NextKek = keks.Next,
                 Abilities = commandLine.Abilities.SharedWith((previous?.CommandLine ?? commandLine).Abilities) with
                 {
-                    SnapshotTool = SnapshotTool.Find(commandLine, options.ReferenceBinary, options.RunDirectory),
+                    // Only the reference node takes a defect, whatever its help lists.
+                    SnapshotTool = SnapshotTool.Find(
+                        commandLine.OffloadsSnapshots || defect.Variable is not null,
+                        options.ReferenceBinary,
+                        options.RunDirectory),
                 },
                 Flags = commandLine.Flags,
                 UnconfirmedDefect = defect.Variable,

@@ -136,7 +136,11 @@ public sealed class ProcessCluster : ICluster
     {
         Abilities = Abilities.SharedWith((previous ?? current).CommandLine.Abilities) with
         {
-            SnapshotTool = SnapshotTool.Find(current.CommandLine, _options.NodeBinary, _options.RunDirectory),
+            // Only the reference node takes a defect, whatever its help lists.
+            SnapshotTool = SnapshotTool.Find(
+                current.CommandLine.OffloadsSnapshots || _defect.Variable is not null,
+                _options.NodeBinary,
+                _options.RunDirectory),
         };
         var kekFile = Path.GetFullPath(Path.Combine(_options.RunDirectory, "kek"));
         (Kek, NextKek) = KekPair.Create(kekFile);
