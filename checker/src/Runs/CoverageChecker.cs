@@ -26,6 +26,9 @@ public sealed class CoverageChecker : IChecker
     /// <summary>The key under which a result counts how often a planned fault was left out because of a known issue.</summary>
     public static string AvoidedCount(string fault) => $"{fault}-avoided";
 
+    /// <summary>The key under which a result counts how often it reached a fault or step that it also missed.</summary>
+    public static string ReachedCount(string name) => $"{name}-reached";
+
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var faults = PlanBegan.Find(run) is { } plan ? new FaultCoverage(plan, run) : null;
@@ -49,6 +52,8 @@ public sealed class CoverageChecker : IChecker
             looked["faults-witnessed"] = faults.Witnessed;
         foreach (var (fault, count) in faults?.Avoided ?? [])
             looked[AvoidedCount(fault)] = count;
+        foreach (var (fault, count) in faults?.PartlyReached ?? [])
+            looked[ReachedCount(fault)] = count;
         return new CheckResult(Name, unseen.IsEmpty ? Verdict.Valid : Verdict.Unknown, unseen, looked.ToImmutable())
         {
             NotTested = [.. faults?.NotTested ?? []],

@@ -43,6 +43,13 @@ internal sealed class FaultCoverage
         .Where(each => each.Result.Outcome == FaultOutcome.Avoided)
         .CountBy(each => each.Planned.Fault, StringComparer.Ordinal);
 
+    /// <summary>How often each fault was witnessed that was also missed.</summary>
+    public IEnumerable<KeyValuePair<string, int>> PartlyReached => _notTested
+        .Where(item => item.Reason == UntestedReason.NotReached)
+        .SelectMany(item => _faults[item.Name])
+        .Where(each => each.Result.Outcome == FaultOutcome.Witnessed)
+        .CountBy(each => each.Planned.Fault, StringComparer.Ordinal);
+
     private static FaultWitnessed Unseen(PlannedFault fault) =>
         new(fault.Step, FaultOutcome.NotReached, "the plan ended before this fault");
 

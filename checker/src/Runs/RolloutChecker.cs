@@ -49,7 +49,9 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("steps", actions.Length)
             .Add("done", actions.Distinct().Sum(action => ends[action].Count(end => Is(end, RolloutResult.Done))))
-            .Add("attempts", run.Timeline.Count(happened => happened.Kind == RunEventKind.RolloutAttempt));
+            .Add("attempts", run.Timeline.Count(happened => happened.Kind == RunEventKind.RolloutAttempt))
+            .AddRange(dropped.SelectMany(steps => ends[steps.Key]).Where(end => Is(end, RolloutResult.Done))
+                .AggregateBy(end => CoverageChecker.ReachedCount(end.Name), 0L, (count, _) => count + 1));
         var verdict = violations.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
         return new CheckResult(Name, verdict, [.. violations, .. doubts], looked)
         {

@@ -72,6 +72,21 @@ public class FaultCoverageTests
             Seen(Kill) with { Caveat = "no handler" }),
         Is.EqualTo("Valid | | NotApplicable kill, Avoided SCAN"));
 
+    [Test]
+    public void A_fault_that_was_both_witnessed_and_missed_is_counted_as_reached()
+    {
+        EventData[] events = [Plan(isScenario: false, Kill, Pause, SecondKill), Seen(SecondKill)];
+        var run = new RunRecord
+        {
+            History = new History([]),
+            Timeline = [.. events.Select(data => RunEvent.Of(0, PlanBegan.Kind, "x", [], data))],
+        };
+
+        var counts = new CoverageChecker().Check(run, CancellationToken.None).Looked;
+
+        Assert.That((counts["kill-reached"], counts.ContainsKey("pause-reached")), Is.EqualTo((1, false)));
+    }
+
     private static PlanBegan Plan(bool isScenario, params ImmutableArray<PlannedFault> faults) => new(isScenario, faults, []);
 
     private static FaultWitnessed Seen(PlannedFault fault, FaultOutcome outcome = FaultOutcome.Witnessed) => new(fault.Step, outcome, "so");

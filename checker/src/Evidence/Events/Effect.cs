@@ -65,4 +65,7 @@ public enum Effect
 
     /// <summary>A node was killed while its stores held so many locks of prepared transactions.</summary>
     KilledInCommit,
+
+    /// <summary>A node had rewritten so many values, and had not finished.</summary>
+    RewriteUnderWay,
 }

@@ -30,6 +30,7 @@ public sealed record EffectObserved(Effect Effect, long Count) : EventData
         Effect.TransferInterrupted => "a leadership transfer was interrupted",
         Effect.LearnerAhead => $"entries that the learner had, and no quorum: {Count}",
         Effect.KilledInCommit => $"locks of prepared transactions: {Count}",
+        Effect.RewriteUnderWay => $"values that an unfinished rewrite had reached: {Count}",
         _ => "it was killed after its first snapshot",
     };
 }

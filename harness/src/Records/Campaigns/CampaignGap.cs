@@ -54,24 +54,31 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         outcome.Judgement?.Results.Sum(result => result.Looked.GetValueOrDefault(QuietPeriodSkipped.Name))
         < outcome.Run.Plan.Steps.Count(step => step is WaitStep { Quiet: true });
 
-    /// <summary>The faults, rollout steps and workloads that a run planned and does not report as untested.</summary>
-    private static IEnumerable<string> Tested(CampaignOutcome outcome)
+    /// <summary>The faults, rollout steps and workloads of a plan.</summary>
+    internal static IEnumerable<string> Planned(Plan plan) => PlanBuilder.ListFaults(plan.Steps)
+        .Union(plan.Steps.OfType<RolloutStep>().Select(step => step.Action), StringComparer.Ordinal)
+        .Union(plan.Settings.Workload.Split(','), StringComparer.Ordinal);
+
+    /// <summary>Those of them that a run tested at least once.</summary>
+    internal static IEnumerable<string> Tested(CampaignOutcome outcome)
     {
         if (outcome.Judgement is not { } judgement)
             return [];
         var plan = outcome.Run.Plan;
-        var faults = plan.Steps.OfType<FaultBeginStep>().ToLookup(step => step.Fault.Name, StringComparer.Ordinal);
-        return faults.Select(kind => kind.Key)
-            .Concat(plan.Steps.OfType<RolloutStep>().Select(step => step.Action))
-            .Concat(plan.Settings.Workload.Split(','))
-            .Except(
-                judgement.NotTested
-                    .Where(item => item.Reason != UntestedReason.NotApplicable && !IsPartlyAvoided(item))
-                    .Select(item => item.Name),
-                StringComparer.Ordinal);
+        var missed = judgement.NotTested.Where(item => item.Reason switch
+        {
+            UntestedReason.NotApplicable => false,
+            UntestedReason.NotReached => !IsPartlyReached(item),
+            UntestedReason.Avoided => !IsPartlyAvoided(item.Name),
+            _ => true,
+        });
+        return Planned(plan).Except(missed.Select(item => item.Name), StringComparer.Ordinal);
 
-        bool IsPartlyAvoided(Untested item) => item.Reason == UntestedReason.Avoided
-            && judgement.Results.Sum(result => result.Looked.GetValueOrDefault(CoverageChecker.AvoidedCount(item.Name)))
-                < faults[item.Name].Count();
+        bool IsPartlyReached(Untested item) => judgement.Results.Any(result =>
+            result.NotTested.Contains(item) && result.Looked.ContainsKey(CoverageChecker.ReachedCount(item.Name)));
+
+        bool IsPartlyAvoided(string fault) =>
+            judgement.Results.Sum(result => result.Looked.GetValueOrDefault(CoverageChecker.AvoidedCount(fault)))
+            < plan.Steps.OfType<FaultBeginStep>().Count(step => step.Fault.Name == fault);
     }
 }

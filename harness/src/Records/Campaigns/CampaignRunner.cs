@@ -121,7 +121,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
                 return running.Count == 0 ? repeat : null;
             var spent = outcomes.Select(outcome => (outcome.Run, outcome.Entry.Seconds))
                 .Concat(running.Select(run => (run, _times.Expect(run.Plan).TotalSeconds)));
-            return NightOrder.Next(candidates, spent);
+            return NightOrder.Next(NightOrder.UntestedFirst(candidates, outcomes, running), spent);
         }
 
         var next = candidates

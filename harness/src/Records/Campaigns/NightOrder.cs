@@ -9,6 +9,9 @@ public static class NightOrder
     /// <summary>The part of the time that generated plans get. Scenarios have the rest.</summary>
     private const double GeneratedShare = 0.65;
 
+    /// <summary>What so many runs have missed gets no further preference.</summary>
+    private const int MostTries = 4;
+
     /// <summary>
     /// Every scenario once before any comes again, beginning with those that have not run for the longest time.
     /// Generated plans keep their order.
@@ -25,6 +28,30 @@ public static class NightOrder
                orderby turn.Index, last
                select turn.Item,
         ];
+    }
+
+    /// <summary>
+    /// Moves ahead the runs with a fault, step or workload that the night has not tested, because no run had it or
+    /// none reached it. Scenarios are moved only for what no generated plan can still test.
+    /// </summary>
+    internal static IEnumerable<CampaignRun> UntestedFirst(
+        List<CampaignRun> candidates, List<CampaignOutcome> outcomes, List<CampaignRun> running)
+    {
+        var covered = outcomes.SelectMany(outcome => Planned(outcome.Run))
+            .CountBy(name => name, StringComparer.Ordinal)
+            .Where(tries => tries.Value >= MostTries)
+            .Select(tries => tries.Key)
+            .Concat(outcomes.SelectMany(CampaignGap.Tested))
+            .Concat(running.SelectMany(Planned))
+            .ToHashSet(StringComparer.Ordinal);
+        var generated = candidates.Where(IsGenerated).SelectMany(Planned).ToHashSet(StringComparer.Ordinal);
+
+        // Every other scenario is still the one that has waited longest, so short nights starve none.
+        var scenarios = outcomes.Select(outcome => outcome.Run).Concat(running).Count(run => !IsGenerated(run));
+        return candidates.OrderByDescending(run => Planned(run).Any(name =>
+            !covered.Contains(name) && (IsGenerated(run) || (scenarios % 2 == 1 && !generated.Contains(name)))));
+
+        static IEnumerable<string> Planned(CampaignRun run) => CampaignGap.Planned(run.Plan);
     }
 
     /// <summary>The first candidate of the part that is furthest behind its share; null if there is none.</summary>

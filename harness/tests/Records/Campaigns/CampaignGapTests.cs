@@ -235,6 +235,19 @@ public class CampaignGapTests
         }
     }
 
+    [TestCase(true, false, ExpectedResult = false)]
+    [TestCase(false, false, ExpectedResult = true)]
+    [TestCase(true, true, ExpectedResult = true)]
+    public bool What_a_run_reached_only_at_times_is_no_gap_unless_it_went_unchecked(bool isReached, bool isUnchecked)
+    {
+        var partly = Judgement(Verdict.Valid, [new Untested(UntestedReason.NotReached, "bootstrap", "late")], []).Results[0];
+        var other = partly with { NotTested = isUnchecked ? [partly.NotTested[0] with { Why = "no capture" }] : [] };
+        partly = isReached ? partly with { Looked = partly.Looked.Add("bootstrap-reached", 1) } : partly;
+        var outcome = CampaignSample.Outcome(Quiet, Verdict.Valid) with { Judgement = new RunVerdict([partly, other]) };
+
+        return !CampaignGap.Of(new Campaign("gate", IsComplete: true, [Quiet]), [outcome]).IsEmpty;
+    }
+
     private static CampaignOutcome Lacking(CampaignRun run, UntestedReason reason) =>
         CampaignSample.Outcome(run, Verdict.Valid) with
         {

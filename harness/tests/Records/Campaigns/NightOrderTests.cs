@@ -24,6 +24,29 @@ internal sealed class NightOrderTests
         Assert.That(string.Concat(earlier.Select(run => run.Scenario)), Is.EqualTo("abcdefab"));
     }
 
+    [TestCase(1, Verdict.Valid, ExpectedResult = "head")]
+    [TestCase(1, null, ExpectedResult = "again")]
+    [TestCase(4, null, ExpectedResult = "head")]
+    public string What_a_night_has_missed_is_tried_again_first_but_not_for_ever(int tries, Verdict? verdict)
+    {
+        var outcomes = Enumerable.Repeat(CampaignSample.Outcome(WithBank(CampaignSample.Run("tried")), verdict), tries)
+            .Append(CampaignSample.Outcome(CampaignSample.Run("plain"), Verdict.Valid));
+
+        return NightOrder
+            .UntestedFirst([CampaignSample.Run("head"), WithBank(CampaignSample.Run("again"))], [.. outcomes], [])
+            .First().Name;
+    }
+
+    [TestCase(1, ExpectedResult = "rare")]
+    [TestCase(2, ExpectedResult = "oldest")]
+    public string Every_other_scenario_may_be_chosen_for_what_no_generated_plan_has(int begun) => NightOrder.UntestedFirst(
+        [CampaignSample.Scenario("oldest"), WithBank(CampaignSample.Scenario("rare"))],
+        [],
+        [.. Enumerable.Repeat(CampaignSample.Scenario("running"), begun)]).First().Name;
+
+    private static CampaignRun WithBank(CampaignRun run) =>
+        run with { Plan = run.Plan with { Settings = run.Plan.Settings with { Workload = "bank" } } };
+
     private static RunOutline Outline(CampaignRun run, DateTimeOffset started) => new()
     {
         Folder = run.Name,
