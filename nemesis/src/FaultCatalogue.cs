@@ -71,5 +71,6 @@ public static class FaultCatalogue
         new InterruptTransfer(),
         new LearnerAlone(),
         new KillInCommit(),
+        new SlowRewrite(),
     ];
 }

@@ -156,6 +156,10 @@ internal sealed class MemoryControl(MemoryCluster cluster) : IClusterControl
         return new RewriteValuesResponse { Finished = RewriteSteps-- <= 0 };
     }
 
+    public Task<RewriteValuesResponse> RewriteAsync(
+        INode node, uint rowsPerSecond, TimeSpan limit, CancellationToken cancellationToken) =>
+        Task.FromResult(new RewriteValuesResponse { Rewritten = rowsPerSecond });
+
     public Task RegisterWriterAsync(
         INode leader, uint key, string id, TimeSpan limit, CancellationToken cancellationToken) =>
         ChangeMembers($"register {id} {key}", () => { });

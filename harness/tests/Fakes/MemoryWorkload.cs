@@ -20,7 +20,13 @@ internal sealed class MemoryWorkload(MemoryCluster cluster) : IWorkload
 
     public List<Completion> Seen { get; } = [];
 
-    public Invocation Next(OperationSlot slot) => slot.Index % 4 == 0 ? Probe(slot) : new Invocation(FunctionName.Read, "a", OperationValue.Nil);
+    /// <summary>If set, every operation has a rival, and none completes before this does.</summary>
+    public Task? RaceEnds { get; set; }
+
+    public Invocation Next(OperationSlot slot) =>
+        RaceEnds is not null ? Probe(slot) with { Rival = Probe }
+        : slot.Index % 4 == 0 ? Probe(slot)
+        : new Invocation(FunctionName.Read, "a", OperationValue.Nil);
 
     public Invocation Probe(OperationSlot slot) =>
         new(FunctionName.Write, "a", OperationValue.Of(string.Create(CultureInfo.InvariantCulture, $"{slot.Index} in {slot.Phase}")));
@@ -45,7 +51,14 @@ internal sealed class MemoryWorkload(MemoryCluster cluster) : IWorkload
     {
         public bool IsUsable { get; private set; } = true;
 
-        public Task<Completion> InvokeAsync(Invocation invocation, CancellationToken cancellationToken)
+        public async Task<Completion> InvokeAsync(Invocation invocation, CancellationToken cancellationToken)
+        {
+            if (workload.RaceEnds is { } end)
+                await end.WaitAsync(cancellationToken);
+            return await AnswerAsync(invocation);
+        }
+
+        private Task<Completion> AnswerAsync(Invocation invocation)
         {
             if (workload.Outcomes.TryDequeue(out var outcome))
             {

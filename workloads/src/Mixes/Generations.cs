@@ -15,6 +15,7 @@ internal sealed class Generations(KeySpace keys, SeededRandom random)
 {
     private const int Width = 4;
     private const int MaxUses = 70;
+    private const double RacingWrites = 0.2;
 
     /// <summary>One read in so many goes to any group that was ever in use.</summary>
     private const int LookBack = 8;
@@ -34,6 +35,13 @@ internal sealed class Generations(KeySpace keys, SeededRandom random)
     public string Next() => random.Pick(_hot).Name;
 
     public string NextToRead() => random.Next(LookBack) == 0 ? keys.Name(random.Next(_count)) : Next();
+
+    /// <summary>Only a write of a group in use races, and only while no other write of it is undecided.</summary>
+    public double RaceShare(Invocation invocation) =>
+        invocation.Function != FunctionName.Read
+        && Array.Exists(_hot, hot => hot.Name == invocation.Key && hot.Undecided == 0)
+            ? RacingWrites
+            : 0;
 
     public void Invoked(Invocation invocation)
     {

@@ -92,7 +92,7 @@ public sealed class Mix : IWorkload
     public Invocation? TryNext(OperationSlot slot, Func<RequestKind, bool> admits)
     {
         var mayHunt = slot.IsCoolDown || slot.Lane % OperationChooser.Lanes == 0;
-        return Announce((mayHunt ? _hunt.TryNext(slot, admits) : null) ?? _chooser.TryNext(slot, admits), slot);
+        return Announce((mayHunt ? _hunt.TryNext(slot, admits) : null) ?? Draw(slot, admits), slot);
     }
 
     public Invocation Probe(OperationSlot slot) => TryProbe(slot, _ => true)!;
@@ -152,6 +152,21 @@ public sealed class Mix : IWorkload
             limit,
             WorkloadOf,
             open);
+    }
+
+    /// <summary>
+    /// Workers keep their distance, so on a fast node two writes of a key hardly ever meet. Some therefore get a rival:
+    /// the same request with values of its own.
+    /// </summary>
+    private Invocation? Draw(OperationSlot slot, Func<RequestKind, bool> admits)
+    {
+        if (_chooser.TryNext(slot, admits) is not { } drawn)
+            return null;
+        var share = WorkloadOf(drawn).RaceShare(drawn);
+        return share > 0 && _random.NextDouble() < share ? drawn with { Rival = CreateRival } : drawn;
+
+        Invocation CreateRival(OperationSlot other) =>
+            Announce(drawn with { Value = RivalValues.Replace(_codec, drawn.Value, slot.Index, other) }, other)!;
     }
 
     private Invocation? Announce(Invocation? invocation, OperationSlot slot)

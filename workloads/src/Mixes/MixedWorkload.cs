@@ -57,6 +57,9 @@ public abstract class MixedWorkload
         ? Enumerable.Range(0, Math.Max(0, value.Count)).Select(step => value[step]).Where(step => step.Count > 2 && !ReadingCalls.IsRead(step)).Select(step => (step[1].Text, step[2]))
         : [(key, value)];
 
+    /// <summary>How often such an operation gets a <see cref="Invocation.Rival"/>.</summary>
+    internal virtual double RaceShare(Invocation invocation) => 0;
+
     /// <summary>Followers of the real node do not forward scripts.</summary>
     internal static RequestKind KindOf(ImmutableArray<string> commands, bool writes) =>
         new(commands) { Writes = writes, NeedsLeader = commands[0] is "EVAL" or "EVALSHA" };

@@ -143,6 +143,8 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
         RedisSession session, Invocation invocation, CancellationToken cancellationToken) =>
         new RedisProgramSender(session, invocation).SendAsync(cancellationToken);
 
+    internal override double RaceShare(Invocation invocation) => _generations.RaceShare(invocation);
+
     private static Invocation Read(string key, string? type) =>
         RedisProgram.Of(FunctionName.Read, key.Split('.')[0], [RedisGrammar.ReadAll(key, type)]);
 

@@ -79,6 +79,12 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken) =>
         (await Connect(node, PrepareLimit).AskAsync(new("CreateBucket", []), isRead: false, cancellationToken)).Error;
 
+    /// <summary>Of two plain writes either may win, so only a race of conditional ones can show much.</summary>
+    internal override double RaceShare(Invocation invocation) =>
+        base.RaceShare(invocation) > 0 && ServiceRequest.Parse(invocation.Value[0]).Body.ContainsKey("IfNoneMatch")
+            ? 1
+            : base.RaceShare(invocation);
+
     protected override IServiceApi Connect(INode node, TimeSpan limit) => new S3Api(node.S3, limit);
 
     protected override IEnumerable<ServiceRequest> ReadAll(string group) =>

@@ -50,6 +50,8 @@ internal abstract class ServiceWorkload(string name, string model, Generations g
 
     public override IClient Open(INode node, TimeSpan limit) => new ServiceClient(Connect(node, limit));
 
+    internal override double RaceShare(Invocation invocation) => generations.RaceShare(invocation);
+
     /// <summary>A request of this kind on shared keys succeeded.</summary>
     protected static Witness OnSharedKeys(string operation) =>
         Witness.Succeeded(operation) with { Applies = Generations.IsShared };

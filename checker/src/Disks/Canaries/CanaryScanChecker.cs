@@ -40,7 +40,7 @@ public sealed class CanaryScanChecker : IConcurrentChecker
     {
         Name: "rewrite-values" or "retire-storage-key",
         Data: RolloutEnded { Result: not RolloutResult.Unsupported },
-    };
+    } || happened is { Kind: RunEventKind.FaultBegin, Name: "slow-rewrite" };
 
     /// <summary>One finding for each named sighting of a file, and one for the rest, which may be all: the verdict hangs on these.</summary>
     private static IEnumerable<Finding> Leaks(FileLeaks file, CanaryScan scan, WrittenValues writers)

@@ -44,6 +44,7 @@ internal sealed class SwarmPlans
             SecondKek = isEverything ? faults.OfType<NewKek>().FirstOrDefault(IsPossible) : null,
             OnlyNextKek = new NewKek { Alone = true },
             MakeLeader = isEverything ? faults.Named("make-leader") : null,
+            SlowRewrite = isEverything ? faults.Named("slow-rewrite") : null,
             Builds = faults.RemoveAll(fault => !fault.UpgradesNode),
             GroupWorkloads = [RegistersWorkload.Kind.Name, BankWorkload.Kind.Name],
             KeyServices = node.Abilities.TakesKekUri ? node.KeyServices : [],

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
 
@@ -65,6 +66,22 @@ internal sealed class SwarmCoverageTests
             Assert.That((settings.GroupCount, settings.NodeEnv.Values.Single()), Is.EqualTo((1, "false")));
             Assert.That(settings.Faults, Has.No.Member("rotate-on-startup"));
         }
+    }
+
+    [Test]
+    public void A_slow_rewrite_meets_a_rotation_and_is_then_finished()
+    {
+        var swarms = new SwarmPlans(FaultNames.Everything, Driver.Process, Able, Support, FaultCatalogue.All);
+
+        var following = (
+            from seed in Enumerable.Range(0, 60)
+            let steps = swarms.Generate((ulong)seed, RandomPlans.Defaults).Steps
+            from step in steps.Index()
+            where step.Item is FaultBeginStep { Fault.Name: "slow-rewrite" }
+            select string.Join(' ', steps.Skip(step.Index).OfType<RolloutStep>().Take(2).Select(next => next.Action)))
+            .ToList();
+
+        Assert.That(following, Is.Not.Empty.And.All.EqualTo("rotate-storage rewrite-values"));
     }
 
     [TestCase("kill-catching-up")]

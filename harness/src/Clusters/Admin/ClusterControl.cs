@@ -145,6 +145,10 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
 
     public Task<RewriteValuesResponse> RewriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) => Encryption(node).RewriteAsync(limit, cancellationToken);
 
+    Task<RewriteValuesResponse> IClusterControl.RewriteAsync(
+        INode node, uint rowsPerSecond, TimeSpan limit, CancellationToken cancellationToken) =>
+        Encryption(node).RewriteAsync(new() { RowsPerSecond = rowsPerSecond }, limit, cancellationToken);
+
     public Task RetireAsync(INode leader, uint key, TimeSpan limit, CancellationToken cancellationToken) => Encryption(leader).RetireAsync(key, limit, cancellationToken);
 
     /// <summary>A node's epoch under each key. Where its capability report has none, its sidecar tells.</summary>

@@ -95,7 +95,11 @@ public sealed class EncryptionAdmin(GrpcClient client)
 
     /// <summary>Lets this node seal its old values under the active key, and says how far it is. Any node answers for itself.</summary>
     public Task<RewriteValuesResponse> RewriteAsync(TimeSpan limit, CancellationToken cancellationToken) =>
-        CallAsync("RewriteValues", new RewriteValuesRequest(), RewriteValuesResponse.Parser, limit, cancellationToken);
+        RewriteAsync(new RewriteValuesRequest(), limit, cancellationToken);
+
+    internal Task<RewriteValuesResponse> RewriteAsync(
+        RewriteValuesRequest request, TimeSpan limit, CancellationToken cancellationToken) =>
+        CallAsync("RewriteValues", request, RewriteValuesResponse.Parser, limit, cancellationToken);
 
     /// <summary>Ends a key that nothing is sealed under any more.</summary>
     public Task<RetireDEKResponse> RetireAsync(uint dekId, TimeSpan limit, CancellationToken cancellationToken) =>

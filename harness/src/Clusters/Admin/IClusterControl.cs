@@ -101,6 +101,11 @@ public interface IClusterControl
     /// <summary>Lets a node seal its old values under the active key, and says how far it is.</summary>
     Task<RewriteValuesResponse> RewriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken);
 
+    /// <summary>The same at a given rate, which holds until the next call.</summary>
+    Task<RewriteValuesResponse> RewriteAsync(
+        INode node, uint rowsPerSecond, TimeSpan limit, CancellationToken cancellationToken) =>
+        RewriteAsync(node, limit, cancellationToken);
+
     /// <summary>Ends a key that nothing is sealed under any more.</summary>
     Task RetireAsync(INode leader, uint key, TimeSpan limit, CancellationToken cancellationToken);
 }

@@ -97,11 +97,36 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
                 GiveSecondKek();
             }
 
-            if (key is not null)
-                _keys.TryApply(action, key.Value);
-            AddStep(string.Create(CultureInfo.InvariantCulture, $"k{draft.KeySteps.Count + 1}-{action}"), action, key);
-            _clock += action is RolloutAction.RetireStorage or RolloutAction.RetireRaft ? RetirementTime : TimeSpan.FromSeconds(0.5);
+            // The rewrite that follows finishes the slow one, and has its result checked.
+            var meetsRewrite = action == RolloutAction.RotateStorage
+                && actions.Contains(RolloutAction.RewriteValues) && TryBeginRewrite();
+            AddOperation(action, key);
+            if (meetsRewrite)
+                AddOperation(RolloutAction.RewriteValues, key: null);
         }
+    }
+
+    /// <summary>A rewrite has work to do only if none has followed the last rotation.</summary>
+    private bool TryBeginRewrite()
+    {
+        const double Share = 0.5;
+        var last = draft.KeySteps.Select(done => done.Step.Action).Last(action =>
+            action is RolloutAction.RotateStorage or RolloutAction.RewriteValues or RolloutAction.RetireStorage);
+        if (last != RolloutAction.RotateStorage || offer.SlowRewrite is not { } fault || !draft.Draw(Share))
+            return false;
+        CaptureOnce();
+        AddFault(draft.PlanEpisode(fault));
+        return true;
+    }
+
+    private void AddOperation(string action, uint? key)
+    {
+        if (key is not null)
+            _keys.TryApply(action, key.Value);
+        AddStep(string.Create(CultureInfo.InvariantCulture, $"k{draft.KeySteps.Count + 1}-{action}"), action, key);
+        _clock += action is RolloutAction.RetireStorage or RolloutAction.RetireRaft
+            ? RetirementTime
+            : TimeSpan.FromSeconds(0.5);
     }
 
     /// <summary>For each of the actions that is legal now, the keys that it may name.</summary>

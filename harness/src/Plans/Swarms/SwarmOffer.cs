@@ -27,6 +27,9 @@ public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<str
     /// <summary>The fault that makes its target the leader.</summary>
     public Fault? MakeLeader { get; init; }
 
+    /// <summary>The fault that leaves a rewrite running.</summary>
+    public Fault? SlowRewrite { get; init; }
+
     /// <summary>The faults that upgrade a node and roll it back.</summary>
     public ImmutableArray<Fault> Builds { get; init; } = [];
 

@@ -17,6 +17,9 @@ public sealed class Worker(ClientSession session, Func<OperationSlot, Invocation
     /// <summary>How long the last operation may go on after the stop.</summary>
     private static readonly TimeSpan StopGrace = TimeSpan.FromSeconds(4);
 
+    /// <summary>Sends the <see cref="Invocation.Rival"/> of an operation that has just been sent.</summary>
+    internal Func<Invocation, CancellationToken, Task>? Race { get; init; }
+
     public async Task RunAsync(CancellationToken stop)
     {
         using var abort = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
@@ -27,7 +30,7 @@ public sealed class Worker(ClientSession session, Func<OperationSlot, Invocation
             {
                 await pace.WaitAsync(stop);
                 await gate.PassAsync(session.Node.Id, stop);
-                if (await session.TryInvokeAsync(choose, abort.Token) is not { } completion)
+                if (await InvokeAsync(abort.Token) is not { } completion)
                     continue;
                 var pause = session.Backoff + (completion.Type == OperationType.Ok ? TimeSpan.Zero : PauseAfterFailure);
                 if (pause > TimeSpan.Zero)
@@ -38,5 +41,15 @@ public sealed class Worker(ClientSession session, Func<OperationSlot, Invocation
         {
             // Told to stop between two operations.
         }
+    }
+
+    private async Task<Completion?> InvokeAsync(CancellationToken abort)
+    {
+        // A session chooses its operation before it first waits.
+        Invocation? chosen = null;
+        var sending = session.TryInvokeAsync(slot => chosen = choose(slot), abort);
+        if (chosen?.Rival is not null && Race is not null)
+            await Task.WhenAll(sending, Race(chosen, abort));
+        return await sending;
     }
 }

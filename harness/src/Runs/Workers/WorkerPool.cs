@@ -34,10 +34,26 @@ public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog 
 
     private async Task RunAsync(INode node, int lane, Pace pace, CancellationToken stop)
     {
-        await using var session = new ClientSession(node, workload, history, numbers) { Policy = Policy };
-        await new Worker(session, Choose, pace, gate, time).RunAsync(stop);
+        await using var session = OpenSession();
+        var second = new Lazy<ClientSession>(OpenSession);
+        try
+        {
+            await new Worker(session, Choose, pace, gate, time) { Race = RaceAsync }.RunAsync(stop);
+        }
+        finally
+        {
+            if (second.IsValueCreated)
+                await second.Value.DisposeAsync();
+        }
+
+        ClientSession OpenSession() => new(node, workload, history, numbers) { Policy = Policy };
+
+        bool Admits(RequestKind kind) => Policy?.Admits(kind, node) != false;
 
         Invocation? Choose(OperationSlot slot) =>
-            workload.TryNext(slot with { Lane = lane, IsCoolDown = _isCoolDown }, kind => Policy?.Admits(kind, node) != false);
+            workload.TryNext(slot with { Lane = lane, IsCoolDown = _isCoolDown }, Admits);
+
+        Task RaceAsync(Invocation first, CancellationToken abort) =>
+            second.Value.TryInvokeAsync(slot => Admits(workload.KindOf(first)) ? first.Rival!(slot) : null, abort);
     }
 }

@@ -43,6 +43,20 @@ public sealed class RunClientsTests
     public Task StartCluster() => _cluster.StartAsync(CancellationToken.None);
 
     [Test]
+    public async Task A_rival_is_sent_to_the_same_node_by_another_process_before_the_first_reply()
+    {
+        var clients = await SetUpAsync(new Avoidance { Forwarding = true });
+        var replies = new TaskCompletionSource();
+        _workload.RaceEnds = replies.Task;
+
+        await WorkUntilAsync(clients, () => _operations.Count >= 4 && replies.TrySetResult());
+
+        var first = _operations.Take(4).ToList();
+        Assert.That(first.Select(one => (one.Type, one.Node)), Is.All.EqualTo((OperationType.Invoke, "n1")));
+        Assert.That(first.Select(one => one.Process), Is.Unique);
+    }
+
+    [Test]
     public async Task An_avoided_command_is_sent_neither_by_workers_nor_by_the_final_reads()
     {
         var clients = await SetUpAsync(new Avoidance { Commands = ["READ"] });

@@ -31,6 +31,10 @@ internal sealed record AdminSteps
     /// <summary>What a node says that it keeps, when a key is to be ended.</summary>
     public Func<IEncryptionState, IEncryptionState> Keeping { get; init; } = state => state;
 
+    /// <summary>Asks another member what it keeps, before a key is retired.</summary>
+    public Func<ICapabilityProbe, GroupMember, CancellationToken, Task<StoreReport>> AskMember { get; init; } =
+        (probe, member, cancellationToken) => probe.VerifyAsync(member.Address, cancellationToken);
+
     /// <summary>What ends the wait for the marker of a cutover, from what its caller ends the call by: nothing does, since the turn lasts until the marker is decided.</summary>
     public Func<CancellationToken, CancellationToken> Patience { get; init; } = _ => CancellationToken.None;
 

@@ -40,7 +40,8 @@ public sealed class EncryptionAdminService : IDisposable
         _cutovers = new CutoverMethods(state, _gate, proposer, capability, writers, steps.Patience);
         _rewrap = new RewrapMethod(state, _gate, proposer, capability);
         IEncryptionState kept = steps.Keeping(state);
-        _retire = new RetireMethod(consensus, kept, _gate, proposer, probe);
+        _retire = new RetireMethod(
+            consensus, kept, _gate, proposer, (member, token) => steps.AskMember(probe, member, token));
         _store = new StoreMethods(kept);
         Membership = new MembershipGate(
             consensus, steps.Admitting(state), _gate, proposer,

@@ -1,4 +1,3 @@
-using Elastickv.Node.Admin.Client;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Encryption;
@@ -15,7 +14,9 @@ namespace Elastickv.Node.Admin.Services;
 /// RetireDEK: ends a key that nothing needs any more (spec §9). Every voter and learner is asked to look at all that it keeps (D-166): no value, no snapshot
 /// and no log entry may be sealed under the key, and each must have applied the rotation away from it, so that nothing new is sealed under it.
 /// </summary>
-internal sealed class RetireMethod(IConsensus consensus, IEncryptionState state, MutationGate gate, EntryProposer proposer, ICapabilityProbe probe)
+internal sealed class RetireMethod(
+    IConsensus consensus, IEncryptionState state, MutationGate gate, EntryProposer proposer,
+    Func<GroupMember, CancellationToken, Task<StoreReport>> ask)
 {
     public Task<RetireDEKResponse> InvokeAsync(RetireDEKRequest request, CancellationToken cancellationToken)
     {
@@ -68,7 +69,7 @@ internal sealed class RetireMethod(IConsensus consensus, IEncryptionState state,
     {
         try
         {
-            return member.Id == consensus.Status.LocalId ? state.VerifyStore() : await probe.VerifyAsync(member.Address, cancellationToken);
+            return member.Id == consensus.Status.LocalId ? state.VerifyStore() : await ask(member, cancellationToken);
         }
         catch (Exception e) when (e is RpcException or IOException)
         {
