@@ -12,9 +12,14 @@ internal sealed class FastTime : TimeProvider
 
     private static readonly AsyncLocal<FastTime?> Current = new(change =>
     {
-        // The test runner's own threads keep the context while they wait.
+        // The test runner's own threads keep the context while they wait, so their state has to be asked.
         if (!Thread.CurrentThread.IsThreadPoolThread)
+        {
+            change.PreviousValue?._runner = null;
+            change.CurrentValue?._runner = Thread.CurrentThread;
             return;
+        }
+
         change.CurrentValue?.CountRunning(1);
         change.PreviousValue?.CountRunning(-1);
     });
@@ -26,6 +31,7 @@ internal sealed class FastTime : TimeProvider
     private ITimer? _nextStep;
     private long _steps;
     private int _running;
+    private volatile Thread? _runner;
 
     public FastTime(int factor)
     {
@@ -34,6 +40,8 @@ internal sealed class FastTime : TimeProvider
     }
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+    private bool IsBusy => _running > 0 || _runner?.ThreadState is ThreadState.Running or ThreadState.Background;
 
     public override long GetTimestamp()
     {
@@ -70,7 +78,7 @@ internal sealed class FastTime : TimeProvider
             _nextStep?.Dispose();
             _nextStep = null;
             ScheduleStep();
-            (end, step) = (_now + (Step * (_running > 0 ? 1 : _factor)), ++_steps);
+            (end, step) = (_now + (Step * (IsBusy ? 1 : _factor)), ++_steps);
         }
 
         FireNext(end, step);
@@ -83,7 +91,7 @@ internal sealed class FastTime : TimeProvider
         {
             if (step != _steps || (next = _timers.MinBy(timer => timer.Due)) is null)
                 return;
-            if (_running > 0 && end > _now + Step)
+            if (IsBusy && end > _now + Step)
                 end = _now + Step;
             _now = TimeSpan.FromTicks(Math.Max(_now.Ticks, Math.Min(next.Due.Ticks, end.Ticks)));
             if (next.Due > _now)

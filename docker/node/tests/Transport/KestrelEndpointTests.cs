@@ -47,17 +47,23 @@ public sealed class KestrelEndpointTests
     [Test]
     public async Task Handler_sees_the_deadline_of_the_caller()
     {
-        var sawDeadline = new TaskCompletionSource();
+        var called = new TaskCompletionSource<Task>();
         await ServeAsync(async (_, cancellationToken) =>
         {
-            await using var registration = cancellationToken.Register(sawDeadline.SetResult);
-            await Task.Delay(Timeout.Infinite, cancellationToken);
+            var waiting = Task.Delay(Timeout.Infinite, cancellationToken);
+            called.TrySetResult(waiting);
+            await waiting;
             return new ResyncSidecarResponse();
         });
 
-        var error = await Assert.ThrowsAsync<RpcException>(() => CallAsync(1, TimeSpan.FromMilliseconds(50)));
-        Assert.That(error.Code, Is.EqualTo(RpcCode.DeadlineExceeded));
-        await sawDeadline.Task;
+        // On a busy machine, a short deadline passes before the call reaches the handler.
+        for (var deadline = TimeSpan.FromMilliseconds(50); !called.Task.IsCompleted && deadline < Long; deadline *= 2)
+        {
+            var error = await Assert.ThrowsAsync<RpcException>(() => CallAsync(1, deadline));
+            Assert.That(error.Code, Is.EqualTo(RpcCode.DeadlineExceeded));
+        }
+
+        await Assert.ThrowsAsync<TaskCanceledException>(() => called.Task.Unwrap().WaitAsync(Long));
     }
 
     [Test]

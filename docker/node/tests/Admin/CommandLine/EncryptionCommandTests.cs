@@ -132,7 +132,8 @@ public sealed class EncryptionCommandTests
     [Test]
     public async Task A_refusal_is_one_line_with_its_code()
     {
-        (int code, string error) = await RunForErrorAsync("enable-raft-envelope", "--proposer-node-id", _node, "--proposer-local-epoch", "0", "--endpoint", _served.Address);
+        (int code, string error) = await RunForErrorAsync("enable-raft-envelope", "--proposer-node-id", _node, "--proposer-local-epoch", "0",
+            "--endpoint", _served.Address, "--timeout", "2m");
 
         Assert.That(code, Is.EqualTo(1));
         Assert.That(error, Does.EndWith("FailedPrecondition: encryption: cluster is not bootstrapped"));
@@ -200,7 +201,7 @@ public sealed class EncryptionCommandTests
     {
         using var output = new StringWriter();
         using var error = new StringWriter();
-        string[] endpoint = subcommand is "probe-node-id" or "make-dek" ? [] : ["--endpoint", _served.Address];
+        string[] endpoint = subcommand is "probe-node-id" or "make-dek" ? [] : ["--endpoint", _served.Address, "--timeout", "2m"];
         int code = await OfflineCommand.Find(["admin", "encryption", subcommand, .. arguments, .. endpoint])!.RunAsync(output, error, TimeProvider.System);
         Assert.That(error.ToString(), Is.Empty);
         return (code, output.ToString().TrimEnd());

@@ -137,7 +137,7 @@ public sealed class UpstreamRedisDialectTests
         var release = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         leader.BeforeApply = stop => proposed.TrySetResult() ? release.Task.WaitAsync(stop) : Task.CompletedTask;
         Task<string> reply = client.CallAsync(words);
-        await proposed.Task;
+        await proposed.Task.WaitAsync(TimeSpan.FromMinutes(2));
         return (reply, release);
     }
 
