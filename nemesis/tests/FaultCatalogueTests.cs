@@ -43,6 +43,7 @@ public class FaultCatalogueTests : FaultFixture
         ["interrupt-transfer"] = "raft-windows",
         ["learner-alone"] = "raft-windows",
         ["kill-in-commit"] = "coordinator-killed",
+        ["slow-rewrite"] = "power-loss-each-operation",
         ["reset"] = "duplicate-forward",
         ["idle"] = "idle-after-cutover",
         ["disk-rollback"] = "disk-restored",

@@ -123,6 +123,7 @@ internal static class DefectCatalogue
         new ResyncForgetsKeys(),
         new OldValuesForgotten(),
         new RewriteDoneEarly(),
+        new RewriteIgnoresRotation(),
         new AbsentMemberSkipped(),
         new VoteNotStored(),
         new OlderTermCounted(),

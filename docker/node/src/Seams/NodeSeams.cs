@@ -15,6 +15,7 @@ using Elastickv.Node.Shards;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.Storage.Mvcc;
+using Elastickv.Node.Storage.Rewrite;
 using Elastickv.Node.Storage.Rows;
 using Elastickv.Node.Wal;
 
@@ -101,6 +102,9 @@ internal sealed record NodeSeams
 
     /// <summary>A leader's lease of a length.</summary>
     public Func<long, LeaderLease> Lease { get; init; } = length => new LeaderLease(length);
+
+    /// <summary>Where the rewrite under a key goes on.</summary>
+    public Func<IRowReader, uint, RewriteCursor> RewriteFrom { get; init; } = RewriteCursor.Read;
 
     /// <summary>The rows in a directory.</summary>
     public Func<string, RowStore> OpenRows { get; init; } = RowStore.Open;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -8,7 +9,9 @@ public sealed record Waivers(ImmutableSortedSet<string> Names)
 {
     public static Waivers None { get; } = new([]);
 
-    public bool Cover(string? name) => name is not null && Names.Contains(name);
+    /// <summary>A node that cannot rewrite its values cannot do so slowly either, so one waiver covers both.</summary>
+    public bool Cover(string? name) =>
+        name is not null && (Names.Contains(name) || (name == "slow-rewrite" && Cover(RolloutAction.RewriteValues)));
 
     /// <summary>
     /// Removes the inconclusive findings that only report something waived. A checker with no other finding becomes

@@ -59,6 +59,10 @@ public class CampaignGapTests
         });
     }
 
+    [TestCase("rewrite-values", "slow-rewrite", ExpectedResult = true)]
+    [TestCase("slow-rewrite", "rewrite-values", ExpectedResult = false)]
+    public bool The_waiver_of_rewrites_covers_slow_ones(string waiver, string name) => new Waivers([waiver]).Cover(name);
+
     [Test]
     public void A_campaign_that_is_not_complete_only_lists_its_gaps()
     {

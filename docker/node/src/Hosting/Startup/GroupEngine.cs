@@ -152,7 +152,10 @@ internal sealed class GroupEngine : IAsyncDisposable
                 members.ChangedAt(index);
                 MemberList.Save(options, members);
             }),
-            Rewrite = keys is null ? null : new RewriteSteps(files.Rows, keys.Values),
+            Rewrite = keys is null ? null : new RewriteSteps(files.Rows, keys.Values)
+            {
+                Rewriter = new ValueRewriter(keys.Values) { ReadCursor = seams.RewriteFrom },
+            },
             Clock = clock,
             Lease = lease,
             Time = settings.Time,

@@ -7,10 +7,10 @@ namespace Elastickv.Node.Storage.Rewrite;
 /// <summary>Runs steps of the rewrite between entries, each in a batch of its own. Owned by whoever owns the store's batches.</summary>
 public sealed class RewriteSteps(RowStore rows, ValueSealer sealer)
 {
-    private readonly ValueRewriter _rewriter = new(sealer);
-
     /// <summary>The key under which everything was seen to be sealed, and made durable, in this process life.</summary>
     private volatile uint _durableUnder;
+
+    internal ValueRewriter Rewriter { get; init; } = new(sealer);
 
     /// <summary>Whether a rewrite under the active key was begun and not finished, by an earlier process life say.</summary>
     public bool IsInterrupted => sealer is { IsSealing: true, State: { } state } && RewriteCursor.Exists(rows, state.KeyId) && !IsFinished;
@@ -31,7 +31,7 @@ public sealed class RewriteSteps(RowStore rows, ValueSealer sealer)
         RewriteStep step;
         using (var batch = rows.BeginBatch())
         {
-            step = _rewriter.Step(batch, maxRows);
+            step = Rewriter.Step(batch, maxRows);
             batch.Commit();
         }
 

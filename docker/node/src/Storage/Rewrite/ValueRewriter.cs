@@ -14,6 +14,8 @@ public sealed class ValueRewriter(ValueSealer sealer)
 {
     private const int MaxStepBytes = 4 << 20;
 
+    internal Func<IRowReader, uint, RewriteCursor> ReadCursor { get; init; } = RewriteCursor.Read;
+
     /// <summary>Looks at the next rows, in the writer's batch.</summary>
     /// <param name="maxRows">Most rows to look at.</param>
     /// <exception cref="EncryptionException">A row cannot be opened; it is not skipped, and the batch must not be committed.</exception>
@@ -21,7 +23,7 @@ public sealed class ValueRewriter(ValueSealer sealer)
     public RewriteStep Step(RowBatch batch, int maxRows)
     {
         var keyId = sealer is { IsSealing: true, State: { } state } ? state.KeyId : throw new InvalidOperationException("the storage envelope is not active");
-        var cursor = RewriteCursor.Read(batch, keyId);
+        var cursor = ReadCursor(batch, keyId);
         if (cursor.IsFinished)
             return new RewriteStep(0, 0, IsFinished: true);
         var collector = new Collector(new VersionOpener(sealer), sealer, keyId, maxRows);
