@@ -15,7 +15,7 @@ internal sealed record OvertakeSnapshot : PartitionFault
     /// <summary>Enough for heartbeats, and too little for a snapshot.</summary>
     private const int BytesPerSecond = 10_000;
 
-    private const double Seconds = 6;
+    private const double Seconds = 6, ExtraSeconds = 2;
 
     public override string Name => "overtake-snapshot";
 
@@ -50,7 +50,13 @@ internal sealed record OvertakeSnapshot : PartitionFault
                 await scene.Cluster.Network.ResetAsync(inside, outside, cancellationToken);
             var detail = await base.EndAsync(scene, cancellationToken);
             if (before is { } stale && await IsOvertakenAsync(scene, node, stale.Logged, cancellationToken))
+            {
                 EffectWitness.Record(scene, this, node.Id, Effect.SnapshotOvertaken);
+
+                // The transfer may have begun later than the follower's first answer, after a reconnect.
+                await scene.WaitForPositionAsync(node, now => now.Logged != stale.Logged, ExtraSeconds, cancellationToken);
+            }
+
             return detail;
         }
         finally

@@ -52,12 +52,17 @@ public sealed record RotateOnStartup : NodeFault
         var before = await ActiveKeysAsync(scene, victim, cancellationToken);
         if (await ChangedStart.RestartAsync(scene, victim, new StartChange { RotatesOnStartup = true }, cancellationToken) is { } trouble)
             return trouble;
-        await Leadership.LeadAsync(scene, victim, cancellationToken);
         var after = await Repeat.UntilAsync(
-            stop => ActiveKeysAsync(scene, victim, stop), AreNew, Pause, scene.Profile.ScaleTimeout(Timeout),
-            scene.Time, cancellationToken);
+            LeadAndAskAsync, AreNew, Pause, scene.Profile.ScaleTimeout(Timeout * 2), scene.Time, cancellationToken);
         EffectWitness.Record(scene, this, node, Effect.KeysRotated, AreNew(after) ? after.Length : 0);
         return $"active keys: {string.Join(" and ", after)}";
+
+        // A node that has just started may need several transfers, or lose the leadership before it has rotated.
+        async Task<uint[]> LeadAndAskAsync(CancellationToken stop)
+        {
+            await Leadership.LeadAsync(scene, victim, stop);
+            return await ActiveKeysAsync(scene, victim, stop);
+        }
 
         bool AreNew(uint[] keys) => before.Length > 0 && keys.Length > 0 && !keys.Intersect(before).Any();
     }

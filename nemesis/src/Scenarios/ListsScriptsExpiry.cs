@@ -33,5 +33,5 @@ public sealed class ListsScriptsExpiry : Scenario
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { Workload = "registers,list-append,bank,expiry", ValueSize = ValueSize };
 
-    public override void Write(Script script) => script.RollOut(RolloutAction.EnableRaftEnvelope).Grow(400).RollOut();
+    public override void Write(Script script) => script.RollOut(RolloutAction.EnableRaftEnvelope).Grow(1500).RollOut();
 }

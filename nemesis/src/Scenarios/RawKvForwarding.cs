@@ -16,7 +16,8 @@ public sealed class RawKvForwarding : Scenario
     public override string Name => "raw-kv-forwarding";
 
     public override string Summary =>
-        "Sends gRPC RawKV requests through followers during the rollout, and cuts off a follower and then the leader.";
+        "Sends gRPC RawKV requests through followers during the rollout. It cuts off a follower and then the leader, "
+        + "and kills the next leader.";
 
     public override ImmutableArray<string> Ids => ["D-49", "D-182"];
 
@@ -33,5 +34,8 @@ public sealed class RawKvForwarding : Scenario
     {
         script.RollOut(RolloutAction.RotateStorage).Do(new PartitionHalves(), 1.5, FaultTarget.Follower(1));
         script.RollOut().Grow(60).Do(new PartitionLeader(), 1.5, FaultTarget.Leader).Elect().Grow(60);
+
+        // Across a partition a forwarded write hangs, and its client may give up before the follower does.
+        script.Do(new Kill(), 1.5, FaultTarget.Leader).Elect().Grow(30);
     }
 }

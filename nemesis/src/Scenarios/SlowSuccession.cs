@@ -35,12 +35,19 @@ public sealed class SlowSuccession : Scenario
     {
         var slowLink = new SlowLink { Delay = TimeSpan.FromSeconds(0.1) };
         script.RollOut();
-        for (var round = 0; round < 3; round++)
+
+        // The first slow writes are acknowledged after two delays, and the followers hear of that after three. Later
+        // the writers move in step and pause, so a cut often finds no such write.
+        foreach (var seconds in (double[])[0.24, 0.28, 0.32])
         {
             var (one, other) = (script.Grow(20).Begin(slowLink, FaultTarget.Follower(1)), script.Begin(slowLink, FaultTarget.Follower(2)));
-            var cut = script.Pause(0.6).Begin(new PartitionLeader(), FaultTarget.Leader);
+            var cut = script.Pause(seconds).Begin(new PartitionHalves(), FaultTarget.Leader);
+
+            // The reset loses the news of the last commits. The partition can then end, so that no client hangs on it
+            // when the next leader is elected.
+            script.Pause(0.1).Do(new Reset(), 0, FaultTarget.SameAs(cut));
             var kill = script.Begin(new Kill(), FaultTarget.SameAs(cut));
-            script.Elect().End(one, 0.3).End(other).End(cut).End(kill);
+            script.End(cut).Elect().End(one, 0.3).End(other).End(kill);
         }
     }
 }
