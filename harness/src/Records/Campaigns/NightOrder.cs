@@ -32,12 +32,13 @@ public static class NightOrder
 
     /// <summary>
     /// Moves ahead the runs with a fault, step or workload that the night has not tested, because no run had it or
-    /// none reached it. Scenarios are moved only for what no generated plan can still test.
+    /// none reached it. Scenarios are moved only for what a run has missed, or no generated plan has.
     /// </summary>
     internal static IEnumerable<CampaignRun> UntestedFirst(
         List<CampaignRun> candidates, List<CampaignOutcome> outcomes, List<CampaignRun> running)
     {
-        var covered = outcomes.SelectMany(outcome => Planned(outcome.Run))
+        var tried = outcomes.SelectMany(outcome => Planned(outcome.Run)).ToList();
+        var covered = tried
             .CountBy(name => name, StringComparer.Ordinal)
             .Where(tries => tries.Value >= MostTries)
             .Select(tries => tries.Key)
@@ -45,6 +46,7 @@ public static class NightOrder
             .Concat(running.SelectMany(Planned))
             .ToHashSet(StringComparer.Ordinal);
         var generated = candidates.Where(IsGenerated).SelectMany(Planned).ToHashSet(StringComparer.Ordinal);
+        generated.ExceptWith(tried);
 
         // Every other scenario is still the one that has waited longest, so short nights starve none.
         var scenarios = outcomes.Select(outcome => outcome.Run).Concat(running).Count(run => !IsGenerated(run));

@@ -44,6 +44,18 @@ internal sealed class NightOrderTests
         [],
         [.. Enumerable.Repeat(CampaignSample.Scenario("running"), begun)]).First().Name;
 
+    [TestCase(0, ExpectedResult = "oldest")]
+    [TestCase(1, ExpectedResult = "rare")]
+    public string A_scenario_steps_in_once_a_generated_plan_has_missed_its_subject(int misses)
+    {
+        var swarm = WithBank(CampaignSample.Run("swarm"));
+
+        return NightOrder.UntestedFirst(
+            [swarm, CampaignSample.Scenario("oldest"), WithBank(CampaignSample.Scenario("rare"))],
+            [.. Enumerable.Repeat(CampaignSample.Outcome(swarm, null), misses)],
+            [CampaignSample.Scenario("running")]).First(run => run.Plan.Scenario is not null).Name;
+    }
+
     private static CampaignRun WithBank(CampaignRun run) =>
         run with { Plan = run.Plan with { Settings = run.Plan.Settings with { Workload = "bank" } } };
 
