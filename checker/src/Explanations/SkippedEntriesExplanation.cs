@@ -32,30 +32,57 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
             where backlog.Applied < backlog.Commit
             group backlog by node).ToList();
         if (backlogs.Count > 0)
-            LogProofs.Apply(context, corrections =>
-                backlogs.Sum(node => Explain(context, corrections, node.Key, [.. node])));
+            LogProofs.Apply(context, corrections => Explain(context, corrections, backlogs));
     }
 
     private static ulong Number(Match match, string name) =>
         ulong.Parse(match.Groups[name].ValueSpan, CultureInfo.InvariantCulture);
 
-    /// <summary>Returns how many of a node's backlogs had an entry that it could skip.</summary>
+    /// <summary>Returns how many backlogs had an entry that could be skipped.</summary>
     private static int Explain(
         ExplanationContext context,
         Corrections corrections,
-        string node,
-        HashSet<(ulong Applied, ulong Commit)> backlogs)
+        List<IGrouping<string, (ulong Applied, ulong Commit)>> backlogs)
     {
-        var exposed = backlogs
-            .Select(backlog => corrections.Replay.Requests
+        var exposed = (
+            from node in backlogs
+            from backlog in node.Distinct()
+            let requests = corrections.Replay.Requests
                 .Where(request => request is { NeedsRoutes: true, Written.Count: > 0 })
                 .Where(request => request.Index > backlog.Applied && request.Index <= backlog.Commit)
-                .ToList())
-            .Where(requests => requests.Count > 0)
-            .ToList();
-        if (exposed.Count == 0)
-            return 0;
-        var skipped = FindSkipped(context, corrections.Replay, node, [.. exposed.SelectMany(requests => requests)]);
+                .ToList()
+            where requests.Count > 0
+            select (Node: node.Key, Requests: requests)).ToList();
+        var skipped = exposed.GroupBy(one => one.Node, StringComparer.Ordinal).ToDictionary(
+            node => node.Key,
+            node => FindSkipped(context, corrections.Replay, node.Key, [.. node.SelectMany(one => one.Requests)]),
+            StringComparer.Ordinal);
+        AddInherited(context, corrections.Replay, skipped);
+        foreach (var (node, requests) in skipped)
+            Excuse(context, corrections, node, requests);
+        return exposed.Count;
+    }
+
+    /// <summary>A snapshot from such a replica lacks the same rows, and so does the node that installs it.</summary>
+    private static void AddInherited(
+        ExplanationContext context, LogReplay replay, Dictionary<string, List<LoggedRequest>> skipped)
+    {
+        var leadership = context.Evidence.Leadership;
+        foreach (var install in context.Evidence.Snapshots.OrderBy(window => window.End))
+        {
+            var node = install.Nodes[0];
+            var own = skipped.GetValueOrDefault(node, []);
+            var sent = skipped
+                .Where(sender => leadership.FindFirstLead(sender.Key, install.Begin, install.End) is not null)
+                .SelectMany(sender => sender.Value).Except(own).ToList();
+            if (sent.Count > 0)
+                skipped[node] = [.. own, .. FindSkipped(context, replay, node, sent)];
+        }
+    }
+
+    private static void Excuse(
+        ExplanationContext context, Corrections corrections, string node, List<LoggedRequest> skipped)
+    {
         var damage = new SkippedWrites(corrections, node, [.. skipped.Where(request => corrections.Confirm(request))]);
 
         // Polling ends with the plan and can miss the last election, which the stored votes show.
@@ -66,7 +93,6 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
             leadership.FindFirstLead(node, attempt.Invocation.Time, attempt.Completion.Time + PollingDelay) is not null
             || (ledLast && leadership.MayLead(node, attempt.Completion.Time)));
         context.Excuse(damage.Explains);
-        return exposed.Count;
     }
 
     /// <summary>

@@ -1,6 +1,7 @@
 using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Replicas;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Formats.Images;
@@ -18,14 +19,40 @@ public sealed class SkippedEntriesTests
     [TestCase("n2", 14, 100, ExpectedResult = "known new")]
     [TestCase("n2", 211, 211, ExpectedResult = "new")]
     [TestCase("n1", 14, 211, ExpectedResult = "new")]
-    public string Only_the_backlog_of_the_restarted_node_is_excused(string node, int applied, int commit)
+    public string Only_the_backlog_of_the_restarted_node_is_excused(string node, int applied, int commit) =>
+        Explain(Disks.Value, node, applied, commit);
+
+    /// <summary>n3 has a copy of n2's disk, and no backlog of its own.</summary>
+    [TestCase("n2", "n3", ExpectedResult = "known")]
+    [TestCase("n1", "n3", ExpectedResult = "known new")]
+    [TestCase("n2", "n1", ExpectedResult = "known new")]
+    public string The_same_loss_on_another_node_is_new_unless_a_snapshot_brought_it(string leader, string receiver)
+    {
+        var copy = Disks.Value.Disks[1].Files.Aggregate(new Disk("n3"), (disk, file) =>
+            disk.With(file.Path.Replace("n2", "n3", StringComparison.Ordinal), Captured.Bytes(file), file.Mode));
+        var run = Disks.Value with
+        {
+            Nodes = ["n1", "n2", "n3"],
+            Disks = Disks.Value.Disks.Add(copy.Image),
+            Timeline =
+            [
+                RunEvent.Of(1, RaftObserved.Kind, "", [leader], new RaftObserved(RaftChange.LeaderElected, 2)),
+                RunEvent.Of(2, RaftObserved.Kind, "", [receiver], new RaftObserved(RaftChange.SnapshotInstalled, 2)),
+                new RunEvent(3, RunEventKind.Healed, "", [], ""),
+            ],
+        };
+
+        return Explain(run, "n2", 14, 211);
+    }
+
+    private static string Explain(RunRecord run, string node, int applied, int commit)
     {
         var line =
             $"raft2026/01/01 00:00:00 INFO: newRaft 1 [term: 2, commit: {commit}, applied: {applied}, lastindex: 211]";
         var log = DiskFile.Of("node.log", Encoding.ASCII.GetBytes(line));
-        var run = Disks.Value with
+        run = run with
         {
-            Disks = [.. Disks.Value.Disks.Select(disk =>
+            Disks = [.. run.Disks.Select(disk =>
                 disk.Node == node ? disk with { Files = disk.Files.Add(log) } : disk)],
         };
         return Explaining.Explain(run, new("K-1", "K-1", [new SkippedEntriesExplanation()]), new ReplicaChecker())
