@@ -50,13 +50,10 @@ public sealed class ReplicaChecker : IChecker
         {
             // The same snapshot of the same node may stand on several captures.
             var replicas = group.DistinctBy(state => state.Node).ToList();
-            foreach (var other in replicas.Skip(1))
-            {
-                cancellationToken.ThrowIfCancellationRequested();
-                var diff = new ReplicaDiff(replicas[0], other, keys.Ring, origins, notes);
-                diff.Run();
-                different.UnionWith(diff.Different);
-            }
+
+            // Those that differ from the first are compared with each other too: its damage must not hide theirs.
+            while (replicas is [var first, .. var others])
+                replicas = others.FindAll(other => Differ(first, other));
         }
 
         var committed = CommittedLog.Of(run);
@@ -93,5 +90,14 @@ public sealed class ReplicaChecker : IChecker
         var isEmpty = states.Count == 0 && !raftGroup.IsDefault;
         if (nodes > 1 && notes.Counted("state-pairs") == pairsBefore && !isEmpty)
             notes.Doubt(new Finding("nothing-compared", "no two nodes have store states that can be compared"));
+
+        bool Differ(ReplicaState one, ReplicaState other)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var diff = new ReplicaDiff(one, other, keys.Ring, origins, notes);
+            diff.Run();
+            different.UnionWith(diff.Different);
+            return diff.Different.Count > 0;
+        }
     }
 }

@@ -35,6 +35,18 @@ public sealed class ReplicaCheckerTests
     }
 
     [Test]
+    public void A_second_loss_is_also_shown_without_the_replica_that_has_the_first()
+    {
+        foreach (var (node, key) in new[] { ("n1", "k0055"), ("n3", "k0225") })
+            _cluster[node].Snapshots[ForgedCluster.LastSnapshot].Remove(_cluster[node].Row(key));
+
+        Assert.That(
+            Check().Violations.Where(found => found is { Node: not "n1", OtherNode: not "n1" })
+                .Select(found => found.Message),
+            Has.One.Items.And.All.Match("k0225.* is on n2, but not on n3"));
+    }
+
+    [Test]
     public void Another_value_is_named()
     {
         Reseal("n3", 225, Sealer.StringBody([1, 2, 3]), expireAt: 0);
