@@ -23,17 +23,19 @@ internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
 
     public ImmutableArray<Step> Write(List<Slot> slots)
     {
-        var work = slots.Aggregate(TimeSpan.Zero, (sum, slot) => sum + slot.Length);
+        var quiet = QuietTimes.Place(slots, settings);
+        var lengths = slots.Select((slot, index) => slot.Length + (quiet.Contains(index) ? QuietTimes.Length : default))
+            .ToList();
+        var work = lengths.Aggregate(TimeSpan.Zero, (sum, length) => sum + length);
         var spare = settings.TimeLimit * EpisodeSelection.PlannedShare - WarmUp - work;
         var pause = spare > TimeSpan.Zero && slots.Count > 0 ? spare / slots.Count : TimeSpan.Zero;
         var at = WarmUp;
-        var quiet = QuietTimes.Place(slots, settings);
         foreach (var (index, slot) in slots.Index())
         {
-            Write(slot, at);
+            Write(slot, at, followsQuiet: index > 0 && quiet.Contains(index - 1));
             if (quiet.Contains(index))
                 AddQuiet(slot);
-            at += slot.Length + pause;
+            at += lengths[index] + pause;
         }
 
         // Without a rollout to spread over the time limit, the clients would stop with the last fault.
@@ -46,10 +48,13 @@ internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
         return _plan.Steps;
     }
 
-    private void Write(Slot slot, TimeSpan at)
+    private void Write(Slot slot, TimeSpan at, bool followsQuiet)
     {
         var gap = slot.Episode is { } next ? EpisodeSelection.GapBefore(next) : EpisodeSelection.MeanGap;
-        var opening = new Trigger { At = PlanBuilder.Round(at), After = _before, Delay = random.Between(gap * 0.5, gap * 1.5) };
+
+        // A quiet time serves as the gap, which is still drawn so that the seed keeps its later draws.
+        var delay = random.Between(gap * 0.5, gap * 1.5);
+        var opening = new Trigger { At = PlanBuilder.Round(at), After = _before, Delay = followsQuiet ? default : delay };
         if (slot.Episode is not { } episode)
             _before = [_plan.Take(slot.Action!, opening)];
         else if (slot.Action is not { } action)
