@@ -29,7 +29,9 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
 
     public string Name => "availability";
 
-    public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
+    public CheckResult Check(RunRecord run, CancellationToken cancellationToken) => SuiteStalls.Check(run, Check);
+
+    private CheckResult Check(RunRecord run)
     {
         var all = Attempt.Pair(run.History, requestOf);
         var (healthy, leadership) = (new HealthyTime(run, all), new Leadership(run.Timeline));

@@ -78,6 +78,8 @@ internal sealed class HealthyTime
     {
         foreach (var fault in Period.Faults(run.Timeline))
             yield return (fault.Begin, fault.End ?? long.MaxValue);
+        foreach (var stall in SuiteStalls.Find(run))
+            yield return stall;
         foreach (var entry in run.Timeline)
         {
             if (entry.Data is KeyOperationCaptured paused)

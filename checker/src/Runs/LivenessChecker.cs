@@ -19,7 +19,9 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
 
     public string Name => "live";
 
-    public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
+    public CheckResult Check(RunRecord run, CancellationToken cancellationToken) => SuiteStalls.Check(run, Check);
+
+    private CheckResult Check(RunRecord run)
     {
         if (run.Timeline.LastOrDefault(e => e.Kind == RunEventKind.Healed) is not { } healed)
             return Unknown(new Finding("not-healed",
@@ -42,7 +44,7 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
     private CheckResult Judge(CallTable table, RunRecord run, RunEvent healing, RunEvent? few)
     {
         var (nodes, healed) = (run.Nodes, healing.Time);
-        var deadline = healed + (limit.Ticks * NanosecondsPerTick);
+        var deadline = SuiteStalls.FindDeadline(run, healed, limit.Ticks * NanosecondsPerTick);
         var viaLeader = run.Timeline.Any(happened => happened.Data is ClientsSetUp { WritesGoToLeader: true });
         var services = nodes
             .Select(node =>

@@ -30,6 +30,18 @@ public sealed class AvailabilityCheckerTests
         Assert.That(Check(sketch), Is.EqualTo(verdict));
     }
 
+    [TestCase(20, 24, Verdict.Valid)]
+    [TestCase(20, 30, Verdict.Unknown)]
+    [TestCase(20, 45, Verdict.Invalid)]
+    [TestCase(40, 46, Verdict.Invalid)]
+    public void An_outage_that_a_stall_of_the_suite_may_explain_is_inconclusive(int from, int to, Verdict verdict)
+    {
+        var sketch = Healthy().Event(25, RunEventKind.Note, SuiteStalled.Note, data: new SuiteStalled(5))
+            .Calls(from, to, "n2", "read", "not sent: connect: timeout");
+
+        Assert.That(Check(sketch), Is.EqualTo(verdict));
+    }
+
     [TestCase(22, Verdict.Valid)]
     [TestCase(24, Verdict.Invalid)]
     public void Healthy_time_adds_up_across_a_fault(int begin, Verdict verdict)

@@ -133,6 +133,7 @@ public sealed class Runner
         var watches = Task.WhenAll(
             _sidecars.WatchAsync(_setup.Cluster, watching.Token),
             new MachineClock(_timeline, _setup.Time).WatchAsync(watching.Token),
+            new SuiteStallWatch(_timeline, _setup.Time).WatchAsync(watching.Token),
             new GroupWatch(_setup.Cluster, _setup.Control, _timeline, _setup.Time)
                 .WatchAsync(_setup.Plan.Settings.Avoid.Any(avoidance => avoidance.LeadersApart), watching.Token),
             StalledFollowers.WatchAsync(_setup.Cluster, _setup.Control, _workarounds, _setup.Time, watching.Token),

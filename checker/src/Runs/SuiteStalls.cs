@@ -1,0 +1,34 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Runs;
+
+/// <summary>The time in which the suite could not run. It counts neither against the nodes nor for them.</summary>
+internal static class SuiteStalls
+{
+    public static IEnumerable<(long Begin, long End)> Find(RunRecord run) =>
+        from entry in run.Timeline
+        let stall = entry.Data as SuiteStalled
+        where stall is not null
+        select (entry.Time - (long)(stall.Seconds * 1e9), entry.Time);
+
+    /// <summary>When the suite had run for so many nanoseconds since a moment.</summary>
+    public static long FindDeadline(RunRecord run, long begin, long limit) => Find(run).Aggregate(
+        begin + limit,
+        (end, stall) => stall.Begin < end ? end + Math.Max(0, stall.End - Math.Max(begin, stall.Begin)) : end);
+
+    /// <summary>Runs a check that leaves the stalls out. If it passes only for that reason, it is inconclusive.</summary>
+    public static CheckResult Check(RunRecord run, Func<RunRecord, CheckResult> check)
+    {
+        var result = check(run);
+        if (result.Verdict == Verdict.Invalid || !Find(run).Any())
+            return result;
+        var strict = check(run with { Timeline = run.Timeline.RemoveAll(entry => entry.Data is SuiteStalled) });
+        if (strict.Violations.FirstOrDefault() is not { } first)
+            return result;
+        var message = "The suite itself stalled; use fewer jobs or a less busy machine. That may explain this: ";
+        var doubt = new Finding(SuiteStalled.Note, message + first.Message) { IsDoubt = true };
+        return result with { Verdict = Verdict.Unknown, Findings = [doubt, .. result.Findings] };
+    }
+}

@@ -1,0 +1,28 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
+namespace Elastickv.Jepsen.Harness.Runs.Logs;
+
+/// <summary>Records when the suite's own timers are late, as on an overloaded or suspended machine.</summary>
+internal sealed class SuiteStallWatch(Timeline timeline, TimeProvider time)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>A request takes several turns of the suite, so a part of its timeout is enough to fail it.</summary>
+    private static readonly TimeSpan MinStall = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Watches until it is cancelled.</summary>
+    public async Task WatchAsync(CancellationToken cancellationToken)
+    {
+        var last = time.GetTimestamp();
+        while (!cancellationToken.IsCancellationRequested)
+        {
+            await Task.Delay(Interval, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var now = time.GetTimestamp();
+            var late = time.GetElapsedTime(last, now) - Interval;
+            if (late >= MinStall)
+                timeline.RecordData(RunEventKind.Note, SuiteStalled.Note, [], new SuiteStalled(late.TotalSeconds));
+            last = now;
+        }
+    }
+}
