@@ -27,10 +27,14 @@ public sealed class UnknownOperationTests
             // The calls are sequential, so events 2n and 2n + 1 belong together.
             for (var call = 0; call < events.Count / 2; call++)
             {
-                var name = events[2 * call].Function;
                 var one = VerdictOf(model, events.Select(e => e.Index / 2 == call ? Renamed(e) : e));
+                Assert.That(one, Is.Not.EqualTo(Verdict.Invalid), $"call {call} of {script}");
+            }
+
+            foreach (var name in events.Select(e => e.Function).Distinct(StringComparer.Ordinal))
+            {
                 var all = VerdictOf(model, events.Select(e => e.Function == name ? Renamed(e) : e));
-                Assert.That(new[] { one, all }, Has.None.EqualTo(Verdict.Invalid), $"call {call} of {script}");
+                Assert.That(all, Is.Not.EqualTo(Verdict.Invalid), $"every {name} of {script}");
             }
         }
 

@@ -21,6 +21,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Go;
 public sealed class GoNodeTests(string driver)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
+    private static readonly string[] BuildFlags = ["-race", "-gcflags=all=-N -l -dwarf=false"];
 
     private readonly TestFolder _folder = new();
     private string? _image;
@@ -92,7 +93,8 @@ public sealed class GoNodeTests(string driver)
             Assert.Ignore("go build -cover needs Go 1.20 or later");
         var coverage = _folder.At("run", GoRuntime.CoverFolder);
 
-        var functions = await RunAsync("go", "tool", "covdata", "func", $"-i={coverage}");
+        // "go tool" would compile the standard library a second time, with other flags.
+        var functions = await RunAsync("go", ["run", .. BuildFlags, "cmd/covdata", "func", $"-i={coverage}"]);
 
         Assert.That(Directory.GetFiles(coverage, "covcounters.*"), Has.Length.EqualTo(2));
         Assert.That(functions, Does.Match(@"renew\s+100.0%").And.Match(@"deadlock\s+0.0%"));
@@ -116,7 +118,7 @@ public sealed class GoNodeTests(string driver)
         await RunAsync("gcc", "--version");
         _covers = (await RunAsync("go", "help", "build")).Contains("\t-cover\n", StringComparison.Ordinal);
         string[] cover = _covers ? ["-cover"] : [];
-        await RunAsync("go", ["build", "-race", "-gcflags=all=-N -l -dwarf=false", .. cover, "-o", "node", "."]);
+        await RunAsync("go", ["build", .. BuildFlags, .. cover, "-o", "node", "."]);
         if (engine is null)
         {
             return await FakeCluster.CreateAsync(
