@@ -1,6 +1,4 @@
 using System.ComponentModel;
-using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 
@@ -23,24 +21,16 @@ public sealed class ExitWatch(ICluster cluster, NodeKeeper keeper, Timeline time
 
     private async Task WatchAsync(INode node, CancellationToken cancellationToken)
     {
-        var known = node.LastExit;
         var revivals = 0;
         while (!cancellationToken.IsCancellationRequested)
         {
             await Task.Delay(PollInterval, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (keeper.IsAtWork(node) || node.LastExit is not { } exit || ReferenceEquals(exit, known))
+            if (keeper.IsAtWork(node) || keeper.IsExcused(node) || keeper.Find(node).RecordExit(timeline) is not { } exit)
                 continue;
-            known = exit;
-            if (exit.Requested || keeper.IsExcused(node) || keeper.IsOnRecord(exit))
-                continue;
-            timeline.RecordData(RunEventKind.NodeExit, exit.WithHost ? ExitReason.Host : ExitReason.Itself, [node.Id], EventOf(exit));
             if (++revivals <= MaxRevivals)
                 await keeper.ReviveAsync(node, RecoveryLimit, cancellationToken);
             else if (!exit.WithHost)
                 keeper.GiveUp(node);
         }
     }
-
-    /// <summary>How an exit stands on the timeline.</summary>
-    internal static NodeExited EventOf(NodeExit exit) => new(exit.ExitCode, exit.LastLine) { Output = exit.Output };
 }

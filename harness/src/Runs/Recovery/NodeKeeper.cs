@@ -59,7 +59,7 @@ public sealed class NodeKeeper : INodeKeeper
     /// <inheritdoc cref="NodeStarter.Rejection"/>
     internal FlagRejection? Rejection => _starter.Rejection;
 
-    /// <summary>Whether an exit was the answer to a start and is already on record.</summary>
+    /// <summary>Whether an exit is already on the timeline.</summary>
     public bool IsOnRecord(NodeExit exit) => _nodes.Any(node => node.HasRecorded(exit));
 
     /// <summary>
@@ -91,6 +91,7 @@ public sealed class NodeKeeper : INodeKeeper
     {
         using var turn = await Find(node).Lock.TakeAsync(cancellationToken);
         await (grace is null ? node.KillAsync(cancellationToken) : node.StopAsync(grace.Value, cancellationToken));
+        Find(node).RecordExit(_timeline);
         Find(node).Apply(status => status.TakeDown());
 
         // A start that the node must refuse may follow. It proves nothing if the node would refuse anyway.
@@ -117,6 +118,7 @@ public sealed class NodeKeeper : INodeKeeper
     public async Task<bool> StartExcusedAsync(INode node, string reason, CancellationToken cancellationToken)
     {
         using var turn = await Find(node).Lock.TakeAsync(cancellationToken);
+        Find(node).RecordExit(_timeline);
         Excuse(node);
         Find(node).HasDamagedDisk |= reason == StartReason.SpoiltDisk;
         return await _starter.StartAsync(Find(node), reason, cancellationToken);
@@ -177,9 +179,14 @@ public sealed class NodeKeeper : INodeKeeper
     internal void UseSeed(SeedStore? seed) => _members.Seed = seed;
 
     /// <summary>Records a start that somebody else made.</summary>
-    internal void Record(INode node, string reason, NodeStart start) => _starter.Record(node, reason, start);
+    internal void Record(INode node, string reason, NodeStart start)
+    {
+        if (start.Exit is { } exit)
+            Find(node).MarkRecorded(exit);
+        _starter.Record(node, reason, start);
+    }
 
-    private SupervisedNode Find(INode node) => _nodes.First(kept => kept.Node.Id == node.Id);
+    internal SupervisedNode Find(INode node) => _nodes.First(kept => kept.Node.Id == node.Id);
 
     /// <summary>Ends whatever a fault has asked for the node, runs a recovery under its lock, and remembers the result.</summary>
     private async Task<bool> RecoverAsync(INode node, Func<SupervisedNode, Task<bool>> recover, CancellationToken cancellationToken)
@@ -195,12 +202,7 @@ public sealed class NodeKeeper : INodeKeeper
     /// <summary>An exit that was expected goes on record as such.</summary>
     private void Watch(SupervisedNode node)
     {
-        if (IsExcused(node.Node) && node.Node.LastExit is { Requested: false } exit && !node.HasRecorded(exit))
-        {
-            node.MarkRecorded(exit);
-            _timeline.RecordData(RunEventKind.NodeExit, ExitReason.Excused, [node.Node.Id], ExitWatch.EventOf(exit));
-        }
-
+        node.RecordExit(_timeline);
         node.Apply(status => status.Watch());
     }
 

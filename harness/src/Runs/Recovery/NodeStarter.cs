@@ -24,6 +24,7 @@ internal sealed class NodeStarter(
     public async Task<bool> StartAsync(SupervisedNode node, string reason, CancellationToken cancellationToken)
     {
         using var wait = timeline.Waits.Begin($"{node.Node.Id} to start");
+        node.RecordExit(timeline);
         await index.ApplyAsync(node, cancellationToken);
         var start = await node.Node.StartAsync(StartLimit, cancellationToken);
         if (start.Exit is { } exit)

@@ -1,5 +1,8 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
@@ -29,8 +32,26 @@ internal sealed class SupervisedNode(INode node)
 
     public void Apply(Func<NodeStatus, NodeStatus> transition) => ImmutableInterlocked.Update(ref _status, transition);
 
-    /// <summary>Whether an exit is on the timeline already, as a refusal or an expected exit.</summary>
+    /// <summary>Whether an exit is on the timeline already.</summary>
     public bool HasRecorded(NodeExit exit) => Volatile.Read(ref _recordedExits).Contains(exit, ReferenceEqualityComparer.Instance);
 
-    public void MarkRecorded(NodeExit exit) => ImmutableInterlocked.Update(ref _recordedExits, exits => exits.Add(exit));
+    /// <summary>Returns false if it was marked already.</summary>
+    public bool MarkRecorded(NodeExit exit) => ImmutableInterlocked.Update(
+        ref _recordedExits,
+        exits => exits.Contains(exit, ReferenceEqualityComparer.Instance) ? exits : exits.Add(exit));
+
+    /// <summary>
+    /// Records and returns the last exit if it is new and nobody asked for it. Call this before every start: later the
+    /// exit would seem to be the new process's, or be replaced by that one's.
+    /// </summary>
+    public NodeExit? RecordExit(Timeline timeline)
+    {
+        var isExpected = Status.Supervision == Supervision.ExitExpected;
+        if (node.LastExit is not { Requested: false } exit || !MarkRecorded(exit))
+            return null;
+        var reason = isExpected ? ExitReason.Excused : exit.WithHost ? ExitReason.Host : ExitReason.Itself;
+        var exited = new NodeExited(exit.ExitCode, exit.LastLine) { Output = exit.Output };
+        timeline.RecordData(RunEventKind.NodeExit, reason, [node.Id], exited);
+        return exit;
+    }
 }

@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
@@ -78,6 +79,26 @@ public class ExitWatchTests
         await Eventually.IsTrue(() => node.State == NodeState.Running, "it runs again after its next death");
         await stop.CancelAsync();
         await watching;
+    }
+
+    [Test]
+    public async Task A_crash_between_two_polls_is_recorded_once_and_before_the_restart([Values] bool isTakenDown)
+    {
+        var cluster = new MemoryCluster();
+        await cluster.StartAsync(CancellationToken.None);
+        var (events, time, node) = (new EventList(), new FakeTimeProvider(), cluster.MemoryNodes[0]);
+        var keeper = new NodeKeeper(cluster, new MemoryControl(cluster), events.Timeline, time);
+        using var stop = new CancellationTokenSource();
+        var watching = new ExitWatch(cluster, keeper, events.Timeline, time).WatchAsync(stop.Token);
+
+        node.Die("halting apply");
+        if (isTakenDown)
+            await keeper.TakeDownAsync(node, grace: null, CancellationToken.None);
+        await keeper.BringBackAsync(node, TimeSpan.FromSeconds(1), CancellationToken.None);
+        await stop.CancelAsync();
+        await watching;
+
+        Assert.That(events.All.Select(entry => entry.Name), Is.EqualTo([ExitReason.Itself, StartReason.Restart]));
     }
 
     [Test]
