@@ -29,6 +29,9 @@ internal sealed class Leadership(ImmutableArray<RunEvent> timeline)
     public bool MayLead(string? node, long time) =>
         !IsKnown || _groups.Exists(group => FindLeader(group, time) is not { } leader || leader == node);
 
+    /// <summary>As <see cref="MayLead"/>, but allows for a change of leader that polling had not seen yet.</summary>
+    public bool MayHaveTakenOver(string node, long time) => MayLead(node, time) || MayLead(node, time + PollingDelay);
+
     /// <summary>False only if the node is known to have led every group.</summary>
     public bool MayFollow(string? node, long time) =>
         !IsKnown

@@ -91,7 +91,7 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
             .Any(group => group.Leaders.Count > 0 && group.Leaders.MaxBy(term => term.Key).Value == node);
         damage.CorrectReads(attempt =>
             leadership.FindFirstLead(node, attempt.Invocation.Time, attempt.Completion.Time + PollingDelay) is not null
-            || (ledLast && leadership.MayLead(node, attempt.Completion.Time)));
+            || (ledLast && leadership.MayHaveTakenOver(node, attempt.Completion.Time)));
         context.Excuse(damage.Explains);
     }
 
