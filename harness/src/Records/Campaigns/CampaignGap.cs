@@ -20,8 +20,8 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         var tested = outcomes.SelectMany(Tested).ToHashSet(StringComparer.Ordinal);
         if (outcomes.Any(HadQuietPeriod))
             tested.Add(QuietPeriodSkipped.Subject);
-        var reported = outcomes.SelectMany(
-            outcome => outcome.NotTested.Where(item => !IsCovered(item, outcome.Run.Plan, tested)));
+        var reported = outcomes.SelectMany(outcome => outcome.NotTested
+            .Where(item => !IsCovered(item, outcome.Run.Plan, tested) && !IsReachedByRepeat(item, outcome.Run)));
         return
         [
             .. campaign.Skipped.Select(skipped => skipped.Reason).Concat(campaign.Unsupported).Concat(reported)
@@ -32,6 +32,10 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         ];
 
         bool IsAccepted(Untested item) => campaign.AcceptsKnown && item.Reason == UntestedReason.Avoided;
+
+        bool IsReachedByRepeat(Untested item, CampaignRun run) => item.Reason == UntestedReason.NotReached
+            && outcomes.Any(other => other.Run.Id == run.Id && other.Verdict == Verdict.Valid
+                && other.NotTested.All(missed => missed.Name != item.Name));
     }
 
     /// <summary>Whether what one run lacks is no gap of the campaign.</summary>

@@ -101,6 +101,21 @@ public class CampaignGapTests
         Assert.That(new CampaignResult(campaign, [Lacking(Quiet, reason)]).Verdict, Is.EqualTo(expected));
     }
 
+    [TestCase("slow", Verdict.Valid, ExpectedResult = 0)]
+    [TestCase("slow", Verdict.Unknown, ExpectedResult = 1)]
+    [TestCase("other", Verdict.Valid, ExpectedResult = 1)]
+    public int An_expired_wait_of_a_scenario_is_a_gap_until_its_own_repeat_is_valid(string name, Verdict verdict)
+    {
+        var run = CampaignSample.Scenario("slow");
+        var first = CampaignSample.Outcome(run, Verdict.Unknown) with
+        {
+            Judgement = Judgement(Verdict.Unknown, [new Untested(UntestedReason.NotReached, "waits", "why")], []),
+        };
+        var second = CampaignSample.Outcome(CampaignSample.Scenario(name), verdict);
+
+        return CampaignGap.Of(new Campaign("gate", IsComplete: true, [run]), [first, second]).Length;
+    }
+
     [Test]
     public void What_one_run_did_not_reach_is_no_gap_if_another_did()
     {
