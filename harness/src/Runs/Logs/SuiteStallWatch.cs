@@ -8,7 +8,7 @@ internal sealed class SuiteStallWatch(Timeline timeline, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>A request takes several turns of the suite, so a part of its timeout is enough to fail it.</summary>
+    /// <summary>Well below the request timeout, because one request can be delayed several times.</summary>
     private static readonly TimeSpan MinStall = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Watches until it is cancelled.</summary>

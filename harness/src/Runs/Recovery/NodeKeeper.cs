@@ -199,7 +199,7 @@ public sealed class NodeKeeper : INodeKeeper
         return hasWorked;
     }
 
-    /// <summary>An exit that was expected goes on record as such.</summary>
+    /// <summary>Records the last exit first, while it is still known whether it was expected.</summary>
     private void Watch(SupervisedNode node)
     {
         node.RecordExit(_timeline);
