@@ -40,11 +40,10 @@ internal sealed class NodeLogs(RunRecord run)
         }
     }
 
-    /// <summary>When etcd's Raft library logged that the node took a snapshot from its leader.</summary>
-    public IEnumerable<long> FindRestoredSnapshots(string node) =>
-        from line in Logs(node).SelectMany(log => log.Log.Read())
-        where line.Text.Contains("restored snapshot [", StringComparison.Ordinal)
-        select line.Time ?? 0;
+    public IEnumerable<RestoredSnapshot> FindRestoredSnapshots(string node) =>
+        Logs(node).SelectMany(log => log.Log.Read())
+            .Select(line => RestoredSnapshot.Parse(line.Text, line.Time ?? 0))
+            .OfType<RestoredSnapshot>();
 
     private List<(NodeError Error, Finding Place)> Reports(string node)
     {

@@ -10,10 +10,7 @@ internal sealed class Leadership(ImmutableArray<RunEvent> timeline)
     private const long PollingDelay = 500_000_000;
 
     private readonly List<List<RunEvent>> _groups =
-    [
-        .. timeline.Where(IsChange)
-            .GroupBy(entry => (entry.Data as GroupLeaderSeen)?.Group ?? 1, (_, changes) => changes.ToList()),
-    ];
+        [.. timeline.Where(IsChange).GroupBy(GroupOf, (_, changes) => changes.ToList())];
 
     /// <summary>Whether the run recorded leaders at all. Early releases did not.</summary>
     public bool IsKnown => _groups.Count > 0;
@@ -24,6 +21,10 @@ internal sealed class Leadership(ImmutableArray<RunEvent> timeline)
     /// <summary>The node that leads after a change; null if none does.</summary>
     public static string? LeaderAfter(RunEvent change) =>
         change.Data is RaftObserved { Change: RaftChange.LeaderLost } ? null : change.Nodes.FirstOrDefault();
+
+    /// <summary>The leaders of one group. The only group of a cluster may have no id.</summary>
+    public Leadership InGroup(ulong? id) =>
+        new([.. _groups.Find(group => (ulong)GroupOf(group[0]) == (id ?? 1)) ?? []]);
 
     /// <summary>False only if other nodes are known to have led every group.</summary>
     public bool MayLead(string? node, long time) =>
@@ -44,6 +45,8 @@ internal sealed class Leadership(ImmutableArray<RunEvent> timeline)
             : _groups.SelectMany(group => group)
                 .Where(change => change.Time >= begin && change.Time <= end && LeaderAfter(change) == node)
                 .Min(change => (long?)(change.Time - PollingDelay));
+
+    private static int GroupOf(RunEvent change) => (change.Data as GroupLeaderSeen)?.Group ?? 1;
 
     private static string? FindLeader(List<RunEvent> changes, long time) =>
         changes.FindLast(change => change.Time <= time) is { } last ? LeaderAfter(last) : null;

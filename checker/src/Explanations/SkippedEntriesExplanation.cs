@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Formats.Rows;
@@ -58,8 +59,15 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
             node => FindSkipped(context, corrections.Replay, node.Key, [.. node.SelectMany(one => one.Requests)]),
             StringComparer.Ordinal);
         AddInherited(context, corrections.Replay, skipped);
+        var independent = IndependentWrites.Find(
+            corrections.Replay.Requests, [.. exposed.SelectMany(one => one.Requests)]);
         foreach (var (node, requests) in skipped)
-            Excuse(context, corrections, node, requests);
+        {
+            var damage = new SkippedWrites(corrections, node, [.. requests.Where(one => corrections.Confirm(one))]);
+            CorrectReads(damage, context.Evidence.Leadership, corrections.Replay, node);
+            context.Excuse(finding => damage.Explains(finding) && !independent.Contains((finding.Key, finding.Version)));
+        }
+
         return exposed.Count;
     }
 
@@ -67,32 +75,34 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
     private static void AddInherited(
         ExplanationContext context, LogReplay replay, Dictionary<string, List<LoggedRequest>> skipped)
     {
-        var leadership = context.Evidence.Leadership;
-        foreach (var install in context.Evidence.Snapshots.OrderBy(window => window.End))
+        var installs =
+            from node in context.Run.Nodes
+            from snapshot in context.Evidence.Logs.FindRestoredSnapshots(node)
+            orderby snapshot.End
+            select (node, snapshot);
+        foreach (var (node, snapshot) in installs)
         {
-            var node = install.Nodes[0];
             var own = skipped.GetValueOrDefault(node, []);
-            var sent = skipped
-                .Where(sender => leadership.FindFirstLead(sender.Key, install.Begin, install.End) is not null)
-                .SelectMany(sender => sender.Value).Except(own).ToList();
+            var sent = (
+                from sender in skipped
+                from requests in sender.Value.Where(one => one.Index <= snapshot.Index).GroupBy(replay.GroupOf)
+                let leadership = context.Evidence.Leadership.InGroup(requests.Key.Id)
+                where leadership.FindFirstLead(sender.Key, snapshot.Begin, snapshot.End) is not null
+                from request in requests
+                select request).Except(own).ToList();
             if (sent.Count > 0)
                 skipped[node] = [.. own, .. FindSkipped(context, replay, node, sent)];
         }
     }
 
-    private static void Excuse(
-        ExplanationContext context, Corrections corrections, string node, List<LoggedRequest> skipped)
+    private static void CorrectReads(SkippedWrites damage, Leadership leadership, LogReplay replay, string node)
     {
-        var damage = new SkippedWrites(corrections, node, [.. skipped.Where(request => corrections.Confirm(request))]);
-
-        // Polling ends with the plan and can miss the last election, which the stored votes show.
-        var leadership = context.Evidence.Leadership;
-        var ledLast = corrections.Replay.Groups
+        // In runs of earlier releases, polling ends with the plan. The stored votes show the last election.
+        var ledLast = replay.Groups
             .Any(group => group.Leaders.Count > 0 && group.Leaders.MaxBy(term => term.Key).Value == node);
         damage.CorrectReads(attempt =>
             leadership.FindFirstLead(node, attempt.Invocation.Time, attempt.Completion.Time + PollingDelay) is not null
             || (ledLast && leadership.MayHaveTakenOver(node, attempt.Completion.Time)));
-        context.Excuse(damage.Explains);
     }
 
     /// <summary>

@@ -8,8 +8,6 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <summary>Finds the events of a run that a trigger names.</summary>
 internal static class TriggerEvents
 {
-    private const long Second = 1_000_000_000;
-
     public static ImmutableArray<string> StartReasons { get; } =
     [
         .. NodeStops.TamperedStarts,
@@ -67,6 +65,6 @@ internal static class TriggerEvents
         .Select(entry => At(entry) with { Begin = entry.Time - CauseFinder.LogPrecision })
         .Concat(
             from node in evidence.Run.Nodes
-            from time in evidence.Logs.FindRestoredSnapshots(node)
-            select new TriggerWindow([node], time - CauseFinder.LogPrecision, time + Second));
+            from snapshot in evidence.Logs.FindRestoredSnapshots(node)
+            select new TriggerWindow([node], snapshot.Begin, snapshot.End));
 }

@@ -50,6 +50,9 @@ public sealed record Finding(string Kind, string Message)
     /// <summary>Where two replicas differ, the one that is not <see cref="Node"/>.</summary>
     internal string? OtherNode { get; init; }
 
+    /// <summary>Where it is about one version of a row, the commit timestamp of that version.</summary>
+    internal ulong? Version { get; init; }
+
     /// <summary>The checker that found it. Only <see cref="CheckResult.Violations"/> sets this.</summary>
     internal string? Checker { get; init; }
 }

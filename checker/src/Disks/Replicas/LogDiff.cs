@@ -105,5 +105,6 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
         File = state.File,
         Offset = offset,
         Key = logged.Name,
+        Version = logged.Commit,
     });
 }

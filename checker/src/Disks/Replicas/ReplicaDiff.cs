@@ -93,6 +93,7 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
             File = where.File,
             Offset = row.Offset,
             Key = name,
+            Version = row.Kind == RowKind.Version ? row.CommitTimestamp : null,
             Operations = [.. origins.Of(row).Union(counterpart is null ? [] : origins.Of(counterpart))],
         };
     }

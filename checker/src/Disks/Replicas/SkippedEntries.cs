@@ -77,6 +77,7 @@ internal sealed class SkippedEntries(
             Capture = state.Label,
             File = state.File,
             Key = row.Name,
+            Version = row.Commit,
             Variant = "entries skipped",
         });
 

@@ -23,12 +23,17 @@ public sealed class SkippedEntriesTests
         Explain(Disks.Value, node, applied, commit);
 
     /// <summary>n3 has a copy of n2's disk, and no backlog of its own.</summary>
-    [TestCase("n2", "n3", ExpectedResult = "known")]
-    [TestCase("n1", "n3", ExpectedResult = "known new")]
-    [TestCase("n2", "n1", ExpectedResult = "known new")]
-    public string The_same_loss_on_another_node_is_new_unless_a_snapshot_brought_it(string leader, string receiver)
+    [TestCase("n2", 1, 211, ExpectedResult = "known")]
+    [TestCase("n1", 1, 211, ExpectedResult = "known new")]
+    [TestCase("n2", 2, 211, ExpectedResult = "known new")]
+    [TestCase("n2", 1, 100, ExpectedResult = "known new")]
+    [TestCase("n2", 1, null, ExpectedResult = "known new")]
+    public string The_same_loss_on_another_node_is_new_unless_a_snapshot_brought_it(
+        string leader, int group, int? snapshot)
     {
-        var copy = Disks.Value.Disks[1].Files.Aggregate(new Disk("n3"), (disk, file) =>
+        var line = snapshot is null ? "" : $"INFO: 3 [commit: {snapshot}] restored snapshot [index: {snapshot}, term: 2]";
+        var log = new Disk("n3").With("node.log", Encoding.ASCII.GetBytes(line));
+        var copy = Disks.Value.Disks[1].Files.Aggregate(log, (disk, file) =>
             disk.With(file.Path.Replace("n2", "n3", StringComparison.Ordinal), Captured.Bytes(file), file.Mode));
         var run = Disks.Value with
         {
@@ -36,8 +41,7 @@ public sealed class SkippedEntriesTests
             Disks = Disks.Value.Disks.Add(copy.Image),
             Timeline =
             [
-                RunEvent.Of(1, RaftObserved.Kind, "", [leader], new RaftObserved(RaftChange.LeaderElected, 2)),
-                RunEvent.Of(2, RaftObserved.Kind, "", [receiver], new RaftObserved(RaftChange.SnapshotInstalled, 2)),
+                RunEvent.Of(1, RaftObserved.Kind, "", [leader], new GroupLeaderSeen(group)),
                 new RunEvent(3, RunEventKind.Healed, "", [], ""),
             ],
         };
