@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -35,10 +36,13 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
 
     /// <summary>
     /// Whether this run is the scenario of an accepted known issue and shows that issue, and nothing new. It has then
-    /// served its purpose, even if the bug stopped the cluster before the other checkers saw enough.
+    /// served its purpose, even if the bug stopped the cluster before the other checkers saw enough. A stall of the
+    /// suite is not the bug's doing, and may hide a new outage.
     /// </summary>
     internal bool IsAcceptedReproduction =>
         AcceptsKnown && Judgement is not null && KnownCauses.ShowsOnlyKnown(Judgement)
+        && !KnownCauses.RemainingResults(Judgement).SelectMany(result => result.Findings)
+            .Any(finding => finding.Kind == SuiteStalled.Note)
         && KnownIssues.Any(issue => issue.Scenario == Run.Name && Judgement.Causes.Any(cause => cause.Known == issue.ToString()));
 
     /// <summary>What the run did not test. What an accepted bug kept it from reaching counts as avoided.</summary>

@@ -58,12 +58,16 @@ public static class KnownCauses
     {
         if (!ShowsOnlyKnown(verdict))
             return verdict.Verdict;
-        return (verdict.Remaining.IsEmpty ? verdict.Results : verdict.Remaining).Any(result =>
+        return RemainingResults(verdict).Any(result =>
             result.Verdict == Verdict.Unknown
                 || (result.Verdict == Verdict.Invalid && result.Findings.Any(finding => finding.IsDoubt)))
             ? Verdict.Unknown
             : Verdict.Valid;
     }
+
+    /// <summary>The results without what known issues explain.</summary>
+    internal static ImmutableArray<CheckResult> RemainingResults(RunVerdict verdict) =>
+        verdict.Remaining.IsEmpty ? verdict.Results : verdict.Remaining;
 
     /// <summary>The issues of a run's nodes that have explanations.</summary>
     internal static ImmutableArray<ExplainedIssue> Explain(
@@ -92,7 +96,7 @@ public static class KnownCauses
             where PlanBegan.Find(run) is null || issue.UsesOldWording(cause)
             from part in cause.Parts
             select part.Checker).ToList();
-        var results = (verdict.Remaining.IsEmpty ? verdict.Results : verdict.Remaining).Select(result =>
+        var results = RemainingResults(verdict).Select(result =>
             checkers.Contains(result.Checker)
                 ? result with { Findings = result.Findings.RemoveAll(finding => finding.IsDoubt) }
                 : result);

@@ -158,16 +158,17 @@ public class CampaignGapTests
         Assert.That((CampaignSample.Outcome(Quiet, Verdict.Unknown) with { Judgement = judgement }).IsWorthRepeating, Is.EqualTo(expected));
     }
 
-    [TestCase("quiet", Verdict.Valid)]
-    [TestCase("other", Verdict.Unknown)]
-    public void A_known_bug_may_cut_short_only_its_own_scenario(string scenario, Verdict expected)
+    [TestCase("quiet", "kind", Verdict.Valid)]
+    [TestCase("quiet", SuiteStalled.Note, Verdict.Unknown)]
+    [TestCase("other", "kind", Verdict.Unknown)]
+    public void A_known_bug_may_cut_short_only_its_own_scenario(string scenario, string doubt, Verdict expected)
     {
         var issue = new KnownIssue("U-04", "link") { Scenario = scenario };
         var shown = CampaignSample.Judgement(Verdict.Invalid);
         var cutShort = Judgement(
             Verdict.Unknown,
             [new Untested(UntestedReason.NotReached, "kill", "why")],
-            [new Finding("kind", "why") { IsDoubt = true }]);
+            [new Finding(doubt, "why") { IsDoubt = true }]);
         var judgement = new RunVerdict([.. shown.Results, .. cutShort.Results]) { Causes = [shown.Causes[0] with { Known = $"{issue}" }] };
         var outcome = CampaignSample.Outcome(Quiet, Verdict.Invalid) with
         {
