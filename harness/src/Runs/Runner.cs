@@ -45,6 +45,7 @@ public sealed class Runner
     private volatile PlanExecutor? _executor;
     private volatile bool _isStuck;
     private bool _hangs;
+    private Task _raftWatch = Task.CompletedTask;
     private Action _giveUp = () => { };
 
     public Runner(RunSetup setup)
@@ -146,13 +147,13 @@ public sealed class Runner
                 interruption.Abandon,
                 _setup.Cluster.Lost);
             var profile = await SetUpAsync(stopEarly.Token);
-            await WorkAsync(profile, interruption, stop.Token);
+            await WorkAsync(profile, interruption, stop.Token, watching.Token);
             await FinishAsync(interruption.Abandon);
         }
         finally
         {
             await watching.CancelAsync();
-            await watches.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.WhenAll(watches, _raftWatch).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -185,7 +186,8 @@ public sealed class Runner
     }
 
     /// <summary>Clients work while the plan is done to the cluster.</summary>
-    private async Task WorkAsync(NodeProfile profile, Interruption interruption, CancellationToken stop)
+    private async Task WorkAsync(
+        NodeProfile profile, Interruption interruption, CancellationToken stop, CancellationToken watching)
     {
         await using var cutShort = interruption.Stop.Register(() => _timeline.Record(RunEventKind.Note, RunNote.CutShort));
         var (cluster, control, time) = (_setup.Cluster, _setup.Control, _setup.Time);
@@ -223,6 +225,7 @@ public sealed class Runner
                 Forwarding = _clients.Forwarding,
             };
             await executor.RunAsync(interruption with { Stop = stop }, timeUp.Token);
+            _raftWatch = executor.KeepWatchingAsync(watching);
             await _clients.CoolDownAsync(stop);
         }
         finally

@@ -58,6 +58,13 @@ internal sealed class FastTime : TimeProvider
         return timer;
     }
 
+    /// <summary>Lets time pass in which no timer fires, as on a suspended machine.</summary>
+    public void Skip(TimeSpan duration)
+    {
+        lock (_lock)
+            _now += duration;
+    }
+
     private void CountRunning(int change) => Interlocked.Add(ref _running, change);
 
     private void ScheduleStep()

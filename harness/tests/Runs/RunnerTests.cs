@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Generation;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -139,19 +140,55 @@ public class RunnerTests
         Assert.That(data.OfType<RolloutEnded>().Select(end => end.RaftKey).OfType<uint>(), Is.EqualTo([2u, 4u]));
     }
 
-    private Runner RunnerOf(Plan plan)
+    [Test]
+    public async Task An_election_during_the_final_reads_is_recorded()
+    {
+        var control = new MemoryControl(_cluster)
+        {
+            Position = node => _stages.Contains(RunStage.FinalReads)
+                ? new LogPosition(99, 99) { Term = 2, Leads = node.Id == "n2" }
+                : new LogPosition(99, 99) { Term = 1, Leads = node.Id == "n1" },
+        };
+
+        await RunnerOf(QuietPlan, control).RunAsync(Interruption.None);
+
+        var elections = _timeline.Where(entry => entry.Data is RaftObserved { Change: RaftChange.LeaderElected });
+        Assert.That(elections.SelectMany(entry => entry.Nodes), Is.EqualTo(["n2"]));
+    }
+
+    [Test]
+    public async Task A_stall_of_the_suite_is_recorded()
     {
         var time = new FastTime(20);
+
+        await RunnerOf(QuietPlan, time: time, healing: () => time.Skip(TimeSpan.FromSeconds(3)))
+            .RunAsync(Interruption.None);
+
+        var stalls = _timeline.Select(entry => entry.Data).OfType<SuiteStalled>();
+        Assert.That(stalls.Select(stall => stall.Seconds), Has.Some.GreaterThan(2.8));
+    }
+
+    private static Plan QuietPlan =>
+        PlanGenerator.Generate(5, PlanSample.Settings with { Faults = [] }, PlanSample.Faults);
+
+    private Runner RunnerOf(Plan plan, MemoryControl? control = null, FastTime? time = null, Action? healing = null)
+    {
+        time ??= new FastTime(20);
         return new Runner(new RunSetup
         {
             Plan = plan,
             Cluster = _cluster,
-            Control = new MemoryControl(_cluster),
+            Control = control ?? new MemoryControl(_cluster),
             Workload = new MemoryWorkload(_cluster),
             Clock = new RunClock(time),
             WriteHistory = _history.Enqueue,
             WriteTimeline = _timeline.Enqueue,
-            StageBegan = _stages.Enqueue,
+            StageBegan = stage =>
+            {
+                _stages.Enqueue(stage);
+                if (stage == RunStage.Healing)
+                    healing?.Invoke();
+            },
         });
     }
 

@@ -83,6 +83,9 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         }
     }
 
+    /// <summary>Goes on recording elections and snapshots after the plan, until it is cancelled.</summary>
+    internal Task KeepWatchingAsync(CancellationToken cancellationToken) => _raft.WatchAsync(cancellationToken);
+
     private List<Task> StartSteps(Context run)
     {
         var tasks = new List<Task>();

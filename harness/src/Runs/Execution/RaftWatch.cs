@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>Polls the nodes' status while a plan runs, records what changes, and lets steps wait for such moments.</summary>
+/// <summary>Polls the nodes' status, records what changes, and lets steps wait for such moments.</summary>
 /// <param name="scene">The cluster.</param>
 /// <param name="timeline">Takes the changes, and tells of those of the membership.</param>
 /// <param name="retained">How many entries a node keeps behind a snapshot, at most.</param>
