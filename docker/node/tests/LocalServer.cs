@@ -1,7 +1,8 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
+using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Node.Tests;
 
@@ -16,7 +17,8 @@ internal sealed class LocalServer(Process process, IPEndPoint address) : IDispos
     /// <param name="demand">The name of that variable.</param>
     public static async Task<LocalServer> StartAsync(string command, string ready, string demand)
     {
-        var address = FindFreeAddress();
+        using var port = new ServerPort();
+        var address = port.Address;
         var words = command.Replace("PORT", address.Port.ToString(CultureInfo.InvariantCulture)).Split(' ');
         var program = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':')
             .Select(folder => Path.Combine(folder, words[0]))
@@ -32,23 +34,24 @@ internal sealed class LocalServer(Process process, IPEndPoint address) : IDispos
         })!;
         var server = new LocalServer(started, address);
         var serves = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var output = new ConcurrentQueue<string?>();
         started.OutputDataReceived += Watch;
         started.ErrorDataReceived += Watch;
         started.BeginOutputReadLine();
         started.BeginErrorReadLine();
-        try
-        {
-            await serves.Task.WaitAsync(TimeSpan.FromMinutes(2));
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(5));
+        if (await Task.WhenAny(serves.Task, started.WaitForExitAsync(timeout.Token)) == serves.Task)
             return server;
-        }
-        catch (TimeoutException)
-        {
-            server.Dispose();
-            throw;
-        }
+        var problem = started.HasExited ? $"exited with code {started.ExitCode}" : "did not get ready";
+        server.Dispose();
+        throw new InvalidOperationException($"{words[0]} {problem}: {string.Join('\n', output)}");
 
-        void Watch(object sender, DataReceivedEventArgs line) =>
-            _ = line.Data?.Contains(ready, StringComparison.Ordinal) == true && serves.TrySetResult();
+        void Watch(object sender, DataReceivedEventArgs line)
+        {
+            output.Enqueue(line.Data);
+            if (line.Data?.Contains(ready, StringComparison.Ordinal) == true)
+                serves.TrySetResult();
+        }
     }
 
     public void Dispose()
@@ -56,12 +59,5 @@ internal sealed class LocalServer(Process process, IPEndPoint address) : IDispos
         process.Kill();
         process.WaitForExit();
         process.Dispose();
-    }
-
-    private static IPEndPoint FindFreeAddress()
-    {
-        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return (IPEndPoint)socket.LocalEndPoint!;
     }
 }

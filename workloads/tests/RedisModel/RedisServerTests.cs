@@ -1,12 +1,12 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Workloads.Canaries;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Redis;
@@ -31,7 +31,8 @@ public sealed class RedisServerTests
         if (program is null)
             Assert.Ignore("redis-server is not on the PATH");
 
-        var address = FindFreeAddress();
+        using var port = new ServerPort();
+        var address = port.Address;
         string[] arguments =
         [
             "--bind", "127.0.0.1", "--port", address.Port.ToString(CultureInfo.InvariantCulture), "--save", "",
@@ -52,13 +53,6 @@ public sealed class RedisServerTests
             server.Kill();
             await server.WaitForExitAsync();
         }
-    }
-
-    private static IPEndPoint FindFreeAddress()
-    {
-        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return (IPEndPoint)socket.LocalEndPoint!;
     }
 
     private static async Task WaitForAsync(IPEndPoint address)

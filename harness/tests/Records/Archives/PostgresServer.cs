@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Archives;
 
@@ -15,7 +13,7 @@ internal sealed class PostgresServer : IDisposable
 
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-postgres-").FullName;
     private readonly string _programs;
-    private readonly int _port = FreePort();
+    private readonly ServerPort _port = new();
 
     private PostgresServer(string programs)
     {
@@ -25,7 +23,7 @@ internal sealed class PostgresServer : IDisposable
         StartAgain();
     }
 
-    public string Uri => $"postgres://tester:secret@127.0.0.1:{_port}/postgres";
+    public string Uri => $"postgres://tester:secret@127.0.0.1:{_port.Address.Port}/postgres";
 
     private string Data => Path.Combine(_folder, "data");
 
@@ -53,12 +51,13 @@ internal sealed class PostgresServer : IDisposable
     }
 
     public void StartAgain() =>
-        Run("pg_ctl", "-D", Data, "-w", "-t", "120", "-l", Path.Combine(_folder, "log"), "-o", $"-p {_port} -h 127.0.0.1 -k {_folder}", "start");
+        Run("pg_ctl", "-D", Data, "-w", "-t", "120", "-l", Path.Combine(_folder, "log"), "-o", $"-p {_port.Address.Port} -h 127.0.0.1 -k {_folder}", "start");
 
     public void Dispose()
     {
         if (File.Exists(Path.Combine(Data, "postmaster.pid")))
             Run("pg_ctl", "-D", Data, "-m", "immediate", "-w", "stop");
+        _port.Dispose();
         Directory.Delete(_folder, recursive: true);
     }
 
@@ -74,12 +73,5 @@ internal sealed class PostgresServer : IDisposable
         var told = process.StandardOutput.ReadToEnd();
         process.WaitForExit();
         Assert.That(process.ExitCode, Is.Zero, $"{program} {string.Join(' ', arguments)}: {told}");
-    }
-
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 }
