@@ -75,19 +75,17 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
     private static void AddInherited(
         ExplanationContext context, LogReplay replay, Dictionary<string, List<LoggedRequest>> skipped)
     {
-        var installs =
-            from node in context.Run.Nodes
-            from snapshot in context.Evidence.Logs.FindRestoredSnapshots(node)
-            orderby snapshot.End
-            select (node, snapshot);
-        foreach (var (node, snapshot) in installs)
+        foreach (var install in context.Evidence.Snapshots.OrderBy(window => window.End))
         {
+            // Only the log has the index, but its times can be too far off to match a line with a polled install.
+            var node = install.Nodes[0];
+            var covered = context.Evidence.Logs.FindRestoredSnapshots(node).Max(snapshot => (ulong?)snapshot.Index);
             var own = skipped.GetValueOrDefault(node, []);
             var sent = (
                 from sender in skipped
-                from requests in sender.Value.Where(one => one.Index <= snapshot.Index).GroupBy(replay.GroupOf)
+                from requests in sender.Value.Where(one => one.Index <= covered).GroupBy(replay.GroupOf)
                 let leadership = context.Evidence.Leadership.InGroup(requests.Key.Id)
-                where leadership.FindFirstLead(sender.Key, snapshot.Begin, snapshot.End) is not null
+                where leadership.FindFirstLead(sender.Key, install.Begin, install.End) is not null
                 from request in requests
                 select request).Except(own).ToList();
             if (sent.Count > 0)

@@ -13,6 +13,8 @@ namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 /// <summary>Two real disks. n2 started with the entries 15 to 211 unapplied, and lost their writes.</summary>
 public sealed class SkippedEntriesTests
 {
+    private const long Minute = 60_000_000_000;
+
     private static readonly Lazy<RunRecord> Disks = new(Read);
 
     [TestCase("n2", 14, 211, ExpectedResult = "known")]
@@ -22,7 +24,7 @@ public sealed class SkippedEntriesTests
     public string Only_the_backlog_of_the_restarted_node_is_excused(string node, int applied, int commit) =>
         Explain(Disks.Value, node, applied, commit);
 
-    /// <summary>n3 has a copy of n2's disk, and no backlog of its own.</summary>
+    /// <summary>n3 has a copy of n2's disk, and no backlog of its own. Only polling has the time of its install.</summary>
     [TestCase("n2", 1, 211, ExpectedResult = "known")]
     [TestCase("n1", 1, 211, ExpectedResult = "known new")]
     [TestCase("n2", 2, 211, ExpectedResult = "known new")]
@@ -41,8 +43,9 @@ public sealed class SkippedEntriesTests
             Disks = Disks.Value.Disks.Add(copy.Image),
             Timeline =
             [
-                RunEvent.Of(1, RaftObserved.Kind, "", [leader], new GroupLeaderSeen(group)),
-                new RunEvent(3, RunEventKind.Healed, "", [], ""),
+                RunEvent.Of(Minute, RaftObserved.Kind, "", [leader], new GroupLeaderSeen(group)),
+                RunEvent.Of(Minute, RaftObserved.Kind, "", ["n3"], new RaftObserved(RaftChange.SnapshotInstalled, 2)),
+                new RunEvent(Minute + 1, RunEventKind.Healed, "", [], ""),
             ],
         };
 
