@@ -51,7 +51,8 @@ internal sealed class PostgresServer : IDisposable
     }
 
     public void StartAgain() =>
-        Run("pg_ctl", "-D", Data, "-w", "-t", "120", "-l", Path.Combine(_folder, "log"), "-o", $"-p {_port.Address.Port} -h 127.0.0.1 -k {_folder}", "start");
+        Run("pg_ctl", "-D", Data, "-w", "-t", "120", "-l", Path.Combine(_folder, "log"),
+            "-o", $"-p {_port.Address.Port} -h 127.0.0.1 -k {_folder}", "start");
 
     public void Dispose()
     {
