@@ -77,9 +77,11 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
     {
         foreach (var install in context.Evidence.Snapshots.OrderBy(window => window.End))
         {
-            // Only the log has the index, but its times can be too far off to match a line with a polled install.
+            // Only the log has the index, and a clock fault can move its line away from a polled install.
             var node = install.Nodes[0];
-            var covered = context.Evidence.Logs.FindRestoredSnapshots(node).Max(snapshot => (ulong?)snapshot.Index);
+            var logged = context.Evidence.Logs.FindRestoredSnapshots(node).ToList();
+            var near = logged.FindAll(snapshot => snapshot.Begin <= install.End && snapshot.End >= install.Begin);
+            var covered = (near.Count > 0 ? near : logged).Max(snapshot => (ulong?)snapshot.Index);
             var own = skipped.GetValueOrDefault(node, []);
             var sent = (
                 from sender in skipped

@@ -1,5 +1,7 @@
+using System.Text;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 
@@ -20,6 +22,24 @@ public sealed class NodeLogTests
         Assert.That(lines.Select(line => line.Offset), Is.EqualTo(new long[] { 0, 3, 25, 51, 73 }));
         Assert.That(lines.Select(line => line.Time / Second), Is.EqualTo(new long?[] { null, 5, 7, 7, 7 }));
         Assert.That(new NodeLog("n1", file, []).Read().Select(line => line.Time), Has.All.Null);
+    }
+
+    /// <summary>The cluster is made at 3 s, which is 08:21:47.5 UTC. The node is ready at 20 s.</summary>
+    [TestCase("2026/12/28 08:21:48", ExpectedResult = 4.5)]
+    [TestCase("2026/12/28 08:21:47", ExpectedResult = 3.5)]
+    [TestCase("2026/12/28 08:22:04", ExpectedResult = 20.5)]
+    [TestCase("2026/12/28 14:06:48", ExpectedResult = 4.5)]
+    [TestCase("2026/12/27 22:21:48", ExpectedResult = 4.5)]
+    [TestCase("2026/12/28 08:21:46", ExpectedResult = 20)]
+    [TestCase("2026/12/28 08:22:05", ExpectedResult = 20)]
+    public double? The_wall_clock_places_a_log_in_any_time_zone_unless_the_node_disagrees(string stamp)
+    {
+        var clock = new TimeOfDay(new DateTimeOffset(2026, 12, 28, 8, 21, 47, 500, TimeSpan.Zero));
+        var made = RunEvent.Of(3 * Second, RunEventKind.Note, RunNote.ClusterMade, [], clock);
+        var ready = new RunEvent(20 * Second, RunEventKind.NodeStart, StartReason.First, ["n1"], null);
+        var file = DiskFile.Of("node.log", Encoding.ASCII.GetBytes($"{stamp} starting"));
+
+        return new NodeLog("n1", file, [made, ready]).Read().Single().Time / (double)Second;
     }
 
     [Test]

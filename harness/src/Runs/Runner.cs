@@ -124,7 +124,7 @@ public sealed class Runner
             dead.Token);
         using var watching = CancellationTokenSource.CreateLinkedTokenSource(interruption.Abandon);
         Begin(RunStage.Starting);
-        _timeline.Record(RunEventKind.Note, RunNote.ClusterMade);
+        _timeline.RecordData(RunEventKind.Note, RunNote.ClusterMade, [], new TimeOfDay(_setup.Time.GetUtcNow()));
         _keeper.UseSeed(await SeedStore.CreateAsync(
             _setup.Plan, _setup.Cluster, _setup.Control, _workarounds, _setup.Time, stop.Token));
         using (_timeline.Waits.Begin("the nodes to start"))

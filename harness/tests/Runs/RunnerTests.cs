@@ -168,6 +168,15 @@ public class RunnerTests
         Assert.That(stalls.Select(stall => stall.Seconds), Has.Some.GreaterThan(2.8));
     }
 
+    [Test]
+    public async Task The_wall_clock_is_recorded_before_any_node_starts()
+    {
+        await RunnerOf(QuietPlan).RunAsync(Interruption.None);
+
+        var early = _timeline.TakeWhile(entry => entry.Kind != RunEventKind.NodeStart);
+        Assert.That(early.Single(entry => entry.Data is TimeOfDay).Name, Is.EqualTo(RunNote.ClusterMade));
+    }
+
     private static Plan QuietPlan =>
         PlanGenerator.Generate(5, PlanSample.Settings with { Faults = [] }, PlanSample.Faults);
 

@@ -34,19 +34,34 @@ public sealed class SkippedEntriesTests
         string leader, int group, int? snapshot)
     {
         var line = snapshot is null ? "" : $"INFO: 3 [commit: {snapshot}] restored snapshot [index: {snapshot}, term: 2]";
-        var log = new Disk("n3").With("node.log", Encoding.ASCII.GetBytes(line));
+        return ExplainCopy(
+            line,
+            RunEvent.Of(Minute, RaftObserved.Kind, "", [leader], new GroupLeaderSeen(group)),
+            RunEvent.Of(Minute, RaftObserved.Kind, "", ["n3"], new RaftObserved(RaftChange.SnapshotInstalled, 2)));
+    }
+
+    [TestCase("n2", "n1", ExpectedResult = "known new")]
+    [TestCase("n1", "n2", ExpectedResult = "known")]
+    public string Each_snapshot_brings_only_the_loss_that_its_own_index_covers(string first, string second) => ExplainCopy(
+        """
+        2026/01/01 00:00:00 ready
+        raft2026/01/01 00:00:10 INFO: 3 [commit: 100] restored snapshot [index: 100, term: 2]
+        raft2026/01/01 00:00:50 INFO: 3 [commit: 211] restored snapshot [index: 211, term: 3]
+        """,
+        new RunEvent(0, RunEventKind.NodeStart, StartReason.First, ["n3"], "ready"),
+        RunEvent.Of(0, RaftObserved.Kind, "", [first], new GroupLeaderSeen(1)),
+        RunEvent.Of(Minute / 2, RaftObserved.Kind, "", [second], new GroupLeaderSeen(1)));
+
+    private static string ExplainCopy(string lines, params RunEvent[] timeline)
+    {
+        var log = new Disk("n3").With("node.log", Encoding.ASCII.GetBytes(lines));
         var copy = Disks.Value.Disks[1].Files.Aggregate(log, (disk, file) =>
             disk.With(file.Path.Replace("n2", "n3", StringComparison.Ordinal), Captured.Bytes(file), file.Mode));
         var run = Disks.Value with
         {
             Nodes = ["n1", "n2", "n3"],
             Disks = Disks.Value.Disks.Add(copy.Image),
-            Timeline =
-            [
-                RunEvent.Of(Minute, RaftObserved.Kind, "", [leader], new GroupLeaderSeen(group)),
-                RunEvent.Of(Minute, RaftObserved.Kind, "", ["n3"], new RaftObserved(RaftChange.SnapshotInstalled, 2)),
-                new RunEvent(Minute + 1, RunEventKind.Healed, "", [], ""),
-            ],
+            Timeline = [.. timeline, new RunEvent(Minute + 1, RunEventKind.Healed, "", [], "")],
         };
 
         return Explain(run, "n2", 14, 211);

@@ -11,8 +11,10 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Logs;
 /// <summary>The log of one node of a stored run, for a reader.</summary>
 internal sealed class StoredLog(StoredRun run, DiskImage disk, DiskFile file)
 {
-    /// <summary>Logs tell only the second, and a node's clock is tied to the run's only by its first start.</summary>
+    /// <summary>Logs tell only the second, and older runs tie them to the timeline only by a node's first start.</summary>
     public const long TimeTolerance = 3_000_000_000;
+
+    private const long Second = 1_000_000_000;
 
     public string Node => disk.Node;
 
@@ -32,10 +34,11 @@ internal sealed class StoredLog(StoredRun run, DiskImage disk, DiskFile file)
     /// <summary>Every line has a time within the run, and none goes back, even if the node's clock was set.</summary>
     public IEnumerable<LogLine> Read()
     {
-        // The first line was written between the launch of the node and the event that says that it is ready.
-        var launched = run.Timeline.FirstOrDefault(entry => entry.Name == RunNote.ClusterMade)?.Time;
+        // Times are late by up to a second or, without the wall clock, the length of the first start. Take the middle.
+        var made = run.Timeline.FirstOrDefault(entry => entry.Name == RunNote.ClusterMade);
+        var launched = made?.Time;
         var ready = run.Timeline.FirstOrDefault(entry => entry.Kind == RunEventKind.NodeStart && IsOwn(entry))?.Time;
-        var early = ((ready - launched) / 2) ?? 0;
+        var early = ((made?.Data is TimeOfDay ? Second : ready - launched) / 2) ?? 0;
         var (end, last) = (run.Timeline.LastOrDefault()?.Time ?? 0, launched ?? 0);
         foreach (var line in new NodeLog(Node, file, run.Timeline).Read())
         {
