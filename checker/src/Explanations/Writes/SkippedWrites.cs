@@ -47,7 +47,7 @@ internal sealed class SkippedWrites
         {
             "replica-differs" or "log-not-applied" => _rows.Contains(key),
             "lost-version" => finding.Operations.Any(_lost.Contains),
-            "lost-value" or "stale-value" => _keys.Contains(key),
+            "lost-value" or "stale-value" => _keys.Contains(key) && finding.Operations.Any(_lost.Contains),
             "value-twice" => finding.Operations.Any(_unopposed.Contains),
             _ => false,
         };

@@ -86,6 +86,16 @@ internal sealed partial class LoggedRun
 
     public (Verdict Before, Verdict After) Check(string model, IssueExplanation explanation, out IssueOutcome outcome)
     {
+        var context = CreateContext(explanation);
+        explanation.Apply(context);
+        outcome = context.Outcome;
+        var checker = new ModelChecker(model, model) { Initial = model == "bank-balances" ? 100 : OperationValue.Nil };
+        return (checker.Check(context.Run, CancellationToken.None).Verdict,
+            checker.Check(context.Evidence.History.ApplyTo(context.Run), CancellationToken.None).Verdict);
+    }
+
+    public ExplanationContext CreateContext(IssueExplanation explanation)
+    {
         var canaries =
             from operation in History
             where operation is { Type: OperationType.Invoke, Function: not FunctionName.Delete }
@@ -96,12 +106,7 @@ internal sealed partial class LoggedRun
         var run = new RunRecord { History = new History(History), Canaries = [.. canaries] };
         var evidence = new RunEvidence(run, [], ClientRequest.Of, CancellationToken.None);
         evidence.Share(() => new LogReplay(Groups.ConvertAll(Replay), []));
-        var context = new ExplanationContext(evidence, new ExplainedIssue("K-1", "K-1", [explanation]));
-        explanation.Apply(context);
-        outcome = context.Outcome;
-        var checker = new ModelChecker(model, model) { Initial = model == "bank-balances" ? 100 : OperationValue.Nil };
-        return (checker.Check(run, CancellationToken.None).Verdict,
-            checker.Check(evidence.History.ApplyTo(run), CancellationToken.None).Verdict);
+        return new ExplanationContext(evidence, new ExplainedIssue("K-1", "K-1", [explanation]));
     }
 
     private static OperationValue Unanswered(string function, OperationValue value) => function switch
