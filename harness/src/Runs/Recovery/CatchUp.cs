@@ -45,17 +45,21 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
     {
         using var wait = timeline.Waits.Begin($"{node.Id} to apply entry {committed}");
         var start = time.GetTimestamp();
-        var (last, since, moved) = ((LogPosition?)null, start, start);
+        var (last, polled) = ((LogPosition?)null, start);
+        var (idle, standstill) = (TimeSpan.Zero, TimeSpan.Zero);
         await Repeat.UntilAsync(
             async stop =>
             {
                 var position = await control.FindPositionAsync(node, AskLimit, stop);
-                if ((position?.Applied, position?.Logged, position?.Snapshot) != (last?.Applied, last?.Logged, last?.Snapshot))
-                    moved = time.GetTimestamp();
-                if (position is not { Follows: true } || position.Value.Applied != last?.Applied)
-                    since = time.GetTimestamp();
-                last = position;
-                return last?.Applied >= committed || node.State != NodeState.Running || time.GetElapsedTime(since) >= StandstillLimit;
+
+                // A longer gap between two polls is a stall of the suite, in which the node may not have run either.
+                var now = time.GetTimestamp();
+                var watched = TimeSpan.FromTicks(Math.Min(time.GetElapsedTime(polled, now).Ticks, (Pause + AskLimit).Ticks));
+                var hasMoved = (position?.Applied, position?.Logged, position?.Snapshot) != (last?.Applied, last?.Logged, last?.Snapshot);
+                idle = hasMoved ? TimeSpan.Zero : idle + watched;
+                standstill = position is { Follows: true } seen && seen.Applied == last?.Applied ? standstill + watched : TimeSpan.Zero;
+                (last, polled) = (position, now);
+                return last?.Applied >= committed || node.State != NodeState.Running || standstill >= StandstillLimit;
             },
             Pause,
             limit,
@@ -64,7 +68,7 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
         var applied = last?.Applied;
         if (last is { } known && limit > TimeSpan.Zero)
         {
-            var observed = new ReplicaObserved(known.Applied, committed, known.Snapshot, time.GetElapsedTime(moved).TotalSeconds)
+            var observed = new ReplicaObserved(known.Applied, committed, known.Snapshot, idle.TotalSeconds)
             {
                 Group = Group,
                 Members = applied >= committed ? await ListMembersAsync(node, cancellationToken) : null,

@@ -111,6 +111,27 @@ public class CatchUpTests
         Assert.That(result.Findings.Select(finding => (finding.Kind, finding.Node)), Is.EqualTo(new[] { ("replica-stalled", "n3") }));
     }
 
+    [TestCase(20, true, ExpectedResult = "")]
+    [TestCase(20, false, ExpectedResult = "replica-stalled " + RunNote.NotCaughtUp)]
+    [TestCase(90, true, ExpectedResult = RunNote.NotCaughtUp)]
+    public async Task<string> A_stall_of_the_suite_does_not_count_against_a_replica(int seconds, bool catchesUp)
+    {
+        var asked = 0;
+        _control.Position = node =>
+        {
+            if (node.Id != "n3" || (++asked > 5 && catchesUp))
+                return new LogPosition(100, 100);
+            if (asked == 3)
+                _time.Skip(TimeSpan.FromSeconds(seconds));
+            return new LogPosition(100, 40) { Follows = true };
+        };
+
+        await Wait();
+
+        var result = new ProgressChecker().Check(new RunRecord { History = new History([]), Timeline = [.. _events.All] }, default);
+        return string.Join(' ', result.Findings.Select(finding => finding.Kind).Concat(Notes.Select(note => note.Name)));
+    }
+
     [Test]
     public async Task A_replica_that_lists_other_members_than_the_rest_is_a_violation()
     {
