@@ -52,7 +52,7 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
             {
                 var position = await control.FindPositionAsync(node, AskLimit, stop);
 
-                // A longer gap between two polls is a stall of the suite, in which the node may not have run either.
+                // Time beyond one pause and one request is a stall of the suite, in which the node may not have run either.
                 var now = time.GetTimestamp();
                 var watched = TimeSpan.FromTicks(Math.Min(time.GetElapsedTime(polled, now).Ticks, (Pause + AskLimit).Ticks));
                 var hasMoved = (position?.Applied, position?.Logged, position?.Snapshot) != (last?.Applied, last?.Logged, last?.Snapshot);
