@@ -68,7 +68,7 @@ internal sealed partial class ReferencesTests
         !Path.Exists(Path.Combine(Checkout.Root, link.File))
         || (link.Anchor.Length > 0 && !ManualPage.Read(link.File).Anchors.Contains(link.Anchor, StringComparer.Ordinal)));
 
-    [GeneratedRegex(@"^#+ (?<id>\d+(\.\d+)?) |^\| (?<id>[DHU]-\d+) \|", Options, matchTimeoutMilliseconds: 5000)]
+    [GeneratedRegex(@"^#+ (?<id>\d+(\.\d+)?) |^\| (?<id>[DHU]-\d+) [|<]", Options, matchTimeoutMilliseconds: 5000)]
     private static partial Regex Definition();
 
     /// <summary>A section with three numbers, or after the name of another document, is not one of the specification.</summary>
