@@ -20,6 +20,8 @@ public sealed class ReleasedStoresTests : IDisposable
     [TestCase("store-f87a7f5-valid", 0)]
     [TestCase("store-8ca28e62-valid", 0)]
     [TestCase("store-8ca28e62-invalid", 1)]
+    [TestCase("store-d875bd25-valid", 0)]
+    [TestCase("store-d875bd25-invalid", 1)]
     public async Task A_released_run_keeps_its_verdict(string name, int code)
     {
         await UnpackAsync(name);
