@@ -13,12 +13,14 @@ internal static class DocsCommand
     public static Command Create(ImmutableArray<Fault> faults)
     {
         var folder = new Argument<string>("folder") { Description = "An existing folder. The files are replaced." };
-        var command = new Command("docs", "Write the reference pages faults.md and scenarios.md, and the JSON Schemas.") { folder };
+        var command = new Command("docs", "Write the generated pages of the manual, and the JSON Schemas.") { folder };
         command.SetAction(parsed =>
         {
             var path = parsed.GetRequiredValue(folder);
             if (!Directory.Exists(path))
                 throw new BadInputException($"{path} is not a folder: create it, or name another one.");
+            var root = parsed.RootCommandResult.Command;
+            File.WriteAllText(Path.Combine(path, "commands.md"), CommandReference.Format(root));
             File.WriteAllText(Path.Combine(path, "faults.md"), CataloguePages.FormatFaults(faults));
             File.WriteAllText(Path.Combine(path, "scenarios.md"), CataloguePages.FormatScenarios(ScenarioCatalogue.All));
             foreach (var (name, text) in SchemaFiles.All)
@@ -27,7 +29,7 @@ internal static class DocsCommand
                 File.WriteAllText(Path.Combine(path, name), text);
             }
 
-            parsed.InvocationConfiguration.Output.WriteLine($"Wrote faults.md, scenarios.md and the schemas in {path}.");
+            parsed.InvocationConfiguration.Output.WriteLine($"Wrote the pages and the schemas in {path}.");
         });
         return command;
     }

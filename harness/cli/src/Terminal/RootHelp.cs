@@ -14,7 +14,7 @@ internal static class RootHelp
         "explain > bug.md",
     ];
 
-    private static readonly (string Title, (string Name, string Line)[] Commands)[] Groups =
+    public static readonly (string Title, (string Name, string Line)[] Commands)[] Groups =
     [
         ("Test a build",
         [

@@ -9,6 +9,7 @@ public sealed class CataloguePagesTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
+    [TestCase("commands.md")]
     [TestCase("faults.md")]
     [TestCase("scenarios.md")]
     [TestCase("schemas/campaign.schema.json")]
