@@ -15,17 +15,16 @@ internal static class ExcusedWorkloads
     public static ImmutableArray<CheckResult> Check(
         RunEvidence evidence, List<ExplanationContext> showed, ImmutableArray<KeyValuePair<string, History>> workloads)
     {
-        var proofs = showed.SelectMany(context => context.Explained)
-            .Where(finding => finding.Capture is null)
-            .SelectMany(finding => finding.Operations)
-            .ToHashSet();
         var untested = evidence.NotTested.ToList();
         foreach (var (name, history) in workloads)
         {
-            // A workload that had no violation has passed on the evidence as it was recorded.
-            if (!history.Any(operation => proofs.Contains(operation.Index)))
-                continue;
             var own = history.Select(operation => operation.Index).ToHashSet();
+            var issue = showed.Find(context => context.Explained.Exists(finding =>
+                finding.Capture is null && finding.Operations.Any(own.Contains)))?.Issue.Id;
+
+            // A workload that had no violation has passed on the evidence as it was recorded.
+            if (issue is null)
+                continue;
             var weakened = evidence.History.Weakened;
             untested.AddRange(
                 from attempt in evidence.Attempts
@@ -34,7 +33,10 @@ internal static class ExcusedWorkloads
                 group index by attempt.Request.Writes into kind
                 let share = new ExcusedEvidence(kind.Count(weakened.Contains), kind.Count(), kind.Key ? "writes" : "reads")
                 where share.Count * 2 > share.Total
-                select new Untested(UntestedReason.NotReached, name, $"known issues excused {share}"));
+                select new Untested(UntestedReason.NotReached, name, $"known issues excused {share}")
+                {
+                    Issue = issue,
+                });
         }
 
         ImmutableArray<Finding> findings =
@@ -43,6 +45,7 @@ internal static class ExcusedWorkloads
             {
                 IsDoubt = true,
                 Subject = item.Name,
+                Issue = item.Issue,
             }),
         ];
         var result = new CheckResult(Name, Verdict.Unknown, findings, ImmutableSortedDictionary<string, long>.Empty);

@@ -16,4 +16,7 @@ public sealed record ExplainedIssue(string Id, string Label, ImmutableArray<Issu
 
     /// <summary>Whether the run is its scenario. Its triggers are then counted even if nothing went wrong.</summary>
     public bool IsProvoked { get; init; }
+
+    /// <summary>The checkers that it quarantines in this run.</summary>
+    public ImmutableArray<string> Quarantines { get; init; } = [];
 }

@@ -6,6 +6,9 @@ internal enum ExplanationStage
     /// <summary>Changes operations to what the disks prove.</summary>
     Correct,
 
+    /// <summary>The same, where the proof assumes an order between the logs of several groups.</summary>
+    Infer,
+
     /// <summary>Demands less of some operations.</summary>
     Weaken,
 

@@ -8,7 +8,8 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
 /// Applies the explanations of known issues to a run's evidence, one after the other, and checks it again. A violation
-/// that disappears belongs to that issue; whatever remains is new. How findings are grouped plays no part.
+/// that disappears belongs to that issue; whatever remains is new, unless it is quarantined. How findings are
+/// grouped plays no part.
 /// </summary>
 /// <param name="run">The run.</param>
 /// <param name="check">Runs the checker whose result has this place in the verdict.</param>
@@ -41,7 +42,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         }
 
         for (var place = 0; place < results.Length; place++)
-            results[place] = Excuse(evidence, contexts, place, results[place]);
+            results[place] = QuarantinedChecks.Apply(contexts, Excuse(evidence, contexts, place, results[place]));
         var showed = contexts.FindAll(context => context.Explained.Count > 0);
         var causes = new ExplainedCauses(evidence, invocation => RequestOf(invocation).Commands[0]);
         if (showed.Count == 0)
@@ -66,6 +67,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
                {
                    Excused = outcome.Showed ? outcome.Excused : [],
                    Declined = isInvalid ? outcome.Declined : [],
+                   Quarantined = QuarantinedChecks.FindCheckers(results, outcome.Id),
                },
         ];
     }

@@ -35,6 +35,9 @@ public sealed record Finding(string Kind, string Message)
     /// </summary>
     public string? Subject { get; init; }
 
+    /// <summary>For an inconclusive finding: the id of the known issue that prevented the check.</summary>
+    public string? Issue { get; init; }
+
     /// <summary>
     /// What tells this bug from others of the same kind, such as the node's error or the way in which a file was
     /// forged. It is short, has no node, number or path, and becomes part of <see cref="Cause.Signature"/>.

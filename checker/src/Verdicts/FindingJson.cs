@@ -14,6 +14,8 @@ internal static class FindingJson
             json.WriteBoolean("doubt"u8, value: true);
         if (finding.Subject is not null)
             json.WriteString("subject"u8, finding.Subject);
+        if (finding.Issue is not null)
+            json.WriteString("issue"u8, finding.Issue);
         if (finding.Variant is not null)
             json.WriteString("variant"u8, finding.Variant);
         JsonFields.WriteTextsIfAny(json, "frames", finding.Frames);
@@ -43,6 +45,7 @@ internal static class FindingJson
     public static Finding Parse(JsonElement finding) => new(JsonFields.Text(finding, "kind"), JsonFields.Text(finding, "message"))
     {
         Subject = JsonFields.OptionalText(finding, "subject"),
+        Issue = JsonFields.OptionalText(finding, "issue"),
         Variant = JsonFields.OptionalText(finding, "variant"),
         Frames = JsonFields.Texts(finding, "frames"),
         Key = JsonFields.OptionalText(finding, "key"),

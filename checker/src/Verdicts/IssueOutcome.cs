@@ -15,6 +15,9 @@ public sealed record IssueOutcome(string Id)
     /// <summary>The evidence that it weakened or corrected.</summary>
     public ImmutableArray<ExcusedEvidence> Excused { get; init; } = [];
 
+    /// <summary>The checkers whose violations its quarantine took. They count as not tested.</summary>
+    public ImmutableArray<string> Quarantined { get; init; } = [];
+
     /// <summary>Why it did not explain something that resembles it.</summary>
     public ImmutableArray<string> Declined { get; init; } = [];
 }

@@ -4,4 +4,8 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Reason">The category.</param>
 /// <param name="Name">The fault, workload, rollout step, command or check, as <c>--allow-skip</c> takes it.</param>
 /// <param name="Why">The evidence or the remedy, for a person.</param>
-public sealed record Untested(UntestedReason Reason, string Name, string Why);
+public sealed record Untested(UntestedReason Reason, string Name, string Why)
+{
+    /// <summary>The id of the known issue that prevented the test, if one did.</summary>
+    public string? Issue { get; init; }
+}

@@ -19,6 +19,8 @@ internal static class UntestedJson
             json.WriteString("reason"u8, Format(item.Reason));
             json.WriteString("name"u8, item.Name);
             json.WriteString("why"u8, item.Why);
+            if (item.Issue is not null)
+                json.WriteString("issue"u8, item.Issue);
             json.WriteEndObject();
         }
 
@@ -29,7 +31,10 @@ internal static class UntestedJson
         parent.TryGetProperty(Name, out var items) ? [.. items.EnumerateArray().Select(ParseItem)] : [];
 
     private static Untested ParseItem(JsonElement item) =>
-        new(ParseReason(JsonFields.Text(item, "reason")), JsonFields.Text(item, "name"), JsonFields.Text(item, "why"));
+        new(ParseReason(JsonFields.Text(item, "reason")), JsonFields.Text(item, "name"), JsonFields.Text(item, "why"))
+        {
+            Issue = JsonFields.OptionalText(item, "issue"),
+        };
 
     private static string Format(UntestedReason reason) => JsonNamingPolicy.KebabCaseLower.ConvertName(reason.ToString());
 

@@ -17,4 +17,7 @@ public enum UntestedReason
 
     /// <summary>A part of a check has nothing to decide in this run. This never affects a verdict.</summary>
     NotApplicable,
+
+    /// <summary>The check found violations, in a kind of plan in which a known issue spoils it.</summary>
+    Quarantined,
 }

@@ -31,8 +31,11 @@ public static class ShardLayout
     /// <summary>A key in a group that no workload uses.</summary>
     public static string ProbeKey(int group) => $"~{group}";
 
-    /// <summary>A DynamoDB table in a group. The node places an item by its table.</summary>
-    public static string Table(int group) => group == 1 ? "jepsen" : $"jepsen-{group}";
+    /// <summary>
+    /// A DynamoDB table in a group. The node places an item by its table. No other table's name may begin with this
+    /// one, or elastickv no longer finds it.
+    /// </summary>
+    public static string Table(int group) => $"jepsen-{group}";
 
     private static SortedDictionary<string, int> Starts(int groups)
     {

@@ -61,7 +61,11 @@ internal sealed class KnownIssueOptions
         {
             var lists = KnownIssueFile.ReadAll(sources);
             foreach (var (list, source) in lists.Zip(sources).Where(pair => pair.Second != KnownIssueFile.Shipped))
+            {
                 KnownIssueValidator.CheckNames(list, source, IssueScenarios.AllowedIn(list), FaultCatalogue.All);
+                QuarantineNames.Check(list, source);
+            }
+
             var byId = lists.SelectMany(list => list).GroupBy(issue => issue.Id, StringComparer.Ordinal);
             return [.. byId.Select(versions => versions.Last())];
         }

@@ -13,7 +13,7 @@ public static class KnownCauses
     /// <summary>The same causes, those that are known with the name of their issue. Nothing is left out.</summary>
     public static ImmutableArray<Cause> Name(ImmutableArray<Cause> causes, ImmutableArray<KnownIssue> issues, ImmutableArray<RunEvent> timeline)
     {
-        var bySymptom = Expected(issues, timeline).RemoveAll(issue => !issue.Explanations.IsEmpty);
+        var bySymptom = Expected(issues, timeline).RemoveAll(issue => !issue.MatchesBySymptom);
         return [.. causes.Select(cause => cause.Explained is null ? Name(cause, bySymptom) : cause)];
     }
 
@@ -69,17 +69,18 @@ public static class KnownCauses
     internal static ImmutableArray<CheckResult> RemainingResults(RunVerdict verdict) =>
         verdict.Remaining.IsEmpty ? verdict.Results : verdict.Remaining;
 
-    /// <summary>The issues of a run's nodes that have explanations.</summary>
+    /// <summary>The issues of a run's nodes that have explanations or a quarantine.</summary>
     internal static ImmutableArray<ExplainedIssue> Explain(
         ImmutableArray<KnownIssue> issues, Plan plan, ImmutableArray<RunEvent> timeline) =>
     [
         .. from issue in Expected(issues, timeline)
-           where !issue.Explanations.IsEmpty
+           where !issue.MatchesBySymptom
            select new ExplainedIssue(issue.Id, issue.ToString(), issue.CompleteExplanations())
            {
                Summary = issue.Summary,
                IsAvoided = plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id),
                IsProvoked = issue.Scenario is not null && issue.Scenario == plan.Scenario?.Name,
+               Quarantines = issue.Quarantine?.AppliesTo(plan, timeline) == true ? issue.Quarantine.Checkers : [],
            },
     ];
 
@@ -92,7 +93,7 @@ public static class KnownCauses
         var checkers = (
             from cause in verdict.Causes
             from issue in issues
-            where cause.Known == issue.ToString() && issue is { Signature.IsEmpty: true, Explanations.IsEmpty: true }
+            where cause.Known == issue.ToString() && issue is { Signature.IsEmpty: true, MatchesBySymptom: true }
             where PlanBegan.Find(run) is null || issue.UsesOldWording(cause)
             from part in cause.Parts
             select part.Checker).ToList();

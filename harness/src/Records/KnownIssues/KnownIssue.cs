@@ -20,6 +20,10 @@ public sealed record KnownIssue(string Id, string Link)
     [JsonPropertyName("explains")]
     public ImmutableArray<IssueExplanation> Explanations { get; init; } = [];
 
+    /// <summary>The area that it breaks throughout. What explanations leave there counts as not tested.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Quarantine? Quarantine { get; init; }
+
     /// <summary>How many triggers must pass without the bug before it may be fixed. A race needs more than one.</summary>
     public int Tries { get; init; } = 1;
 
@@ -50,6 +54,9 @@ public sealed record KnownIssue(string Id, string Link)
 
     /// <summary>The ids of other issues that its scenario does not avoid, because it needs what they leave out.</summary>
     public ImmutableArray<string> Despite { get; init; } = [];
+
+    /// <summary>Whether it accepts every cause that looks like it, for lack of a better description.</summary>
+    internal bool MatchesBySymptom => Explanations.IsEmpty && Quarantine is null;
 
     public override string ToString() => $"{Id} {Link}";
 

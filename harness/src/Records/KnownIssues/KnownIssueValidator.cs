@@ -77,7 +77,7 @@ public static class KnownIssueValidator
         CheckExplanations(issue, source, _ => []);
         _ = MatchesAnything(issue.After, issue, source);
         if (MatchesAnything(issue.Message, issue, source) && issue.Mechanism is null && issue.Signature.IsEmpty
-            && issue.Explanations.IsEmpty)
+            && issue.MatchesBySymptom)
         {
             var remedy = "give it a signature, a mechanism or a specific message, or it would match every cause";
             throw new MalformedInputException(source, 0, $"does not say what {issue.Id} looks like: {remedy}");
@@ -99,6 +99,7 @@ public static class KnownIssueValidator
                 throw new FormatException("an explanation is null: remove it");
             foreach (var explanation in issue.CompleteExplanations())
                 explanation.Validate(namesOf);
+            issue.Quarantine?.Validate();
         }
         catch (FormatException exception)
         {

@@ -18,6 +18,7 @@ public static class UntestedSection
         UntestedReason.Unsupported => "unsupported",
         UntestedReason.Unavailable => "unavailable",
         UntestedReason.Avoided => "avoided",
+        UntestedReason.Quarantined => "quarantined",
         _ => "not applicable",
     };
 }

@@ -39,6 +39,7 @@ public static class GapText
         UntestedReason.Unsupported => "unsupported",
         UntestedReason.Unavailable => "unavailable here",
         UntestedReason.Avoided => "avoided",
+        UntestedReason.Quarantined => "quarantined",
         _ => "not applicable",
     };
 }

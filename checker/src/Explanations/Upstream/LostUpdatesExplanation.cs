@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// </summary>
 public sealed record LostUpdatesExplanation : IssueExplanation
 {
-    internal override ExplanationStage Stage => ExplanationStage.Correct;
+    internal override ExplanationStage Stage => ExplanationStage.Infer;
 
     internal override void Apply(ExplanationContext context) =>
         LogProofs.Apply(context, corrections => new LostUpdates(corrections).Correct());

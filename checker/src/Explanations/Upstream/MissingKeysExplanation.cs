@@ -36,7 +36,8 @@ public sealed record MissingKeysExplanation(IssueTrigger When) : IssueExplanatio
         {
             var why =
                 $"{leader.Node} served clients without its keys ({context.Issue.Id}), so later results prove nothing";
-            evidence.NotTested.Add(new Untested(UntestedReason.NotReached, "consistency", why));
+            evidence.NotTested.Add(
+                new Untested(UntestedReason.NotReached, "consistency", why) { Issue = context.Issue.Id });
         }
     }
 }

@@ -93,7 +93,8 @@ internal sealed partial class NodeWithoutKeys(
             "retired-key: raft-log" => Lacks(MissedChanges.RaftKey) && hasLed,
             "snapshot-header" => Lacks(MissedChanges.RaftCutover) && isOwn,
             "registry-missing" or "registry-lost" => isOwn && window.Covers(time),
-            "replicas-differ" or "log-not-applied" or MechanismCatalogue.WriteLost or MechanismCatalogue.StaleRead
+            "replicas-differ" or "log-not-applied" or "log-not-applied: entries skipped"
+                or MechanismCatalogue.WriteLost or MechanismCatalogue.StaleRead
                 when finding.Capture is not null => Lacks(MissedChanges.Raft) && HasItsRows(),
             _ when evidence.MechanismOf(finding).Name == MechanismCatalogue.KeepsFailing =>
                 (isOwn || hasLed) && IsAboutKeys(finding),

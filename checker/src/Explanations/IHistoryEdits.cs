@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Checker.Histories;
 
-namespace Elastickv.Jepsen.Checker.Explanations.Writes;
+namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>What corrections need of the history's editor, which documents these members.</summary>
 internal interface IHistoryEdits

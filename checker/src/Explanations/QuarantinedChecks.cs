@@ -1,0 +1,66 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>
+/// Reports the unexplained violations of a quarantined checker under the issue that quarantines it. Nothing proves
+/// that they are that bug, so the check becomes inconclusive and never valid.
+/// </summary>
+internal static class QuarantinedChecks
+{
+    public static CheckResult Apply(List<ExplanationContext> contexts, CheckResult result)
+    {
+        if (contexts.Find(one => one.Issue.Quarantines.Contains(result.Checker)) is not { } context)
+            return result;
+        var violations = result.Violations.ToLookup(finding => CanCover(context.Evidence.MechanismOf(finding)));
+        var (covered, left) = (violations[true].ToList(), violations[false].ToList());
+        if (left.Count > 0)
+            context.Decline($"a quarantine covers only consistency and availability, not {left[0].Kind}");
+        if (covered.Count == 0)
+            return result;
+
+        context.Explained.AddRange(covered);
+        context.Count(covered.Count, covered.Count + left.Count, $"findings of {result.Checker} by quarantine");
+        var id = context.Issue.Id;
+        var why = $"it found violations, and known issue {id} spoils it in this kind of plan";
+        var doubt = new Finding("quarantined", $"Not tested: {result.Checker}: {why}.")
+        {
+            IsDoubt = true,
+            Subject = result.Checker,
+            Issue = id,
+        };
+
+        // Wrong replies also keep a workload from showing its witnesses. Other doubts have nothing to do with the bug.
+        var gaps = result.NotTested
+            .Select(gap => gap.Reason == UntestedReason.NotReached ? gap with { Issue = id } : gap)
+            .Append(new Untested(UntestedReason.Quarantined, result.Checker, why) { Issue = id });
+        var doubts = result.Findings.Where(finding => finding.IsDoubt)
+            .Select(finding => finding.Kind == "not-reached" ? finding with { Issue = id } : finding);
+        return result with
+        {
+            Verdict = left.Count > 0 ? Verdict.Invalid : Verdict.Unknown,
+            Findings = [.. left, doubt, .. doubts],
+            NotTested = [.. gaps],
+        };
+    }
+
+    /// <summary>The checkers whose violations the quarantine of an issue took.</summary>
+    public static ImmutableArray<string> FindCheckers(IEnumerable<CheckResult> results, string issue) =>
+    [
+        .. from result in results
+           where result.NotTested.Any(gap => gap.Reason == UntestedReason.Quarantined && gap.Issue == issue)
+           select result.Checker,
+    ];
+
+    /// <summary>
+    /// Lists what may be covered, so that cleartext, nonces, keys, stops and any future kind of finding still decide,
+    /// whichever checker reports them.
+    /// </summary>
+    private static bool CanCover(Mechanism mechanism) =>
+        mechanism.Scope is MechanismScope.Key or MechanismScope.Replicas or MechanismScope.Service
+        || mechanism.Name is MechanismCatalogue.KeepsFailing or "log-not-applied" or "row-not-logged"
+            or "dequeued-twice" or "incompatible-reads" or "not-empty"
+            or "redis-incompatible" or "dynamodb-incompatible" or "s3-incompatible" or "sqs-incompatible";
+}

@@ -1,0 +1,68 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Harness.Plans;
+
+namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+/// <summary>
+/// An area that a bug breaks throughout: a kind of plan, and the checkers whose violations prove nothing new there.
+/// A run must meet every condition that is given.
+/// </summary>
+public sealed record Quarantine
+{
+    /// <summary>The checkers that are about neither consistency nor availability.</summary>
+    private static readonly ImmutableArray<string> AlwaysDeciding =
+    [
+        "canary-scan", "readable-keys", "bytes", "nonces", "writer-registry", "sidecars", "key-operations",
+        "refusals", "admin", "rollout", "coverage", "stats", "compaction", "error-codes", "replies",
+    ];
+
+    /// <summary>The checkers that the bug spoils, as <c>verdict.json</c> names them.</summary>
+    public ImmutableArray<string> Checkers { get; init; } = [];
+
+    /// <summary>The run has at least so many Raft groups.</summary>
+    public int? MinGroups { get; init; }
+
+    /// <summary>The run has one of these workloads.</summary>
+    public ImmutableArray<string> Workloads { get; init; } = [];
+
+    /// <summary>The run injected one of these faults. It is not enough that one was planned.</summary>
+    public ImmutableArray<string> Faults { get; init; } = [];
+
+    /// <summary>The run is one of these scenarios.</summary>
+    public ImmutableArray<string> Scenarios { get; init; } = [];
+
+    /// <summary>Whether a checker may be quarantined. Those of cleartext and nonces, for example, may not.</summary>
+    public static bool CanName(string checker) => !AlwaysDeciding.Contains(checker);
+
+    internal bool AppliesTo(Plan plan, ImmutableArray<RunEvent> timeline) =>
+        plan.Settings.GroupCount >= (MinGroups ?? 0)
+        && Allows(Workloads, plan.Settings.Workload.Split(',', StringSplitOptions.TrimEntries))
+        && Allows(Faults, timeline.Where(entry => entry.Kind == RunEventKind.FaultBegin).Select(entry => entry.Name))
+        && Allows(Scenarios, [plan.Scenario?.Name ?? ""]);
+
+    /// <exception cref="FormatException">It would cover nothing or too much; the message has the remedy.</exception>
+    internal void Validate()
+    {
+        if (Checkers.IsEmpty)
+            throw new FormatException("the quarantine lacks \"checkers\": list those that the bug spoils");
+        if (Checkers.Concat(Workloads).Concat(Faults).Concat(Scenarios).Any(string.IsNullOrWhiteSpace))
+            throw new FormatException("the quarantine has an empty name: complete or remove it");
+        if (Checkers.FirstOrDefault(AlwaysDeciding.Contains) is { } checker)
+        {
+            throw new FormatException($"{checker} cannot be quarantined, only checks of consistency and availability: "
+                + "describe its findings under \"explains\"");
+        }
+
+        if (MinGroups < 2)
+            throw new FormatException("\"min-groups\" must be 2 or more");
+        if (MinGroups is null && Workloads.IsEmpty && Faults.IsEmpty && Scenarios.IsEmpty)
+        {
+            throw new FormatException("the quarantine would cover every run: "
+                + "give \"min-groups\", \"workloads\", \"faults\" or \"scenarios\"");
+        }
+    }
+
+    private static bool Allows(ImmutableArray<string> names, IEnumerable<string> ofRun) =>
+        names.IsEmpty || ofRun.Any(names.Contains);
+}
