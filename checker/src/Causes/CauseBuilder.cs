@@ -38,7 +38,7 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
             Nodes = Names(shown.Select(clue => clue.Node)),
             Keys = Names(shown.Select(clue => clue.Finding.Key)),
             Consequences = Names(clues.Where(clue => clue.IsViolation && !IsSameKind(clue, strongest)).Select(NameOfKind)),
-            InFlight = RequestsInFlight.Of(run.History, nameOf, proofs.FindAll(clue => !clue.IsAdded && !clue.Finding.Frames.IsEmpty)),
+            InFlight = RequestsInFlight.Of(run.History, nameOf, proofs.FindAll(clue => clue.Finding is { File: null, Frames.IsEmpty: false })),
         };
     }
 
@@ -56,7 +56,7 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
 
     private static string Describe(Mechanism mechanism, Clue first) => SplitSignature(first) switch
     {
-        [_, var variant] when !first.Finding.Frames.IsEmpty => $"a node crashes with {variant}",
+        [_, var variant] when IsStop(first) && !first.Finding.Frames.IsEmpty => $"a node crashes with {variant}",
         [_, var variant] when HaltedFirst(mechanism, first) => $"a node halted and cannot restart: {variant}",
         _ when first.Finding is { Kind: MechanismCatalogue.NotLinearizable, Subject: { } rule } =>
             $"{mechanism.What}: {rule}",

@@ -83,7 +83,7 @@ public sealed partial class NodeLog(string node, DiskFile file, ImmutableArray<R
         }
     }
 
-    private static DateTime? TimeOf(string line) =>
+    internal static DateTime? TimeOf(string line) =>
         TimeStamp().Match(line) is { Success: true } stamp && DateTime.TryParseExact(stamp.Groups["time"].Value, "yyyy/MM/dd HH:mm:ss", CultureInfo.InvariantCulture, DateTimeStyles.None, out var time)
             ? time
             : null;

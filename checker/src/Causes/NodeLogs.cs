@@ -12,7 +12,6 @@ internal sealed class NodeLogs(RunRecord run)
 
     /// <summary>One halt is logged by several layers within this many nanoseconds.</summary>
     private const long Burst = 2_000_000_000;
-    private const int MaxText = 1000;
 
     private readonly Dictionary<string, List<(NodeError Error, Finding Place)>> _reports = new(StringComparer.Ordinal);
 
@@ -30,13 +29,12 @@ internal sealed class NodeLogs(RunRecord run)
     public IEnumerable<Finding> FindHalts(string node)
     {
         Finding? previous = null;
-        foreach (var (error, place) in Reports(node).Where(report => !report.Error.IsRace))
+        foreach (var (error, place) in Reports(node).Where(report => report.Error is { IsRace: false, IsRecovered: false }))
         {
             var isNew = previous is null || place.Time - previous.Time > Burst;
             previous = place;
-            var text = error.Text.Length <= MaxText ? error.Text : error.Text[..MaxText] + "…";
             if (isNew)
-                yield return place with { Message = $"{node} halted: {text}", Variant = error.Signature, Frames = error.Frames };
+                yield return place with { Message = $"{node} halted: {error.ShortText}", Variant = error.Signature, Frames = error.Frames };
         }
     }
 
@@ -45,7 +43,7 @@ internal sealed class NodeLogs(RunRecord run)
             .Select(line => RestoredSnapshot.Parse(line.Text, line.Time ?? 0))
             .OfType<RestoredSnapshot>();
 
-    private List<(NodeError Error, Finding Place)> Reports(string node)
+    public List<(NodeError Error, Finding Place)> Reports(string node)
     {
         if (_reports.TryGetValue(node, out var reports))
             return reports;

@@ -46,7 +46,7 @@ internal static partial class NodeStops
             seen[(node, message)] = ordinal + 1;
             var error = FindCrash(output.IsDefaultOrEmpty ? [message] : output, code)
                 ?? (FatalReports.IsStackLine(message) ? logs.FindCrash(node, message, ordinal) : null)
-                ?? Describe(code, FindFatalLine(output) ?? message);
+                ?? Describe(code, FatalLine.Find(output, code) ?? message);
             stops.Add(new NodeStop(happened, code, error, Classify(run, happened, code, error)));
         }
 
@@ -66,10 +66,6 @@ internal static partial class NodeStops
 
     private static NodeError? FindCrash(ImmutableArray<string> output, int? code) =>
         FatalReports.Parse(output).LastOrDefault(error => error.IsCrash && (!error.IsRace || code == RaceCode));
-
-    /// <summary>A node's background tasks may still log after it has said why it stops.</summary>
-    private static string? FindFatalLine(ImmutableArray<string> output) =>
-        output.IsDefault ? null : output.LastOrDefault(line => line.Contains(" failed to serve: ", StringComparison.Ordinal));
 
     /// <summary>The last line tells nothing if a signal ended the process, or if it is the end of a lost stack.</summary>
     private static NodeError Describe(int? code, string message)
@@ -96,7 +92,10 @@ internal static partial class NodeStops
             || (happened.Name != StartReason.DroppedFlags && FlagError().IsMatch(ErrorSignature.Innermost(error.Text)));
         if (complains && !error.IsCrash)
             return NodeStopKind.WrongFlags;
-        return TamperedStarts.Contains(happened.Name) ? NodeStopKind.Demanded : NodeStopKind.Unprovoked;
+
+        // A crash also keeps a node from starting, but shows that a check is missing.
+        var isOrderly = code is null or FatalLine.ExitCode;
+        return isOrderly && TamperedStarts.Contains(happened.Name) ? NodeStopKind.Demanded : NodeStopKind.Unprovoked;
     }
 
     [GeneratedRegex(

@@ -20,6 +20,14 @@ internal static class SingleKindMechanisms
             "user data is readable in row keys",
             "no user data is in cleartext on a disk"),
         Create(
+            "key-guessable",
+            "a data key is not random",
+            "a data key is 32 bytes from a cryptographic random source"),
+        Create(
+            LoggedPanics.RecoveredKind,
+            "a node panicked and kept running",
+            "no request or background task panics"),
+        Create(
             "dequeued-twice",
             "an element was dequeued twice",
             "an element that was enqueued once is dequeued at most once"),

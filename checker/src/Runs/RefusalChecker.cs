@@ -27,6 +27,7 @@ public sealed class RefusalChecker : IChecker
             .. unprovoked.Where(stop => stop.IsRefusal).Select(Describe),
             .. run.Timeline.Where(happened => happened.Kind == RunEventKind.Note).Select(FindInNote).OfType<Finding>(),
             .. unprovoked.Where(stop => !stop.IsRefusal).Select(Describe),
+            .. LoggedPanics.Find(run, stops),
         ];
         var gaps = FindGaps(run, starts, stops).Select(gap => gap with { IsDoubt = true }).ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
@@ -90,10 +91,15 @@ public sealed class RefusalChecker : IChecker
     private static Finding Describe(NodeStop stop)
     {
         var how = new NodeExited(stop.ExitCode, stop.Error.Text).Describe();
-        var finding = stop.IsRefusal
-            ? About(stop.Event, "refused-without-cause",
-                $"refused to start {At(stop.Event)} (start reason: {stop.Event.Name}): {how}")
-            : About(stop.Event, "died", $"exited unexpectedly {At(stop.Event)}: {how}");
+        var finding = stop.IsRefusal switch
+        {
+            true when MustRefuse(stop.Event) => About(stop.Event, "died",
+                $"was started with {DescribeTampering(stop.Event)} {At(stop.Event)}, and did not refuse with an error "
+                    + $"and exit code 1: {how}"),
+            true => About(stop.Event, "refused-without-cause",
+                $"refused to start {At(stop.Event)} (start reason: {stop.Event.Name}): {how}"),
+            false => About(stop.Event, "died", $"exited unexpectedly {At(stop.Event)}: {how}"),
+        };
         return finding with { Time = stop.Event.Time, Variant = stop.Error.Signature, Frames = stop.Error.Frames };
     }
 

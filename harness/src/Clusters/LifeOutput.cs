@@ -61,7 +61,8 @@ internal sealed partial class LifeOutput
     }
 
     [GeneratedRegex(
-        @"^(panic: |fatal error: |Unhandled exception|flag provided but not defined|flag needs an argument|invalid .*for (flag )?-)",
+        @"^(panic: |fatal error: |SIG(SEGV|BUS|ABRT|ILL|FPE): |Unhandled exception"
+            + "|flag provided but not defined|flag needs an argument|invalid .*for (flag )?-)",
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex ReportStart();

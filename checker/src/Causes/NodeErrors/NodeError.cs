@@ -7,8 +7,15 @@ namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
 /// <param name="Signature">The words that identify the bug.</param>
 internal sealed record NodeError(string Text, string Signature)
 {
+    private const int MaxText = 1000;
+
     /// <summary>Whether the runtime ended the process, as for a panic.</summary>
     public bool IsCrash { get; init; }
+
+    /// <summary>Whether it is a panic that the node caught, logged and survived.</summary>
+    public bool IsRecovered { get; init; }
+
+    public string ShortText => Text.Length <= MaxText ? Text : Text[..MaxText] + "…";
 
     /// <summary>The first frames in the node's own code, each as <c>function (file:line)</c>.</summary>
     public ImmutableArray<string> Frames { get; init; } = [];

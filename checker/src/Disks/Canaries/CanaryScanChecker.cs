@@ -30,7 +30,7 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         // The scan has several workers: what they find is told in an order of its own.
         var leaks = LastingLeaks.Once(scan.Tally.Leaks, run.Disks)
             .OrderByDescending(file => file.Count).ThenBy(file => run.Disks.IndexOf(file.Image)).ThenBy(file => file.Path, StringComparer.Ordinal)
-            .SelectMany(file => Leaks(file, scan, writers)).ToList();
+            .SelectMany(file => Leaks(file, scan, writers)).Concat(MarkerSet.FindGuessableKeys(run)).ToList();
         var doubts = Doubts(run, scan, writers).Select(doubt => doubt with { IsDoubt = true }).ToList();
         var verdict = leaks.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
         return new CheckResult(Name, verdict, [.. leaks, .. doubts], Looked(run, scan));

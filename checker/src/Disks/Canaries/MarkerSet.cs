@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
@@ -36,6 +37,21 @@ internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, i
         return new MarkerSet(markers.DrainToImmutable(), run.Canaries.Count(IsTooShort), tooPlain);
     }
 
+    /// <summary>The data keys that are not random. They are not searched for, since a match would prove nothing.</summary>
+    public static IEnumerable<Finding> FindGuessableKeys(RunRecord run) => (
+        from image in run.Disks
+        where run.CanUnwrap
+        from file in Sidecars(image)
+        from entry in SidecarReader.Read(file, out _)?.Keys ?? ImmutableSortedDictionary<uint, SidecarKey>.Empty
+        let pattern = run.Unwrap(entry.Value.Wrapped.Span) is { } key ? GuessableKey.FindPattern(key) : null
+        where pattern is not null
+        select new Finding(GuessableKey.Kind, $"data key {entry.Key} is not random: {pattern}")
+        {
+            Node = image.Node,
+            Capture = image.Label,
+            File = file.Path,
+        }).DistinctBy(finding => finding.Message, StringComparer.Ordinal);
+
     private static bool IsTooShort(Canary canary) => canary.Value.Length < NeedleIndex.MinimumNeedle;
 
     /// <summary>A value that was written again later may stand where its first write may.</summary>
@@ -67,12 +83,14 @@ internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, i
             .ToList();
         var keys = wrapped
             .Select(entry => (entry.Key, Bytes: run.Unwrap(entry.Value.Wrapped.Span)))
-            .Where(entry => entry.Bytes is not null)
+            .Where(entry => entry.Bytes is not null && GuessableKey.FindPattern(entry.Bytes) is null)
             .DistinctBy(entry => Convert.ToHexString(entry.Bytes!))
             .Select(entry => new Marker(entry.Bytes, Canary: null, $"data key {entry.Key}"));
         var controls = wrapped.Select(entry => new Marker(entry.Value.Wrapped, Canary: null, Secret: null));
         var keks = new[] { (run.Kek, "the KEK"), (run.NextKek, "the next KEK") }.Where(kek => kek.Item1.Length == KeyWrap.KeySize).Select(kek => new Marker(kek.Item1, Canary: null, kek.Item2));
-        return keks.Concat(keys).Concat(controls);
+
+        // A dummy KEK, such as zeros, occurs on any disk.
+        return keks.Where(kek => TellingValue.Is(kek.Value.Span)).Concat(keys).Concat(controls);
     }
 
     /// <summary>The sidecar, whatever it is called, and all copies by its usual name.</summary>

@@ -12,6 +12,7 @@ internal sealed record FindingKind(string Kind, string Meaning)
     [
         new("key-leak",
             "An encryption key is on disk in cleartext: anyone with the disk can decrypt the data that it protects."),
+        new("key-guessable", "A data key is not random: anyone who guesses it can decrypt the data that it protects."),
         new("nonce-reused",
             "A nonce was used twice with one key: anyone with both ciphertexts learns about both values and can forge "
                 + "others."),

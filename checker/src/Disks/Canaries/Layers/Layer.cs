@@ -5,11 +5,11 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 /// <param name="Outer">What it stands in; null for the file itself.</param>
 internal sealed record Layer(string Name, Layer? Outer)
 {
-    /// <summary>Deeper wrappings are not followed, which is told where something packed is left so.</summary>
+    /// <summary>Deeper layers are not searched, and make the result unknown.</summary>
     public const int MaximumDepth = 12;
 
-    /// <summary>Of these so many may be encodings of text, one in the other.</summary>
-    public const int MaximumEncodings = 4;
+    /// <summary>Text encodings that are nested deeper than this count against the file's budget.</summary>
+    public const int FreeEncodings = 4;
 
     public override string ToString() => Outer is null ? Name : $"{Name} inside {Outer}";
 }

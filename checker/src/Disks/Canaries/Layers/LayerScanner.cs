@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Needles;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
@@ -15,6 +16,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     private readonly UnpackedText?[] _texts = new UnpackedText?[Layer.MaximumDepth + 1];
     private readonly CutStreams[] _cut = [.. Enumerable.Range(0, Layer.MaximumDepth + 1).Select(_ => new CutStreams())];
     private readonly List<PartMatch> _found = [];
+    private readonly HashSet<UInt128> _deepViews = [];
     private readonly int _shortestRun = Math.Min(index.ShortestRun, parts.ShortestRun);
     private Origin _origin;
     private long _runOffset;
@@ -29,6 +31,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     {
         _origin = origin;
         (_depth, _encodings) = (0, 0);
+        _deepViews.Clear();
         text = WithoutRepetition(text, seen);
         _matches[0].Clear();
         index.SearchOutsideRuns(text, _matches[0]);
@@ -44,6 +47,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     {
         _origin = origin;
         (_depth, _encodings) = (0, 0);
+        _deepViews.Clear();
         _runOffset = 0;
         _cut[0].Reset();
         Take(view, 0, encoding);
@@ -95,12 +99,33 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
 
     public void Take(ReadOnlySpan<byte> view, int offset, string encoding)
     {
-        if (_encodings == Layer.MaximumEncodings)
+        if (view.Length < NeedleIndex.MinimumNeedle || !TryEnter(view))
             return;
         _encodings++;
         Take(view, offset, encoding, descend: true, text: null);
         _encodings--;
     }
+
+    /// <summary>
+    /// Applies the limits to decoded text. Encodings that stand side by side are undone in every order, which yields
+    /// the same view many times, so a deep one is searched only once.
+    /// </summary>
+    private bool TryEnter(ReadOnlySpan<byte> view)
+    {
+        if (_encodings >= Layer.FreeEncodings)
+        {
+            if (!_deepViews.Add(RowDigest.Of(view)) || budget.IsSpent(_origin))
+                return false;
+            budget.Spend(_origin, view.Length);
+        }
+
+        if (_depth < Layer.MaximumDepth)
+            return true;
+        ReportDepth();
+        return false;
+    }
+
+    private void ReportDepth() => budget.Leave(_origin, $"is nested more than {Layer.MaximumDepth} layers deep");
 
     /// <param name="view">What a part of the text stands for.</param>
     /// <param name="offset">Where that part begins.</param>
@@ -156,7 +181,8 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         if (_depth == Layer.MaximumDepth)
         {
             if (streams.Exists(stream => stream.Packing.IsMarked))
-                budget.Leave(_origin, $"is nested more than {Layer.MaximumDepth} layers deep");
+                ReportDepth();
+            EncodedRuns.Find(text, new EncodedRuns.Wanted(index.ShortestRun, seen), this);
             return;
         }
 

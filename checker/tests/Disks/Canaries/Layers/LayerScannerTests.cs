@@ -81,13 +81,17 @@ public sealed class LayerScannerTests
         Scan(Views.Bytes(Views.Text(Encodings.All["UTF-8 of Latin-1"](Binary[..20])).PadRight(length)), Binary), Is.EqualTo(length == 43 ? "part UTF-8 at 0" : ""));
 
     [Test]
-    public void Four_encodings_of_text_are_undone_one_in_the_other([Values(4, 5)] int depth) =>
-        Assert.That(Scan(Nested(Binary, depth, Encodings.All["base64"]), Binary), Is.EqualTo(depth == 4 ? "base64 inside base64 inside base64 inside base64 at 0" : ""));
+    public void Nested_encodings_are_undone_up_to_a_limit_that_is_reported([Values(4, 5, 12, 13)] int depth) =>
+        Assert.That(
+            Scan(Nested(Binary, depth, Encodings.All["base64"]), Binary),
+            Is.EqualTo(depth <= 12
+                ? Views.Repeat("base64 inside ", depth - 1) + "base64 at 0"
+                : "is nested more than 12 layers deep"));
 
     [Test]
     public void Twelve_packings_are_undone_and_a_thirteenth_is_told()
     {
-        Assert.That(Scan(Nested(Scans.Late, 12, Gzip)), Is.EqualTo(Views.Repeat("a gzip stream inside ", 11) + "a gzip stream at 0"));
+        Assert.That(Scan(Nested(Scans.Late, 12, Gzip)), Does.StartWith(Views.Repeat("a gzip stream inside ", 11) + "a gzip stream at 0"));
         Assert.That(Scan(Nested(Scans.Late, 13, Gzip)), Is.EqualTo("is nested more than 12 layers deep"));
         Assert.That(Scan(Nested([0x78, 0x9C, .. Deflate(Wall)], 12, Gzip)), Is.Empty, "the header of zlib may be an accident");
     }

@@ -1,0 +1,59 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Causes;
+
+/// <summary>
+/// Finds the panics that only a node's log shows: those that it recovered from, and those while the suite was stopping
+/// it. The timeline records no exit for either.
+/// </summary>
+internal static class LoggedPanics
+{
+    public const string RecoveredKind = "panic-recovered";
+
+    /// <summary>Returns each different panic once for each node, unless a fault allowed it.</summary>
+    public static IEnumerable<Finding> Find(RunRecord run, ImmutableArray<NodeStop> stops)
+    {
+        if (run.Timeline.Any(happened => happened.Data is StoreFull))
+            return [];
+        var logs = new NodeLogs(run);
+        var panics =
+            from node in run.Disks.Select(image => image.Node).Distinct(StringComparer.Ordinal)
+            from report in logs.Reports(node)
+            let error = report.Error
+            where error.IsRecovered || (error is { IsCrash: true, IsRace: false } && !IsRecorded(stops, node, error))
+            where !HadDiskFault(run, node, report.Place.Time ?? 0, error)
+            select report.Place with
+            {
+                Kind = error.IsRecovered ? RecoveredKind : "died",
+                Message = $"The log of {node} shows a {(error.IsRecovered ? "recovered panic" : "crash")}: {error.ShortText}",
+                Variant = error.Signature,
+                Frames = error.Frames,
+            };
+        return panics.DistinctBy(panic => (panic.Node, panic.Kind, panic.Variant));
+    }
+
+    /// <summary>
+    /// Whether the timeline has the same crash, on this node or as a violation on any. A recorded stack may be cut off
+    /// before the node's own frames.
+    /// </summary>
+    private static bool IsRecorded(ImmutableArray<NodeStop> stops, string node, NodeError crash) => stops.Any(stop =>
+        (stop.Node == node || stop.Kind == NodeStopKind.Unprovoked)
+        && (stop.Error.Signature == crash.Signature || (stop.Error.Frames.IsEmpty && stop.Error.Text == crash.Text)));
+
+    /// <summary>A crash has no timestamp. It happened between the line before it and the node's next start.</summary>
+    private static bool HadDiskFault(RunRecord run, string node, long logged, NodeError error)
+    {
+        var (earliest, latest) = (logged - CauseFinder.LogPrecision, logged + CauseFinder.LogPrecision);
+        if (Array.Exists([earliest, logged, latest], time => NodeStops.HasSpoiltDisk(run, node, time)))
+            return true;
+        var until = error.IsRecovered ? latest : run.Timeline.FirstOrDefault(happened =>
+            happened.Kind == RunEventKind.NodeStart && happened.Time > latest && happened.Nodes.Contains(node))?.Time;
+        return Period.Faults(run.Timeline).Any(fault =>
+            fault.Name is "disk-full" or "write-error" && fault.Nodes.Contains(node)
+            && fault.Begin <= (until ?? long.MaxValue) && (fault.End ?? long.MaxValue) >= earliest);
+    }
+}

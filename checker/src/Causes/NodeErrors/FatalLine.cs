@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+
+namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
+
+/// <summary>
+/// Finds the line in which a node says why it exits. That need not be its last line, because other goroutines go on
+/// logging until the process ends. Their lines have a level, and that of <c>log.Fatal</c> has none.
+/// </summary>
+internal static partial class FatalLine
+{
+    /// <summary>The exit code of <c>log.Fatal</c>.</summary>
+    public const int ExitCode = 1;
+
+    private const RegexOptions Options = RegexOptions.ExplicitCapture;
+    private const int Timeout = 60_000;
+
+    /// <summary>Returns null if no line says more than the last one.</summary>
+    public static string? Find(ImmutableArray<string> output, int? exitCode)
+    {
+        if (output.IsDefaultOrEmpty)
+            return null;
+        var serveError = output.LastOrDefault(line => line.Contains(" failed to serve: ", StringComparison.Ordinal));
+        if (serveError is not null || exitCode != ExitCode)
+            return serveError;
+
+        // The process ends at once, so an error from before the previous second is one that it survived.
+        var since = NodeLog.TimeOf(output[^1]) - TimeSpan.FromSeconds(1);
+        var recent = output.Where(line => NodeLog.TimeOf(line) >= since).ToList();
+        var plain = recent.FindAll(line => !Background().IsMatch(line));
+        if (plain.FindLast(Fatal().IsMatch) is { } fatal)
+            return fatal;
+        return !Background().IsMatch(output[^1])
+            ? null
+            : plain.FindLast(line => line.Contains(": ", StringComparison.Ordinal))
+                ?? recent.FindLast(line => Background().Match(line).Groups["error"].Success);
+    }
+
+    /// <summary>A line of slog or of the Raft library, or a progress report of Pebble.</summary>
+    [GeneratedRegex(@"^\S+ \S+ +((DEBUG|INFO|WARN|(?<error>ERROR)):? |\[JOB |Found \d+ WALs|- \d+: )", Options, Timeout)]
+    private static partial Regex Background();
+
+    [GeneratedRegex(@" (fatal|FATAL)[ :]", Options, Timeout)]
+    private static partial Regex Fatal();
+}
