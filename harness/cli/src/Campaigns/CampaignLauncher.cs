@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -24,11 +22,7 @@ internal sealed class CampaignLauncher(string store, IArchive? archive, Immutabl
         end.ThrowIfCancellationRequested();
         var folder = new RunStore(store).Create(name, DateTimeOffset.UtcNow);
         made?.Invoke(folder);
-        using var signals = new Signals(end);
-        await RolloutRun.RunAsync(Request(subject, plan, name, folder), faults, TextWriter.Null, signals);
-        end.ThrowIfCancellationRequested();
-        await using var stream = File.OpenRead(folder.Verdict);
-        return new JudgedRun(folder, VerdictFile.Read(stream, folder.Verdict));
+        return await RolloutRun.RunQuietlyAsync(Request(subject, plan, name, folder), faults, end);
     }
 
     public RolloutRequest Request(CampaignSubject subject, Plan plan, string name, RunFolder? folder) => new()

@@ -2,6 +2,7 @@ using System.Globalization;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
@@ -21,7 +22,13 @@ internal sealed class CampaignProgress(Campaign campaign, IEnumerable<string> re
         _ended.Add(outcome.Run.Id);
         var reason = OutcomeText.Reason(outcome) is { Length: > 0 } text ? $": {text}" : "";
         Write(
-            outcome.Verdict == Verdict.Invalid ? "INVALID" : VerdictName.Of(outcome.Verdict),
+            outcome.Outcome switch
+            {
+                { Verdict: Verdict.Invalid } => "INVALID",
+                { Reason: OutcomeReason.PreventedByKnownIssue } => "known",
+                { Reason: OutcomeReason.NotTested } => "avoided",
+                var other => VerdictName.Of(other.Verdict),
+            },
             string.Create(CultureInfo.InvariantCulture, $"{outcome.Run.Id} ({outcome.Entry.Seconds:0} s){reason}"));
     }
 

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -9,7 +10,8 @@ internal static class CampaignReports
     /// <summary>The file that a step of GitHub's CI shows on the page of its job.</summary>
     private const string StepSummary = "GITHUB_STEP_SUMMARY";
 
-    public static async Task WriteAsync(CampaignResult result, CampaignFolder folder, TextWriter output)
+    /// <returns>The exit code.</returns>
+    public static async Task<int> WriteAsync(CampaignResult result, CampaignFolder folder, TextWriter output)
     {
         var markdown = MarkdownSummary.Of(result);
         await File.WriteAllTextAsync(folder.Summary, CampaignSummary.Of(result));
@@ -21,5 +23,10 @@ internal static class CampaignReports
         if (Environment.GetEnvironmentVariable(StepSummary) is { Length: > 0 } page)
             await File.AppendAllTextAsync(page, markdown);
         await output.WriteAsync(CampaignConclusion.Of(result, folder.Root));
+
+        // A merge also lacks the verdict of a run whose files were lost, although that was carried out.
+        return result.IsFailure && result.Final.All(outcome => outcome.Entry.Folder is null)
+            ? ExitCode.Failure
+            : ExitCode.Of(result.Verdict);
     }
 }

@@ -61,8 +61,7 @@ internal static class CampaignSession
         if (!signals.Stop.IsCancellationRequested && (result.Left.IsEmpty || !campaign.NeedsEveryRun))
             folder.Close();
         await output.WriteLineAsync();
-        await CampaignReports.WriteAsync(result with { Baseline = order.Baseline }, folder, output);
-        return result.IsFailure ? ExitCode.Failure : ExitCode.Of(result.Verdict);
+        return await CampaignReports.WriteAsync(result with { Baseline = order.Baseline }, folder, output);
 
         async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken end)
         {

@@ -3,6 +3,8 @@ using System.CommandLine;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -32,6 +34,8 @@ internal static class ExplainCommand
     {
         var run = StoredRun.Load(directory, faults);
         var verdict = StoredVerdict.Read(run.Folder, directory);
+        var blamed = StoredOutcome.ReadBlamed(run.Folder);
+        verdict = verdict with { Causes = [.. CauseIdentity.Rank(verdict.Causes, CauseIdentity.Of, blamed)] };
         return verdict.Causes.IsEmpty ? "There is nothing to explain: the run is valid." : BugReport.Of(run, verdict).TrimEnd();
     }
 
@@ -41,7 +45,7 @@ internal static class ExplainCommand
         var (seen, reports) = (new HashSet<string>(StringComparer.Ordinal), new List<string>());
         foreach (var (run, verdict) in NewCauses.OfCampaign(directory))
         {
-            var causes = verdict.Causes.RemoveAll(cause => !seen.Add(cause.Signature ?? cause.What));
+            var causes = verdict.Causes.RemoveAll(cause => !seen.Add(CauseIdentity.Of(cause).Name));
             if (!causes.IsEmpty)
                 reports.Add(BugReport.Of(StoredRun.Load(run.Root, faults), verdict with { Causes = causes }).TrimEnd());
         }

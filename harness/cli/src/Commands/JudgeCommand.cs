@@ -21,15 +21,16 @@ internal static class JudgeCommand
         command.SetAction(async (parsed, cancel) =>
         {
             var folder = new RunFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(parsed.GetRequiredValue(directory))));
-            var ending = new RunEnding(folder, faults, known.Read(parsed), parsed.InvocationConfiguration.Output)
+            var issues = known.Read(parsed);
+            var ending = new RunEnding(folder, faults, issues, parsed.InvocationConfiguration.Output)
             {
                 Archive = archive.Read(parsed),
                 IsVerbose = parsed.GetValue(verbose),
             };
             using var inUse = RunLock.Share(folder);
-            var code = await ending.JudgeAsync(cancel);
+            var verdict = await ending.JudgeAsync(cancel);
             await ending.PrintAsync();
-            return code;
+            return issues.Policy.Decide(verdict).ExitCode;
         });
         return command;
     }

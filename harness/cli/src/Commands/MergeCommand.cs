@@ -17,7 +17,7 @@ internal static class MergeCommand
     private const string Details = """
         A missing or unfinished shard makes the verdict unknown, unless another shard found a violation.
         If a shard is there twice, the runs of both count. Shards of different campaigns or builds are refused.
-        Exit codes: 0 valid, 1 invalid, 2 unknown.
+        Exit codes: 0 valid, 1 invalid, 2 unknown; 255 if no run could be carried out.
 
         If GITHUB_STEP_SUMMARY is set, the summary is appended to that file.
         """;
@@ -40,8 +40,8 @@ internal static class MergeCommand
         command.SetAction(async (parsed, _) =>
         {
             var result = CampaignMerge.Read(parsed.GetRequiredValue(paths), faults) with { Baseline = baseline.Read(parsed, faults) };
-            await CampaignReports.WriteAsync(result, CreateFolder(parsed.GetRequiredValue(target)), parsed.InvocationConfiguration.Output);
-            return ExitCode.Of(result.Verdict);
+            return await CampaignReports.WriteAsync(
+                result, CreateFolder(parsed.GetRequiredValue(target)), parsed.InvocationConfiguration.Output);
         });
         return command;
     }

@@ -11,7 +11,7 @@ internal static class ShrinkCommand
 {
     private const string Summary = "Find the smallest plan that reproduces the cause of an invalid run: fewer faults and clients, less time. "
         + "It is saved as plan.min.json in the run's folder. The same command resumes an interrupted search. "
-        + "Exit codes: 0, or 2 if the cause did not reproduce.";
+        + "Exit codes: 0 if a run reproduced the cause, even if the budget then ran out; 2 if none did.";
 
     public static Command Create(ImmutableArray<Fault> faults, Signals signals)
     {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Cli.KnownIssues;
 
@@ -18,6 +19,9 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
     /// <summary>The values of <c>--drop-known</c>.</summary>
     public ImmutableArray<string> Dropped { get; init; } = [];
 
+    /// <summary>The rules of a run outside a campaign.</summary>
+    public OutcomePolicy Policy => new() { AcceptsKnown = Accepts };
+
     /// <summary>Adds the options to what a run records, so that its replay command has them.</summary>
     public RunSubject RecordIn(RunSubject subject) => subject with
     {
@@ -28,5 +32,5 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
     };
 
     /// <summary>The verdict that counts for the exit code.</summary>
-    public Verdict Of(RunVerdict verdict) => Accepts ? KnownCauses.Accept(verdict) : verdict.Verdict;
+    public Verdict Of(RunVerdict verdict) => Policy.Decide(verdict).Verdict;
 }

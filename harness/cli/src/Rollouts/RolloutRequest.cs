@@ -66,9 +66,6 @@ internal sealed record RolloutRequest
     /// <summary>Whether the node is the base of a comparison, and not the build under test.</summary>
     public bool IsBase { get; init; }
 
-    /// <summary>Is told the folder of the run before anything happens in it.</summary>
-    public Action<RunFolder>? FolderMade { get; init; }
-
     public required string Store { get; init; }
 
     public required string Name { get; init; }

@@ -19,10 +19,21 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
 
-/// <summary>One run from its plan to its exit code.</summary>
+/// <summary>One run from its plan to its verdict.</summary>
 internal static class RolloutRun
 {
-    public static async Task<int> RunAsync(RolloutRequest request, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
+    /// <summary>Carries out a run without output.</summary>
+    /// <param name="end">Abandons the run.</param>
+    public static async Task<JudgedRun> RunQuietlyAsync(
+        RolloutRequest request, ImmutableArray<Fault> faults, CancellationToken end)
+    {
+        using var signals = new Signals(end);
+        var judged = await RunAsync(request, faults, TextWriter.Null, signals);
+        end.ThrowIfCancellationRequested();
+        return judged;
+    }
+
+    public static async Task<JudgedRun> RunAsync(RolloutRequest request, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
     {
         await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"seed {request.Plan.Seed}"));
         await output.WriteLineAsync($"{request.Driver}");
@@ -33,7 +44,6 @@ internal static class RolloutRun
         var subject = await Subjects.DescribeAsync(request, signals.Stop);
         var store = new RunStore(request.Store);
         var folder = request.Folder ?? store.Create(request.Name, DateTimeOffset.UtcNow);
-        request.FolderMade?.Invoke(folder);
         using var inUse = RunLock.Share(folder);
         var clock = new RunClock(TimeProvider.System);
         var ending = new RunEnding(folder, faults, request.KnownIssues, output)
@@ -41,7 +51,7 @@ internal static class RolloutRun
             Archive = request.Archive,
             IsVerbose = request.IsVerbose,
         };
-        int? code = null;
+        RunVerdict? verdict = null;
         await using (var cluster = await ClusterFactory.CreateAsync(request, folder, display.Say, signals.Stop))
         {
             PlanFile.Write(request.Plan, folder.Plan);
@@ -54,24 +64,24 @@ internal static class RolloutRun
             await RunAsync(request with { Subject = subject }, cluster, clock, folder, display, signals);
             if (request.Keep)
             {
-                code = await JudgeAsync();
+                verdict = await JudgeAsync();
                 await ending.PrintAsync();
                 await KeptCluster.ShowAsync(cluster, folder.Kek, output, signals);
             }
         }
 
         GoCoverage.Collect(folder, GoCoverage.FindTarget(request, subject.Digest), output);
-        code ??= await JudgeAsync();
+        verdict ??= await JudgeAsync();
         inUse.Dispose();
         // A campaign removes the disks of a valid run at once.
-        if (request.Compacts && (request.Folder is null || ending.Verdict != Verdict.Valid))
+        if (request.Compacts && (request.Folder is null || verdict.Verdict != Verdict.Valid))
             await ending.CompactAsync(signals.Abandon);
         if (!request.Keep)
             await ending.PrintAsync();
-        return code.Value;
+        return new JudgedRun(folder, verdict);
 
         // An interrupted run is judged, too; only who gives it up gets no verdict.
-        Task<int> JudgeAsync()
+        Task<RunVerdict> JudgeAsync()
         {
             signals.Answer = again => display.Say(StopText.WhileJudging(folder.Root, again));
             return ending.JudgeAsync(signals.Abandon);

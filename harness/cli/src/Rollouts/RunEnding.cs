@@ -30,16 +30,13 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     /// <summary>Whether the whole summary is printed before the last lines.</summary>
     public bool IsVerbose { get; init; }
 
-    /// <summary>The verdict of the checkers, whatever is known or accepted; null until the run is checked.</summary>
-    public Verdict? Verdict { get; private set; }
-
     public static Option<bool> CreateVerboseOption() => new("--verbose")
     {
         Description = "Prints the whole of summary.txt before the verdict, and during a run a progress line every second.",
     };
 
-    /// <summary>Checks and archives the run, and returns the exit code of its verdict.</summary>
-    public async Task<int> JudgeAsync(CancellationToken cancellationToken)
+    /// <summary>Checks and archives the run.</summary>
+    public async Task<RunVerdict> JudgeAsync(CancellationToken cancellationToken)
     {
         var clock = new RunClock(TimeProvider.System);
         var stored = Load() with { KnownIssues = known.Issues };
@@ -52,10 +49,9 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
         if (IsVerbose)
             await output.WriteAsync($"\n{PrintableText.OfLines(await File.ReadAllTextAsync(folder.Summary, cancellationToken))}");
 
-        Verdict = verdict.Verdict;
         _lastLines = ["", .. RunDigest.Format(stored, verdict, known.Of(verdict))];
         await ArchiveUpload.SendAsync(Archive, stored, verdict, output, cancellationToken);
-        return ExitCode.Of(known.Of(verdict));
+        return verdict;
     }
 
     /// <summary>A failure here loses nothing and does not change the verdict.</summary>
@@ -79,17 +75,17 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     }
 
     /// <summary>Without its disks a run would be judged unknown, so its stored verdict stands.</summary>
-    private int ReadKeptVerdict()
+    private RunVerdict ReadKeptVerdict()
     {
         using var stream = File.OpenRead(folder.Verdict);
-        var verdict = known.Of(VerdictFile.Read(stream, folder.Verdict));
+        var verdict = VerdictFile.Read(stream, folder.Verdict);
         _lastLines =
         [
             "The disks of this run were removed after it was checked, so it cannot be checked again.",
             $"Replay: {ReplayCommand.Rollout(folder.Plan, folder.ReadSubject())}",
-            $"{VerdictName.Of(verdict).ToUpperInvariant()}: the run keeps its stored verdict",
+            $"{VerdictName.Of(known.Of(verdict)).ToUpperInvariant()}: the run keeps its stored verdict",
         ];
-        return ExitCode.Of(verdict);
+        return verdict;
     }
 
     private StoredRun Load()

@@ -13,24 +13,12 @@ internal static class TrialRun
     public static async Task<TrialOutcome> RunAsync(Trial trial, RolloutRequest request, ImmutableArray<Fault> faults, Signals signals)
     {
         var start = TimeProvider.System.GetTimestamp();
-        await RolloutRun.RunAsync(request, faults, TextWriter.Null, signals);
+        var (folder, verdict) = await RolloutRun.RunAsync(request, faults, TextWriter.Null, signals);
         var lasted = TimeProvider.System.GetElapsedTime(start);
-        var folder = Newest(request);
-        var verdict = Read(folder);
         var alarms = verdict.Results.Where(result => result.Verdict == Verdict.Invalid).Select(result => result.Checker).ToImmutableArray();
         var outcome = new TrialOutcome(trial, verdict.Verdict, alarms, lasted);
         if (outcome.IsExpected && verdict.Verdict != Verdict.Unknown)
             RunStore.Discard(folder);
         return outcome;
-    }
-
-    /// <summary>Folders of runs are named by their time.</summary>
-    private static RunFolder Newest(RolloutRequest request) =>
-        new(Directory.EnumerateDirectories(Path.Combine(request.Store, request.Name)).Max(StringComparer.Ordinal)!);
-
-    private static RunVerdict Read(RunFolder folder)
-    {
-        using var stream = File.OpenRead(folder.Verdict);
-        return VerdictFile.Read(stream, folder.Verdict);
     }
 }

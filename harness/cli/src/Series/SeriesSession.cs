@@ -5,7 +5,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
-using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Series;
 
@@ -27,7 +26,8 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
             {
                 _ when options.Bisects(parsed) => await BisectAsync(series),
                 { Against: { } against } => ExitCode.Of(await CompareAsync(series, against)),
-                { Runs: [var only] } => await RolloutRun.RunAsync(only, faults, _output, signals),
+                { Runs: [var only] } => only.KnownIssues.Policy
+                    .Decide((await RolloutRun.RunAsync(only, faults, _output, signals)).Verdict).ExitCode,
                 _ => ExitCode.Of(await RepeatAsync(series)),
             };
         }
@@ -92,12 +92,8 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         return comparison.Verdict;
     }
 
-    private async Task<RunSample> RunAloudAsync(RolloutRequest request)
-    {
-        RunFolder? folder = null;
-        await RolloutRun.RunAsync(request with { FolderMade = made => folder = made }, faults, _output, signals);
-        return RunSample.Read(folder!, request.KnownIssues);
-    }
+    private async Task<RunSample> RunAloudAsync(RolloutRequest request) =>
+        RunSample.Read((await RolloutRun.RunAsync(request, faults, _output, signals)).Folder, request.KnownIssues);
 
     private async Task PrintAsync(IEnumerable<string> lines)
     {

@@ -6,6 +6,8 @@ using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Shrinking;
@@ -18,7 +20,7 @@ internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
     private readonly Option<string> _budget = new("--budget") { Description = "Time limit, such as 90s, 30m or 1h30m.", DefaultValueFactory = _ => "20m" };
     private readonly Option<string?> _cause = new("--cause")
     {
-        Description = "The signature or mechanism that smaller plans must reproduce, as in verdict.json. [default: that of the first cause]"
+        Description = "The signature or mechanism that smaller plans must reproduce, as in verdict.json. [default: the first new cause]"
     };
     private readonly Option<string?> _saveScenario = new("--save-scenario")
     {
@@ -41,25 +43,34 @@ internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
         if (!File.Exists(folder.Plan) || !File.Exists(folder.Verdict))
             throw new BadInputException($"{directory} holds no judged run: name the folder of one, or judge it first with {Executable.Name} judge {directory}.");
         var plan = PlanFile.Read(folder.Plan, faults);
-        var cause = Find(folder, directory, parsed.GetValue(_cause));
+        var causes = ReadCauses(folder, directory);
+        var cause = Find(causes, parsed.GetValue(_cause));
         var budget = Budget.Parse(parsed.GetRequiredValue(_budget));
         var scenario = parsed.GetValue(_saveScenario);
         if (scenario is not null)
             ScenarioExport.CheckTarget(_saveScenario.Name, scenario);
         return await _subject.ReadAsync(parsed, folder.ReadSubject(), stop) is [var subject]
-            ? new ShrinkOrder(folder, plan, cause, subject, budget) { ScenarioPath = scenario }
+            ? new ShrinkOrder(folder, plan, cause, subject, budget)
+            {
+                ScenarioPath = scenario,
+                SharesMechanism = causes.Count(other => other.Mechanism == cause.Mechanism) > 1,
+            }
             : throw new BadInputException("shrink takes one driver: name only one with --driver.");
     }
 
-    private static Cause Find(RunFolder folder, string directory, string? mechanism)
+    private static List<Cause> ReadCauses(RunFolder folder, string directory)
     {
         using var stream = File.OpenRead(folder.Verdict);
         var verdict = VerdictFile.Read(stream, folder.Verdict);
         if (verdict.Verdict != Verdict.Invalid || verdict.Causes.IsEmpty)
             throw new BadInputException($"{directory} is {VerdictName.Of(verdict.Verdict)} and has no cause to reproduce: name an invalid run.");
-        return mechanism is null
-            ? verdict.Causes[0]
-            : verdict.Causes.FirstOrDefault(cause => cause.Signature == mechanism || cause.Mechanism == mechanism)
-                ?? throw new BadInputException($"--cause {mechanism}: the run shows only {string.Join(", ", verdict.Causes.Select(cause => cause.Mechanism).Distinct(StringComparer.Ordinal))}.");
+        return [.. CauseIdentity.Rank(verdict.Causes, CauseIdentity.Of, StoredOutcome.ReadBlamed(folder))];
+    }
+
+    private static Cause Find(List<Cause> causes, string? name)
+    {
+        var names = causes.Select(cause => CauseIdentity.Of(cause).Name).Distinct(StringComparer.Ordinal);
+        return causes.Find(cause => name is null || CauseIdentity.Of(cause).IsCalled(name))
+            ?? throw new BadInputException($"--cause {name}: the run shows only {string.Join("; ", names)}.");
     }
 }

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Campaigns;
@@ -17,11 +19,19 @@ internal sealed record ShrinkOrder(RunFolder Folder, Plan Plan, Cause Cause, Cam
     /// <summary>Where the result is saved as a scenario file; null for nowhere.</summary>
     public string? ScenarioPath { get; init; }
 
+    /// <summary>Whether the run has another cause of the same mechanism, which needs a journal of its own.</summary>
+    public bool SharesMechanism { get; init; }
+
     /// <summary>The smallest plan so far.</summary>
     public string Smallest => Path.Combine(Folder.Root, "plan.min.json");
 
     /// <summary>What runs showed: on another node they may show something else.</summary>
-    public string Journal => Path.Combine(Folder.Root, $"shrink-{Cause.Mechanism}-{Subject.DriverName}{NodeName}.jsonl");
+    public string Journal => Path.Combine(Folder.Root, $"shrink-{CauseName}-{Subject.DriverName}{NodeName}.jsonl");
+
+    private string CauseName => SharesMechanism ? $"{Cause.Mechanism}-{CauseDigest[..8]}" : Cause.Mechanism;
+
+    private string CauseDigest =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Cause.Signature}\n{Cause.Known}")));
 
     private string NodeName => Subject.Node switch
     {

@@ -11,6 +11,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Shrinking;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -33,6 +34,7 @@ internal static class ShrinkSession
             await output.WriteLineAsync($"resuming: {journal.Entries.Count} finished so far, recorded in {order.Journal}");
         var store = Path.GetFullPath(Path.Combine(order.Folder.Root, "..", ".."));
         Tries.RemoveOf(order.Journal, store);
+        var sought = Identify(order);
         var launcher = new CampaignLauncher(store, new NoArchive(), faults);
         var shrinker = new Shrinker(TryAsync, journal, new ShrinkProgress(order.Smallest, output), TimeProvider.System)
         {
@@ -49,19 +51,19 @@ internal static class ShrinkSession
         }
 
         // A resumed search reports the same runs again.
-        var (rates, name) = (new CauseRates(order.Folder, result.Plan), order.Cause.Signature ?? order.Cause.Mechanism);
+        var (rates, name) = (new CauseRates(order.Folder, result.Plan), sought.Name);
         if (result.Shown > 0 && rates.Read(name).Runs == 0)
             rates.Add(name, result.Shown, result.Runs);
         await output.WriteLineAsync($"replay: {ReplayCommand.Rollout(order.Smallest, order.Subject.Node)}");
         if (order.ScenarioPath is { } path && !signals.Stop.IsCancellationRequested)
             await SaveAsync(order, result, path, output);
-        return result.Shown > 0 ? ExitCode.Valid : ExitCode.Unknown;
+        return result.IsReproduced ? ExitCode.Valid : ExitCode.Unknown;
 
         async Task<Showing> TryAsync(Plan plan, CancellationToken end)
         {
             var judged = await launcher.RunAsync(order.Subject, plan, Tries.Name, end, run => Tries.Mark(run, order.Journal));
             var cause = judged.Verdict.Verdict == Verdict.Invalid
-                ? judged.Verdict.Causes.FirstOrDefault(found => IsSame(found, order.Cause))
+                ? judged.Verdict.Causes.FirstOrDefault(found => sought.IsReproducedBy(CauseIdentity.Of(found)))
                 : null;
             RunStore.Discard(judged.Folder);
             return new Showing("", cause is not null, cause is null ? null : Moment(cause)?.TotalSeconds);
@@ -81,9 +83,10 @@ internal static class ShrinkSession
         await output.WriteLineAsync($"saved as a scenario: {command}");
     }
 
-    /// <summary>Old verdicts have no signatures, and there the mechanism must do.</summary>
-    private static bool IsSame(Cause found, Cause wanted) =>
-        wanted.Signature is null ? found.Mechanism == wanted.Mechanism : found.Signature == wanted.Signature;
+    /// <summary>A list that the run did not have must not hide its cause.</summary>
+    private static CauseIdentity Identify(ShrinkOrder order) => order.Folder.ReadSubject()?.KnownIssues is null
+        ? CauseIdentity.Of(order.Cause) with { IsKnown = true }
+        : CauseIdentity.Of(order.Cause);
 
     private static TimeSpan? Moment(Cause cause) => cause.Time is { } nanoseconds ? TimeSpan.FromMicroseconds(nanoseconds / 1e3) : null;
 }

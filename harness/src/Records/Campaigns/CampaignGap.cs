@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -21,9 +22,13 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         if (outcomes.Any(HadQuietPeriod))
             tested.Add(QuietPeriodSkipped.Subject);
         var reported = outcomes.SelectMany(outcome => outcome.NotTested
-            .Where(item => !IsCovered(item, outcome.Run.Plan, tested) && !IsReachedByRepeat(item, outcome.Run)));
+            .Where(item => !IsCovered(item, outcome.Run.Plan, tested) && !IsReachedByRepeat(item, outcome.Run))
+            .Select(item => item.Reason == UntestedReason.NotReached && outcome.Outcome.IsPrevented
+                ? item with { Reason = UntestedReason.Avoided, Why = $"a known issue ended {outcome.Run.Name} early" }
+                : item));
         return
         [
+            .. FindLostScenarios(outcomes),
             .. campaign.Skipped.Select(skipped => skipped.Reason).Concat(campaign.Unsupported).Concat(reported)
                 .Where(item => item.Reason != UntestedReason.NotApplicable)
                 .DistinctBy(item => (item.Name, item.Reason))
@@ -31,12 +36,26 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
                 .Select(item => new CampaignGap(item, campaign.Waivers.Cover(item.Name) || IsAccepted(item))),
         ];
 
-        bool IsAccepted(Untested item) => campaign.AcceptsKnown && item.Reason == UntestedReason.Avoided;
+        bool IsAccepted(Untested item) =>
+            campaign.AcceptsKnown && item.Reason is UntestedReason.Avoided or UntestedReason.Quarantined;
 
         bool IsReachedByRepeat(Untested item, CampaignRun run) => item.Reason == UntestedReason.NotReached
-            && outcomes.Any(other => other.Run.Id == run.Id && other.Verdict == Verdict.Valid
+            && outcomes.Any(other => other.Run.Id == run.Id
+                && other.Outcome is { Verdict: Verdict.Valid, IsPrevented: false }
+                    or { Reason: OutcomeReason.NotTested }
                 && other.NotTested.All(missed => missed.Name != item.Name));
     }
+
+    /// <summary>Such a run has that outcome only if the faults that it lost are waived.</summary>
+    private static IEnumerable<CampaignGap> FindLostScenarios(IEnumerable<CampaignOutcome> outcomes) =>
+        from outcome in outcomes
+        where outcome.Outcome.Reason == OutcomeReason.NotTested
+        from finding in outcome.Judgement!.Results.SelectMany(result => result.Findings)
+        where finding.Kind == OutcomePolicy.FaultAvoided
+        group finding.Subject by outcome.Run.Name into lost
+        let faults = string.Join(", ", lost.Distinct(StringComparer.Ordinal))
+        let why = $"known issues removed faults of this scenario: {faults}"
+        select new CampaignGap(new Untested(UntestedReason.Avoided, lost.Key, why), IsWaived: true);
 
     /// <summary>Whether what one run lacks is no gap of the campaign.</summary>
     private static bool IsCovered(Untested item, Plan plan, HashSet<string> tested) => item switch

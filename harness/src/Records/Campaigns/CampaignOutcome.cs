@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -24,60 +24,52 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
     /// <summary>The shard that made the run; null unless shards were merged.</summary>
     internal Shard? Shard { get; init; }
 
-    /// <summary>How this invalid run compares with a base build, which then decides its verdict.</summary>
+    /// <summary>How the violations of this run compare with a base build.</summary>
     public BuildComparison? Comparison { get; init; }
 
-    public Verdict Verdict => Comparison?.Verdict ?? Counted switch
+    /// <summary>What the runs of its campaign decided.</summary>
+    internal DecidedChecks Elsewhere { get; init; } = DecidedChecks.None;
+
+    /// <summary>The verdict that counts, with its reason.</summary>
+    public RunOutcome Outcome => Policy.Decide(Judgement, Comparison?.Result ?? default);
+
+    public Verdict Verdict => Outcome.Verdict;
+
+    /// <summary>The rules of its campaign, for any run of its plan.</summary>
+    public OutcomePolicy Policy => new()
     {
-        null => Verdict.Unknown,
-        _ when IsAcceptedReproduction => Verdict.Valid,
-        var counted => AcceptsKnown ? KnownCauses.Accept(counted) : counted.Verdict,
+        AcceptsKnown = AcceptsKnown,
+        Waives = Waives,
+        Provoked = [.. KnownIssues.Where(issue => issue.Scenario == Run.Name).Select(issue => issue.ToString())],
+        Elsewhere = Elsewhere,
     };
 
+    /// <summary>Whether the checkers found violations, accepted or not.</summary>
+    internal bool HasViolations => Judgement?.Verdict == Verdict.Invalid;
+
+    /// <summary>What the run did not test.</summary>
+    internal IEnumerable<Untested> NotTested => Judgement?.NotTested ?? [];
+
     /// <summary>
-    /// Whether this run is the scenario of an accepted known issue and shows that issue, and nothing new. It has then
-    /// served its purpose, even if the bug stopped the cluster before the other checkers saw enough. A stall of the
-    /// suite is not the bug's doing, and may hide a new outage.
+    /// Whether another attempt could decide more. It cannot where the node or the machine lacks a feature, where a
+    /// check is quarantined, or where the run is meant to show the bug that cut it short.
     /// </summary>
-    internal bool IsAcceptedReproduction =>
-        AcceptsKnown && Judgement is not null && KnownCauses.ShowsOnlyKnown(Judgement)
-        && !KnownCauses.RemainingResults(Judgement).SelectMany(result => result.Findings)
-            .Any(finding => finding.Kind == SuiteStalled.Note)
-        && KnownIssues.Any(issue => issue.Scenario == Run.Name && Judgement.Causes.Any(cause => cause.Known == issue.ToString()));
-
-    /// <summary>What the run did not test. What an accepted bug kept it from reaching counts as avoided.</summary>
-    internal IEnumerable<Untested> NotTested => (Judgement?.NotTested ?? []).Select(item =>
-        item.Reason == UntestedReason.NotReached && IsAcceptedReproduction
-            ? item with { Reason = UntestedReason.Avoided, Why = $"a known issue ended {Run.Name} early" }
-            : item);
-
-    /// <summary>The judgement without the findings that only report something waived.</summary>
-    internal RunVerdict? Counted
-    {
-        get
-        {
-            if (Judgement is null)
-                return null;
-            var avoided = Judgement.NotTested.Where(item => AcceptsKnown && item.Reason == UntestedReason.Avoided);
-            return new Waivers(Waivers.Names.Union(avoided.Select(item => item.Name))).Apply(Judgement);
-        }
-    }
-
-    /// <summary>Whether another attempt could decide more. It cannot where the node or the machine lacks a feature.</summary>
     internal bool IsWorthRepeating
     {
         get
         {
-            var lasting = Judgement?.NotTested.Where(item => item.Reason != UntestedReason.NotReached).Select(item => item.Name) ?? [];
-            return (this with { Waivers = new Waivers(Waivers.Names.Union(lasting)) }).Verdict == Verdict.Unknown;
+            var lasting = NotTested.Where(item => item.Reason != UntestedReason.NotReached).Select(item => item.Name);
+            var outcome = (this with { Waivers = new Waivers(Waivers.Names.Union(lasting)) }).Outcome;
+            return outcome.IsPrevented
+                ? !outcome.KnownCauses.Any(cause => Policy.Provoked.Contains(cause.Known!))
+                : outcome.Reason is OutcomeReason.Inconclusive or OutcomeReason.NotCarriedOut;
         }
     }
 
     /// <summary>Whether the campaign would pass a run of this plan if all its causes were accepted.</summary>
-    public bool IsTestedBy(RunVerdict run)
-    {
-        var accepted = run.Causes.Select(cause => cause with { Known = cause.Known ?? "", NotAccepted = [] });
-        var other = this with { Judgement = run with { Causes = [.. accepted] } };
-        return other.IsAcceptedReproduction || KnownCauses.Accept(other.Counted!) == Verdict.Valid;
-    }
+    public bool IsTestedBy(RunVerdict run) => Policy.Decide(run, ComparisonResult.NoWorseButUntested)
+        is { Verdict: Verdict.Valid } or { Reason: OutcomeReason.NotTested };
+
+    private bool Waives(RunVerdict run, string name) => Waivers.Cover(name)
+        || (AcceptsKnown && run.NotTested.Any(item => item.Name == name && item.Reason == UntestedReason.Avoided));
 }

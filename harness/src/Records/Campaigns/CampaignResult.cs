@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -10,9 +11,11 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <param name="Outcomes">Every attempt, in the order of time.</param>
 public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOutcome> Outcomes)
 {
-    /// <summary>One outcome for each run that was carried out: what was proven wrong once stays so, otherwise the last attempt counts.</summary>
-    public ImmutableArray<CampaignOutcome> Final { get; } =
-        [.. Outcomes.GroupBy(outcome => outcome.Run.Id, StringComparer.Ordinal).Select(attempts => attempts.FirstOrDefault(attempt => attempt.Verdict == Verdict.Invalid) ?? attempts.Last())];
+    /// <summary>Every attempt, in the order of time.</summary>
+    public ImmutableArray<CampaignOutcome> Outcomes { get; init; } = CampaignPolicy.Relate(Outcomes);
+
+    /// <summary>The attempt that counts, for each run that was carried out.</summary>
+    public ImmutableArray<CampaignOutcome> Final { get; } = CampaignPolicy.SelectFinal(CampaignPolicy.Relate(Outcomes));
 
     /// <summary>Why a merged campaign is not whole, such as a missing shard. Any of it makes the verdict unknown.</summary>
     internal ImmutableArray<string> Incomplete { get; init; } = [];
@@ -23,7 +26,9 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// <summary>The causes of the campaign that it is compared with; null if there is none.</summary>
     public Baseline? Baseline { get; init; }
 
-    internal IEnumerable<CampaignOutcome> Undecided => Final.Where(outcome => outcome.Verdict == Verdict.Unknown);
+    /// <summary>A scenario that lost its faults is not among these, but among the <see cref="Gaps"/>.</summary>
+    internal IEnumerable<CampaignOutcome> Undecided =>
+        Final.Where(run => run.Outcome is { Verdict: Verdict.Unknown, Reason: not OutcomeReason.NotTested });
 
     /// <summary>The runs that were not carried out.</summary>
     public ImmutableArray<CampaignRun> Left => [.. Campaign.Runs.Where(run => !Final.Any(outcome => outcome.Run.Id == run.Id))];
@@ -44,27 +49,21 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// The worst verdict of all runs. A campaign without any run is unknown. So is one that lacks a run which it
     /// needs, and a complete one that left something untested without a waiver.
     /// </summary>
-    public Verdict Verdict =>
-        Final
-            .Select(outcome => outcome.Verdict)
-            .Append(Final.IsEmpty || LacksSomething || !Incomplete.IsEmpty ? Verdict.Unknown : Verdict.Valid)
-            .Max();
+    public Verdict Verdict => CampaignPolicy.Objections(this).Max(found => (Verdict?)found.Verdict) ?? Verdict.Valid;
 
     /// <summary>Whether a run is missing that the verdict needs.</summary>
     internal bool LacksRuns => Campaign.NeedsEveryRun && !Left.IsEmpty;
 
-    private bool LacksSomething =>
-        LacksRuns || (Campaign.IsComplete && !(Campaign.Impossible.IsEmpty && Gaps.All(gap => gap.IsWaived)));
-
-    /// <summary>The same runs, the invalid ones with the comparisons that the campaign's folder has for them.</summary>
+    /// <summary>The same runs, each with the comparison that the campaign's folder has for it.</summary>
     public CampaignResult WithComparisons(CampaignFolder folder)
     {
         var comparisons = ComparisonFile.ReadAll(folder.Root);
         return new CampaignResult(Campaign, [.. Outcomes.Select(Compare)]);
 
-        CampaignOutcome Compare(CampaignOutcome outcome) => outcome.Verdict == Verdict.Invalid
-            ? outcome with { Comparison = comparisons.GetValueOrDefault(outcome.Run.Id) }
-            : outcome;
+        CampaignOutcome Compare(CampaignOutcome outcome) =>
+            outcome.HasViolations && Final.Any(final => ReferenceEquals(final.Entry, outcome.Entry))
+                ? outcome with { Comparison = comparisons.GetValueOrDefault(outcome.Run.Id) }
+                : outcome;
     }
 
     private bool MayBeFixed(KnownIssue issue)

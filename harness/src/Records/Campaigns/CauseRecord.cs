@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -27,12 +28,14 @@ internal sealed record CauseRecord(string What, string Mechanism)
     /// Whether this is a cause of a baseline again. One that an issue does not accept differs from one that it did
     /// accept, whatever their signatures, as long as the campaign lists that issue.
     /// </summary>
-    public bool Continues(CauseRecord earlier, Campaign campaign) =>
-        IsSameAs(earlier)
-        && (IsAccepted || !earlier.IsAccepted || !campaign.KnownIssues.Any(issue => $"{issue}" == earlier.Known));
+    public bool Continues(CauseRecord earlier, Campaign campaign)
+    {
+        var isStillListed = earlier.IsAccepted && campaign.KnownIssues.Any(issue => $"{issue}" == earlier.Known);
+        return Mechanism == NoMechanism || earlier.Mechanism == NoMechanism
+            ? What == earlier.What && (IsAccepted || !isStillListed)
+            : Identify(IsAccepted).Any(cause => earlier.Identify(isStillListed).Any(cause.IsReproducedBy));
+    }
 
-    private bool IsSameAs(CauseRecord other) =>
-        Mechanism == NoMechanism || other.Mechanism == NoMechanism ? What == other.What
-        : Signatures.IsEmpty || other.Signatures.IsEmpty ? Mechanism == other.Mechanism
-        : Signatures.Intersect(other.Signatures, StringComparer.Ordinal).Any();
+    private IEnumerable<CauseIdentity> Identify(bool isKnown) =>
+        Signatures.DefaultIfEmpty().Select(signature => new CauseIdentity(Mechanism, signature) { IsKnown = isKnown });
 }

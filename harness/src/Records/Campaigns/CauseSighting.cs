@@ -20,7 +20,8 @@ internal sealed record CauseSighting(string Run, ImmutableArray<string> LeftOut)
     /// <summary>Whether an outcome is of the same run, left out no more than it, and was decided by every checker.</summary>
     public bool IsRepeatedBy(CampaignOutcome outcome) =>
         (Run == outcome.Run.Id || Run == outcome.Run.Subject)
-        && outcome.Counted is { Results.IsDefaultOrEmpty: false } judgement
-        && judgement.Results.All(result => result.Verdict != Verdict.Unknown)
+        && outcome.Judgement is { Results.IsDefaultOrEmpty: false } judgement
+        && !outcome.Outcome.Undecided.Any(check =>
+            judgement.Results.Any(result => result.Checker == check.Checker && result.Verdict == Verdict.Unknown))
         && Of(outcome).LeftOut.All(LeftOut.Contains);
 }

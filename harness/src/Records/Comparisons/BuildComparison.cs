@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 
@@ -13,4 +14,14 @@ public sealed record BuildComparison(Verdict Verdict, string Reason, ImmutableAr
     public string? Base { get; init; }
 
     public string? BaseDigest { get; init; }
+
+    /// <summary>Whether it is unknown only because no run of the candidate decided every check.</summary>
+    public bool Untested { get; init; }
+
+    internal ComparisonResult Result => Verdict switch
+    {
+        Verdict.Invalid => ComparisonResult.Worse,
+        Verdict.Valid => ComparisonResult.NoWorse,
+        _ => Untested ? ComparisonResult.NoWorseButUntested : ComparisonResult.Undecided,
+    };
 }

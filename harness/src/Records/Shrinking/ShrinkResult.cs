@@ -11,6 +11,9 @@ public sealed record ShrinkResult(Plan Plan, int Shown, int Runs)
     /// <summary>Whether the budget or a stop ended the search or the measurement before it was done.</summary>
     public bool IsCutShort { get; init; }
 
+    /// <summary>Whether any run showed the cause, also if the budget left no time to measure the result.</summary>
+    public bool IsReproduced { get; init; }
+
     /// <summary>The part of the runs that showed the cause, from 0 to 1.</summary>
     public double Share => Runs == 0 ? 0 : (double)Shown / Runs;
 }

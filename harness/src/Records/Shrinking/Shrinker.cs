@@ -37,6 +37,7 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
         .GroupBy(showing => showing.Plan, StringComparer.Ordinal).ToDictionary(showings => showings.Key, showings => new Queue<Showing>(showings), StringComparer.Ordinal);
 
     private bool _isCutShort;
+    private bool _isReproduced = journal.Entries.Any(showing => showing.IsShown);
 
     /// <summary>The events of the run that showed the cause. What it began later is cut without a run.</summary>
     public ImmutableArray<RunEvent> Timeline { get; init; } = [];
@@ -70,7 +71,7 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
         }
 
         var result = await SettleAsync(plan, found, all.Token);
-        return result with { IsCutShort = _isCutShort };
+        return result with { IsCutShort = _isCutShort, IsReproduced = _isReproduced };
     }
 
     /// <summary>
@@ -147,6 +148,7 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
         {
             var showing = await run(plan, end) with { Plan = digest };
             journal.Append(showing);
+            _isReproduced |= showing.IsShown;
             observer.Tried(showing.IsShown);
             return showing;
         }

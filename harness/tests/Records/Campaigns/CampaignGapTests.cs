@@ -7,7 +7,6 @@ using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Tests.Plans;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
@@ -156,30 +155,6 @@ public class CampaignGapTests
             [new Finding("kind", "why") { IsDoubt = true, Subject = "rewrap" }]);
 
         Assert.That((CampaignSample.Outcome(Quiet, Verdict.Unknown) with { Judgement = judgement }).IsWorthRepeating, Is.EqualTo(expected));
-    }
-
-    [TestCase("quiet", "kind", Verdict.Valid)]
-    [TestCase("quiet", SuiteStalled.Note, Verdict.Unknown)]
-    [TestCase("other", "kind", Verdict.Unknown)]
-    public void A_known_bug_may_cut_short_only_its_own_scenario(string scenario, string doubt, Verdict expected)
-    {
-        var issue = new KnownIssue("U-04", "link") { Scenario = scenario };
-        var shown = CampaignSample.Judgement(Verdict.Invalid);
-        var cutShort = Judgement(
-            Verdict.Unknown,
-            [new Untested(UntestedReason.NotReached, "kill", "why")],
-            [new Finding(doubt, "why") { IsDoubt = true }]);
-        var judgement = new RunVerdict([.. shown.Results, .. cutShort.Results]) { Causes = [shown.Causes[0] with { Known = $"{issue}" }] };
-        var outcome = CampaignSample.Outcome(Quiet, Verdict.Invalid) with
-        {
-            Judgement = judgement,
-            AcceptsKnown = true,
-            KnownIssues = [issue]
-        };
-
-        var result = new CampaignResult(new Campaign("gate", IsComplete: true, [Quiet]) { AcceptsKnown = true }, [outcome]);
-
-        Assert.That(result.Verdict, Is.EqualTo(expected));
     }
 
     [TestCase(Verdict.Valid, null, null, null)]

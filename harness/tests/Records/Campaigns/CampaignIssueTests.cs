@@ -52,7 +52,7 @@ internal sealed class CampaignIssueTests
         var result = Result(outcome with { Judgement = judgement });
 
         Assert.That(result.Gaps.Select(gap => gap.Item.Name), Is.EqualTo(["registers"]));
-        Assert.That(result.Verdict, Is.EqualTo(name == Race.Scenario ? Verdict.Valid : Verdict.Unknown));
+        Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
     }
 
     private static CampaignOutcome Outcome(string name, ulong seed, Verdict verdict, IssueOutcome issue) =>

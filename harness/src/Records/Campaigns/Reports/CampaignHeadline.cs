@@ -23,7 +23,8 @@ internal static class CampaignHeadline
         [
             (Count(Verdict.Invalid), "invalid"),
             (Count(Verdict.Valid), "valid"),
-            (Count(Verdict.Unknown), "undecided"),
+            (result.Undecided.Count(), "undecided"),
+            (Count(Verdict.Unknown) - result.Undecided.Count(), "not tested"),
             (result.Left.Length, "not run"),
         ];
         var listed = string.Join(", ", counts.Where(item => item.Count > 0).Select(item => $"{item.Count} {item.Status}"));

@@ -24,6 +24,7 @@ public static class CampaignVerdictFile
             Version = CampaignFolder.CurrentVersion,
             Campaign = result.Campaign.Name,
             Verdict = VerdictName.Of(result.Verdict),
+            Reasons = CampaignPolicy.Objections(result).Select(objection => objection.Reason),
             Complete = result.Campaign.IsComplete,
             Shards = result.Sources.IsEmpty ? null : result.Sources.Select(source => new { Shard = $"{source.Shard}", source.Folder }),
             result.Incomplete,
@@ -47,6 +48,7 @@ public static class CampaignVerdictFile
             {
                 outcome.Run.Id,
                 Verdict = VerdictName.Of(outcome.Verdict),
+                outcome.Outcome.Reason,
                 outcome.Entry.Seconds,
                 outcome.Entry.Folder,
                 outcome.Comparison,

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Xml;
 using System.Xml.Linq;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -145,7 +146,8 @@ public static class JUnitReport
 
     /// <summary>A problem that the campaign accepts, as a known issue or by a waiver, is reported as skipped.</summary>
     private static string Kind(Verdict verdict, CampaignOutcome outcome) =>
-        outcome.Verdict < verdict ? "skipped" : verdict == Verdict.Invalid ? "failure" : "error";
+        outcome.Verdict < verdict || outcome.Outcome.Reason == OutcomeReason.NotTested ? "skipped"
+        : verdict == Verdict.Invalid ? "failure" : "error";
 
     private static XElement Problem(string kind, CheckResult answer, CampaignOutcome outcome)
     {

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -10,21 +11,34 @@ public static class OutcomeText
     /// <summary>Empty for a valid run.</summary>
     public static string Reason(CampaignOutcome outcome)
     {
-        if (outcome.Counted is not { } judgement)
-            return $"the suite failed: {ShortText.Of(outcome.Entry.Error ?? "")}";
-        if (outcome.Comparison is { } comparison)
+        var decided = outcome.Outcome;
+        var causes = Join(decided.NewCauses.Concat(decided.KnownCauses).Select(cause => cause.What));
+        var checks = string.Join(", ", decided.Undecided.Select(check => check.Checker));
+        var open = string.Join(
+            ", ", decided.Undecided.SelectMany(outcome.Elsewhere.FindMissing).Distinct(StringComparer.Ordinal));
+        return decided.Reason switch
         {
-            var causes = comparison.Causes.Where(cause => cause.Verdict == comparison.Verdict);
-            return string.Join(
-                "; ", causes.Select(cause => $"{cause}").Prepend(comparison.Reason).Select(ShortText.Of));
-        }
+            OutcomeReason.NoViolation => "",
+            OutcomeReason.NotCarriedOut => $"the suite failed: {ShortText.Of(outcome.Entry.Error ?? "")}",
+            OutcomeReason.NotTested => Join(["known issues removed faults of this scenario", causes]),
+            OutcomeReason.HungStart => "a node hung when it was started, which a repeat cannot lift; see its node.log",
+            OutcomeReason.Inconclusive => Quote(decided.Undecided.FirstOrDefault()),
+            OutcomeReason.DecidedElsewhere => $"{causes}; other runs decided what that prevented: {checks}",
+            OutcomeReason.PreventedByKnownIssue => $"{causes}; another run must decide what that prevented: {open}",
+            _ when outcome.Comparison is { } comparison => Join(comparison.Causes
+                .Where(cause => cause.Verdict == comparison.Verdict)
+                .Select(cause => $"{cause}")
+                .Prepend(comparison.Reason)),
+            _ when causes.Length > 0 => causes,
+            _ => Quote(outcome.Judgement!.Results.First(result => result.Verdict == Verdict.Invalid)),
+        };
 
-        if (judgement.Verdict == Verdict.Valid)
-            return "";
-        if (judgement.Verdict == Verdict.Invalid && !judgement.Causes.IsEmpty)
-            return string.Join("; ", judgement.Causes.Select(cause => ShortText.Of(cause.What)).Distinct(StringComparer.Ordinal));
-        var worst = judgement.Results.First(result => result.Verdict == judgement.Verdict);
-        return $"{worst.Checker}: {ShortText.Of(worst.Findings.FirstOrDefault()?.Message ?? "no reason given")}";
+        static string Join(IEnumerable<string> parts) => string.Join(
+            "; ", parts.Where(part => part.Length > 0).Select(ShortText.Of).Distinct(StringComparer.Ordinal));
+
+        static string Quote(CheckResult? check) => check is null
+            ? "no checker ran"
+            : $"{check.Checker}: {ShortText.Of(check.Findings.FirstOrDefault()?.Message ?? "no reason given")}";
     }
 
     internal static string Describe(CampaignOutcome outcome) => $"{outcome.Run.Id}: {Reason(outcome)}";

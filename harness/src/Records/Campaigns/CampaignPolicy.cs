@@ -1,0 +1,53 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns;
+
+/// <summary>Combines the outcomes of a campaign's runs, which <see cref="OutcomePolicy"/> decides one by one.</summary>
+internal static class CampaignPolicy
+{
+    /// <summary>Everything that keeps a campaign from being valid. Its verdict is the worst of these.</summary>
+    public static IEnumerable<CampaignObjection> Objections(CampaignResult result) =>
+    [
+        .. result.Final.Where(outcome => outcome.Verdict == Verdict.Invalid)
+            .Select(outcome => new CampaignObjection(Verdict.Invalid, $"{outcome.Run.Id} is invalid")),
+        .. FindMissing(result).Select(reason => new CampaignObjection(Verdict.Unknown, reason)),
+    ];
+
+    /// <summary>Tells the attempts with violations what the others decided.</summary>
+    public static ImmutableArray<CampaignOutcome> Relate(ImmutableArray<CampaignOutcome> attempts)
+    {
+        var judged = attempts.RemoveAll(attempt => attempt.Judgement is null);
+        var decided = new DecidedChecks(
+            [.. judged.SelectMany(attempt => DecidedChecks.ListCheckers(attempt.Judgement!, attempt.Outcome))],
+            [.. judged.SelectMany(CampaignGap.Tested)]);
+        return [.. attempts.Select(attempt => attempt.HasViolations ? attempt with { Elsewhere = decided } : attempt)];
+    }
+
+    /// <summary>The attempt that counts for each run: the last, unless one had a violation or a hung start.</summary>
+    public static ImmutableArray<CampaignOutcome> SelectFinal(ImmutableArray<CampaignOutcome> attempts) =>
+    [
+        .. from same in attempts.GroupBy(attempt => attempt.Run.Id, StringComparer.Ordinal)
+           select same.FirstOrDefault(attempt => attempt.Verdict == Verdict.Invalid)
+               ?? same.FirstOrDefault(attempt => attempt.Outcome.Reason == OutcomeReason.HungStart)
+               ?? same.Last(),
+    ];
+
+    private static IEnumerable<string> FindMissing(CampaignResult result)
+    {
+        var missing = result.Undecided.Select(outcome => $"{outcome.Run.Id} is undecided").ToList();
+        missing.AddRange(result.Incomplete);
+        if (result.Final.All(outcome => outcome.Outcome.Reason == OutcomeReason.NotTested))
+            missing.Add("no run tested its plan");
+        if (result.LacksRuns)
+            missing.AddRange(result.Left.Select(run => $"{run.Id} was not run"));
+        if (result.Campaign.IsComplete)
+        {
+            missing.AddRange(result.Campaign.Impossible);
+            missing.AddRange(result.Gaps.Where(gap => !gap.IsWaived).Select(gap => $"{gap.Item.Name} was not tested"));
+        }
+
+        return missing;
+    }
+}

@@ -1,0 +1,17 @@
+namespace Elastickv.Jepsen.Harness.Records.Outcomes;
+
+/// <summary>What a comparison with a base build says about the violations of a run.</summary>
+public enum ComparisonResult
+{
+    NotCompared,
+
+    Worse,
+
+    Undecided,
+
+    /// <summary>The candidate is no worse, and one of its runs decided every check.</summary>
+    NoWorse,
+
+    /// <summary>The candidate is no worse, but none of its runs decided every check.</summary>
+    NoWorseButUntested,
+}

@@ -1,0 +1,37 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.Outcomes;
+
+/// <summary>What at least one run of a campaign decided.</summary>
+/// <param name="Checkers">The checkers that came to a result.</param>
+/// <param name="Subjects">The rollout steps and workloads that were tested.</param>
+internal sealed record DecidedChecks(ImmutableHashSet<string> Checkers, ImmutableHashSet<string> Subjects)
+{
+    /// <summary>The kind of finding that says that known issues excused too much of a workload.</summary>
+    public const string MostlyExcused = "mostly-excused";
+
+    public static DecidedChecks None { get; } = new([], []);
+
+    /// <summary>The checkers that came to a result in one run.</summary>
+    public static IEnumerable<string> ListCheckers(RunVerdict verdict, RunOutcome outcome) =>
+        OutcomePolicy.Remaining(verdict)
+            .Where(result => !result.Looked.ContainsKey("skipped"))
+            .Select(result => result.Checker)
+            .Except(outcome.Undecided.Select(check => check.Checker), StringComparer.Ordinal);
+
+    /// <summary>
+    /// What is left of an undecided check. A step or workload is a check of its own: that its checker passed others
+    /// says nothing of it.
+    /// </summary>
+    public IEnumerable<string> FindMissing(CheckResult undecided) => undecided.Findings
+        .Select(doubt => doubt switch
+        {
+            { Kind: MostlyExcused, Subject: "consistency" } => (Name: "linearizable", Decided: Checkers),
+            { Kind: MostlyExcused or "step-not-done" or "not-reached" or "setup-failed", Subject: { } name } =>
+                (Name: name, Decided: Subjects),
+            _ => (Name: undecided.Checker, Decided: Checkers),
+        })
+        .Where(check => !check.Decided.Contains(check.Name))
+        .Select(check => check.Name);
+}

@@ -1,0 +1,98 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.Outcomes;
+
+/// <summary>
+/// The one rule that leads from the checkers' results to the exit code of a run. It uses only what
+/// <c>verdict.json</c> holds, so a stored run or campaign gets the same outcome again.
+/// </summary>
+public sealed record OutcomePolicy
+{
+    internal const string FaultAvoided = "fault-avoided";
+
+    /// <summary>Whether a run that shows nothing but known issues passes.</summary>
+    public bool AcceptsKnown { get; init; }
+
+    /// <summary>Whether a campaign allows the fault, step or workload of this name to stay untested.</summary>
+    internal Func<RunVerdict, string, bool> Waives { get; init; } = (_, _) => false;
+
+    /// <summary>The known issues whose scenario the run is, by their labels. There a symptom is proof enough.</summary>
+    internal ImmutableArray<string> Provoked { get; init; } = [];
+
+    /// <summary>What the other runs of the campaign decided.</summary>
+    internal DecidedChecks Elsewhere { get; init; } = DecidedChecks.None;
+
+    /// <param name="verdict">The checkers' results; null if the run could not be carried out.</param>
+    /// <param name="comparison">How its violations compare with a base build.</param>
+    public RunOutcome Decide(RunVerdict? verdict, ComparisonResult comparison = ComparisonResult.NotCompared)
+    {
+        if (verdict is null)
+            return new RunOutcome(OutcomeReason.NotCarriedOut);
+        var causes = verdict.Verdict == Verdict.Invalid ? verdict.Causes : [];
+
+        // A bug that the base shares is as good as a known issue.
+        var prevented =
+            new PreventedChecks(comparison == ComparisonResult.NotCompared ? causes.Where(IsProven) : causes);
+        var outcome = new RunOutcome(OutcomeReason.NoViolation)
+        {
+            NewCauses = causes.RemoveAll(CauseIdentity.IsCovered),
+            KnownCauses = [.. causes.Where(CauseIdentity.IsCovered)],
+            Undecided = [.. FindUndecided(verdict).OrderBy(prevented.Contains)],
+        };
+        var reason = CheckViolations(verdict, outcome, comparison)
+            ?? CheckCoverage(verdict, outcome, comparison, prevented);
+        return outcome with { Reason = reason };
+    }
+
+    /// <summary>The results without what known issues explain.</summary>
+    internal static ImmutableArray<CheckResult> Remaining(RunVerdict verdict) =>
+        !verdict.Remaining.IsEmpty ? verdict.Remaining : verdict.Results.IsDefault ? [] : verdict.Results;
+
+    /// <summary>Only a scenario reports an avoided fault as a finding, because it is about its faults.</summary>
+    private static bool HasLostFaults(RunVerdict verdict) =>
+        verdict.Results.Any(result => result.Findings.Any(finding => finding.Kind == FaultAvoided));
+
+    /// <summary>Null if no violation counts against the build.</summary>
+    private OutcomeReason? CheckViolations(RunVerdict verdict, RunOutcome found, ComparisonResult comparison) =>
+        comparison switch
+        {
+            ComparisonResult.Worse => OutcomeReason.WorseThanBase,
+            ComparisonResult.Undecided => OutcomeReason.ComparisonUndecided,
+            ComparisonResult.NoWorse or ComparisonResult.NoWorseButUntested => null,
+            _ when verdict.Verdict != Verdict.Invalid => null,
+            _ when !found.NewCauses.IsEmpty || found.KnownCauses.IsEmpty => OutcomeReason.NewCause,
+            _ => AcceptsKnown ? null : OutcomeReason.KnownNotAccepted,
+        };
+
+    private OutcomeReason CheckCoverage(
+        RunVerdict verdict, RunOutcome found, ComparisonResult comparison, PreventedChecks prevented)
+    {
+        if (found.Undecided.Any(check => check.Findings.Any(finding => finding.Kind == "silent-start")))
+            return OutcomeReason.HungStart;
+        var isCompared = comparison != ComparisonResult.NotCompared;
+        var open = comparison == ComparisonResult.NoWorse ? [] : found.Undecided;
+        if (verdict.Results.IsDefaultOrEmpty || !open.All(prevented.Contains))
+            return OutcomeReason.Inconclusive;
+        if (open.SelectMany(Elsewhere.FindMissing).Any())
+            return OutcomeReason.PreventedByKnownIssue;
+        if (!open.IsEmpty)
+            return OutcomeReason.DecidedElsewhere;
+        if (HasLostFaults(verdict))
+            return OutcomeReason.NotTested;
+        return isCompared ? OutcomeReason.SameAsBase
+            : found.KnownCauses.IsEmpty ? OutcomeReason.NoViolation
+            : OutcomeReason.OnlyKnownIssues;
+    }
+
+    private bool IsProven(Cause cause) => cause.Explained is not null || Provoked.Contains(cause.Known ?? "");
+
+    private IEnumerable<CheckResult> FindUndecided(RunVerdict verdict) =>
+        from result in Remaining(verdict)
+        where result.Verdict != Verdict.Valid
+        let open = result.Findings.RemoveAll(finding => finding.IsDoubt
+            ? finding.Subject is { } name && Waives(verdict, name)
+            : result.Verdict == Verdict.Invalid)
+        where !open.IsEmpty || result is { Verdict: Verdict.Unknown, Findings.IsEmpty: true }
+        select result with { Verdict = Verdict.Unknown, Findings = open };
+}

@@ -1,0 +1,39 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.Outcomes;
+
+/// <summary>What a run means to its user, as <see cref="OutcomePolicy"/> decides it.</summary>
+/// <param name="Reason">Why. It determines the verdict.</param>
+public sealed record RunOutcome(OutcomeReason Reason)
+{
+    /// <summary>The violations that no known issue covers.</summary>
+    public ImmutableArray<Cause> NewCauses { get; init; } = [];
+
+    /// <summary>The violations that known issues cover, whether or not those are accepted.</summary>
+    public ImmutableArray<Cause> KnownCauses { get; init; } = [];
+
+    /// <summary>
+    /// The checks that this run did not decide, each with only the findings that say why. Those that a known issue
+    /// prevented come last.
+    /// </summary>
+    public ImmutableArray<CheckResult> Undecided { get; init; } = [];
+
+    public Verdict Verdict => Reason switch
+    {
+        OutcomeReason.NoViolation or OutcomeReason.OnlyKnownIssues => Verdict.Valid,
+        OutcomeReason.DecidedElsewhere or OutcomeReason.SameAsBase => Verdict.Valid,
+        OutcomeReason.NewCause or OutcomeReason.KnownNotAccepted or OutcomeReason.WorseThanBase => Verdict.Invalid,
+        _ => Verdict.Unknown,
+    };
+
+    public int ExitCode => Verdict switch
+    {
+        Verdict.Valid => 0,
+        Verdict.Invalid => 1,
+        _ => 2,
+    };
+
+    /// <summary>Whether accepted bugs account for every check that this run did not decide.</summary>
+    internal bool IsPrevented => Reason is OutcomeReason.PreventedByKnownIssue or OutcomeReason.DecidedElsewhere;
+}

@@ -1,0 +1,63 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Tests.Records.Outcomes;
+
+namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
+
+internal sealed class CampaignPolicyTests
+{
+    private static readonly KnownIssue Issue = new("U-1", "link") { Scenario = "own" };
+
+    [TestCase("own", "proven node-died", "not-read", Verdict.Valid)]
+    [TestCase("any", "proven node-died", "not-read", Verdict.Valid)]
+    [TestCase("own", "symptom node-died", "not-read", Verdict.Valid)]
+    [TestCase("any", "symptom node-died", "not-read", Verdict.Unknown)]
+    [TestCase("own", "proven node-died", "bytes-unexplained", Verdict.Unknown)]
+    [TestCase("own", "proven node-died", "step-not-done bootstrap", Verdict.Valid)]
+    [TestCase("own", "proven node-died", "step-not-done rotate-raft", Verdict.Unknown)]
+    [TestCase("own", "proven replica-stalled", "fault-not-reached overtake-snapshot", Verdict.Valid)]
+    [TestCase("any", "proven write-lost", "quarantined durable", Verdict.Valid)]
+    [TestCase("any", "", "fault-avoided kill", Verdict.Valid)]
+    public void An_undecided_run_passes_only_beside_one_that_decided_what_a_known_issue_prevented(
+        string name, string cause, string doubt, Verdict expected)
+    {
+        var run = Attempt(name, cause, doubt);
+
+        Assert.That(
+            (Gate(run).Verdict, Gate(run, Attempt("clean")).Verdict), Is.EqualTo((Verdict.Unknown, expected)));
+    }
+
+    [TestCase("silent-start", ExpectedResult = Verdict.Unknown)]
+    [TestCase("not-read", ExpectedResult = Verdict.Valid)]
+    public Verdict A_repeat_does_not_erase_a_hung_start(string doubt) =>
+        Gate(Attempt("any", doubt: doubt), Attempt("any")).Verdict;
+
+    [TestCase("own", ExpectedResult = false)]
+    [TestCase("any", ExpectedResult = true)]
+    public bool A_run_that_a_known_issue_cut_short_is_repeated_unless_it_is_its_scenario(string name) =>
+        Attempt(name, "proven node-died", "not-read").IsWorthRepeating;
+
+    [Test]
+    public void A_scenario_that_lost_its_faults_is_listed_as_not_tested()
+    {
+        var gate = Gate(Attempt("lost", doubt: "fault-avoided kill"), Attempt("clean"));
+
+        Assert.That(gate.Final[0].Verdict, Is.EqualTo(Verdict.Unknown));
+        Assert.That(gate.Gaps.Select(gap => gap.Item.Name), Is.EqualTo(["lost", "kill"]));
+    }
+
+    private static CampaignOutcome Attempt(string name, string cause = "", string doubt = "") =>
+        CampaignSample.Outcome(CampaignSample.Scenario(name), Verdict.Valid) with
+        {
+            Judgement = VerdictSample.Of(cause, doubt),
+            AcceptsKnown = true,
+            KnownIssues = [Issue],
+        };
+
+    private static CampaignResult Gate(params CampaignOutcome[] attempts)
+    {
+        var campaign = new Campaign("gate", IsComplete: true, [.. attempts.Select(attempt => attempt.Run)]);
+        return new CampaignResult(campaign with { AcceptsKnown = true, KnownIssues = [Issue] }, [.. attempts]);
+    }
+}
