@@ -15,6 +15,9 @@ public sealed class AdminChecker : IChecker
 {
     public string Name => "admin";
 
+    /// <summary>The key under which a result counts the calls of a fault that were refused on their merits.</summary>
+    public static string RefusedCount(string fault) => $"{fault}-refused";
+
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var calls = run.Timeline.Where(happened => happened.Kind == RunEventKind.ForbiddenCall).ToList();
@@ -25,11 +28,23 @@ public sealed class AdminChecker : IChecker
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("forbidden-calls", calls.Count)
             .Add("refused", calls.Count(call => call.Data is AdminReplied { Result: AdminResult.Refused } && !IsUnimplemented(call)));
+        looked = looked.AddRange(
+            from call in calls
+            let fault = FindFault(call, faults)
+            where fault is not null && IsRefusedOnItsMerits(call, fault)
+            group call by fault into same
+            select KeyValuePair.Create(RefusedCount(same.Key), same.LongCount()));
         return new CheckResult(Name, accepted.IsEmpty ? Verdict.Valid : Verdict.Invalid, accepted, looked)
         {
             NotTested = [.. calls.Where(IsUnimplemented).Select(call => Unsupported(call, faults)).Distinct()],
         };
     }
+
+    /// <summary>A follower must say that it does not lead. For any other call, that reason proves nothing.</summary>
+    private static bool IsRefusedOnItsMerits(RunEvent call, string fault) =>
+        call.Data is AdminReplied { Result: AdminResult.Refused, Message: { } reason }
+        && !IsUnimplemented(call)
+        && reason.Contains("not leader", StringComparison.OrdinalIgnoreCase) == (fault == "admin-misdirected");
 
     private static bool IsUnimplemented(RunEvent call) => call.Data is AdminReplied { Status: "Unimplemented" };
 

@@ -91,6 +91,8 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
 
         notes.Count("opened-rows");
         notes.Count(EnvelopeChecker.OpenedRows(key.Id));
+        if (envelope.Flag == Envelope.Compressed)
+            notes.Count("compressed-rows");
         JudgePlain(source, row, envelope, key, plain);
     }
 

@@ -3,6 +3,7 @@ using System.CommandLine;
 using Elastickv.Jepsen.Cli.Manual;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Commands;
@@ -23,6 +24,8 @@ internal static class DocsCommand
             File.WriteAllText(Path.Combine(path, "commands.md"), CommandReference.Format(root));
             File.WriteAllText(Path.Combine(path, "faults.md"), CataloguePages.FormatFaults(faults));
             File.WriteAllText(Path.Combine(path, "scenarios.md"), CataloguePages.FormatScenarios(ScenarioCatalogue.All));
+            if (Path.Combine(path, "promises.md") is var promises && File.Exists(promises))
+                File.WriteAllText(promises, PromiseManual.Update(File.ReadAllText(promises)));
             foreach (var (name, text) in SchemaFiles.All)
             {
                 Directory.CreateDirectory(Path.Combine(path, Path.GetDirectoryName(name)!));

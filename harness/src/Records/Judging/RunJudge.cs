@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Disks.Audits;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -99,6 +100,9 @@ public static class RunJudge
         .. KeyOperationChecker.AppliesTo(run.Timeline) ? [new KeyOperationChecker()] : ImmutableArray<IChecker>.Empty,
         new RefusalChecker(),
         new AdminChecker(),
+        .. run.Plan.Scenario?.Expects(ProbeChecker.Title) == true || ProbeChecker.AppliesTo(run.Timeline)
+            ? [new ProbeChecker()]
+            : ImmutableArray<IChecker>.Empty,
         .. run.Plan.Settings.GroupCount > 1 ? [new ShardChecker()] : ImmutableArray<IChecker>.Empty,
         .. run.Plan.Scenario?.Expects(ErrorCodeChecker.Title) == true ? [new ErrorCodeChecker()] : ImmutableArray<IChecker>.Empty,
         new CoverageChecker(),

@@ -24,6 +24,7 @@ public static class CampaignConclusion
             .. Changes(result),
             .. Shorten([.. result.Undecided.Select(outcome => $"Undecided: {OutcomeText.Describe(outcome)}")], MaxListLines),
             .. Untested(result),
+            .. PromiseReport.FormatLine(result),
             $"Details: {Path.Combine(folder, "summary.txt")} (also summary.md, junit.xml and verdict.json)",
             CampaignHeadline.Of(result),
         ];

@@ -21,6 +21,7 @@ public static class MarkdownSummary
 
         foreach (var (title, lines) in SummarySections.Of(result, isPortable: true))
             AppendList(text, title, lines);
+        text.Append(PromiseReport.FormatMarkdown(result, Escape));
         if (new SituationMatrix(result.Situations) is { Count: > 0 } matrix)
             AppendMatrix(text, matrix);
         AppendRuns(text, result);

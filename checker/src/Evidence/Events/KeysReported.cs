@@ -1,0 +1,35 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>What a node said about the cluster's keys. Fields that its reply does not have are null.</summary>
+/// <param name="Probe">The name of the probe that asked.</param>
+/// <param name="ActiveStorage">The id of the active storage key.</param>
+/// <param name="ActiveRaft">The id of the active raft key.</param>
+/// <param name="Keys">The ids of all keys.</param>
+[EventType("keys-reported")]
+public sealed record KeysReported(string Probe, uint ActiveStorage, uint ActiveRaft, ImmutableArray<uint> Keys)
+    : EventData
+{
+    /// <summary>The node's applied index before the request.</summary>
+    public ulong From { get; init; }
+
+    /// <summary>The end of its log after the reply.</summary>
+    public ulong Until { get; init; }
+
+    public bool? StorageEnvelope { get; init; }
+
+    public ulong? RaftCutover { get; init; }
+
+    /// <summary>The full node id that <see cref="Epochs"/> is about.</summary>
+    public ulong? Writer { get; init; }
+
+    /// <summary>That node's registered epoch under each key.</summary>
+    public ImmutableSortedDictionary<uint, uint>? Epochs { get; init; }
+
+    public override string Describe() =>
+        $"keys {string.Join(", ", Keys.Order())}; active {ActiveStorage} and {ActiveRaft}"
+        + (StorageEnvelope is { } isOn ? $"; storage envelope {(isOn ? "on" : "off")}" : "")
+        + (RaftCutover is { } cutover ? $"; raft cutover {cutover}" : "")
+        + string.Concat(Epochs?.Select(row => $"; epoch {row.Value} under key {row.Key}") ?? []);
+}

@@ -1,0 +1,97 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Entries;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+
+namespace Elastickv.Jepsen.Checker.Promises;
+
+/// <summary>Compares the replies to admin calls with the committed log.</summary>
+/// <param name="log">Every committed entry that can be read; null for one that is not about keys.</param>
+internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
+{
+    public static LoggedKeys Read(RunRecord run)
+    {
+        using var keys = new DiskKeys(run);
+        var committed = CommittedLog.Of(run);
+        var log = new SortedDictionary<ulong, EncryptionEntry?>();
+        foreach (var image in run.Disks)
+        {
+            DiskWalk.Entries(image, new AuditNotes(), entry =>
+            {
+                if (!log.ContainsKey(entry.Index) && committed.IsCommitted(entry))
+                    log[entry.Index] = OpenedEntries.EncryptionOf(entry, keys);
+            });
+        }
+
+        return new LoggedKeys(log);
+    }
+
+    /// <summary>A call may be repeated, so any entry that does the same is right.</summary>
+    public ProbeAnswered Compare(KeyChangeAcknowledged reply) => Choose(
+        reply.Probe,
+        reply,
+        from entry in log
+        where entry.Value?.Kind == reply.Change && entry.Value.KeyId == reply.Key
+        select reply with { Index = entry.Key });
+
+    public ProbeAnswered Compare(KeysReported reply) => Choose(reply.Probe, reply, Replay(reply));
+
+    private static ProbeAnswered Choose(string probe, EventData reply, IEnumerable<EventData> right)
+    {
+        var (answer, allowed) = (reply.Describe()!, right.Select(one => one.Describe()).ToList());
+        return allowed.Count == 0
+            ? new(ProbeResult.Inconclusive, "the captured logs lack the entries to compare it with") { Probe = probe }
+            : new(ProbeResult.Accepted, answer) { Probe = probe, Expected = allowed.Contains(answer) ? answer : allowed[0] };
+    }
+
+    private static KeysReported Apply(KeysReported state, ulong index, EncryptionEntry entry)
+    {
+        foreach (var row in entry.Registrations.Where(row => row.FullNode == state.Writer))
+            state = state with { Epochs = state.Epochs!.SetItem(row.KeyId, row.Epoch) };
+        state = entry.Kind switch
+        {
+            EncryptionEntryKind.Bootstrap when state.Keys.IsEmpty => state with
+            {
+                ActiveStorage = entry.KeyId,
+                ActiveRaft = entry.Registrations.FirstOrDefault(row => row.KeyId != entry.KeyId)?.KeyId ?? 0,
+            },
+            EncryptionEntryKind.Rotation when entry.Purpose == KeyPurpose.Raft => state with { ActiveRaft = entry.KeyId },
+            EncryptionEntryKind.Rotation => state with { ActiveStorage = entry.KeyId },
+            EncryptionEntryKind.EnableStorageEnvelope when entry.KeyId == state.ActiveStorage =>
+                state with { StorageEnvelope = true },
+            EncryptionEntryKind.EnableRaftEnvelope when entry.KeyId == state.ActiveRaft && state.RaftCutover == 0 =>
+                state with { RaftCutover = index },
+            _ => state,
+        };
+        return state with { Keys = [.. state.Keys.Union([state.ActiveStorage, state.ActiveRaft])] };
+    }
+
+    /// <summary>The right reply at each index that the node may have reached while it answered.</summary>
+    private IEnumerable<KeysReported> Replay(KeysReported reply)
+    {
+        var state = new KeysReported(reply.Probe, 0, 0, [])
+        {
+            StorageEnvelope = false,
+            RaftCutover = 0,
+            Writer = reply.Writer,
+            Epochs = ImmutableSortedDictionary<uint, uint>.Empty,
+        };
+        var first = log.FirstOrDefault(entry => entry.Value?.Kind == EncryptionEntryKind.Bootstrap).Key;
+        for (var index = first; index <= reply.Until && log.TryGetValue(index, out var entry); index++)
+        {
+            state = entry is null ? state : Apply(state, index, entry);
+            if (index < reply.From)
+                continue;
+            yield return state with
+            {
+                StorageEnvelope = reply.StorageEnvelope is null ? null : state.StorageEnvelope,
+                RaftCutover = reply.RaftCutover is null ? null : state.RaftCutover,
+                Epochs = state.Epochs!.RemoveRange(state.Epochs.Keys.Except(state.Keys)),
+            };
+        }
+    }
+}

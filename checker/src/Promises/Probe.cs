@@ -1,0 +1,16 @@
+using System.Text.RegularExpressions;
+
+namespace Elastickv.Jepsen.Checker.Promises;
+
+/// <summary>One situation in which a promise is tested.</summary>
+/// <param name="Promise">The id of the promise.</param>
+/// <param name="Name">The situation. Timelines and verdicts store it, so it must not change.</param>
+/// <param name="Reason">A regular expression for the refusal that is due; null if the probe must succeed.</param>
+public sealed record Probe(string Promise, string Name, string? Reason = null)
+{
+    /// <summary>Whether another guard may rightly refuse first. Its refusal is neither evidence nor a violation.</summary>
+    internal bool MayBePreempted { get; init; }
+
+    internal bool IsOwnReason(string refusal) =>
+        Regex.IsMatch(refusal, Reason!, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, TimeSpan.FromMinutes(1));
+}

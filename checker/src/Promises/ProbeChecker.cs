@@ -1,0 +1,112 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Disks.Groups;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Promises;
+
+/// <summary>
+/// Checks the answer to every probe. It counts the right ones under the probe's name, which is the evidence in the
+/// table of promises. A feature that the build lacks does not affect the verdict.
+/// </summary>
+public sealed class ProbeChecker : IChecker
+{
+    public const string Title = "probes";
+
+    /// <summary>The mechanism of a wrong outcome. The promise's id completes the signature.</summary>
+    public const string Broken = "promise-broken";
+
+    /// <summary>The mechanism of a refusal for another reason than the guard's own.</summary>
+    public const string WrongReason = "wrong-refusal";
+
+    public string Name => Title;
+
+    public static bool AppliesTo(IEnumerable<RunEvent> timeline) =>
+        timeline.Any(entry => entry.Data is ProbeAnswered or KeysReported or KeyChangeAcknowledged);
+
+    public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
+    {
+        var (findings, untested) = (new List<Finding>(), new List<Untested>());
+        var kept = ImmutableSortedDictionary.CreateBuilder<string, long>(StringComparer.Ordinal);
+        foreach (var (entry, answer) in ListAnswers(run).Concat(ListTamperedStarts(run)).SelectMany(AddExitCode))
+        {
+            if (Probes.Find(answer.Probe) is not { } probe || IsPreempted(probe, answer))
+                continue;
+            var node = entry.Nodes.FirstOrDefault();
+            if (answer.Result == ProbeResult.Unsupported)
+            {
+                untested.Add(new Untested(UntestedReason.NotApplicable, probe.Promise, answer.Answer));
+            }
+            else if (answer.Result == ProbeResult.Inconclusive)
+            {
+                var why = $"{probe.Name}: {answer.Answer}";
+                untested.Add(new Untested(UntestedReason.NotReached, probe.Promise, why));
+                findings.Add(new("probe-not-reached", $"Not tested: {why}.") { IsDoubt = true, Subject = probe.Promise });
+            }
+            else if (FindViolation(probe, answer, node) is { } violation)
+            {
+                findings.Add(violation with { Node = node, Time = entry.Time, Variant = probe.Promise });
+            }
+            else
+            {
+                kept[probe.Name] = kept.GetValueOrDefault(probe.Name) + 1;
+            }
+        }
+
+        var verdict = findings.Select(one => one.IsDoubt ? Verdict.Unknown : Verdict.Invalid).Append(Verdict.Valid).Max();
+        return new CheckResult(Name, verdict, [.. findings], kept.ToImmutable()) { NotTested = [.. untested.Distinct()] };
+    }
+
+    private static bool IsPreempted(Probe probe, ProbeAnswered answer) =>
+        probe.MayBePreempted && answer.Result == ProbeResult.Refused && !probe.IsOwnReason(answer.Answer);
+
+    private static Finding? FindViolation(Probe probe, ProbeAnswered answer, string? node) =>
+        (probe.Reason, answer.Result) switch
+        {
+            (null, ProbeResult.Refused) => new(Broken, $"On {node}, {probe.Name} failed: {answer.Answer}"),
+            (null, _) when answer.Expected is { } expected && expected != answer.Answer =>
+                new(Broken, $"On {node}, {probe.Name} gave \"{answer.Answer}\" instead of \"{expected}\"."),
+            (not null, ProbeResult.Accepted) => new(Broken, $"{node} did not refuse {probe.Name}: {answer.Answer}"),
+            (not null, _) when !probe.IsOwnReason(answer.Answer) => new(
+                WrongReason,
+                $"{node} refused {probe.Name}, but its reason does not match \"{probe.Reason}\": {answer.Answer}"),
+            _ => null,
+        };
+
+    private static IEnumerable<(RunEvent, ProbeAnswered)> ListAnswers(RunRecord run)
+    {
+        var log = new Lazy<LoggedKeys>(() => LoggedKeys.Read(new RaftGroups(run).DefaultRun));
+        foreach (var entry in run.Timeline)
+        {
+            var answer = entry.Data switch
+            {
+                KeysReported reply when !KeyRetirement.IsIn(run.Timeline) => log.Value.Compare(reply),
+                KeyChangeAcknowledged reply => log.Value.Compare(reply),
+                var other => other as ProbeAnswered,
+            };
+            if (answer is not null)
+                yield return (entry, answer);
+        }
+    }
+
+    /// <summary>The checker of refusals reports crashes, and the tampered starts that were not refused.</summary>
+    private static IEnumerable<(RunEvent, ProbeAnswered)> ListTamperedStarts(RunRecord run) =>
+        from stop in NodeStops.Of(run)
+        where stop is { Kind: NodeStopKind.Demanded, Error.IsCrash: false }
+        let way = run.Timeline.Where(entry => entry.Time <= stop.Event.Time && entry.Nodes.Contains(stop.Node!))
+            .Select(entry => entry.Data).OfType<NodeTampered>().LastOrDefault()?.Variant
+        select (stop.Event, new ProbeAnswered(ProbeResult.Refused, ((NodeStarted)stop.Event.Data!).Message ?? "")
+        {
+            Probe = Probes.NameStart(stop.Event.Name, way),
+            ExitCode = stop.ExitCode,
+        });
+
+    private static IEnumerable<(RunEvent, ProbeAnswered)> AddExitCode((RunEvent Entry, ProbeAnswered Answer) one)
+    {
+        yield return one;
+        if (one.Answer.ExitCode is { } code)
+            yield return (one.Entry, new(ProbeResult.Accepted, $"{code}") { Probe = Probes.ExitCode.Name, Expected = "1" });
+    }
+}

@@ -1,0 +1,18 @@
+using Elastickv.Jepsen.Checker.Runs;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+
+/// <summary>The counters that several promises rest on.</summary>
+internal static class CommonEvidence
+{
+    public static readonly PromiseEvidence Rows = new("envelopes", "opened-rows", "rows decrypted");
+    public static readonly PromiseEvidence Entries = new("envelopes", "opened-entries", "log entries decrypted");
+    public static readonly PromiseEvidence Values = new("canary-scan", "canaries", "values searched for");
+    public static readonly PromiseEvidence Sidecars = new("sidecars", "sidecars", "sidecars checked");
+    public static readonly PromiseEvidence Writes = new("durable", "acknowledged-writes", "acknowledged writes");
+    public static readonly PromiseEvidence Starts = new("refusals", "starts", "starts");
+    public static readonly PromiseEvidence LiveNodes = new("live", "nodes", "nodes written through afterwards");
+
+    public static PromiseEvidence Refused(string fault) =>
+        new("admin", AdminChecker.RefusedCount(fault), $"refused calls of {fault}");
+}

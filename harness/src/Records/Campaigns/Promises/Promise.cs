@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+
+/// <summary>A promise of the design that can be seen from outside. The probes with its id belong to it.</summary>
+/// <param name="Id">Its stable name.</param>
+/// <param name="Section">Where the specification makes it.</param>
+/// <param name="Text">One sentence for an operator.</param>
+internal sealed record Promise(string Id, string Section, string Text)
+{
+    /// <summary>The counters, besides those of its probes, that must all be above zero for it to be kept.</summary>
+    public ImmutableArray<PromiseEvidence> Evidence { get; init; } = [];
+
+    /// <summary>The signatures of the findings that break it, or their leading parts.</summary>
+    public ImmutableArray<string> BrokenBy { get; init; } = [];
+
+    /// <summary>The names under which runs list it as not tested, besides its id and <see cref="After"/>.</summary>
+    public ImmutableArray<string> Needs { get; init; } = [];
+
+    /// <summary>The fault or step that it is about. Only scenarios that have it count then, for or against.</summary>
+    public string? After { get; init; }
+
+    /// <summary>A planted defect of the reference node that breaks it.</summary>
+    public required string Defect { get; init; }
+
+    public IEnumerable<PromiseEvidence> AllEvidence => Probes.All
+        .Where(probe => probe.Promise == Id)
+        .Select(probe => new PromiseEvidence(ProbeChecker.Title, probe.Name, probe.Name))
+        .Concat(Evidence);
+
+    public bool IsBrokenBy(Cause cause) => cause.Parts.Any(part => BrokenBy
+        .AddRange($"{ProbeChecker.Broken}: {Id}", $"{ProbeChecker.WrongReason}: {Id}")
+        .Any(signature => $"{part.Signature}: ".StartsWith($"{signature}: ", StringComparison.Ordinal)));
+
+    public bool IsMeantBy(Untested item) => item.Name == Id || item.Name == After || Needs.Contains(item.Name);
+}

@@ -1,0 +1,28 @@
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+
+/// <summary>The catalogue of promises as the manual shows it.</summary>
+public static class PromiseManual
+{
+    /// <summary>The part of the page from this line on is generated.</summary>
+    private const string Marker = "<!-- The rest is generated from the catalogue by `make docs`. Do not edit. -->";
+
+    /// <summary>The planted defect that breaks each promise.</summary>
+    public static IEnumerable<string> Defects => PromiseCatalogue.All.Select(promise => promise.Defect);
+
+    /// <summary>Returns the page with its generated part renewed.</summary>
+    public static string Update(string page) => page.Split(Marker)[0] + string.Join('\n',
+    [
+        Marker,
+        "",
+        "## The promises",
+        "",
+        "| id | promise | section | planted defect |",
+        "|---|---|---|---|",
+        .. PromiseCatalogue.All.Select(row => $"| `{row.Id}` | {row.Text} | {row.Section} | `{row.Defect}` |"),
+        "",
+        $"## {PromiseCatalogue.UncheckedTitle}",
+        "",
+        .. PromiseCatalogue.Unchecked.Select(line => $"- {line}"),
+        "",
+    ]);
+}
