@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -42,6 +43,9 @@ public abstract record IssueExplanation
     internal virtual void CheckParameters()
     {
     }
+
+    /// <summary>Whether it may excuse a violation that no correction of the history would remove.</summary>
+    internal virtual bool MayExcuse(Finding finding) => Stage == ExplanationStage.Excuse;
 
     internal abstract void Apply(ExplanationContext context);
 }

@@ -14,6 +14,10 @@ internal static class QuarantinedChecks
     {
         if (contexts.Find(one => one.Issue.Quarantines.Contains(result.Checker)) is not { } context)
             return result;
+
+        // A key whose only write was lost leaves no row, which a disk checker can only suspect.
+        var id = context.Issue.Id;
+        result = Attribute(result, id, doubt => doubt is { Kind: "part-missing", Key: not null });
         var violations = result.Violations.ToLookup(finding => CanCover(context.Evidence.MechanismOf(finding)));
         var (covered, left) = (violations[true].ToList(), violations[false].ToList());
         if (left.Count > 0)
@@ -23,7 +27,6 @@ internal static class QuarantinedChecks
 
         context.Explained.AddRange(covered);
         context.Count(covered.Count, covered.Count + left.Count, $"findings of {result.Checker} by quarantine");
-        var id = context.Issue.Id;
         var why = $"it found violations, and known issue {id} spoils it in this kind of plan";
         var doubt = new Finding("quarantined", $"Not tested: {result.Checker}: {why}.")
         {
@@ -36,8 +39,7 @@ internal static class QuarantinedChecks
         var gaps = result.NotTested
             .Select(gap => gap.Reason == UntestedReason.NotReached ? gap with { Issue = id } : gap)
             .Append(new Untested(UntestedReason.Quarantined, result.Checker, why) { Issue = id });
-        var doubts = result.Findings.Where(finding => finding.IsDoubt)
-            .Select(finding => finding.Kind == "not-reached" ? finding with { Issue = id } : finding);
+        var doubts = Attribute(result, id, other => other.Kind == "not-reached").Findings.Where(other => other.IsDoubt);
         return result with
         {
             Verdict = left.Count > 0 ? Verdict.Invalid : Verdict.Unknown,
@@ -53,6 +55,11 @@ internal static class QuarantinedChecks
            where result.NotTested.Any(gap => gap.Reason == UntestedReason.Quarantined && gap.Issue == issue)
            select result.Checker,
     ];
+
+    private static CheckResult Attribute(CheckResult result, string issue, Predicate<Finding> follows) => result with
+    {
+        Findings = [.. result.Findings.Select(one => one.IsDoubt && follows(one) ? one with { Issue = issue } : one)],
+    };
 
     /// <summary>
     /// Lists what may be covered, so that cleartext, nonces, keys, stops and any future kind of finding still decide,

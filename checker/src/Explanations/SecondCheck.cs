@@ -85,8 +85,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         var explanations = context.Issue.Explains
             .Where(explanation => explanation.Stage == stage && context.AppliesFrom(explanation) is not null)
             .ToList();
-        var isNeeded = explanations.Count > 0 && (context.Issue.IsProvoked || Array.Exists(
-            results, result => stage == ExplanationStage.Excuse ? result.Violations.Any() : DependsOnHistory(result)));
+        var isNeeded = explanations.Count > 0 && (context.Issue.IsProvoked || Array.Exists(results, result =>
+            DependsOnHistory(result) || explanations.Exists(one => result.Violations.Any(one.MayExcuse))));
         if (!isNeeded)
             return;
         var version = context.History.Version;
@@ -127,8 +127,12 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         var byIssue = violations.ToLookup(finding => contexts.Find(context => context.Excuses(finding)));
         foreach (var excused in byIssue)
         {
-            excused.Key?.Explained.AddRange(Sample(excused));
-            excused.Key?.Count(excused.Count(), violations.Count, $"findings of {result.Checker}");
+            if (excused.Key is not { } issue)
+                continue;
+            var listed = Sample(excused).ToList();
+            issue.Explained.AddRange(listed);
+            evidence.Unlisted[issue] = evidence.Unlisted.GetValueOrDefault(issue) + excused.Count() - listed.Count;
+            issue.Count(excused.Count(), violations.Count, $"findings of {result.Checker}");
         }
 
         var doubts = result.Findings.RemoveAll(finding => !finding.IsDoubt);

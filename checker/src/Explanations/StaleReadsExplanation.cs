@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -23,6 +24,13 @@ public sealed record StaleReadsExplanation : IssueExplanation
     /// <summary>Whether reads that end before the event does may be as old, too.</summary>
     public bool Throughout { get; init; }
 
+    /// <summary>
+    /// How many seconds a node may need to resume on a busy machine. The trigger's effect then counts from the node's
+    /// first successful reply after the event, so a node that answers at once gains nothing.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? ResumesWithin { get; init; }
+
     /// <summary>Without a trigger: how many seconds old a read may be.</summary>
     public double? Age { get; init; }
 
@@ -34,6 +42,8 @@ public sealed record StaleReadsExplanation : IssueExplanation
     {
         Parameters.CheckTexts(Commands, "commands");
         Parameters.CheckSeconds(Age, "age");
+        Parameters.CheckSeconds(ResumesWithin, "resumes-within");
+        Parameters.Require(ResumesWithin is null || When is not null, "\"resumes-within\" needs \"when\"");
         Parameters.Require(
             When is null ? Age is not null : When.Seconds is not null && Age is null,
             "stale reads need a bound: give either \"age\", or \"when\" with \"seconds\"");
@@ -41,7 +51,7 @@ public sealed record StaleReadsExplanation : IssueExplanation
 
     internal override void Apply(ExplanationContext context)
     {
-        var windows = context.FindWindows(When);
+        var windows = context.FindWindows(When).ConvertAll(window => CountFromFirstReply(window, context.Evidence));
         var reads = context.Evidence.Attempts.FindAll(attempt => attempt.IsOk && !attempt.Request.Writes);
         var weakened = 0;
         foreach (var read in reads.Where(read => read.Sends(Commands)))
@@ -61,5 +71,15 @@ public sealed record StaleReadsExplanation : IssueExplanation
         if (When is null)
             context.Witness(weakened);
         context.Count(weakened, reads.Count, "reads");
+    }
+
+    private TriggerWindow CountFromFirstReply(TriggerWindow window, RunEvidence evidence)
+    {
+        if (ResumesWithin is not { } seconds)
+            return window;
+        var delay = evidence.Attempts
+            .Where(one => one.IsOk && one.Completion.Time >= window.End && window.Covers(one.Node, one.Invocation.Time))
+            .Min(one => (long?)(one.Completion.Time - window.End));
+        return window with { Until = window.Until + Math.Min(delay ?? 0, Parameters.ToNanoseconds(seconds)) };
     }
 }

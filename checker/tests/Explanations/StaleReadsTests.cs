@@ -26,6 +26,20 @@ public sealed class StaleReadsTests
         Assert.That(sketch.Explain(Lease).Labels(), Is.EqualTo(labels));
     }
 
+    [TestCase(14.7, 16.4, "known")]
+    [TestCase(14.1, 16.4, "new")]
+    [TestCase(15.8, 17.2, "new")]
+    [TestCase(16.3, 16.4, "new")]
+    public void The_lease_of_a_node_that_resumes_late_counts_from_its_first_reply(
+        double first, double last, string labels)
+    {
+        var sketch = Deposed("pause", "n1");
+        sketch.Call(first, "n1", "read", "r", value: "2");
+        sketch.Call(last, "n1", "read", "r", value: "2");
+
+        Assert.That(sketch.Explain(Lease with { ResumesWithin = 1 }).Labels(), Is.EqualTo(labels));
+    }
+
     [TestCase("partition-leader", "n1")]
     [TestCase("pause", "n3")]
     public void Without_a_paused_leader_nothing_is_explained(string fault, string leader)

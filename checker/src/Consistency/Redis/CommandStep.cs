@@ -12,7 +12,10 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 /// <param name="position">Which of its commands.</param>
 internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep<Keyspace>
 {
-    private const string Expired = "expired", Original = "original";
+    /// <summary>The label of an entry that the running operation has found expired.</summary>
+    public const string Expired = "expired";
+
+    private const string Original = "original";
 
     /// <summary>Deviations multiply with the keys, so those of a command on more keys get general names.</summary>
     private const int MaxKeys = 4, MaxEnds = 64;
@@ -92,6 +95,10 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
         yield return MarkEmptied(right);
         if (RedisDeviations.Find(call, Command, view, right) is { } deviant)
             yield return MarkEmptied(deviant);
+        if (call.Call.Function != RedisHistory.Script)
+            yield break;
+        foreach (var outcome in new ScriptLeftovers(Command, Earlier, call).FindOutcomes(view))
+            yield return MarkEmptied(outcome);
     }
 
     /// <summary>Time stands still in a transaction, so only its first use of a key can find it expired.</summary>
@@ -108,6 +115,8 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
                 IsShared ? outcome : outcome.Needing(RedisDeviations.EmptiedRemains(entry.Type))));
         }
 
+        if (isFirstUse && call.Call.Function == RedisHistory.Script && entry.Type == RedisEntry.SortedSet)
+            before = before.SetAside(ScriptLeftovers.Stored, key, entry);
         var maySurvive = isFirstUse && call.Call.Function == RedisHistory.Multi && entry.Type == RedisEntry.SortedSet;
         var alive = mayLive ? run(maySurvive ? before.SetAside(Original, key, entry) : before) : [];
         return isFirstUse && call.Time.Latest >= entry.Expiry?.Earliest
@@ -127,6 +136,8 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
         {
             if (after[key] is null && after.GetAside(Expired, key) is { } expired)
                 ends = Restore(key, expired);
+            else if (ScriptLeftovers.FindExpired(after, key, call) is { } lost)
+                ends.AddRange(Restore(key, lost));
             else if (ScriptTypes.FindSurvivor(after, key) is { } survivor)
                 ends.AddRange(Restore(key, survivor));
             else if (after[key] is null && after.GetAside(Original, key) is { } set && ends.Count < MaxEnds)

@@ -15,6 +15,14 @@ internal static class RedisDeviations
     public static readonly Deviation SortedSetSurvives = new(
         "a deletion in MULTI leaves a sorted set", "A sorted set that a transaction deleted is still there.");
 
+    public static readonly Deviation OldDeadlineReturns = new(
+        "a script gives a new key an expired deadline",
+        "A key that a script creates over an expired one gets the old deadline, once the script looks it up.");
+
+    public static readonly Deviation OldMembersReturn = new(
+        "a script brings back the members of a sorted set",
+        "A sorted set that a script creates has the members of the deleted or expired one before it.");
+
     private static readonly Deviation ElementLost = new(
         "RPOPLPUSH in a script loses the element", "RPOPLPUSH pops although its target is no list.");
 

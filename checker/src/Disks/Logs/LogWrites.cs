@@ -89,7 +89,8 @@ internal sealed class LogWrites
         var changed = new Dictionary<UInt128, ulong>();
         var written = new HashSet<(UInt128 Key, UInt128? Value)>();
         var (last, lastCommands) = (0UL, 0UL);
-        foreach (var (index, request) in requests.SelectMany(entry => entry.Value.Select(request => (entry.Key, request))))
+        var inOrder = requests.SelectMany(entry => entry.Value.Select(request => (entry.Key, request)));
+        foreach (var (position, (index, request)) in inOrder.Index())
         {
             var isExact = !request.MayRise || request.Commit > last;
             last = Math.Max(request.Commit, last + 1);
@@ -127,6 +128,7 @@ internal sealed class LogWrites
                     request.Commit,
                     value)
                 {
+                    Request = position,
                     IsCertain = isCertain && isNew,
                     MayBeRefused = !isSure,
                     MayRise = request.MayRise && !versions.HasAll(LoggedVersions.First, index),

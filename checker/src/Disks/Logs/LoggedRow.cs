@@ -8,6 +8,9 @@ namespace Elastickv.Jepsen.Checker.Disks.Logs;
 /// <param name="Plaintext">Digest of its value; null for a deletion.</param>
 internal sealed record LoggedRow(ulong Index, string Name, UInt128 UserKey, ulong Commit, UInt128? Plaintext)
 {
+    /// <summary>The position of its request in the log. Requests of one entry can share a version.</summary>
+    public int Request { get; init; }
+
     /// <summary>Whether nothing can have kept its entry from writing.</summary>
     public bool IsCertain { get; init; }
 

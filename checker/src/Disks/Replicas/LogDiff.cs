@@ -24,7 +24,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
     {
         var seen = new HashSet<UInt128>();
         var entries = new HashSet<ulong>();
-        var requests = new HashSet<ulong>();
+        var requests = new HashSet<int>();
         foreach (var row in state.Read().Where(row => row.Kind == RowKind.Version))
         {
             var digest = RowDigest.OfKey(row);
@@ -33,7 +33,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
             notes.Count("rows-compared-with-log");
             seen.Add(digest);
             entries.Add(logged.Index);
-            requests.Add(logged.Commit);
+            requests.Add(logged.Request);
             if (RowMeaning.Of(row, ring) is { } meaning && !Matches(meaning, logged) && !WasRaised(state, logged))
                 Found(state, logged, row.Offset,
                     $"holds a different value for version {logged.Commit} of {logged.Name} than log entry "
@@ -44,7 +44,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
         JudgeAbsent(state, entries);
         var missing = writes.Rows.Where(row => !seen.Contains(row.Key) && !told.Contains(row.Key)).Select(row => row.Value)
             .Where(row => row.Index <= state.Index && state.Meta.Retains(row.Commit))
-            .Where(row => row.MayBeRefused ? requests.Contains(row.Commit) : entries.Contains(row.Index))
+            .Where(row => row.MayBeRefused ? requests.Contains(row.Request) : entries.Contains(row.Index))
             .ToList();
         var older = missing.Exists(row => row.Plaintext is null) ? OldestVersions(state) : [];
         foreach (var logged in missing.Where(row => row.Plaintext is { } text ? text != Nothing : older.GetValueOrDefault(row.UserKey, ulong.MaxValue) < row.Commit))

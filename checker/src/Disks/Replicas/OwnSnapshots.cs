@@ -15,6 +15,9 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 /// <param name="notes">Takes what is found.</param>
 internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string Label)> whole, AuditNotes notes)
 {
+    /// <summary>Knows the versions that the log writes again. Without it, none may change.</summary>
+    public LoggedLocks? Locks { get; init; }
+
     public void Judge(IEnumerable<ReplicaState> states)
     {
         foreach (var node in states.GroupBy(state => (state.Node, state.Label)))
@@ -63,7 +66,8 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
                 else
                     lost++;
             }
-            else if (!held.Current.Value.Span.SequenceEqual(row.Value.Span) && RowMeaning.Of(row, ring) is { } before && RowMeaning.Of(held.Current, ring) is { } now && before != now)
+            else if (!held.Current.Value.Span.SequenceEqual(row.Value.Span) && RowMeaning.Of(row, ring) is { } before && RowMeaning.Of(held.Current, ring) is { } now && before != now
+                && Locks?.IsWrittenBetween(held.Current, snapshot.Index, store.Index) != true)
             {
                 Found(snapshot, store, row, "but its store holds a different value");
             }

@@ -70,7 +70,10 @@ public sealed class ReplicaChecker : IChecker
         skipped.Check([.. states.Where(state => !state.IsSnapshot && state.Label == last)]);
         new UnloggedRows(versions, different, notes).Judge(states, cancellationToken);
         var own = new OwnSnapshots(
-            keys.Ring, [.. run.Disks.Where(FolderMarks.HasAny).Select(image => (image.Node, image.Label))], notes);
+            keys.Ring, [.. run.Disks.Where(FolderMarks.HasAny).Select(image => (image.Node, image.Label))], notes)
+        {
+            Locks = new LoggedLocks(run, keys, committed),
+        };
         var rewrites = run.Timeline.Select(entry => entry.Data).OfType<KeyOperationCaptured>()
             .Where(operation => operation.Promise == KeyPromise.Rewritten);
         own.Judge(states);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -15,6 +16,14 @@ public sealed record DroppedWritesExplanation : IssueExplanation
         !Because.IsDefaultOrEmpty && Because.All(Enum.IsDefined),
         "dropped writes need \"because\": list any of prepare-skipped, lock-aborted and same-timestamp");
 
-    internal override void Apply(ExplanationContext context) =>
-        LogProofs.Apply(context, corrections => new DroppedWrites(corrections).Correct(Because));
+    /// <summary>The version of a skipped write holds its rival's value. A missing row has no offset.</summary>
+    internal override bool MayExcuse(Finding finding) =>
+        finding is { Kind: "log-not-applied", Offset: not null } && Because.Contains(DropReason.SameTimestamp);
+
+    internal override void Apply(ExplanationContext context) => LogProofs.Apply(context, corrections =>
+    {
+        var dropped = new DroppedWrites(corrections);
+        context.Excuse(finding => MayExcuse(finding) && dropped.Versions.Contains((finding.Key, finding.Version)));
+        return dropped.Correct(Because);
+    });
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.States;
@@ -20,40 +21,65 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
     /// <summary>A new leader may serve for so many nanoseconds before the suite sees it.</summary>
     private const long PollingDelay = 500_000_000;
 
+    /// <summary>
+    /// The event that changes the route catalog. With it, the explanation is not about backlogs, but about the first
+    /// entries that name a new catalog version, which a follower refuses until it has learnt that version.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IssueTrigger? NewRoutes { get; init; }
+
+    internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(NewRoutes);
+
     internal override ExplanationStage Stage => ExplanationStage.Excuse;
 
     internal override void Apply(ExplanationContext context)
+    {
+        if (NewRoutes is null)
+            ExplainBacklogs(context);
+        else if (context.FindWindows(NewRoutes).Count > 0)
+            LogProofs.Apply(context, proof => Explain(context, proof, [.. FindRefused(context, proof.Replay)]));
+    }
+
+    private static void ExplainBacklogs(ExplanationContext context)
     {
         var backlogs = (
             from node in context.Run.Nodes
             from line in context.Evidence.Logs.ReadLines(node)
             let start = RaftStart().Match(line.Text)
             where start.Success
-            let backlog = (Applied: Number(start, "applied"), Commit: Number(start, "commit"))
+            let backlog = (Node: node, Applied: Number(start, "applied"), Commit: Number(start, "commit"))
             where backlog.Applied < backlog.Commit
-            group backlog by node).ToList();
+            select backlog).Distinct().ToList();
         if (backlogs.Count > 0)
-            LogProofs.Apply(context, corrections => Explain(context, corrections, backlogs));
+            LogProofs.Apply(context, proof => Explain(context, proof, [.. FindExposed(proof.Replay)]));
+
+        IEnumerable<(string, List<LoggedRequest>)> FindExposed(LogReplay replay) =>
+            from backlog in backlogs
+            let requests = replay.Requests
+                .Where(request => request is { NeedsRoutes: true, Written.Count: > 0 })
+                .Where(request => request.Index > backlog.Applied && request.Index <= backlog.Commit)
+                .ToList()
+            where requests.Count > 0
+            select (backlog.Node, requests);
+    }
+
+    private static IEnumerable<(string, List<LoggedRequest>)> FindRefused(ExplanationContext context, LogReplay replay)
+    {
+        var exposed = replay.Requests.Where(RouteChanges.NamesNewVersion).ToList();
+        return from node in context.Run.Nodes
+               where exposed.Count > 0
+               let requests = RouteChanges.FindRefused(replay, node, [.. FindSkipped(context, replay, node, exposed)])
+               where requests.Count > 0
+               select (node, requests);
     }
 
     private static ulong Number(Match match, string name) =>
         ulong.Parse(match.Groups[name].ValueSpan, CultureInfo.InvariantCulture);
 
-    /// <summary>Returns how many backlogs had an entry that could be skipped.</summary>
+    /// <summary>Takes the requests that each node could skip, and returns how often a node had that chance.</summary>
     private static int Explain(
-        ExplanationContext context,
-        Corrections corrections,
-        List<IGrouping<string, (ulong Applied, ulong Commit)>> backlogs)
+        ExplanationContext context, Corrections corrections, List<(string Node, List<LoggedRequest> Requests)> exposed)
     {
-        var exposed = (
-            from node in backlogs
-            from backlog in node.Distinct()
-            let requests = corrections.Replay.Requests
-                .Where(request => request is { NeedsRoutes: true, Written.Count: > 0 })
-                .Where(request => request.Index > backlog.Applied && request.Index <= backlog.Commit)
-                .ToList()
-            where requests.Count > 0
-            select (Node: node.Key, Requests: requests)).ToList();
         var skipped = exposed.GroupBy(one => one.Node, StringComparer.Ordinal).ToDictionary(
             node => node.Key,
             node => FindSkipped(context, corrections.Replay, node.Key, [.. node.SelectMany(one => one.Requests)]),

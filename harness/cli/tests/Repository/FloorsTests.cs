@@ -54,6 +54,27 @@ internal sealed class FloorsTests
             Has.All.StartsWith("Elastickv.Jepsen.Checker.Formats."));
     }
 
+    /// <summary>Their released namespaces are shared with general code, so the names of types are compared.</summary>
+    [Test]
+    public void Only_the_list_of_kinds_names_the_explanations_of_particular_bugs()
+    {
+        const string Folder = "checker/src/Explanations/Upstream/";
+        var files = Rooms.Where(room => !room.StartsWith("docker/", StringComparison.Ordinal))
+            .SelectMany(room => Read(room), (room, file) => file with { Path = $"{room}/{file.Path}" })
+            .ToLookup(file => file.Path.StartsWith(Folder, StringComparison.Ordinal));
+
+        var users =
+            from file in files[false]
+            from model in files[true]
+            where file.Usings.Append(file.Namespace)
+                .Any(name => name.StartsWith(model.Namespace, StringComparison.Ordinal))
+            where model.Types.Overlaps(file.Words)
+            select file.Path;
+
+        Assert.That(
+            users.Distinct(StringComparer.Ordinal), Is.EqualTo(["checker/src/Explanations/IssueExplanation.cs"]));
+    }
+
     private static List<SourceFile> Read(string room, [CallerFilePath] string thisFile = "")
     {
         var folder = Path.GetFullPath(Path.Combine(Path.GetDirectoryName(thisFile)!, "../../../..", room));

@@ -25,16 +25,18 @@ internal sealed class KnownIssuesExampleTests
     {
         var bugs = KnownIssueFile.ReadShipped().RemoveAll(issue => issue.Id.StartsWith("C-", StringComparison.Ordinal));
 
-        // No run decodes a snapshot or sends FLUSHLEGACY.
-        var numbers = Enumerable.Range(1, 43).Except([28, 29, 31]);
+        // No run decodes a snapshot, sends FLUSHLEGACY, or has a table whose name begins with another's.
+        var numbers = Enumerable.Range(1, 49).Append(59).Except([28, 29, 31, 48]);
         Assert.That(bugs.Select(bug => bug.Id), Is.EquivalentTo(numbers.Select(number => $"U-{number:00}")));
-        Assert.That(bugs.Where(bug => bug.Scenario is null).Select(bug => bug.Id), Is.EquivalentTo(["U-43"]));
-        Assert.That(bugs.Where(bug => bug.Signature.IsEmpty), Is.Empty);
+        Assert.That(
+            bugs.Where(bug => bug.Scenario is null).Select(bug => bug.Id),
+            Is.EquivalentTo(["U-43", "U-44", "U-46", "U-47", "U-49", "U-59"]));
+        Assert.That(bugs.Where(bug => bug.Signature.IsEmpty && bug.Quarantine is null), Is.Empty);
     }
 
     [Test]
-    public void No_shipped_issue_is_accepted_by_its_symptom() =>
-        Assert.That(KnownIssueFile.ReadShipped().Where(issue => issue.Explanations.IsEmpty), Is.Empty);
+    public void No_shipped_issue_is_accepted_by_its_symptom() => Assert.That(
+        KnownIssueFile.ReadShipped().Where(issue => issue.Explanations.IsEmpty && issue.Quarantine is null), Is.Empty);
 
     private static string Example([CallerFilePath] string thisFile = "") => Path.Combine(Path.GetDirectoryName(thisFile)!, "../../../../known-issues.example.json");
 }

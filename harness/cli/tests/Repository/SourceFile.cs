@@ -12,6 +12,9 @@ internal sealed partial record SourceFile(string Path, string Namespace, IReadOn
 {
     private const int Timeout = 10_000;
 
+    /// <summary>Every capitalized word in it, found on demand.</summary>
+    public IEnumerable<string> Words { get; private init; } = [];
+
     /// <summary>The first folders of its path; empty for a file that lies beside the project.</summary>
     /// <param name="level">How many folders at the most.</param>
     public string Folder(int level) => string.Join('/', Path.Split('/')[..^1].Take(level));
@@ -21,7 +24,13 @@ internal sealed partial record SourceFile(string Path, string Namespace, IReadOn
         NamespaceLine().Match(text).Groups["name"].Value,
         TypeLine().Matches(text).Select(match => match.Groups["name"].Value).ToHashSet(StringComparer.Ordinal),
         [.. UsingLine().Matches(text).Select(match => match.Groups["name"].Value)],
-        DottedName().Matches(UsingLine().Replace(text, "")).Select(match => match.Value).ToHashSet(StringComparer.Ordinal));
+        DottedName().Matches(UsingLine().Replace(text, "")).Select(match => match.Value).ToHashSet(StringComparer.Ordinal))
+    {
+        Words = Word().Matches(text).Select(match => match.Value),
+    };
+
+    [GeneratedRegex(@"\b[A-Z]\w*", RegexOptions.ExplicitCapture, Timeout)]
+    private static partial Regex Word();
 
     [GeneratedRegex(@"^namespace (?<name>[\w.]+);", RegexOptions.Multiline | RegexOptions.ExplicitCapture, Timeout)]
     private static partial Regex NamespaceLine();

@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
-/// <summary>The committed log of one Raft group, merged from all captures, up to its first gap.</summary>
+/// <summary>
+/// The committed log of one Raft group, merged from all captures, up to its first gap. An entry of an unknown format is
+/// left out. The rows that it changed then differ from the store, so nothing is proved about them.
+/// </summary>
 internal sealed class GroupLog
 {
     private readonly Dictionary<ulong, WalEntry> _committed = [];
@@ -32,7 +35,7 @@ internal sealed class GroupLog
             else if (Open(entry, keys) is { } requests)
                 Requests.AddRange(requests);
             else
-                Gap = $"log entry {index} cannot be decrypted or has an unknown format";
+                Gap = $"log entry {index} cannot be decrypted";
         }
     }
 
@@ -40,6 +43,9 @@ internal sealed class GroupLog
 
     /// <summary>Why <see cref="Requests"/> ends early, for people; null if it does not.</summary>
     public string? Gap { get; }
+
+    /// <summary>The index of the first entry that was left out for its format.</summary>
+    public ulong? FirstUnknown { get; private set; }
 
     /// <summary>By term, the node that has more stored votes than all other candidates together.</summary>
     public Dictionary<ulong, string> FindLeaders()
@@ -55,13 +61,16 @@ internal sealed class GroupLog
         return leaders;
     }
 
-    private static List<LoggedRequest>? Open(WalEntry entry, DiskKeys keys)
+    private List<LoggedRequest>? Open(WalEntry entry, DiskKeys keys)
     {
         if (entry.Type != 0 || entry.Data.IsEmpty)
             return [];
-        return OpenedEntries.TryPlain(entry, keys, out var plain)
-            ? RequestReader.Read(plain, entry.Index, entry.Term)
-            : null;
+        if (!OpenedEntries.TryPlain(entry, keys, out var plain))
+            return null;
+        if (RequestReader.Read(plain, entry.Index, entry.Term) is { } requests)
+            return requests;
+        FirstUnknown ??= entry.Index;
+        return [];
     }
 
     /// <summary>Takes each entry as soon as it is committed, because a snapshot may replace this log later.</summary>

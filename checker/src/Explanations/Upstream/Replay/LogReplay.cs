@@ -32,6 +32,8 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
             var where = group.Id is null ? "" : $" in {group.Name}";
             if (log.Gap is { } gap)
                 missing.Add(gap + where);
+            if (log.FirstUnknown is { } index)
+                missing.Add($"log entry {index}{where} has an unknown format, so the rows that it changes are unproven");
             if (log.Requests.Count == 0)
                 continue;
             if (GroupStore.Read(group.Run, keys.Ring) is { } store)

@@ -30,6 +30,9 @@ internal sealed class LoggedRequest
     /// </summary>
     public bool NeedsRoutes { get; set; }
 
+    /// <summary>The version of the route catalog that it names, or 0. A new cluster has version 1.</summary>
+    public ulong RouteVersion { get; set; }
+
     public List<Mutation> Rows { get; init; } = [];
 
     public List<string> Reads { get; init; } = [];

@@ -54,7 +54,7 @@ internal static class RequestReader
                     request.Reads.Add(Encoding.Latin1.GetString(field.Bytes));
                     break;
                 case 6:
-                    request.NeedsRoutes = field.Value != 0;
+                    (request.NeedsRoutes, request.RouteVersion) = (field.Value != 0, field.Value);
                     break;
             }
         }

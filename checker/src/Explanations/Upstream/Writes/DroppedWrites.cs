@@ -1,4 +1,6 @@
+using System.Text;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
@@ -8,6 +10,9 @@ internal sealed class DroppedWrites(Corrections corrections)
 {
     private readonly ListCorrections _lists = new(corrections);
     private readonly ModelCorrections _models = new(corrections);
+
+    /// <summary>The versions that the dropped rows would have had, with their keys as findings spell them.</summary>
+    public HashSet<(string? Key, ulong? Version)> Versions { get; } = [];
 
     private LoggedWrites Log => corrections.Log;
 
@@ -38,6 +43,7 @@ internal sealed class DroppedWrites(Corrections corrections)
 
     private void Correct(LoggedRequest request, Mutation row)
     {
+        Versions.Add((PrintableKey.Of(Encoding.Latin1.GetBytes(row.Key)), request.Commit));
         var name = RowName.Of(row);
         if (!name.IsData && name.Family != RowFamily.Size)
             return;

@@ -32,11 +32,9 @@ internal sealed class LoggedWrites
             .SelectMany(version => CanariesIn(version.Row), (version, canary) => (version, canary))
             .ToLookup(held => held.canary, held => held.version, StringComparer.Ordinal);
 
-        var finalReads = run.Timeline.LastOrDefault(entry => entry.Kind == RunEventKind.FinalReads)?.Time;
-        var end = run.History.FirstOrDefault(operation => operation.Time >= finalReads)?.Index ?? run.History.Count - 1;
         var firsts = _versions.ToLookup(held => held.First().Writer, held => WriterOf(held.Key));
         foreach (var group in replay.Groups)
-            FindSpans(group.Requests, firsts, end);
+            FindSpans(group.Requests, firsts, run.History.Count - 1);
     }
 
     public LogReplay Replay { get; }

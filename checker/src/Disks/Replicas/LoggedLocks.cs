@@ -1,0 +1,45 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Entries;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+
+namespace Elastickv.Jepsen.Checker.Disks.Replicas;
+
+/// <summary>
+/// The only versions that may change. A PREPARE writes its lock and intent rows at its start timestamp, which can be
+/// the timestamp at which the previous transaction deleted them.
+/// </summary>
+internal sealed class LoggedLocks(RunRecord run, DiskKeys keys, CommittedLog committed)
+{
+    private ILookup<(string Key, ulong Start), ulong> Prepares => field ??= ReadPrepares();
+
+    /// <summary>Whether a committed PREPARE above one index and up to another writes this lock or intent.</summary>
+    public bool IsWrittenBetween(StoredRow row, ulong above, ulong last) =>
+        !row.Header.IsTombstone
+        && Encoding.Latin1.GetString(row.UserKey.Span).Split('|', 3) is ["!txn", "lock" or "int", var key]
+        && Prepares[(key, row.CommitTimestamp)].Any(index => index > above && index <= last);
+
+    private ILookup<(string Key, ulong Start), ulong> ReadPrepares()
+    {
+        var found = new List<(string Key, ulong Start, ulong Index)>();
+        var seen = new HashSet<ulong>();
+        foreach (var image in run.Disks)
+        {
+            // Other checkers report what cannot be read.
+            DiskWalk.Entries(image, new AuditNotes(), entry =>
+            {
+                if (seen.Contains(entry.Index) || !committed.IsCommitted(entry)
+                    || !OpenedEntries.TryPlain(entry, keys, out var plain))
+                    return;
+                seen.Add(entry.Index);
+                foreach (var (key, start) in PreparedKeys.Read(plain))
+                    found.Add((Encoding.Latin1.GetString(key), start, entry.Index));
+            });
+        }
+
+        return found.ToLookup(one => (one.Key, one.Start), one => one.Index);
+    }
+}
