@@ -114,7 +114,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     {
         if (_encodings >= Layer.FreeEncodings)
         {
-            if (!_deepViews.Add(RowDigest.Of(view)) || budget.IsSpent(_origin))
+            if (IsFiller(view) || !_deepViews.Add(RowDigest.Of(view)) || budget.IsSpent(_origin))
                 return false;
             budget.Spend(_origin, view.Length);
         }
@@ -122,6 +122,22 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         if (_depth < Layer.MaximumDepth)
             return true;
         ReportDepth();
+        return false;
+    }
+
+    /// <summary>
+    /// Whether its bytes change too seldom to hold a value. Such text decodes to itself again and again, as the zeros
+    /// of a preallocated file do when they are read as UTF-16.
+    /// </summary>
+    private static bool IsFiller(ReadOnlySpan<byte> view)
+    {
+        for (var changes = 0; changes < NeedleIndex.MinimumNeedle / 2; changes++)
+        {
+            if (view.IndexOfAnyExcept(view[0]) is not (>= 0 and var next))
+                return true;
+            view = view[next..];
+        }
+
         return false;
     }
 

@@ -89,6 +89,10 @@ public sealed class LayerScannerTests
                 : "is nested more than 12 layers deep"));
 
     [Test]
+    public void A_long_run_of_one_byte_does_not_reach_the_limit([Values('\0', '\\', '"', '3')] char filler) =>
+        Assert.That(Scan([.. Wall, .. Enumerable.Repeat((byte)filler, 1 << 18), .. Wall]), Is.Empty);
+
+    [Test]
     public void Twelve_packings_are_undone_and_a_thirteenth_is_told()
     {
         Assert.That(Scan(Nested(Scans.Late, 12, Gzip)), Does.StartWith(Views.Repeat("a gzip stream inside ", 11) + "a gzip stream at 0"));
