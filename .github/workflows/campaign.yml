@@ -112,7 +112,9 @@ on:
         description: The password or token for the registry
         required: false
       suite-token:
-        description: A token that can read the repository of the suite, if that is private
+        description: >-
+          A token that can read the suite's repository, if that is private. The caller must then be private too, and be
+          given access in that repository's Actions settings.
         required: false
     outputs:
       verdict:
@@ -145,12 +147,17 @@ jobs:
         env:
           IMAGE: elastickv:${{ steps.source.outputs.commit }}
         run: docker build -t "$IMAGE" .
+      # The event's base.sha can be older than the commit that GitHub merged the pull request onto.
+      - id: merge
+        if: steps.source.outputs.commit == github.sha && endsWith(github.ref, '/merge')
+        name: Find the first parent of the merge commit
+        run: echo "parent=$(git cat-file commit HEAD | sed -n '2s/^parent //p')" >>"$GITHUB_OUTPUT"
       - id: base
         if: steps.source.outputs.commit && !inputs.against && github.event.pull_request.base.repo.full_name == inputs.source
         uses: actions/checkout@v4
         with:
           repository: ${{ inputs.source }}
-          ref: ${{ github.event.pull_request.base.sha }}
+          ref: ${{ steps.merge.outputs.parent || github.event.pull_request.base.sha }}
           persist-credentials: false
       # A pull request may repair a base that does not build. It is then tested without a comparison.
       - id: base-image

@@ -108,7 +108,9 @@ on:
         description: The password or token for the registry
         required: false
       suite-token:
-        description: A token that can read the repository of the suite, if that is private
+        description: >-
+          A token that can read the suite's repository, if that is private. The caller must then be private too, and be
+          given access in that repository's Actions settings.
         required: false
     outputs:
       verdict:
