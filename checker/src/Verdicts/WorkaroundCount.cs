@@ -11,10 +11,11 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Failures">How often it could not be completed.</param>
 public sealed record WorkaroundCount(string Name, string Issue, int Uses, int Failures)
 {
-    /// <summary>In the order of their first use.</summary>
+    /// <summary>In the order of their first use. What the build refused is neither a use nor a failure.</summary>
     public static ImmutableArray<WorkaroundCount> In(IEnumerable<RunEvent> timeline) =>
     [
         .. from used in WorkaroundUsed.In(timeline)
+           where used.Refusal is null
            group used by (used.Workaround, used.Issue) into same
            let failures = same.Count(used => used.Failure is not null)
            select new WorkaroundCount(same.Key.Workaround, same.Key.Issue, same.Count() - failures, failures),

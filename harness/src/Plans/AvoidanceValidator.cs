@@ -27,6 +27,12 @@ public static class AvoidanceValidator
         if (avoidance.Faults.FirstOrDefault(rule => !known.Contains(rule.Fault, StringComparer.Ordinal)) is { } unknown)
             throw new PlanException(
                 $"the avoided fault {unknown.Fault} is unknown; use one of {string.Join(", ", known)}.");
+        foreach (var except in avoidance.Faults.Select(rule => rule.Except).OfType<string>())
+        {
+            if (!faults.Any(fault => fault.Name == except || fault.Group == except))
+                throw new PlanException($"the exception {except} is unknown; name a fault or a group of faults.");
+        }
+
         foreach (var rule in avoidance.Faults.Where(rule => rule.Way is not null))
         {
             var ways = faults.Where(rule.SelectsKind).OfType<IHasWays>().SelectMany(fault => fault.Ways).ToList();

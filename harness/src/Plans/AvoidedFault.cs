@@ -27,6 +27,9 @@ public sealed record AvoidedFault(string Fault)
     /// <summary>The one variant of the fault that is avoided; null for all of them.</summary>
     public string? Way { get; init; }
 
+    /// <summary>The name of a fault or of a group that is allowed all the same; null for none.</summary>
+    public string? Except { get; init; }
+
     /// <summary>The rollout step from whose start the fault is avoided; null for the start of the run.</summary>
     public string? From { get; init; }
 
@@ -63,7 +66,7 @@ public sealed record AvoidedFault(string Fault)
     internal bool Selects(Fault fault) =>
         SelectsKind(fault) && (Way is null || (!fault.Targets.IsEmpty && (fault as IHasWays)?.Way == Way));
 
-    internal bool SelectsKind(Fault fault) => Fault switch
+    internal bool SelectsKind(Fault fault) => Except != fault.Name && Except != fault.Group && Fault switch
     {
         All => true,
         Restarts => fault.RestartsNodes,
@@ -82,7 +85,7 @@ public sealed record AvoidedFault(string Fault)
     /// <summary>When it applies, for a person.</summary>
     internal string DescribeWindow()
     {
-        var way = Way is null ? "" : $" as \"{Way}\"";
+        var way = (Way is null ? "" : $" as \"{Way}\"") + (Except is null ? "" : $" (except {Except})");
         if (From is null && Until is null)
             return $"never injected{way}";
         var from = From is null ? "" : $" from the start of {From}";

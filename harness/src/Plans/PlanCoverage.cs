@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
@@ -66,10 +67,9 @@ public static class PlanCoverage
             yield return new AvoidedSubject("leaders-apart", "one node is kept as the leader of all Raft groups");
         if (avoidance.Forwarding)
             yield return new AvoidedSubject(Forwarding, "writes go straight to the leader");
-        else if (avoidance.Workarounds.Contains(Workaround.ForwardCanaries))
-            yield return new AvoidedSubject(Forwarding, "only plain writes of a canary, and only between faults");
-        if (avoidance.Workarounds.Contains(Workaround.CatchUpBeforeKeyChange) && !settings.Unencrypted)
-            yield return new AvoidedSubject(AvoidanceRules.SelectLag(settings), "not during a key change");
+        var workarounds = WorkaroundCatalogue.Create(avoidance);
+        foreach (var subject in workarounds.SelectMany(workaround => workaround.ListUntested(avoidance, settings)))
+            yield return subject;
         foreach (var command in avoidance.ForwardedCommands)
             yield return new AvoidedSubject(command, "never sent through a follower");
         if (!avoidance.NodeArgs.IsEmpty)

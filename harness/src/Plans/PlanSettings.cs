@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Workarounds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Harness.Plans;
@@ -98,8 +99,8 @@ public sealed record PlanSettings
     /// <summary>Whether a known issue asks for any workaround.</summary>
     internal bool UsesWorkarounds => Avoid.Any(avoidance => !avoidance.Workarounds.IsEmpty);
 
-    /// <summary>Whether a known issue asks for this <see cref="Workaround"/>.</summary>
-    internal bool Uses(string workaround) => Avoid.Any(avoidance => avoidance.Workarounds.Contains(workaround));
+    /// <summary>The workarounds that known issues ask for, to read their plan constraints.</summary>
+    internal IEnumerable<WorkaroundHooks> Workarounds => WorkaroundCatalogue.Create(Avoid);
 
     /// <summary>The same for those who start nodes.</summary>
     [JsonIgnore]

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
@@ -36,8 +37,5 @@ public static class Workaround
     public const string ForwardCanaries = "forward-canaries";
 
     public static ImmutableArray<string> All { get; } =
-    [
-        RaiseSidecarIndex, CatchUpBeforeKeyChange, TransferWhenStalled, RebuildSidecar, SeedStore,
-        RegisterBeforeRotation, WriteBeforeRestart, WaitForRegistration, ForwardCanaries,
-    ];
+        [.. WorkaroundCatalogue.CreateAll().Select(workaround => workaround.Name)];
 }

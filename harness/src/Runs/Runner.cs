@@ -35,7 +35,7 @@ public sealed class Runner
     private readonly Timeline _timeline;
     private readonly PhaseLog _phases;
     private readonly HistoryLog _history;
-    private readonly WorkaroundLog _workarounds;
+    private readonly RunWorkarounds _workarounds;
     private readonly NodeKeeper _keeper;
     private readonly SidecarArchive _sidecars;
     private readonly RunClients _clients;
@@ -55,8 +55,8 @@ public sealed class Runner
         _timeline.Recorded += happened => _isStuck |= happened.Data is PlanStuck;
         _phases = new PhaseLog(_timeline);
         _history = new HistoryLog(setup.Clock, _phases, setup.Workload, setup.WriteHistory);
-        _workarounds = new WorkaroundLog(setup.Plan.Settings.Avoid, _timeline);
-        _keeper = new NodeKeeper(setup.Cluster, setup.Control, _workarounds, setup.Time, () => _giveUp());
+        _workarounds = RunWorkarounds.Create(setup.Plan, setup.Cluster, setup.Control, _timeline, setup.Time);
+        _keeper = new NodeKeeper(setup.Cluster, setup.Control, _timeline, _workarounds, setup.Time, () => _giveUp());
         _sidecars = new SidecarArchive(setup.Control, setup.Clock);
         _clients = new RunClients(
             setup.Cluster,
@@ -68,7 +68,7 @@ public sealed class Runner
             _timeline,
             setup.Time)
         {
-            Forwarding = ForwardingWindow.Create(setup.Plan.Settings, _workarounds, setup.Time),
+            Forwarding = _workarounds.Forwarding,
             IsDown = node => node.State == NodeState.Stopped && !_keeper.IsAtWork(node),
         };
     }
@@ -125,8 +125,7 @@ public sealed class Runner
         using var watching = CancellationTokenSource.CreateLinkedTokenSource(interruption.Abandon);
         Begin(RunStage.Starting);
         _timeline.RecordData(RunEventKind.Note, RunNote.ClusterMade, [], new TimeOfDay(_setup.Time.GetUtcNow()));
-        _keeper.UseSeed(await SeedStore.CreateAsync(
-            _setup.Plan, _setup.Cluster, _setup.Control, _workarounds, _setup.Time, stop.Token));
+        await _workarounds.BeforeClusterAsync(stop.Token);
         using (_timeline.Waits.Begin("the nodes to start"))
             await FirstStart.RunAsync(_setup.Cluster, _keeper, _setup.Plan.Settings, stop.Token);
 
@@ -137,7 +136,7 @@ public sealed class Runner
             new SuiteStallWatch(_timeline, _setup.Time).WatchAsync(watching.Token),
             new GroupWatch(_setup.Cluster, _setup.Control, _timeline, _setup.Time)
                 .WatchAsync(_setup.Plan.Settings.Avoid.Any(avoidance => avoidance.LeadersApart), watching.Token),
-            StalledFollowers.WatchAsync(_setup.Cluster, _setup.Control, _workarounds, _setup.Time, watching.Token),
+            _workarounds.WatchAsync(watching.Token),
             new ExitWatch(_setup.Cluster, _keeper, _timeline, _setup.Time).WatchAsync(watching.Token),
             new HaltWatch(_setup.Cluster, _setup.Control, _keeper, _timeline, _setup.Time).WatchAsync(watching.Token));
         try
@@ -192,7 +191,7 @@ public sealed class Runner
         await using var cutShort = interruption.Stop.Register(() => _timeline.Record(RunEventKind.Note, RunNote.CutShort));
         var (cluster, control, time) = (_setup.Cluster, _setup.Control, _setup.Time);
         var calls = RolloutCalls.Create(cluster, control)
-            .ToImmutableDictionary(call => call.Key, call => AddWorkarounds(call.Value), StringComparer.Ordinal);
+            .ToImmutableDictionary(call => call.Key, call => _workarounds.AddTo(call.Value), StringComparer.Ordinal);
         var caller = new RolloutCaller(cluster, control, calls);
         var scene = new FaultScene(cluster, _keeper, _sidecars, control, caller, _gate, new FaultEvidence(_timeline), time)
         {
@@ -209,7 +208,7 @@ public sealed class Runner
         var rollout = new RolloutDriver(control, calls, _timeline, _phases, time)
         {
             Profile = profile,
-            Lifecycle = new LifecycleCalls(cluster, control) { Wrap = AddWorkarounds },
+            Lifecycle = new LifecycleCalls(cluster, control) { Wrap = _workarounds.AddTo },
         };
         using var captures = new CaptureDriver(faults, cluster, _timeline, time);
         try
@@ -222,7 +221,7 @@ public sealed class Runner
                 new EventWatch(cluster, control, time),
                 time)
             {
-                Forwarding = _clients.Forwarding,
+                Workarounds = _workarounds,
             };
             await executor.RunAsync(interruption with { Stop = stop }, timeUp.Token);
             _raftWatch = executor.KeepWatchingAsync(watching);
@@ -232,12 +231,9 @@ public sealed class Runner
         {
             await workDone.CancelAsync();
             await work;
-            _clients.Forwarding?.RecordUse();
+            _workarounds.AfterWorkload();
         }
     }
-
-    private IRolloutCall AddWorkarounds(IRolloutCall call) =>
-        EarlyRegistration.AddTo(call, _setup.Control, _workarounds);
 
     private async Task FinishAsync(CancellationToken abandon)
     {

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Nodes;
 using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
@@ -36,11 +37,11 @@ public sealed record Idle : Fault
         return new Episode([idle, .. resets], TimeSpan.Zero);
     }
 
-    public override Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
+    public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         _heldBefore = Nodes.Sum(scene.Clients.TimesHeld);
         scene.Clients.Hold(Nodes);
-        return Task.FromResult<string?>(null);
+        return await scene.DrainAsync(Nodes, cancellationToken) ? null : "some requests are still open";
     }
 
     public override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)

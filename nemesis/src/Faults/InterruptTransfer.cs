@@ -17,7 +17,6 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 internal sealed record InterruptTransfer : LinkFault
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan DrainTime = TimeSpan.FromSeconds(0.15);
 
     public override string Name => "interrupt-transfer";
 
@@ -85,6 +84,22 @@ internal sealed record InterruptTransfer : LinkFault
         return !isDone && await scene.ReadPositionAsync(leader, stop) is { Leads: true };
     }
 
+    /// <summary>A leader also logs entries of its own. If one comes just before the cut, the cut is repeated.</summary>
+    private async Task CutWhenCaughtUpAsync(FaultScene scene, INode leader, INode successor, CancellationToken stop)
+    {
+        const int Tries = 3;
+        var network = scene.NetworkOf(this);
+        for (var attempt = 1; ; attempt++)
+        {
+            var logged = (await scene.ReadPositionAsync(leader, stop))?.Logged;
+            await scene.WaitForPositionAsync(successor, now => now.Applied >= logged, 2, stop);
+            await Task.WhenAll(scene.Border(Nodes).Select(link => network.CutAsync(link.Outside, link.Inside, stop)));
+            if (attempt == Tries || (await scene.ReadPositionAsync(leader, stop))?.Logged == logged)
+                return;
+            await Task.WhenAll(scene.Border(Nodes).Select(link => network.HealAsync(link.Outside, link.Inside, stop)));
+        }
+    }
+
     /// <summary>Clients wait at first: a leader hands over only to a member that has its whole log.</summary>
     private async Task<bool> CutLeaderAsync(FaultScene scene, INode leader, Member successor, CancellationToken stop)
     {
@@ -94,9 +109,8 @@ internal sealed record InterruptTransfer : LinkFault
         scene.Clients.Hold(nodes);
         try
         {
-            await Task.Delay(DrainTime, scene.Time, stop);
-            await Task.WhenAll(scene.Border(Nodes)
-                .Select(link => scene.NetworkOf(this).CutAsync(link.Outside, link.Inside, stop)));
+            await scene.DrainAsync(nodes, stop);
+            await CutWhenCaughtUpAsync(scene, leader, scene.Node(successor.Id), stop);
             transfer = TryTransferAsync(scene, leader, successor, stop);
             hasWon = await scene.WaitForPositionAsync(scene.Node(successor.Id), now => now.Leads, 1, stop);
         }

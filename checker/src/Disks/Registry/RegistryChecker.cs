@@ -60,6 +60,8 @@ public sealed class RegistryChecker : IChecker
         foreach (var image in run.Disks)
             rules.JudgeLog(image);
         JudgeRest(run, writers, rules, notes);
+        foreach (var finding in KeptEpochs.Check(run.Timeline))
+            notes.Violation(finding);
         if (run.PhasesReached.Contains(Phase.Bootstrapped) && notes.Counted("registry-rows") == 0)
             notes.Doubt(new Finding("control-dark",
                 "positive control not found: keys were bootstrapped, but no disk has a writer registry row"));

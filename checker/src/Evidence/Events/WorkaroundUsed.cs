@@ -2,7 +2,10 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>The suite worked around a known issue. The event's nodes are those that it was done for.</summary>
+/// <summary>
+/// The suite worked around a known issue. The event's nodes are those that it was done for, or left undone for. No
+/// nodes means all of them.
+/// </summary>
 /// <param name="Workaround">The name of the workaround.</param>
 /// <param name="Issue">The id of the issue that asks for it.</param>
 [EventType("workaround-used")]
@@ -22,6 +25,15 @@ public sealed record WorkaroundUsed(string Workaround, string Issue) : EventData
     /// <summary>Why it could not be completed, for a person; null if it was.</summary>
     public string? Failure { get; init; }
 
+    /// <summary>The error of a build that does not allow it, as one without the bug may not; otherwise null.</summary>
+    public string? Refusal { get; init; }
+
+    /// <summary>The id of the fault, or the rollout step, that waited for it.</summary>
+    public string? Step { get; init; }
+
+    /// <summary>Whether the bug can show after all.</summary>
+    internal bool IsUndone => Failure is not null || Refusal is not null;
+
     public static IEnumerable<WorkaroundUsed> In(IEnumerable<RunEvent> timeline) =>
         timeline.Select(recorded => recorded.Data).OfType<WorkaroundUsed>();
 
@@ -30,5 +42,6 @@ public sealed record WorkaroundUsed(string Workaround, string Issue) : EventData
         + (SidecarIndex is null ? "" : $"; sidecar index {SidecarIndex}")
         + (Keys.IsEmpty ? "" : $"; keys {string.Join(", ", Keys)}")
         + (Writes is null ? "" : $"; forwarded writes: {Writes}")
+        + (Refusal is null ? "" : $"; skipped, because this build refuses it: {Refusal}")
         + (Failure is null ? "" : $"; failed: {Failure}");
 }

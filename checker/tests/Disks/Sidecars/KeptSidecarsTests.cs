@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Disks.Registry;
 using Elastickv.Jepsen.Checker.Disks.Sidecars;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -47,6 +49,21 @@ public sealed class KeptSidecarsTests
         var stored = VerdictFile.Read(file, "verdict.json");
         Assert.That(stored.Verdict, Is.EqualTo(expected));
         Assert.That(stored.Workarounds, Is.EqualTo([new WorkaroundCount("raise", "X-1", 1, 0)]));
+    }
+
+    [TestCase(0, 9U, ExpectedResult = "epoch-behind")]
+    [TestCase(9, 9U, ExpectedResult = "")]
+    [TestCase(9, 0U, ExpectedResult = "")]
+    public string A_repair_does_not_hide_an_epoch_below_the_registered_one(int own, uint registered)
+    {
+        var kept = new EpochsKept(
+            ImmutableSortedDictionary<uint, ushort>.Empty.Add(3, (ushort)own),
+            ImmutableSortedDictionary<uint, uint>.Empty.Add(3, registered).Add(5, 1));
+        var run = new ForgedCluster().Run() with { Timeline = [RunEvent.Of(1, RunEventKind.Note, "", ["n2"], kept)] };
+
+        var findings = new RegistryChecker().Check(run, CancellationToken.None).Findings;
+
+        return string.Join(' ', findings.Where(finding => !finding.IsDoubt).Select(finding => finding.Kind));
     }
 
     private RunVerdict Check(ForgedCluster cluster, EventData data) => RunVerdict.Judge(

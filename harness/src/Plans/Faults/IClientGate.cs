@@ -12,4 +12,7 @@ public interface IClientGate
 
     /// <summary>How often a client of a node has had to wait so far.</summary>
     long TimesHeld(string node) => 0;
+
+    /// <summary>How many clients of a node are waiting for a reply.</summary>
+    int CountOpenRequests(string node) => 0;
 }

@@ -74,6 +74,9 @@ public interface INodeKeeper
     /// <summary>Whether the node runs and has a vote. While one does not, taking down another may cost the quorum.</summary>
     bool IsBack(INode node) => node.State != NodeState.Stopped;
 
+    /// <summary>Whether the node stays down although no fault holds it, and every repair has failed.</summary>
+    bool IsLost(INode node) => false;
+
     /// <summary>
     /// Tries again to bring back the nodes whose last recovery failed, and returns the ids of those that are still not
     /// back. Nodes that a fault keeps down are neither touched nor listed. Returns at once if there are none.

@@ -7,7 +7,12 @@ namespace Elastickv.Jepsen.Harness.Plans.Generation;
 /// <summary>Where in a random plan a fault may stand, given what the settings avoid and whether there is a rollout.</summary>
 internal sealed class AllowedMoments(PlanSettings settings)
 {
-    private readonly List<AvoidedFault> _rules = [.. AvoidanceRules.Of(settings).Select(each => each.Rule)];
+    /// <summary>Exceptions to the window of a single step are ignored, so that they change no seed's plan.</summary>
+    private readonly List<AvoidedFault> _rules =
+    [
+        .. AvoidanceRules.Of(settings).Select(each => each.Rule)
+            .Select(rule => rule.First == rule.Last ? rule with { Except = null } : rule),
+    ];
 
     /// <summary>The rollout steps of the plan.</summary>
     public ImmutableArray<string> Steps { get; } = settings.Unencrypted ? [] : RolloutAction.InOrder;

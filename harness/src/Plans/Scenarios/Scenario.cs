@@ -60,8 +60,8 @@ public abstract class Scenario
         var script = new Script(settings.Nodes, seed) { SkipsRollout = settings.Unencrypted };
         Write(script);
         script.Finish();
-        if (settings.SnapshotCount == usual.SnapshotCount)
-            settings = AvoidanceRules.KeepOverlaps(settings, script.Steps);
+        foreach (var workaround in settings.Workarounds)
+            settings = workaround.AdaptScenario(settings, usual, script.Steps);
         var always = Expectation.Always.RemoveAll(
             expectation => settings.Unencrypted && expectation.Checkers is [RolloutChecker.Title]);
         var plan = new Plan

@@ -27,8 +27,7 @@ internal static class ClusterShape
         if (random.Next(ModeOneIn) == 0)
             drawn = SetMode(drawn, SstSnapshots, "true");
 
-        // That workaround needs a write to reach the store before the node is killed.
-        return random.Next(ModeOneIn) == 0 && !given.Uses(Workaround.WriteBeforeRestart)
+        return random.Next(ModeOneIn) == 0 && !given.Workarounds.Any(workaround => workaround.NeedsSyncedStore)
             ? SetMode(drawn, SyncMode, "nosync")
             : drawn;
     }

@@ -53,11 +53,10 @@ public static class SwarmSettings
     /// <summary>Whether its snapshots span several chunks. Such a plan does little else, to keep its disks small.</summary>
     internal static bool IsBulky(PlanSettings settings) => settings.ValueSize >= BulkySize;
 
-    /// <summary>The suite cannot register the nodes ahead of a rotation that a node makes by itself.</summary>
     private static bool Suits(Fault fault, PlanSettings settings) =>
         fault.ObstacleWith(settings) is null
         && (!fault.RunsAlone || fault.IsUsualWith(settings))
-        && !(fault.Traits.HasFlag(FaultTraits.RotatesKeys) && settings.Uses(Workaround.RegisterBeforeRotation));
+        && settings.Workarounds.All(workaround => workaround.Allows(fault));
 
     private static PlanSettings DrawLoad(PlanSettings cluster, SwarmOffer offer, SeededRandom random)
     {

@@ -54,6 +54,29 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
         }
     }
 
+    /// <summary>The same, but adds writes of its own for as long as the clients are too slow.</summary>
+    public async Task<bool> FillLogAsync(int count, Action<ulong> report, CancellationToken cancellationToken)
+    {
+        const int EntriesPerSecond = 140;
+        var (start, soFar, leader) = (scene.Time.GetTimestamp(), 0UL, (INode?)null);
+        var wait = ForEntriesAsync(count, entries => report(soFar = entries), cancellationToken);
+        while (!wait.IsCompleted)
+        {
+            leader ??= await scene.Control.FindLeaderAsync(TimeSpan.Zero, cancellationToken);
+            var isSlow = soFar < scene.Time.GetElapsedTime(start).TotalSeconds * EntriesPerSecond;
+            if (isSlow && leader is not null
+                && !await scene.Control.TryWriteAsync(leader, 1, AskTimeout, cancellationToken))
+            {
+                leader = null;
+            }
+
+            var pause = isSlow && leader is not null ? TimeSpan.FromMilliseconds(1) : PollInterval;
+            await Task.Delay(pause, scene.Time, cancellationToken);
+        }
+
+        return await wait;
+    }
+
     /// <summary>Waits until a running node leads and has committed something since.</summary>
     public async Task<bool> ForLeaderAsync(CancellationToken cancellationToken) =>
         await UntilAsync(HasLeaderAsync, cancellationToken) && await ForEntriesAsync(1, _ => { }, cancellationToken);

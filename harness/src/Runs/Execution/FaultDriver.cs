@@ -22,7 +22,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 
     private readonly ConcurrentDictionary<string, Fault> _begun = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, WitnessCheck> _active = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, string> _avoided = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Fault> _avoided = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, bool> _skipped = new(StringComparer.Ordinal);
     private readonly MissingNodes _missing = new();
     private int _busy;
@@ -58,7 +58,8 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 
         if (nodes.IsEmpty)
         {
-            SkipForWantOfTarget(step);
+            const string Reason = "its target depends on the leader, and there was none";
+            Skip(step, [], RunNote.FaultWithoutEffect, FaultOutcome.NotReached, Reason);
             return;
         }
 
@@ -121,7 +122,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     /// <summary>Records that a fault is left out because of a known issue.</summary>
     internal void Avoid(FaultBeginStep step, string reason)
     {
-        _avoided[step.Id] = reason;
+        _avoided[step.Id] = step.Fault;
         Record(step.Fault.Name, [], new FaultWitnessed(step.Id, FaultOutcome.Avoided, reason));
     }
 
@@ -148,25 +149,23 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     /// <summary>The nodes that the fault would hit now; null if the budget has no room for that.</summary>
     private async Task<ImmutableArray<string>?> TryAdmitAsync(FaultBeginStep step, CancellationToken cancellationToken)
     {
-        var nodes = await Targets.ResolveAsync(step.Fault, cancellationToken);
+        var nodes = await ResolveAsync(step.Fault, cancellationToken);
         return Budget?.TryEnter(step.Id, step.Fault with { Nodes = nodes }, step.MayCostQuorum) == false ? null : nodes;
     }
 
     internal bool IsHeldDown(string node) =>
         Budget?.Disables(node) ?? _active.Values.Any(check => check.Fault.DisablesNodes && check.Fault.Nodes.Contains(node));
 
-    private void SkipForWantOfTarget(FaultBeginStep step)
+    /// <summary>A fault that shares the target of an avoided one hits the nodes which that one would hit now.</summary>
+    private async Task<ImmutableArray<string>> ResolveAsync(Fault fault, CancellationToken cancellationToken)
     {
-        var earlier = step.Fault.Targets.Select(FaultTarget.SameAsFault).OfType<string>().FirstOrDefault();
-        if (earlier is not null && _avoided.TryGetValue(earlier, out var reason))
-            Avoid(step, $"it shares its target with {earlier}, which was {reason}");
-        else
-            Skip(
-                step,
-                [],
-                RunNote.FaultWithoutEffect,
-                FaultOutcome.NotReached,
-                "its target depends on the leader, and there was none");
+        foreach (var id in fault.Targets.Select(FaultTarget.SameAsFault).OfType<string>())
+        {
+            if (_avoided.TryGetValue(id, out var avoided) && avoided.Nodes.IsEmpty)
+                _avoided[id] = avoided with { Nodes = await ResolveAsync(avoided, cancellationToken) };
+        }
+
+        return await Targets.ResolveAsync(fault, cancellationToken);
     }
 
     private void Skip(FaultBeginStep step, ImmutableArray<string> nodes, string note, FaultOutcome outcome, string reason)
@@ -192,5 +191,5 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         }
     }
 
-    private ImmutableArray<string> HurtBy(string id) => Find(id)?.Nodes ?? [];
+    private ImmutableArray<string> HurtBy(string id) => (Find(id) ?? _avoided.GetValueOrDefault(id))?.Nodes ?? [];
 }

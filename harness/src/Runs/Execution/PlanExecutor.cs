@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Plans.Workarounds;
 using Elastickv.Jepsen.Harness.Runs.Rollouts;
 using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
@@ -24,7 +25,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     /// <summary>How long a step of the rollout is tried.</summary>
     private static readonly TimeSpan RolloutLimit = TimeSpan.FromSeconds(30);
 
-    /// <summary>The same after a step that failed, on which this one probably depends.</summary>
+    /// <summary>The same after a step that failed, or while a node is lost: the step probably needs both.</summary>
     private static readonly TimeSpan RolloutLimitAfterFailure = TimeSpan.FromSeconds(5);
 
     /// <summary>Where faults overlap, none begins once a step has been tried for this long.</summary>
@@ -43,11 +44,13 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     /// <summary>What the plan is waiting for from the cluster now, for people.</summary>
     public ImmutableArray<string> Awaited => [.. _awaited.Values.Order(StringComparer.Ordinal)];
 
-    /// <summary>Null unless followers forward writes between faults only.</summary>
-    internal ForwardingWindow? Forwarding { get; init; }
+    /// <summary>Those of the whole run; by default the executor makes its own.</summary>
+    internal RunWorkarounds? Workarounds { get; init; }
 
-    private OperationOrder Order =>
-        new(faults.Scene, new WorkaroundLog(plan.Settings.Avoid, faults.Timeline), faults.IsHeldDown);
+    private NodeReadiness Readiness => new(faults.Scene, faults.IsHeldDown);
+
+    private ImmutableArray<string> LostNodes =>
+        [.. faults.Scene.Cluster.Nodes.Where(faults.Scene.Keeper.IsLost).Select(node => node.Id)];
 
     private bool AreKeyStepsDone => plan.Steps.OfType<RolloutStep>().All(step => _progress[step.Id].Done.IsCompleted);
 
@@ -69,6 +72,9 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
             new OptionalSteps(plan, faults, () => time.GetElapsedTime(_start)),
             new StepObligations(plan, faults, _waits),
             new KeyOperationCaptures(faults, captures, _waits),
+            Workarounds
+                ?? RunWorkarounds.Create(plan, faults.Scene.Cluster, faults.Scene.Control, faults.Timeline, time),
+            stop.CancelAsync,
             interruption with { Stop = stopToken },
             lateToken);
         var watch = Task.WhenAll(GiveUpWhenStuckAsync(run.Stall, stop), _raft.WatchAsync(stopToken));
@@ -164,6 +170,9 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     private async Task InjectAsync(FaultBeginStep step, bool isDue, Context run)
     {
         var admission = isDue ? await AdmitAsync(step, run) : null;
+        var observed = _observed.GetValueOrDefault(step.Id, FaultTarget.Leader);
+        var targets = step.Fault.Targets.Select(target => target == FaultTarget.Observed ? observed : target);
+        step = step with { Fault = step.Fault with { Targets = [.. targets] } };
         if (admission is null)
         {
             if (!run.Interruption.Stop.IsCancellationRequested)
@@ -175,10 +184,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         }
         else
         {
-            var observed = _observed.GetValueOrDefault(step.Id, FaultTarget.Leader);
-            var targets = step.Fault.Targets.Select(target => target == FaultTarget.Observed ? observed : target);
-            var aimed = step.Fault with { Targets = [.. targets] };
-            await BeginAsync(step with { Fault = aimed }, run);
+            await BeginAsync(step, run);
         }
     }
 
@@ -186,11 +192,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     {
         try
         {
-            await Order.BeforeFaultAsync(step.Fault, run.Interruption.Stop);
-
-            // A scenario holds back the leader's clients in order to have writes forwarded. That breaks no connection.
-            if (Forwarding is not null && (!plan.Policy.RequiresEveryStep || step.Fault.Group != FaultGroup.Clients))
-                await Forwarding.CloseAsync(step.Id, run.Interruption.Stop);
+            await run.Workarounds.BeforeFaultAsync(step, Readiness, run.Interruption.Stop);
             await faults.BeginAsync(step, _progress[step.Id].Begin, run.Interruption.Stop);
         }
         finally
@@ -231,7 +233,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         {
             faults.Budget?.Leave(step.Fault);
             run.Gate.Leave(step.Fault);
-            Forwarding?.Reopen(step.Fault);
+            run.Workarounds.AfterFault(step.Fault);
         }
     }
 
@@ -239,16 +241,24 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     {
         var (progress, stop) = (_progress[step.Id], run.Interruption.Stop);
         await run.Gate.EnterStepAsync(step.Action, progress.Done).WaitAsync(stop);
-        if (!await Order.BeforeStepAsync(step.Action, stop) && run.Optional.TryDropRest(step))
+        if (!await run.Workarounds.BeforeStepAsync(step.Action, Readiness, stop) && run.Optional.TryDropRest(step))
             return;
         _awaited[step.Id] = $"the step {step.Action}";
-        var limit = faults.Scene.Profile.ElectionTimeout(_hasStepFailed ? RolloutLimitAfterFailure : RolloutLimit);
+        var isUnlikely = _hasStepFailed || (!plan.Policy.BudgetsFaults && !LostNodes.IsEmpty);
+        var limit = faults.Scene.Profile.ElectionTimeout(isUnlikely ? RolloutLimitAfterFailure : RolloutLimit);
         var isDone = await WithinBudgetAsync(
             () => rollout.TakeAsync(step, limit, progress.Begin, () => run.Obligations.IsOwedAsync(step, stop), stop),
             stop);
         isDone |= step.Action == RolloutAction.EnableRaftEnvelope && rollout.LogIsClear;
         _hasStepFailed = !isDone && (plan.Policy.DropsLateSteps || RolloutAction.OptionalCall(step.Action) is null);
         run.Obligations.Record(step, isDone);
+        if (_hasStepFailed && !plan.Policy.BudgetsFaults && LostNodes is { IsEmpty: false } lost)
+        {
+            faults.Timeline.Record(
+                RunEventKind.Note, "plan-ended", lost, $"{step.Action} failed while a node could not be repaired");
+            await run.EndPlan();
+        }
+
         if (!isDone)
             return;
         run.Stall.NoteProgress();
@@ -328,7 +338,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         var happened =
             await WaitIfAsync(trigger.NoLeader, "the leader to step down", () => _waits.ForStepDownAsync(timeUp))
             && await WaitIfAsync(trigger.Leader, "a leader that can commit", () => _waits.ForLeaderAsync(timeUp))
-            && await WaitIfAsync(trigger.Entries > 0, entries, () => _waits.ForEntriesAsync(trigger.Entries, Count, timeUp))
+            && await WaitIfAsync(trigger.Entries > 0, entries, ForEntriesAsync)
             && await WaitIfAsync(trigger.Snapshot, "a snapshot on every node", () => _waits.ForSnapshotAsync(timeUp))
             && await WaitIfAsync(
                 trigger.Log is not null,
@@ -345,6 +355,15 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         async Task<bool> ForMomentAsync() => await _raft.WaitAsync(trigger.On!.Value, timeUp) is { } node
             ? _observed.TryAdd(step.Id, node)
             : !plan.Policy.RequiresEveryStep;
+
+        Task<bool> ForEntriesAsync()
+        {
+            var isFilled = plan.Policy is { RequiresEveryStep: false, BudgetsFaults: false }
+                && step is FaultEndStep end && faults.Find(end.Fault) is { ForcesSnapshot: true };
+            return isFilled
+                ? _waits.FillLogAsync(trigger.Entries, Count, timeUp)
+                : _waits.ForEntriesAsync(trigger.Entries, Count, timeUp);
+        }
 
         void Count(ulong soFar) => _awaited[step.Id] = $"{entries} ({soFar} so far)";
 
@@ -372,6 +391,8 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         OptionalSteps Optional,
         StepObligations Obligations,
         KeyOperationCaptures Results,
+        RunWorkarounds Workarounds,
+        Func<Task> EndPlan,
         Interruption Interruption,
         CancellationToken TimeUp);
 }

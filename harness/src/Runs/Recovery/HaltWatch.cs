@@ -14,6 +14,7 @@ public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKee
     /// <summary>How many times in a row nobody may be there; a busy node answers late, but its port is open.</summary>
     private const int Patience = 6;
     private const int TailLines = 200;
+    private static readonly string[] FatalWords = ["halt", "engine shutting down", "engine stopped"];
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromSeconds(10);
@@ -27,20 +28,24 @@ public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKee
         while (!cancellationToken.IsCancellationRequested)
         {
             await Task.Delay(PollInterval, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            closed = !keeper.IsAtWork(node) && !keeper.IsExcused(node) && node.State == NodeState.Running && await IsClosedAsync(node, cancellationToken) ? closed + 1 : 0;
+            closed = !keeper.IsAtWork(node) && node.State == NodeState.Running && await IsClosedAsync(node, cancellationToken) ? closed + 1 : 0;
             if (closed < Patience || keeper.IsAtWork(node) || node.State != NodeState.Running)
                 continue;
             closed = 0;
 
             // A machine that is gone closes the ports of its nodes, too: only the node itself can say that it has halted.
-            if ((await node.ReadLogTailAsync(TailLines, cancellationToken)).LastOrDefault(line => line.Contains("halt", StringComparison.OrdinalIgnoreCase)) is not { } reason)
+            if ((await node.ReadLogTailAsync(TailLines, cancellationToken)).LastOrDefault(IsFatal) is not { } reason)
                 continue;
+            var cause = keeper.IsExcused(node) ? ExitReason.Excused : ExitReason.Itself;
             await node.DumpAndKillAsync(CancellationToken.None);
             var halted = new NodeExited(ExitCode: null, reason) { Output = node.LastExit?.Output ?? [] };
-            timeline.RecordData(RunEventKind.NodeExit, ExitReason.Itself, [node.Id], halted);
+            timeline.RecordData(RunEventKind.NodeExit, cause, [node.Id], halted);
             await keeper.ReviveAsync(node, RecoveryLimit, cancellationToken);
         }
     }
+
+    private static bool IsFatal(string line) =>
+        FatalWords.Any(words => line.Contains(words, StringComparison.OrdinalIgnoreCase));
 
     private async Task<bool> IsClosedAsync(INode node, CancellationToken cancellationToken)
     {

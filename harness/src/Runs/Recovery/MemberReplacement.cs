@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Runs.Logs;
-using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
@@ -33,9 +32,6 @@ internal sealed class MemberReplacement(
 
     private readonly GroupMembership _group = new(control, () => starter.IsMajorityLost, time);
     private readonly Turn _removal = new();
-
-    /// <summary>What a newcomer to a cluster with keys starts from; null for an empty disk.</summary>
-    public SeedStore? Seed { get; set; }
 
     /// <summary>Removes, stops and wipes a node, unless another one is not back. Returns whether it is out.</summary>
     public async Task<bool> RemoveAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
@@ -70,8 +66,8 @@ internal sealed class MemberReplacement(
     /// </summary>
     public async Task<bool> StartAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
-        if (Seed is { } seed && node.IsBlank && await HasAnyKeysAsync(cancellationToken)
-            && !await sidecars.SeedAsync(node, seed, limit, cancellationToken))
+        if (sidecars.PreparesNewcomers && node.IsBlank && await HasAnyKeysAsync(cancellationToken)
+            && !await sidecars.PrepareNewcomerAsync(node, limit, cancellationToken))
         {
             return false;
         }
@@ -81,7 +77,7 @@ internal sealed class MemberReplacement(
         {
             if (cluster.Abilities.ResyncsSidecar && !await sidecars.ResyncAsync(node.Node, limit, cancellationToken))
                 return false;
-            await sidecars.NoteAsync(RunNote.SidecarRebuilt, node, cancellationToken);
+            await sidecars.NoteRebuiltAsync(node, cancellationToken);
             node.Apply(status => status.RepairSidecar());
         }
 

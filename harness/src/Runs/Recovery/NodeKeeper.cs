@@ -28,7 +28,6 @@ public sealed class NodeKeeper : INodeKeeper
     private readonly ICluster _cluster;
     private readonly Timeline _timeline;
     private readonly IReadOnlyList<SupervisedNode> _nodes;
-    private readonly SidecarIndexRaise _index;
     private readonly NodeStarter _starter;
     private readonly SidecarRepair _sidecars;
     private readonly MemberReplacement _members;
@@ -39,19 +38,18 @@ public sealed class NodeKeeper : INodeKeeper
     /// <param name="time">The run's clock.</param>
     /// <param name="lost">Called once nothing brings the majority back, or a node has rejected the suite's flags.</param>
     public NodeKeeper(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time, Action? lost = null)
-        : this(cluster, control, new WorkaroundLog([], timeline), time, lost)
+        : this(cluster, control, timeline, RunWorkarounds.None, time, lost)
     {
     }
 
     internal NodeKeeper(
-        ICluster cluster, IClusterControl control, WorkaroundLog workarounds, TimeProvider time, Action? lost)
+        ICluster cluster, IClusterControl control, Timeline timeline, RunWorkarounds workarounds, TimeProvider time,
+        Action? lost)
     {
-        var timeline = workarounds.Timeline;
-        var evidence = new RepairEvidence(timeline);
+        var evidence = new RepairEvidence(control, timeline);
         (_cluster, _timeline) = (cluster, timeline);
         _nodes = [.. cluster.Nodes.Select(node => new SupervisedNode(node))];
-        _index = new SidecarIndexRaise(_nodes, evidence, workarounds);
-        _starter = new NodeStarter(_nodes, _index, timeline, lost);
+        _starter = new NodeStarter(_nodes, workarounds, timeline, lost);
         _sidecars = new SidecarRepair(cluster, control, _nodes, _starter, evidence, workarounds, timeline, time);
         _members = new MemberReplacement(cluster, control, _nodes, _starter, _sidecars, evidence, timeline, time);
     }
@@ -76,6 +74,9 @@ public sealed class NodeKeeper : INodeKeeper
 
     public bool IsBack(INode node) => Find(node).IsBack;
 
+    public bool IsLost(INode node) => node.State == NodeState.Stopped && !IsAtWork(node)
+        && Find(node).Status is { Health: Health.Lost, Supervision: Supervision.Watched };
+
     public void Excuse(INode node) => Find(node).Apply(status => status.ExpectExit());
 
     /// <summary>Notes that a node ends by itself whenever it was started.</summary>
@@ -95,7 +96,7 @@ public sealed class NodeKeeper : INodeKeeper
         Find(node).Apply(status => status.TakeDown());
 
         // A start that the node must refuse may follow. It proves nothing if the node would refuse anyway.
-        await _index.ApplyAsync(Find(node), cancellationToken);
+        await _starter.PrepareAsync(Find(node), cancellationToken);
     }
 
     public async Task TamperAsync(INode node, Tampering tampering, byte[]? content, CancellationToken cancellationToken)
@@ -174,9 +175,6 @@ public sealed class NodeKeeper : INodeKeeper
         Watch(kept);
         return await _members.RemoveAsync(kept, limit, cancellationToken);
     }
-
-    /// <inheritdoc cref="MemberReplacement.Seed"/>
-    internal void UseSeed(SeedStore? seed) => _members.Seed = seed;
 
     /// <summary>Records a start that somebody else made.</summary>
     internal void Record(INode node, string reason, NodeStart start)

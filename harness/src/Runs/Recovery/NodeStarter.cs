@@ -2,13 +2,14 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Runs.Logs;
+using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>Starts nodes, records every start, and notices when going on is pointless.</summary>
 /// <param name="endRun">Called once the majority is lost, or a node has rejected the suite's flags.</param>
 internal sealed class NodeStarter(
-    IReadOnlyList<SupervisedNode> nodes, SidecarIndexRaise index, Timeline timeline, Action? endRun)
+    IReadOnlyList<SupervisedNode> nodes, RunWorkarounds workarounds, Timeline timeline, Action? endRun)
 {
     /// <summary>After this a start counts as silent. A container on a very busy machine takes half a minute.</summary>
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(60);
@@ -20,12 +21,19 @@ internal sealed class NodeStarter(
 
     public bool IsMajorityLost => nodes.Count(node => node.Status.Health == Health.Lost) > nodes.Count / 2;
 
+    /// <summary>Applies the workarounds for a start, unless a fault has changed the node's files.</summary>
+    public Task PrepareAsync(SupervisedNode node, CancellationToken cancellationToken) =>
+        node.HasOwnFiles && node.Node.State == NodeState.Stopped
+            ? workarounds.BeforeStartAsync(
+                node.Node, other => nodes.First(kept => kept.Node.Id == other.Id).HasOwnFiles, cancellationToken)
+            : Task.CompletedTask;
+
     /// <summary>Returns whether the node runs.</summary>
     public async Task<bool> StartAsync(SupervisedNode node, string reason, CancellationToken cancellationToken)
     {
         using var wait = timeline.Waits.Begin($"{node.Node.Id} to start");
         node.RecordExit(timeline);
-        await index.ApplyAsync(node, cancellationToken);
+        await PrepareAsync(node, cancellationToken);
         var start = await node.Node.StartAsync(StartLimit, cancellationToken);
         if (start.Exit is { } exit)
             node.MarkRecorded(exit);
@@ -36,6 +44,8 @@ internal sealed class NodeStarter(
             return false;
         }
 
+        if (start is { Ready: false, Exit: not null } && node.HasOwnFiles)
+            await workarounds.AfterRefusalAsync(node.Node, CancellationToken.None);
         Record(node.Node, reason, start);
         if (start.Ready)
             node.Apply(status => status.Start());

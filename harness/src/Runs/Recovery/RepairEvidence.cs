@@ -1,9 +1,13 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
@@ -12,22 +16,51 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// Keeps a node's sidecar or disk for the checkers before the suite changes it: a repair would hide a bug in it. What a
 /// fault has damaged is not the node's own work, and is not kept.
 /// </summary>
-internal sealed class RepairEvidence(Timeline timeline)
+internal sealed class RepairEvidence(IClusterControl control, Timeline timeline)
 {
     /// <summary>Each capture may take as much room as a node's disk.</summary>
     private const int MaxCaptures = 20;
+
+    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>The sidecar that was last taken from each node, until it is compared with the registry.</summary>
+    private readonly ConcurrentDictionary<SupervisedNode, SidecarObserved> _taken = new();
 
     private int _captures;
 
     public async Task KeepSidecarAsync(SupervisedNode node, byte[]? content, CancellationToken cancellationToken)
     {
-        if (content is not null && node.HasOwnFiles)
-            KeepSidecar(node, content, await DataFile.FindSnapshotIndexAsync(node.Node, cancellationToken));
+        _taken.TryRemove(node, out _);
+        if (content is null || !node.HasOwnFiles)
+            return;
+        if (SidecarContent.Parse(content) is { } sidecar)
+            _taken[node] = SidecarObserved.Of(node.Status.RaftId, sidecar);
+        var snapshot = await DataFile.FindSnapshotIndexAsync(node.Node, cancellationToken);
+        var kept = new SidecarKept(Encoding.UTF8.GetString(content), snapshot);
+        timeline.RecordData(RunEventKind.Note, SidecarKept.Note, [node.Node.Id], kept);
     }
 
-    public void KeepSidecar(SupervisedNode node, byte[] content, ulong snapshot) => timeline.RecordData(
-        RunEventKind.Note, SidecarKept.Note, [node.Node.Id],
-        new SidecarKept(Encoding.UTF8.GetString(content), snapshot));
+    /// <summary>
+    /// Records the epochs of the kept sidecar beside the registered ones, if a leader answers. Call it before the node
+    /// runs again and registers higher ones.
+    /// </summary>
+    public async Task KeepEpochsAsync(SupervisedNode node, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (_taken.TryRemove(node, out var own)
+                && await control.FindLeaderAsync(TimeSpan.Zero, cancellationToken) is { } leader
+                && await control.ResyncSidecarAsync(leader, own.RaftId, AskTimeout, cancellationToken) is { } known)
+            {
+                var epochs = new EpochsKept(own.Epochs, known.WriterRegistryForCaller.ToImmutableSortedDictionary());
+                timeline.RecordData(RunEventKind.Note, EpochsKept.Note, [node.Node.Id], epochs);
+            }
+        }
+        catch (GrpcException)
+        {
+            // The repair does not depend on it.
+        }
+    }
 
     /// <summary>Captures a stopped node. A newcomer without a snapshot may hold only the seed store.</summary>
     public async Task KeepDiskAsync(SupervisedNode node)

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
-using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Workarounds;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
@@ -19,7 +19,7 @@ internal sealed class SidecarRepair(
     IReadOnlyList<SupervisedNode> nodes,
     NodeStarter starter,
     RepairEvidence evidence,
-    WorkaroundLog workarounds,
+    RunWorkarounds workarounds,
     Timeline timeline,
     TimeProvider time)
 {
@@ -32,6 +32,8 @@ internal sealed class SidecarRepair(
 
     /// <summary>The highest epoch in any sidecar that was taken from each Raft id.</summary>
     private readonly ConcurrentDictionary<string, ushort> _lostEpochs = new(StringComparer.Ordinal);
+
+    public bool PreparesNewcomers => workarounds.PreparesNewcomers;
 
     /// <summary>Makes the one start that the tampering is to test, if it is still due, and then repairs and starts the node.</summary>
     public async Task<bool> TestAndRepairAsync(
@@ -73,21 +75,18 @@ internal sealed class SidecarRepair(
             return false;
         await evidence.KeepDiskAsync(node);
         await NoteLostAsync(node, own, cancellationToken);
-        await node.Node.WriteSidecarAsync(AddMargin(node, rebuilt), cancellationToken);
+        await node.Node.WriteSidecarAsync(Adjust(node, rebuilt), cancellationToken);
         return await StartRepairedAsync(node, cancellationToken);
     }
 
-    /// <summary>Gives a wiped node the seed store and a rebuilt sidecar. Returns false if no leader answers.</summary>
-    public async Task<bool> SeedAsync(
-        SupervisedNode node, SeedStore seed, TimeSpan limit, CancellationToken cancellationToken)
+    /// <summary>Lets the workarounds fill a wiped node's disk. Returns false if no leader answers.</summary>
+    public async Task<bool> PrepareNewcomerAsync(
+        SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         if (await RebuildAsync(node, own: null, limit, cancellationToken) is not { } rebuilt)
             return false;
-
-        // The seed defeats the node's own epoch guard, so the margin is not optional here.
-        var id = node.Status.RaftId;
-        await seed.InstallAsync(node.Node, id, SidecarRebuild.WithMargin(rebuilt, _lostEpochs.GetValueOrDefault(id)));
-        await NoteAsync(RunNote.SidecarRebuilt, node, CancellationToken.None);
+        await workarounds.BeforeJoinAsync(Describe(node, rebuilt));
+        await NoteRebuiltAsync(node, CancellationToken.None);
         node.Apply(status => status.RepairSidecar());
         return true;
     }
@@ -118,9 +117,12 @@ internal sealed class SidecarRepair(
             cancellationToken);
     }
 
-    /// <summary>Records what only the node's present sidecar tells.</summary>
-    public async Task NoteAsync(string name, SupervisedNode node, CancellationToken cancellationToken) =>
-        Note(name, node, await node.Node.ReadSidecarAsync(cancellationToken));
+    /// <summary>Records a node's new sidecar, and what the registry says about its old one.</summary>
+    public async Task NoteRebuiltAsync(SupervisedNode node, CancellationToken cancellationToken)
+    {
+        await evidence.KeepEpochsAsync(node, cancellationToken);
+        Note(RunNote.SidecarRebuilt, node, await node.Node.ReadSidecarAsync(cancellationToken));
+    }
 
     private void Note(string name, SupervisedNode node, byte[]? content)
     {
@@ -176,7 +178,7 @@ internal sealed class SidecarRepair(
         var lost = tampering.ForgetsEpochs ? null : tampering.Original;
         var rebuilt = canAsk ? await RebuildAsync(node, lost, limit, cancellationToken) : null;
         await node.Node.WriteSidecarAsync(
-            rebuilt is null ? tampering.Original : AddMargin(node, rebuilt), cancellationToken);
+            rebuilt is null ? tampering.Original : Adjust(node, rebuilt), cancellationToken);
         if (rebuilt is null && !tampering.PutsBack)
         {
             timeline.Record(RunEventKind.Note, RunNote.SidecarPutBack, [node.Node.Id], canAsk
@@ -190,17 +192,15 @@ internal sealed class SidecarRepair(
     private async Task<bool> StartRepairedAsync(SupervisedNode node, CancellationToken cancellationToken)
     {
         node.Apply(status => status.RepairSidecar());
-        await NoteAsync(RunNote.SidecarRebuilt, node, cancellationToken);
+        await NoteRebuiltAsync(node, cancellationToken);
         return await starter.StartAsync(node, StartReason.RebuiltSidecar, cancellationToken);
     }
 
-    private byte[] AddMargin(SupervisedNode node, byte[] rebuilt)
-    {
-        if (workarounds.Find(Workaround.RebuildSidecar) is not { } used)
-            return rebuilt;
-        workarounds.Record(used with { SidecarIndex = SidecarContent.Parse(rebuilt)!.RaftAppliedIndex }, node.Node.Id);
-        return SidecarRebuild.WithMargin(rebuilt, _lostEpochs.GetValueOrDefault(node.Status.RaftId));
-    }
+    private byte[] Adjust(SupervisedNode node, byte[] rebuilt) =>
+        workarounds.BeforeRepair(Describe(node, rebuilt)).Content;
+
+    private RebuiltSidecar Describe(SupervisedNode node, byte[] rebuilt) =>
+        new(node.Node, node.Status.RaftId, rebuilt, _lostEpochs.GetValueOrDefault(node.Status.RaftId));
 
     private bool OthersAreMajority(SupervisedNode node)
     {

@@ -12,6 +12,7 @@ public sealed class ClientGate : IClientGate
     private readonly Lock _lock = new();
     private readonly Dictionary<string, int> _holds = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, long> _timesHeld = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _open = new(StringComparer.Ordinal);
     private TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public void Hold(ImmutableArray<string> nodes)
@@ -44,6 +45,39 @@ public sealed class ClientGate : IClientGate
         {
             _timesHeld.AddOrUpdate(node, 1, (_, times) => times + 1);
             await released.WaitAsync(cancellationToken);
+        }
+    }
+
+    public int CountOpenRequests(string node)
+    {
+        lock (_lock)
+            return _open.GetValueOrDefault(node);
+    }
+
+    /// <summary>Passes the gate and sends a request, which counts as open until it ends.</summary>
+    internal async Task<T> SendAsync<T>(string node, Func<Task<T>> send, CancellationToken cancellationToken)
+    {
+        while (!TryOpen(node))
+            await PassAsync(node, cancellationToken);
+        try
+        {
+            return await send();
+        }
+        finally
+        {
+            lock (_lock)
+                _open[node]--;
+        }
+    }
+
+    private bool TryOpen(string node)
+    {
+        lock (_lock)
+        {
+            if (_holds.GetValueOrDefault(node) > 0)
+                return false;
+            _open[node] = _open.GetValueOrDefault(node) + 1;
+            return true;
         }
     }
 

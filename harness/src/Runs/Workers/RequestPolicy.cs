@@ -6,9 +6,9 @@ using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Workarounds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Runs.Logs;
-using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
@@ -30,8 +30,8 @@ internal sealed class RequestPolicy
         var ignoreCase = StringComparer.OrdinalIgnoreCase;
         AvoidedCommands = avoid.SelectMany(avoided => avoided.Commands).ToImmutableHashSet(ignoreCase);
         _leaderCommands = avoid.SelectMany(avoided => avoided.ForwardedCommands).ToImmutableHashSet(ignoreCase);
-        WritesGoToLeader = avoid.Any(avoided =>
-            avoided.Forwarding || avoided.Workarounds.Contains(Workaround.ForwardCanaries));
+        WritesGoToLeader = avoid.Any(avoided => avoided.Forwarding)
+            || WorkaroundCatalogue.Create(avoid).Any(workaround => workaround is IForwardingWindow);
         Leader = new LeaderView(control, WritesGoToLeader ? ShortLeaderPollInterval : LeaderPollInterval, time);
         Time = time;
         _suspects = new CrashSuspects(time);
@@ -44,7 +44,7 @@ internal sealed class RequestPolicy
     public bool WritesGoToLeader { get; }
 
     /// <summary>The exception to <see cref="WritesGoToLeader"/>; null for none.</summary>
-    public ForwardingWindow? Forwarding { get; set; }
+    public IForwardingWindow? Forwarding { get; set; }
 
     public LeaderView Leader { get; }
 

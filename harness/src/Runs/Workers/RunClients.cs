@@ -5,9 +5,9 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Plans.Workarounds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Runs.Logs;
-using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
@@ -40,7 +40,7 @@ internal sealed class RunClients(
     public ImmutableArray<INode> Unresponsive => _unresponsive;
 
     /// <inheritdoc cref="RequestPolicy.Forwarding"/>
-    public ForwardingWindow? Forwarding
+    public IForwardingWindow? Forwarding
     {
         get => _policy.Forwarding;
         init => _policy.Forwarding = value;

@@ -29,8 +29,7 @@ public sealed class Worker(ClientSession session, Func<OperationSlot, Invocation
             while (true)
             {
                 await pace.WaitAsync(stop);
-                await gate.PassAsync(session.Node.Id, stop);
-                if (await InvokeAsync(abort.Token) is not { } completion)
+                if (await gate.SendAsync(session.Node.Id, () => InvokeAsync(abort.Token), stop) is not { } completion)
                     continue;
                 var pause = session.Backoff + (completion.Type == OperationType.Ok ? TimeSpan.Zero : PauseAfterFailure);
                 if (pause > TimeSpan.Zero)

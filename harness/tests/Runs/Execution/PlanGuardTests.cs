@@ -32,6 +32,7 @@ public sealed class PlanGuardTests
     private readonly MemoryControl _control;
     private EventList _events = new(new FastTime(40));
     private bool _overlap;
+    private INode? _lost;
 
     public PlanGuardTests() => _control = new MemoryControl(_cluster);
 
@@ -47,20 +48,21 @@ public sealed class PlanGuardTests
     public Task StartCluster() => _cluster.StartAsync(CancellationToken.None);
 
     [Test]
-    public async Task A_fault_that_is_always_avoided_is_left_out_with_those_that_share_its_target()
+    public async Task A_fault_that_shares_the_target_of_an_avoided_one_is_injected()
     {
         await RunAsync(
-            new AvoidedFault("nodes"),
+            new AvoidedFault("all") { Except = "delay" },
             PlanSample.Kill("f1", "n2"),
             PlanSample.Begin("f2", new FakeDelay(), FaultTarget.SameAs("f1"), After("f1")),
             PlanSample.End("f1", 1_000),
-            PlanSample.End("f2", 1_000));
+            PlanSample.End("f2"));
 
         Assert.Multiple(() =>
         {
-            Assert.That(Order, Is.Empty);
-            Assert.That(Outcomes, Is.EqualTo(new[] { FaultOutcome.Avoided, FaultOutcome.Avoided }));
-            Assert.That(Data<PlanBegan>().Single().Avoided.Single().Name, Is.EqualTo("nodes"));
+            var begun = _events.All.Single(happened => happened.Data is FaultBegan);
+            Assert.That((begun.Name, begun.Nodes.Single()), Is.EqualTo(("delay", "n2")));
+            Assert.That(Outcomes.First(), Is.EqualTo(FaultOutcome.Avoided));
+            Assert.That(Data<PlanBegan>().Single().Avoided.Single().Name, Is.EqualTo("all"));
         });
     }
 
@@ -171,6 +173,21 @@ public sealed class PlanGuardTests
 
         Assert.That(_cluster.MemoryNodes[1].Calls, Does.Not.Contain("kill"));
         Assert.That(Outcomes, Is.EqualTo(new[] { FaultOutcome.NotReached }));
+    }
+
+    [Test]
+    public async Task The_plan_ends_when_a_step_fails_while_a_node_is_lost()
+    {
+        _cluster.MemoryNodes[2].Die("panic");
+        _lost = _cluster.Nodes[2];
+
+        await RunAsync(
+            null,
+            PlanSample.Rollout(RolloutAction.ConfirmCapability),
+            PlanSample.Begin("f1", new FakeDelay(), "n2", After(RolloutAction.ConfirmCapability)),
+            PlanSample.End("f1"));
+
+        Assert.That(Order, Is.EqualTo("rollout-begin rollout-end"));
     }
 
     [Test]
@@ -373,9 +390,12 @@ public sealed class PlanGuardTests
     {
         var (time, timeline) = (_events.Clock.Time, _events.Timeline);
         var calls = RolloutCalls.Create(_cluster, _control);
+        var keeper = new NodeKeeper(_cluster, _control, timeline, time);
+        if (_lost is not null)
+            keeper.GiveUp(_lost);
         var scene = new FaultScene(
             _cluster,
-            new NodeKeeper(_cluster, _control, timeline, time),
+            keeper,
             new SidecarArchive(_control, _events.Clock),
             _control,
             new RolloutCaller(_cluster, _control, calls),

@@ -8,9 +8,12 @@ namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
 public class HaltWatchTests
 {
-    [TestCase(GrpcStatus.Unavailable, true)]
-    [TestCase(GrpcStatus.DeadlineExceeded, false)]
-    public async Task A_node_whose_ports_are_closed_is_ended_and_started_and_one_that_is_busy_is_not(GrpcStatus answer, bool isHalted)
+    [TestCase(GrpcStatus.Unavailable, "encryption FSM apply requested halt", true)]
+    [TestCase(GrpcStatus.Unavailable, "ERROR etcd raft engine shutting down due to error", true)]
+    [TestCase(GrpcStatus.Unavailable, "INFO compaction finished", false)]
+    [TestCase(GrpcStatus.DeadlineExceeded, "encryption FSM apply requested halt", false)]
+    public async Task A_node_whose_ports_are_closed_is_ended_and_started_and_one_that_is_busy_is_not(
+        GrpcStatus answer, string line, bool isHalted)
     {
         var cluster = new MemoryCluster();
         await cluster.StartAsync(CancellationToken.None);
@@ -18,7 +21,7 @@ public class HaltWatchTests
         var time = new FastTime(200);
         var asked = 0;
         var halted = cluster.MemoryNodes[1];
-        halted.Log.Add("encryption FSM apply requested halt");
+        halted.Log.Add(line);
         var control = new MemoryControl(cluster) { Position = Answer };
         var keeper = new NodeKeeper(cluster, control, events.Timeline, time);
         using var stop = new CancellationTokenSource();
@@ -28,7 +31,7 @@ public class HaltWatchTests
         await stop.CancelAsync();
         await watching;
 
-        Assert.That(events.Details(RunEventKind.NodeExit), isHalted ? Is.EqualTo(new[] { "halted, alive with closed ports: encryption FSM apply requested halt" }) : Is.Empty);
+        Assert.That(events.Details(RunEventKind.NodeExit), isHalted ? Is.EqualTo(new[] { $"halted, alive with closed ports: {line}" }) : Is.Empty);
 
         LogPosition Answer(INode node)
         {

@@ -40,4 +40,19 @@ public class ClientGateTests
 
         Assert.That(() => waiting, Throws.InstanceOf<OperationCanceledException>());
     }
+
+    [Test]
+    public async Task Only_a_request_that_was_sent_before_the_hold_is_open()
+    {
+        var reply = new TaskCompletionSource<int>();
+        var sent = _gate.SendAsync("n1", () => reply.Task, CancellationToken.None);
+        _gate.Hold(["n1"]);
+        var held = _gate.SendAsync("n1", () => reply.Task, CancellationToken.None);
+        Assert.That(_gate.CountOpenRequests("n1"), Is.EqualTo(1));
+
+        reply.SetResult(0);
+        await sent;
+
+        Assert.That((_gate.CountOpenRequests("n1"), held.IsCompleted), Is.EqualTo((0, false)));
+    }
 }

@@ -1,14 +1,15 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Steps;
 
-namespace Elastickv.Jepsen.Harness.Runs.Workarounds;
+namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 /// <summary>
 /// <see cref="Workaround.ForwardCanaries"/>: the time between faults, in which followers get writes. Each stretch with
 /// an acknowledged write is recorded as one use. Thread-safe.
 /// </summary>
-internal sealed class ForwardingWindow(WorkaroundLog log, WorkaroundUsed used, TimeProvider time)
+internal sealed class ForwardCanaries() : WorkaroundHooks(Workaround.ForwardCanaries), IForwardingWindow
 {
     /// <summary>After a fault, followers need a moment to learn which node leads.</summary>
     private static readonly TimeSpan CoolDown = TimeSpan.FromSeconds(0.5);
@@ -27,15 +28,14 @@ internal sealed class ForwardingWindow(WorkaroundLog log, WorkaroundUsed used, T
         get
         {
             lock (_lock)
-                return _faults.Count == 0 && (_healedAt is not { } healed || time.GetElapsedTime(healed) >= CoolDown);
+                return _faults.Count == 0 && (_healedAt is not { } at || Run.Time.GetElapsedTime(at) >= CoolDown);
         }
     }
 
-    /// <summary>Null unless the plan asks for it. An issue that avoids all forwarding takes precedence.</summary>
-    public static ForwardingWindow? Create(PlanSettings settings, WorkaroundLog log, TimeProvider time) =>
-        log.Find(Workaround.ForwardCanaries) is { } asked && !settings.Avoid.Any(avoidance => avoidance.Forwarding)
-            ? new ForwardingWindow(log, asked, time)
-            : null;
+    public override IEnumerable<AvoidedSubject> ListUntested(Avoidance avoidance, PlanSettings settings) =>
+        avoidance.Forwarding
+            ? []
+            : [new AvoidedSubject(PlanCoverage.Forwarding, "only plain writes of a canary, and only between faults")];
 
     public void BeginWrite() => Interlocked.Increment(ref _inFlight);
 
@@ -46,26 +46,30 @@ internal sealed class ForwardingWindow(WorkaroundLog log, WorkaroundUsed used, T
     }
 
     /// <summary>Stops forwarding for a fault, and waits for the writes that are under way.</summary>
-    public async Task CloseAsync(string fault, CancellationToken cancellationToken)
+    public override async Task BeforeFaultAsync(FaultBeginStep step, NodeReadiness nodes, CancellationToken stop)
     {
+        // A scenario holds back the leader's clients in order to have writes forwarded. That breaks no connection.
+        if (Run.Plan.Policy.RequiresEveryStep && step.Fault.Group == FaultGroup.Clients)
+            return;
         lock (_lock)
-            _faults.Add(fault);
+            _faults.Add(step.Id);
         await Repeat.UntilAsync(
             _ => Task.FromResult(Volatile.Read(ref _inFlight) == 0),
-            PollInterval, DrainTimeout, time, cancellationToken);
+            PollInterval, DrainTimeout, Run.Time, stop);
         RecordUse();
     }
 
-    /// <summary>Notes that a fault is over. Does nothing for one that has not closed the window.</summary>
-    public void Reopen(string fault)
+    public override void AfterFault(string id)
     {
         lock (_lock)
-            _healedAt = _faults.Remove(fault) ? time.GetTimestamp() : _healedAt;
+            _healedAt = _faults.Remove(id) ? Run.Time.GetTimestamp() : _healedAt;
     }
 
-    public void RecordUse()
+    public override void AfterWorkload() => RecordUse();
+
+    private void RecordUse()
     {
         if (Interlocked.Exchange(ref _acknowledged, 0) is > 0 and var writes)
-            log.Record(used with { Writes = writes });
+            Record(Used with { Writes = writes });
     }
 }

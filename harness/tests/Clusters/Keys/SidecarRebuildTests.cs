@@ -1,8 +1,7 @@
 using Elastickv.Jepsen.Harness.Clusters.Keys;
-using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
 
-namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
+namespace Elastickv.Jepsen.Harness.Tests.Clusters.Keys;
 
 public class SidecarRebuildTests
 {

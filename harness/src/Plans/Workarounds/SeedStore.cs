@@ -4,18 +4,18 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
-using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Proto;
 
-namespace Elastickv.Jepsen.Harness.Runs.Workarounds;
+namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 /// <summary>
 /// The store of <see cref="Workaround.SeedStore"/>: no user data and no keys, but a writer registry row for every id
 /// and key of the run. It gets a newcomer past its start guard, and the first snapshot replaces it. The build under
 /// test makes it, on the first node's disk, before the cluster starts.
 /// </summary>
-internal sealed class SeedStore
+internal sealed class SeedStore() : WorkaroundHooks(Workaround.SeedStore)
 {
     private const string Label = "seed-store";
 
@@ -25,60 +25,54 @@ internal sealed class SeedStore
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(250);
 
-    private readonly WorkaroundLog _log;
-    private readonly WorkaroundUsed _used;
+    private ImmutableArray<uint> _keys = [];
 
     /// <summary>Their paths are relative to the folder that bears a node's Raft id.</summary>
-    private readonly ImmutableArray<DiskFile> _files;
+    private ImmutableArray<DiskFile> _files;
 
-    private SeedStore(WorkaroundLog log, WorkaroundUsed used, ImmutableArray<DiskFile> files) =>
-        (_log, _used, _files) = (log, used, files);
+    /// <summary>Without a seed, a newcomer joins with an empty disk, as it should be able to.</summary>
+    public override bool PreparesNewcomers => !_files.IsDefault;
 
-    /// <summary>Returns null if the plan needs none, or if the build cannot make one, which is recorded.</summary>
-    public static async Task<SeedStore?> CreateAsync(
-        Plan plan, ICluster cluster, IClusterControl control, WorkaroundLog log, TimeProvider time,
-        CancellationToken cancellationToken)
+    public override async Task BeforeClusterAsync(CancellationToken stop)
     {
-        if (log.Find(Workaround.SeedStore) is not { } used
-            || plan.Settings.Unencrypted
-            || cluster.Abilities.ResyncsSidecar
+        var (plan, node) = (Run.Plan, Run.Cluster.Nodes[0]);
+        if (plan.Settings.Unencrypted
+            || Run.Cluster.Abilities.ResyncsSidecar
             || !plan.Steps.Any(step => step is FaultBeginStep { Fault.WipesNodes: true }))
         {
-            return null;
+            return;
         }
 
-        using var wait = log.Timeline.Waits.Begin("the seed store for joining nodes");
+        using var wait = Run.BeginWait("the seed store for joining nodes");
         var planned = plan.Steps.OfType<RolloutStep>().Select(step => step.Key).OfType<uint>();
-        used = used with { Keys = [.. Enumerable.Range(1, FirstKeys).Select(key => (uint)key).Union(planned)] };
-        var node = cluster.Nodes[0];
-        await node.ChangeStartAsync(new StartChange { IsAlone = true }, cancellationToken);
-        used = await FillAsync(cluster, control, used, time, cancellationToken);
-        await node.KillAsync(cancellationToken);
-
-        var seed = used.Failure is null ? new SeedStore(log, used, await ReadAsync(node, cancellationToken)) : null;
-        if (seed is null)
-            log.Record(used with { Keys = [] });
-        await node.WipeAsync(cancellationToken);
-        await node.ChangeStartAsync(new StartChange(), cancellationToken);
-        return seed;
+        _keys = [.. Enumerable.Range(1, FirstKeys).Select(key => (uint)key).Union(planned)];
+        await node.ChangeStartAsync(new StartChange { IsAlone = true }, stop);
+        var result = await FillAsync(node, stop);
+        await node.KillAsync(stop);
+        if (result is { Failure: null, Refusal: null })
+            _files = await ReadAsync(node, stop);
+        else
+            Record(result);
+        await node.WipeAsync(stop);
+        await node.ChangeStartAsync(new StartChange(), stop);
     }
 
-    /// <summary>Gives a stopped, wiped node the store and a sidecar.</summary>
-    public async Task InstallAsync(INode node, string raftId, byte[] sidecar)
+    /// <summary>The seed defeats the node's own epoch guard, so the sidecar always gets a margin.</summary>
+    public override async Task BeforeJoinAsync(RebuiltSidecar sidecar)
     {
+        var (node, raftId, content, lostEpoch) = sidecar;
         var files = _files.Select(file => file with { Path = $"data/{raftId}/{file.Path}" });
         await node.RestoreAsync(new DiskImage(node.Id, Label, [.. files]), CancellationToken.None);
-        await node.WriteSidecarAsync(sidecar, CancellationToken.None);
-        _log.Record(_used, node.Id);
+        await node.WriteSidecarAsync(SidecarRebuild.WithMargin(content, lostEpoch), CancellationToken.None);
+        Record(Used with { Keys = _keys }, node.Id);
     }
 
-    private static async Task<WorkaroundUsed> FillAsync(
-        ICluster cluster, IClusterControl control, WorkaroundUsed used, TimeProvider time, CancellationToken stop)
+    private async Task<WorkaroundUsed> FillAsync(INode node, CancellationToken stop)
     {
         const int Tries = 8;
-        var node = cluster.Nodes[0];
+        var (_, cluster, control, time) = Run;
         if (!(await node.StartAsync(Timeout, stop)).Ready || await control.FindLeaderAsync(Timeout, stop) is null)
-            return used with { Failure = $"{node.Id} does not run as a cluster of one" };
+            return Used with { Failure = $"{node.Id} does not run as a cluster of one" };
 
         var (storage, raft) = (cluster.CreateKey(1), cluster.CreateKey(2));
         try
@@ -87,15 +81,16 @@ internal sealed class SeedStore
             await Repeat.TryAsync(BootstrapAsync, failure => failure is GrpcException, Tries, RetryPause, time, stop);
             foreach (var id in cluster.Nodes.SelectMany(each => new[] { each.Id, NodeIds.SuccessorOf(each.Id) }))
             {
-                foreach (var key in used.Keys)
+                foreach (var key in _keys)
                     await control.RegisterWriterAsync(node, key, id, Timeout, stop);
             }
 
-            return used;
+            return Used;
         }
         catch (GrpcException failure)
         {
-            return used with { Failure = $"{failure.Status}: {failure.Message}" };
+            var error = $"{failure.Status}: {failure.Message}";
+            return Registrations.IsRefusal(failure) ? Used with { Refusal = error } : Used with { Failure = error };
         }
 
         async Task<bool> BootstrapAsync(CancellationToken token)

@@ -1,9 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Elastickv.Jepsen.Harness.Clusters.Keys;
 
-namespace Elastickv.Jepsen.Harness.Runs.Recovery;
+namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 
 /// <summary>
 /// Makes a node's sidecar from its leader's, for a build that has no command for that. An unchanged copy is refused: it
@@ -51,15 +50,20 @@ internal static class SidecarRebuild
         return JsonSerializer.SerializeToUtf8Bytes(file, Indented);
     }
 
-    /// <summary>The same sidecar with every epoch set to a margin above the highest one.</summary>
+    /// <summary>
+    /// The same sidecar with its epochs a margin above the highest one. Before the raft cutover, the raft key keeps its
+    /// epoch: it has encrypted nothing, and a node that starts then uses epoch 0 whatever the file says.
+    /// </summary>
     /// <param name="sidecar">A rebuilt sidecar.</param>
     /// <param name="used">An epoch that the node is known to have had.</param>
     public static byte[] WithMargin(byte[] sidecar, ushort used)
     {
-        var highest = SidecarContent.Parse(sidecar)!.Keys.Values.Select(key => key.LocalEpoch).Append(used).Max();
+        var parsed = SidecarContent.Parse(sidecar)!;
+        var highest = parsed.Keys.Values.Select(key => key.LocalEpoch).Append(used).Max();
+        var epoch = Math.Min(highest + EpochMargin, ushort.MaxValue);
         var file = JsonNode.Parse(sidecar)!;
-        foreach (var (_, key) in file["keys"]!.AsObject())
-            key!["local_epoch"] = Math.Min(highest + EpochMargin, ushort.MaxValue);
+        foreach (var id in parsed.Keys.Keys.Where(id => parsed.RaftCutover != 0 || id != parsed.ActiveRaft))
+            file["keys"]![id.ToString(CultureInfo.InvariantCulture)]!["local_epoch"] = epoch;
         return JsonSerializer.SerializeToUtf8Bytes(file, Indented);
     }
 }

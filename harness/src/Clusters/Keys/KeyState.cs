@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
-namespace Elastickv.Jepsen.Harness.Runs.Recovery;
+namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 
 /// <summary>What the sidecars of all nodes have in common between two steps of the rollout.</summary>
 internal sealed record KeyState(uint Storage, uint Raft, bool HasStorageEnvelope, ulong RaftCutover, string Keys)

@@ -1,16 +1,16 @@
+using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
-using Elastickv.Jepsen.Harness.Plans;
 
-namespace Elastickv.Jepsen.Harness.Runs.Workarounds;
+namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 /// <summary>
-/// <see cref="Workaround.TransferWhenStalled"/>, for one Raft group. It cures only a follower that needs a snapshot and
-/// has either just installed one or got nothing since its start. Any other stall is left for the checkers.
+/// <see cref="Workaround.TransferWhenStalled"/>. It cures only a follower that needs a snapshot and has either just
+/// installed one or got nothing since its start. Any other stall is left for the checkers.
 /// </summary>
-internal sealed class StalledFollowers(ICluster cluster, IClusterControl control, WorkaroundLog log, TimeProvider time)
+internal sealed class TransferWhenStalled() : WorkaroundHooks(Workaround.TransferWhenStalled)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(2);
@@ -18,22 +18,23 @@ internal sealed class StalledFollowers(ICluster cluster, IClusterControl control
     /// <summary>Grows with each transfer that has not helped: a large snapshot may just be slow.</summary>
     private static readonly TimeSpan StallTime = TimeSpan.FromSeconds(3);
 
-    private readonly Dictionary<string, Progress> _progress = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<(int Group, string Node), Progress> _progress = new();
     private volatile bool _isStepRunning;
 
-    /// <summary>Watches every group until it is cancelled. Ends at once if the plan does not ask for it.</summary>
-    public static Task WatchAsync(
-        ICluster cluster, IClusterControl control, WorkaroundLog log, TimeProvider time, CancellationToken stop) =>
-        log.Find(Workaround.TransferWhenStalled) is { } used
-            ? Task.WhenAll(Enumerable.Range(1, cluster.Groups)
-                .Select(group =>
-                    new StalledFollowers(cluster, control.ForGroup(group), log, time).RunAsync(used, stop)))
-            : Task.CompletedTask;
+    public override Task WatchAsync(CancellationToken stop) =>
+        Task.WhenAll(Enumerable.Range(1, Run.Cluster.Groups).Select(group => WatchGroupAsync(group, stop)));
+
+    /// <summary>A transfer during a rollout step is a fault of its own.</summary>
+    public override void Observe(RunEvent recorded)
+    {
+        if (recorded.Kind is RunEventKind.RolloutBegin or RunEventKind.RolloutEnd)
+            _isStepRunning = recorded.Kind == RunEventKind.RolloutBegin;
+    }
 
     /// <summary>Takes a sample of a follower, and returns whether a transfer is due for it.</summary>
-    internal bool IsStalled(INode node, LogPosition? position, LogPosition leader)
+    internal bool IsStalled(int group, INode node, LogPosition? position, LogPosition leader)
     {
-        var (known, now) = (_progress.GetValueOrDefault(node.Id), time.GetTimestamp());
+        var (known, now) = (_progress.GetValueOrDefault((group, node.Id)), Run.Time.GetTimestamp());
         if (position is not { } own)
             return false;
         var isRestarted = !ReferenceEquals(known?.Exit, node.LastExit);
@@ -42,51 +43,44 @@ internal sealed class StalledFollowers(ICluster cluster, IClusterControl control
         if (!own.Follows || own.Logged >= leader.Snapshot || !(known.IsAtStart || own.Logged == own.Snapshot))
             known = known with { Since = now };
 
-        var isDue = !_isStepRunning && time.GetElapsedTime(known.Since) >= StallTime * (1 + known.Transfers);
-        _progress[node.Id] = isDue ? known with { Since = now, Transfers = known.Transfers + 1 } : known;
+        var isDue = !_isStepRunning && Run.Time.GetElapsedTime(known.Since) >= StallTime * (1 + known.Transfers);
+        _progress[(group, node.Id)] = isDue ? known with { Since = now, Transfers = known.Transfers + 1 } : known;
         return isDue;
     }
 
-    private async Task RunAsync(WorkaroundUsed used, CancellationToken stop)
+    private async Task WatchGroupAsync(int group, CancellationToken stop)
     {
-        log.Timeline.Recorded += NoteStep;
+        var control = Run.Control.ForGroup(group);
         while (true)
         {
-            await Task.Delay(PollInterval, time, stop);
-            var nodes = cluster.Nodes.Where(node => node.State == NodeState.Running).ToList();
+            await Task.Delay(PollInterval, Run.Time, stop);
+            var nodes = Run.Cluster.Nodes.Where(node => node.State == NodeState.Running).ToList();
             var positions = await Task.WhenAll(nodes.Select(node => control.FindPositionAsync(node, AskTimeout, stop)));
             var samples = nodes.Zip(positions, (node, position) => (Node: node, Position: position)).ToList();
             if (samples.FindAll(sample => sample.Position?.Leads == true) is not [(var leader, { } leads)])
                 continue;
-            var stalled = samples.FindAll(sample => IsStalled(sample.Node, sample.Position, leads));
+            var stalled = samples.FindAll(sample => IsStalled(group, sample.Node, sample.Position, leads));
             var successor = samples.Except(stalled).Where(sample => sample.Position?.Follows == true)
                 .OrderBy(sample => sample.Position!.Value.Logged).Select(sample => sample.Node).LastOrDefault();
             if (stalled.Count > 0 && successor is not null)
-                log.Record(await TransferAsync(leader, successor, used, stop), stalled[0].Node.Id);
+                Record(await TransferAsync(control, leader, successor, stop), stalled[0].Node.Id);
         }
     }
 
-    /// <summary>A transfer during a rollout step is a fault of its own.</summary>
-    private void NoteStep(RunEvent recorded)
-    {
-        if (recorded.Kind is RunEventKind.RolloutBegin or RunEventKind.RolloutEnd)
-            _isStepRunning = recorded.Kind == RunEventKind.RolloutBegin;
-    }
-
     private async Task<WorkaroundUsed> TransferAsync(
-        INode leader, INode successor, WorkaroundUsed used, CancellationToken stop)
+        IClusterControl control, INode leader, INode successor, CancellationToken stop)
     {
         try
         {
             var members = await control.GetMembersAsync(leader, AskTimeout, stop);
             if (members.FirstOrDefault(member => member.Id == successor.Id && !member.IsLearner) is not { } voter)
-                return used with { Failure = $"{successor.Id} is not a voter" };
+                return Used with { Failure = $"{successor.Id} is not a voter" };
             await control.TransferLeadershipAsync(leader, voter, AskTimeout, stop);
-            return used;
+            return Used;
         }
         catch (GrpcException failure)
         {
-            return used with { Failure = $"{failure.Status}: {failure.Message}" };
+            return Used with { Failure = $"{failure.Status}: {failure.Message}" };
         }
     }
 

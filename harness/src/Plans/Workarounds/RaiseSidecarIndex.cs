@@ -1,0 +1,70 @@
+using System.Collections.Concurrent;
+using System.Text;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
+
+namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
+
+/// <summary>
+/// <see cref="Workaround.RaiseSidecarIndex"/>. It needs no leader, so it also works while all nodes are down.
+/// </summary>
+internal sealed class RaiseSidecarIndex() : WorkaroundHooks(Workaround.RaiseSidecarIndex)
+{
+    /// <summary>
+    /// For each state of the keys, the lowest index that a sidecar had in it: that of the key change.
+    /// </summary>
+    private readonly ConcurrentDictionary<KeyState, ulong> _changes = new();
+
+    /// <summary>For each node, the newest snapshot that its last start was prepared for.</summary>
+    private readonly ConcurrentDictionary<string, ulong> _snapshots = new(StringComparer.Ordinal);
+
+    public override async Task BeforeStartAsync(INode node, Func<INode, bool> hasOwnFiles, CancellationToken stop)
+    {
+        _snapshots.TryRemove(node.Id, out _);
+        if (await node.ReadSidecarAsync(stop) is not { } content || SidecarContent.Parse(content) is not { } own)
+            return;
+        var snapshot = await DataFile.FindSnapshotIndexAsync(node, stop);
+        _snapshots[node.Id] = Math.Max(snapshot, own.RaftAppliedIndex);
+        if (snapshot <= own.RaftAppliedIndex)
+            return;
+        var kept = new SidecarKept(Encoding.UTF8.GetString(content), snapshot);
+        Run.Record(RunEventKind.Note, SidecarKept.Note, [node.Id], kept);
+
+        // The index is all that keeps a node from starting after it has skipped a key change by snapshot.
+        if (await HasMissedChangeAsync(own, snapshot, hasOwnFiles, stop))
+        {
+            Record(Used with { Failure = "its sidecar lacks a key change that its snapshot covers" }, node.Id);
+            return;
+        }
+
+        await node.WriteSidecarAsync(SidecarRebuild.WithIndex(content, snapshot), CancellationToken.None);
+        Record(Used with { SidecarIndex = snapshot }, node.Id);
+    }
+
+    /// <summary>A node that is due for a snapshot can take it before its start guard runs.</summary>
+    public override async Task AfterRefusalAsync(INode node, CancellationToken stop)
+    {
+        if (_snapshots.TryRemove(node.Id, out var known) && await DataFile.FindSnapshotIndexAsync(node, stop) > known)
+            Record(Used with { Failure = "the node took another snapshot while it started" }, node.Id);
+    }
+
+    private async Task<bool> HasMissedChangeAsync(
+        Sidecar own, ulong snapshot, Func<INode, bool> hasOwnFiles, CancellationToken stop)
+    {
+        foreach (var node in Run.Cluster.Nodes)
+        {
+            if (SidecarContent.Parse(await node.ReadSidecarAsync(stop)) is { } seen && hasOwnFiles(node))
+            {
+                _changes.AddOrUpdate(
+                    KeyState.Of(seen), (_, index) => index, (_, known, index) => Math.Min(known, index),
+                    seen.RaftAppliedIndex);
+            }
+        }
+
+        return _changes.Any(change =>
+            change.Key != KeyState.Of(own) && change.Value > own.RaftAppliedIndex && change.Value <= snapshot);
+    }
+}

@@ -1,0 +1,51 @@
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+
+namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
+
+/// <summary>
+/// <see cref="Workaround.RegisterBeforeRotation"/>. It happens once, before the first call of the rotation is handed
+/// out: epoch 0 after a node's own registration would halt every replica.
+/// </summary>
+internal sealed class RegisterBeforeRotation() : WorkaroundHooks(Workaround.RegisterBeforeRotation)
+{
+    private readonly Turn _turn = new();
+    private readonly HashSet<uint> _done = [];
+
+    /// <summary>The suite cannot register the nodes ahead of a rotation that a node makes by itself.</summary>
+    public override bool Allows(Fault fault) => !fault.Traits.HasFlag(FaultTraits.RotatesKeys);
+
+    public override async Task BeforeStorageKeyAsync(uint key, INode leader, TimeSpan timeout, CancellationToken stop)
+    {
+        using var turn = await _turn.TakeAsync(stop);
+        if (_done.Contains(key))
+            return;
+        await RegisterAsync(key, leader, timeout, stop);
+        _done.Add(key);
+    }
+
+    private async Task RegisterAsync(uint key, INode leader, TimeSpan timeout, CancellationToken stop)
+    {
+        var (control, used) = (Run.Control, Used with { Keys = [key] });
+        var term = (await control.GetPositionAsync(leader, timeout, stop)).Term;
+        try
+        {
+            foreach (var member in await control.GetMembersAsync(leader, timeout, stop))
+                await control.RegisterWriterAsync(leader, key, member.Id, timeout, stop);
+
+            // A start replays the entries after the last client write, and these must not be among them.
+            var isWritten = await control.TryWriteAsync(leader, 1, timeout, stop);
+            Record(isWritten ? used : used with { Failure = "no write was acknowledged after the registrations" });
+        }
+        catch (GrpcException failure)
+        {
+            var error = $"{failure.Status}: {failure.Message}";
+            var isRefused = Registrations.IsRefusal(failure)
+                && await control.FindPositionAsync(leader, timeout, stop) is { Leads: true } now && now.Term == term;
+            Record(isRefused ? used with { Refusal = error } : used with { Failure = error });
+            if (!isRefused)
+                throw;
+        }
+    }
+}
