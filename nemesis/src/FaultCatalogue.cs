@@ -72,5 +72,6 @@ public static class FaultCatalogue
         new LearnerAlone(),
         new KillInCommit(),
         new SlowRewrite(),
+        new ResourceCheckpoint(),
     ];
 }

@@ -80,5 +80,14 @@ public static class ScenarioCatalogue
         new KeyServiceFails(),
         new RawKvForwarding(),
         new ReadableKeys(),
+        new Leaks(),
+        new Soak(),
     ];
+
+    /// <summary>Those that a campaign runs without being given their names.</summary>
+    public static ImmutableArray<Scenario> Usual { get; } = All.RemoveAll(scenario => scenario is Soak);
+
+    /// <summary>A scenario with another duration; null if its steps decide how long it takes.</summary>
+    public static Scenario? WithLength(string name, TimeSpan length) =>
+        new Soak(length) is var soak && soak.Name == name ? soak : null;
 }

@@ -44,6 +44,7 @@ public class FaultCatalogueTests : FaultFixture
         ["learner-alone"] = "raft-windows",
         ["kill-in-commit"] = "coordinator-killed",
         ["slow-rewrite"] = "power-loss-each-operation",
+        ["resource-checkpoint"] = "leaks",
         ["reset"] = "duplicate-forward",
         ["idle"] = "idle-after-cutover",
         ["disk-rollback"] = "disk-restored",

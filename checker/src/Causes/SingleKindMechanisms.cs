@@ -5,12 +5,23 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// <summary>The mechanisms that are named after one kind of finding and explain no other.</summary>
 internal static class SingleKindMechanisms
 {
+    private const string Released = "an idle node holds no more after a cycle of work than after the one before";
+
     public static ImmutableArray<Mechanism> All { get; } =
     [
         Create(
             "bytes-unexplained",
             "a data folder holds bytes that belong to no known format",
             "every byte in a data folder belongs to a known file format"),
+        Create("memory-leak", "a node leaks memory", Released),
+        Create("goroutine-leak", "a node leaks goroutines or tasks", Released),
+        Create("descriptor-leak", "a node leaks file descriptors", Released),
+        Create("thread-leak", "a node leaks threads", Released),
+        Create("writes-stalled", "a rollout step stalls writes", "a step holds back writes for about one commit"),
+        Create(
+            "live-value-collected",
+            "the collector of old versions removed a live value",
+            "the newest version of a key is kept, however old it is"),
         Create(
             "needs-one-leader",
             "clients are served only while one node leads every Raft group",

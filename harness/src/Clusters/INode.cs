@@ -33,6 +33,9 @@ public interface INode
     /// </summary>
     IReadOnlyList<IPEndPoint> GroupAdmins => [Admin];
 
+    /// <summary>Reads what it uses; null if its driver cannot.</summary>
+    NodeMeter? Meter => null;
+
     /// <summary>Whether it runs, or will be started as, the build that an upgrade replaces.</summary>
     bool IsOnPreviousBuild => false;
 

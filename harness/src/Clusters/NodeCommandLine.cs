@@ -107,7 +107,7 @@ public sealed class NodeCommandLine
         };
         var arguments = flags.ToArguments(Knows);
         if (Knows("pprofAddress"))
-            arguments.AddRange("--pprofAddress", "");
+            arguments.AddRange(PprofArguments(node));
         if (node.Defect is { } defect)
             arguments.AddRange([$"--{DefectFlag}", defect]);
         return [.. arguments, .. node.ExtraArguments];
@@ -138,6 +138,17 @@ public sealed class NodeCommandLine
         // The node caps connections by source address (8 in older builds), and all of the suite's clients share one.
         .Add("ELASTICKV_REDIS_PER_PEER_CONNECTIONS", "4096")
         .SetItems(tuning.Variables());
+
+    /// <summary>A user who sets a pprof flag gets neither the suite's address nor its token.</summary>
+    private string[] PprofArguments(NodeSettings node)
+    {
+        var isUsers = node.ExtraArguments.Any(word => word.Contains("-pprof", StringComparison.Ordinal));
+        if (node.PprofAddress is not { } address || isUsers || (node.PprofToken is not null && !Knows("pprofToken")))
+            return ["--pprofAddress", ""];
+        return node.PprofToken is { } token
+            ? ["--pprofAddress", address, "--pprofToken", token]
+            : ["--pprofAddress", address];
+    }
 
     private static NodeAddresses AddressesOf(NodePeer peer) =>
         new(peer.Id, peer.Groups, peer.Redis, peer.Dynamo, peer.S3, peer.Sqs) { RaftAlias = peer.MembershipAddress };

@@ -52,6 +52,12 @@ public sealed record NodeSettings
         init => Tuning = Tuning with { ExtraArguments = value };
     }
 
+    /// <summary>Where it serves pprof; null for nowhere.</summary>
+    internal string? PprofAddress { get; init; }
+
+    /// <summary>The bearer token of pprof, which a node demands off loopback.</summary>
+    internal string? PprofToken { get; init; }
+
     /// <summary>What is the same for all nodes of the cluster.</summary>
     internal NodeTuning Tuning { get; init; } = NodeTuning.Default;
 }

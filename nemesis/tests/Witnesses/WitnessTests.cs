@@ -33,9 +33,10 @@ public sealed class WitnessTests : IDisposable
         _scene = FaultScenes.Of(_cluster.Cluster, _control, _events);
     }
 
-    /// <summary>Two faults read real stores, so their planted defects test them instead.</summary>
+    /// <summary>Some faults read real stores or processes, so their planted defects test them instead.</summary>
     private static IEnumerable<string> Names =>
-        FaultCatalogue.All.Select(fault => fault.Name).Where(name => name is not ("snapshot-restore" or "kill-in-commit"));
+        FaultCatalogue.All.Select(fault => fault.Name)
+            .Where(name => name is not ("snapshot-restore" or "resource-checkpoint" or "kill-in-commit"));
 
     /// <summary>Faults whose whole effect is on processes, links, clocks or disks.</summary>
     private static IEnumerable<string> Physical =>

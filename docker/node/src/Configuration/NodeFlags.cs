@@ -8,7 +8,7 @@ internal static class NodeFlags
     [
         "adminFullAccessKeys", "adminListen", "adminReadOnlyAccessKeys", "adminSessionSigningKey", "adminSessionSigningKeyFile",
         "adminSessionSigningKeyPrevious", "adminSessionSigningKeyPreviousFile", "adminTLSCertFile", "adminTLSKeyFile", "adminTokenFile",
-        "pprofAddress", "pprofToken", "redisLuaMaxIdleStates",
+        "redisLuaMaxIdleStates",
         "s3BlobPeerTokenFile", "s3CredentialsFile", "s3Region", "sqsCredentialsFile", "sqsFifoPartitionMap", "sqsRegion",
         "tsoBatchSize",
     ];
@@ -32,6 +32,8 @@ internal static class NodeFlags
         flags.AddString("sqsAddress", "", "address of the SQS protocol; empty for none");
         flags.AddString("metricsAddress", "localhost:9090", "address of /metrics; empty for none");
         flags.AddString("metricsToken", "", "bearer token of /metrics; required off loopback");
+        flags.AddString("pprofAddress", "", "address of /debug/pprof, which has only totals; empty for none");
+        flags.AddString("pprofToken", "", "bearer token of /debug/pprof; required off loopback");
         flags.AddString("raftEngine", "etcd", "Raft engine; only etcd");
         flags.AddString("raftDataDir", "data/", "directory of the Raft data");
         flags.AddBool("raftBootstrap", "bootstrap a new cluster");

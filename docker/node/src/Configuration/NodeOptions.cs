@@ -25,6 +25,10 @@ public sealed record NodeOptions
 
     public string MetricsToken { get; init; } = "";
 
+    internal string PprofAddress { get; init; } = "";
+
+    internal string PprofToken { get; init; } = "";
+
     /// <summary><c>--raftDataDir</c>; the node's own files are below it in <see cref="DataDirectory"/>.</summary>
     public required string RaftDataDir { get; init; }
 

@@ -40,6 +40,8 @@ public static class NodeOptionsReader
             SqsAddress = CheckedIfAny(flags, "sqsAddress"),
             MetricsAddress = CheckedIfAny(flags, "metricsAddress"),
             MetricsToken = flags.String("metricsToken"),
+            PprofAddress = flags.All("pprofAddress").Count > 0 ? CheckedIfAny(flags, "pprofAddress") : "",
+            PprofToken = flags.String("pprofToken"),
             RaftDataDir = flags.String("raftDataDir"),
             BootstrapMembers = founders,
             Groups = groups,

@@ -26,6 +26,9 @@ public sealed record Tuning
     /// <summary>Whether each raft key begins a log segment. Upstream begins one only when the last is full.</summary>
     internal bool SeparatesRaftKeys { get; init; } = true;
 
+    /// <summary>How long old versions are kept.</summary>
+    internal ulong RetentionMs { get; init; } = 30 * 60 * 1000;
+
     internal bool PreVote { get; init; } = true;
 
     /// <summary>By how much a leader's lease is shorter than the election timeout: what clocks may drift apart meanwhile, with room to spare.</summary>
@@ -79,6 +82,7 @@ public sealed record Tuning
             ElectionMs = (int)Read("ELASTICKV_RAFT_ELECTION_MS", (ulong)defaults.ElectionMs),
             SnapshotCount = Read("ELASTICKV_RAFT_SNAPSHOT_COUNT", defaults.SnapshotCount),
             CatchUpEntries = Read("ELASTICKV_RAFT_CATCH_UP_ENTRIES", defaults.CatchUpEntries),
+            RetentionMs = Read("ELASTICKV_MVCC_RETENTION_MS", defaults.RetentionMs),
         };
 
         ulong Read(string name, ulong fallback)

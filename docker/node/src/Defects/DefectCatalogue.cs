@@ -12,6 +12,7 @@ using Elastickv.Node.Defects.Operators;
 using Elastickv.Node.Defects.Proposals;
 using Elastickv.Node.Defects.Registry;
 using Elastickv.Node.Defects.Replicas;
+using Elastickv.Node.Defects.Resources;
 using Elastickv.Node.Defects.Rotation;
 using Elastickv.Node.Defects.Snapshots;
 using Elastickv.Node.Defects.Start;
@@ -151,6 +152,10 @@ internal static class DefectCatalogue
         new KekKeptOnDisk(),
         new KeyServiceFailsOpen(),
         new RawForwardUnchecked(),
+        new MemoryLeak(),
+        new TaskLeak(),
+        new DescriptorLeak(),
+        new CutoverStalls(),
         .. UpstreamClientDefects.All.Concat(UpstreamNodeDefects.All)
             .OrderBy(defect => defect.Id, StringComparer.Ordinal),
     ];
@@ -179,7 +184,7 @@ internal static class DefectCatalogue
         List<Plantable> found =
         [
             .. All.Where(defect => defect.Name == name || IsUpstreamBug(defect, name)),
-            .. unscripted.Where(defect => defect.Name == name),
+            .. unscripted.Append<Plantable>(new SlowWrites()).Where(defect => defect.Name == name),
         ];
         return found.Count > 0 ? found : throw new UsageException(
             $"unknown defect \"{name}\"; expected {AllOfUpstream}, a U-number, or one of "

@@ -50,6 +50,8 @@ public sealed class NodeHost : IAsyncDisposable
     private NodeHost(NodeOptions options, NodeLog log, TimeProvider time, Random random, NodeSeams seams)
     {
         MetricsServer.Check(options.MetricsAddress, options.MetricsToken);
+        if (options.PprofAddress.Length > 0)
+            _frontEnds.Add(ProfileServer.At(options.PprofAddress, options.PprofToken));
         var parts = new NodeParts(EncryptionStart.Check(options, seams), seams, log, time, random, _rpc);
         _groups.Add(new GroupHost(options, parts, null, seams.RegistersAtOnce ? () => _registrar?.Poke() : () => { }));
         foreach (var other in options.PerGroup.Skip(1))

@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using Elastickv.Node.Admin.CommandLine;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Defects;
+using Elastickv.Node.Defects.Resources;
 using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Files;
 using Elastickv.Node.Hosting.Upstream;
@@ -88,6 +89,7 @@ public static class NodeProgram
             return;
         writer.WriteLine("Commands: publish, restore, resync-sidecar, health, admin, defects");
         writer.WriteLine($"Defects: {string.Join(", ", DefectCatalogue.All.Select(defect => defect.Name))}");
+        writer.WriteLine($"Defects that only a benchmark finds: {SlowWrites.Title}");
     }
 
     /// <summary>

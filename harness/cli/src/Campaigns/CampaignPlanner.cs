@@ -41,7 +41,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     /// <summary>The scenarios that make sense on this subject: without encryption, those that do not test it.</summary>
     public ImmutableArray<string> Scenarios =>
     [
-        .. ScenarioCatalogue.All
+        .. ScenarioCatalogue.Usual
             .Where(scenario => !(_usual.Unencrypted && scenario.NeedsEncryption)
                 && scenario.Fits(subject.Setup.ApplyTo(ScenarioOptions.Usual)))
             .Select(scenario => scenario.Name)

@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Elastickv.Jepsen.Checker.Disks.Audits;
+using Elastickv.Jepsen.Checker.Disks.Replicas;
+using Elastickv.Jepsen.Checker.Resources;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
@@ -38,6 +40,7 @@ internal static class ScenarioNames
         [
             "live", ProgressChecker.Title, CompactionChecker.Title, "persistent-errors", "availability",
             "refusals", "admin", KeyOperationChecker.Title,
+            StallChecker.Title, LeakChecker.Title, CollectionChecker.Title,
             ErrorCodeChecker.Title, ShardChecker.Title, CoverageChecker.Title, RolloutChecker.Title,
         ];
         return [.. workload.Checkers.Concat(DiskAudit.Checkers).Select(checker => checker.Name).Union(ofRuns, StringComparer.Ordinal).Order(StringComparer.Ordinal)];

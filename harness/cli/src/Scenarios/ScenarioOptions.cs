@@ -20,11 +20,16 @@ internal sealed class ScenarioOptions
     private readonly NodeSetupOptions _setup = new();
     private readonly Option<ulong?> _seed = new("--seed") { Description = "Seeds the choices of the clients and the scenario. [default: the file's seed, otherwise random]" };
 
+    private readonly Option<int?> _timeLimit = new("--time-limit")
+    {
+        Description = "Duration of the scenario soak, in seconds. [default: 2700]",
+    };
+
     public RepeatOption Repeat { get; } = new("Number of runs, each with the next seed.");
 
     public Argument<string> Argument => _scenario;
 
-    public IEnumerable<Option> All => [_seed, Repeat.Option, .. _setup.All, .. _cluster.All];
+    public IEnumerable<Option> All => [_seed, _timeLimit, Repeat.Option, .. _setup.All, .. _cluster.All];
 
     private static string Names => string.Join(", ", ScenarioCatalogue.All.Select(scenario => scenario.Name));
 
@@ -46,6 +51,8 @@ internal sealed class ScenarioOptions
     public async Task<IReadOnlyList<RolloutRequest>> ReadAsync(ParseResult parsed, CancellationToken stop)
     {
         var (scenario, defect) = await FindAsync(parsed.GetRequiredValue(_scenario), stop);
+        if (parsed.GetValue(_timeLimit) is { } seconds)
+            scenario = WithLength(parsed.GetRequiredValue(_scenario), seconds);
         var repeat = Repeat.Read(parsed);
         var driver = await _cluster.FindDriverAsync(parsed, stop);
         var first = parsed.GetValue(_seed) ?? scenario.Seed ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
@@ -70,6 +77,13 @@ internal sealed class ScenarioOptions
         return defect is not null && Find(defect.Scenario) is { } shown
             ? (shown, defect)
             : throw new BadInputException($"the scenario {name} is unknown: use a file ending in .json, a defect from {Executable.Name} defects, or one of {Names}.");
+    }
+
+    private static Source WithLength(string name, int seconds)
+    {
+        var scenario = ScenarioCatalogue.WithLength(name, TimeSpan.FromSeconds(seconds))
+            ?? throw new BadInputException($"{name} takes as long as its steps do: leave out --time-limit.");
+        return new Source(name, Seed: null, (seed, setup) => scenario.PlanOf(seed, setup.ApplyTo(Usual)));
     }
 
     private static Source? Find(string name) => ScenarioCatalogue.All

@@ -21,7 +21,7 @@ internal sealed record TrialChoice(string Seeds, string? Shard, string? Only)
     public ImmutableArray<Trial> Of(ImmutableArray<PlantedDefect> known)
     {
         var defects = Chosen(known);
-        var others = Only is null ? ScenarioCatalogue.All.Select(scenario => scenario.Name) : [];
+        var others = Only is null ? ScenarioCatalogue.Usual.Select(scenario => scenario.Name) : [];
         var scenarios = DefectsOnly ? [] : defects.Select(defect => defect.Scenario).Union(others, StringComparer.Ordinal);
         IEnumerable<(string Scenario, PlantedDefect? Defect)> rows =
             [.. defects.Select(defect => (defect.Scenario, (PlantedDefect?)defect)), .. scenarios.Select(scenario => (scenario, (PlantedDefect?)null))];

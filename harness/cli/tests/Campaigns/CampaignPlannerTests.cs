@@ -31,7 +31,7 @@ internal sealed class CampaignPlannerTests
         {
             Assert.That(
                 runs.Select(run => run.Name).Concat(impossible.Select(skipped => skipped.Run.Name)),
-                Is.SupersetOf(ScenarioCatalogue.All.Select(scenario => scenario.Name)));
+                Is.SupersetOf(ScenarioCatalogue.Usual.Select(scenario => scenario.Name)).And.No.Member("soak"));
             Assert.That(runs.SelectMany(run => run.Plan.Settings.Workload.Split(',')), Is.SupersetOf(WorkloadCatalogue.All.Select(workload => workload.Name)));
             Assert.That(
                 runs.SelectMany(run => run.Plan.Steps).OfType<FaultBeginStep>().Select(step => step.Fault.Name),

@@ -27,6 +27,8 @@ internal sealed class ContainerLife
         Ended = WatchAsync();
     }
 
+    public string Container => _container;
+
     public bool Paused => _paused;
 
     /// <summary>Complete when the container has ended and its last line is known.</summary>

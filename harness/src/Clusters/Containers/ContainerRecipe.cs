@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using DotNet.Testcontainers.Configurations;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Testcontainers.Elastickv;
@@ -13,6 +14,9 @@ internal sealed class ContainerRecipe(
 {
     // Any port is free inside a node's own namespace. Metrics off loopback would need a token.
     private const string MetricsAddress = "127.0.0.1:9090";
+    private const int PprofPort = 6060;
+
+    private readonly string _pprofToken = RandomNumberGenerator.GetHexString(32);
 
     /// <param name="command">The command line of each node.</param>
     /// <param name="disks">Where their files are.</param>
@@ -43,6 +47,8 @@ internal sealed class ContainerRecipe(
         Address = $"{place.Address}:{ElastickvNode.GrpcPort}",
         RedisAddress = $"{place.Address}:{ElastickvNode.RedisPort}",
         MetricsAddress = MetricsAddress,
+        PprofAddress = $"{place.Address}:{PprofPort}",
+        PprofToken = _pprofToken,
         DynamoAddress = $"{place.Address}:{ElastickvNode.DynamoPort}",
         S3Address = $"{place.Address}:{ElastickvNode.S3Port}",
         SqsAddress = $"{place.Address}:{ElastickvNode.SqsPort}",

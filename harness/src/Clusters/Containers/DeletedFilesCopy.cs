@@ -1,3 +1,4 @@
+using System.Globalization;
 using Docker.DotNet.Models;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
@@ -45,6 +46,17 @@ internal sealed class DeletedFilesCopy(EngineClient engine, RunLabels labels, st
 
         Task CollectAsync(string id) => engine.Containers.ReadArchiveAsync(
             id, Folder, stream => DiskExport.UnpackAsync(stream, parts => Place(target, parts), cancellationToken), cancellationToken);
+    }
+
+    /// <summary>Counts the open descriptors of a node from the same kind of container; null if that fails.</summary>
+    public async Task<long?> CountOpenAsync(
+        string node, string container, ImageUser user, CancellationToken cancellationToken)
+    {
+        var spec = Spec(node, container, user);
+        spec.Cmd = ["sh", "-c", "ls /proc/1/fd >/dev/null && set -- /proc/[0-9]*/fd/* && echo $#"];
+        var name = labels.Name($"{node}-descriptors");
+        var result = await new OneShot(engine, time).RunAsync(name, spec, Limit, cancellationToken);
+        return long.TryParse(result.Output, CultureInfo.InvariantCulture, out var count) ? count : null;
     }
 
     /// <summary>Keeps the folder a file was in, which says what kind of file it was; two deleted files may have had the same name.</summary>

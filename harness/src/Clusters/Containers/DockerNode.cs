@@ -47,9 +47,12 @@ public sealed class DockerNode : INode, IDisposable
         _container = parts.Container;
         _cursor = new LogCursor(engine, _container, _log);
         _sidecar = new ContainerFile(engine, NodePaths.Sidecar, time);
+        Meter = new ContainerMeter(engine, parts, runDirectory, () => Living, _turn);
     }
 
     public string Id => _parts.Settings.Id;
+
+    public NodeMeter Meter { get; }
 
     public IPEndPoint Redis => _parts.Node.Redis;
 

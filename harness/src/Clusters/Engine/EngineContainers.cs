@@ -54,6 +54,15 @@ public sealed class EngineContainers
 
     internal Task<ContainerInspectResponse> InspectAsync(string id, CancellationToken cancellationToken) => _docker.Containers.InspectContainerAsync(id, cancellationToken);
 
+    /// <summary>What its control group has used so far.</summary>
+    internal async Task<ContainerStatsResponse?> ReadStatsAsync(string id, CancellationToken cancellationToken)
+    {
+        var stats = new LastStats();
+        var once = new ContainerStatsParameters { Stream = false, OneShot = true };
+        await _docker.Containers.GetContainerStatsAsync(id, once, stats, cancellationToken);
+        return stats.Value;
+    }
+
     /// <summary>Ends it if it runs, and removes it with the volumes that have no name. Nothing to do if it is gone or on its way.</summary>
     public async Task RemoveAsync(string id, CancellationToken cancellationToken)
     {
@@ -160,5 +169,12 @@ public sealed class EngineContainers
         var buffer = new byte[FrameSize];
         while (await stream.ReadOutputAsync(buffer, 0, buffer.Length, cancellationToken) is { EOF: false } read)
             yield return new LogFrame(read.Target == MultiplexedStream.TargetStream.StandardError, buffer.AsMemory(0, read.Count));
+    }
+
+    private sealed class LastStats : IProgress<ContainerStatsResponse>
+    {
+        public ContainerStatsResponse? Value { get; private set; }
+
+        public void Report(ContainerStatsResponse value) => Value = value;
     }
 }

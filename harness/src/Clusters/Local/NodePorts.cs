@@ -24,8 +24,11 @@ internal sealed class NodePorts : IDisposable
 
     public IPEndPoint Sqs => _reserved[5].Address;
 
+    /// <summary>Always a free port, also with a base port.</summary>
+    public IPEndPoint Pprof => _reserved[^1].Address;
+
     /// <summary>Raft and gRPC of the groups from 2 on.</summary>
-    public IEnumerable<IPEndPoint> OtherGroups => _reserved.Skip(PortsPerNode).Select(port => port.Address);
+    public IEnumerable<IPEndPoint> OtherGroups => _reserved[PortsPerNode..^1].Select(port => port.Address);
 
     /// <summary>The ports of the node with this number, counted from 0; free ones without a base port.</summary>
     /// <exception cref="ClusterException">One of them is in use.</exception>
@@ -36,7 +39,7 @@ internal sealed class NodePorts : IDisposable
         {
             for (var i = 0; i < PortsPerNode + groups - 1; i++)
                 reserved.Add(new PortReservation(basePort is { } first ? first + (number * Stride) + i : 0));
-            return new NodePorts([.. reserved]);
+            return new NodePorts([.. reserved, new PortReservation(0)]);
         }
         catch (ClusterException)
         {

@@ -208,6 +208,7 @@ public sealed class ProcessCluster : ICluster
         Address = $"{ports.Raft}",
         RedisAddress = $"{ports.Redis}",
         MetricsAddress = $"{ports.Metrics}",
+        PprofAddress = $"{ports.Pprof}",
         DynamoAddress = $"{ports.Dynamo}",
         S3Address = $"{ports.S3}",
         SqsAddress = $"{ports.Sqs}",

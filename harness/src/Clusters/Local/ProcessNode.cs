@@ -43,9 +43,12 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         Admin = IPEndPoint.Parse(settings.Address);
         Metrics = IPEndPoint.Parse(settings.MetricsAddress);
         _log = new LogFile(folder.Log);
+        Meter = new ProcessMeter(this, settings, folder, _turn);
     }
 
     public string Id => _settings.Id;
+
+    public NodeMeter Meter { get; }
 
     public IPEndPoint Redis { get; }
 

@@ -40,6 +40,7 @@ internal sealed class GroupLoop(LoopParts parts, Inbox<LoopInput> inbox, Ticker 
                 foreach (var input in inputs)
                     Handle(parts.Filters.Input(input));
                 Settle();
+                parts.Collector.Step();
             }
         }
         finally

@@ -4,6 +4,7 @@ using Elastickv.Node.Logging;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Snapshots;
 using Elastickv.Node.StateMachine;
+using Elastickv.Node.Storage.Mvcc;
 using Elastickv.Node.Storage.Rewrite;
 using Elastickv.Node.Wal;
 
@@ -37,6 +38,8 @@ internal sealed record LoopParts
 
     /// <summary>Null on a node that takes no part in encryption.</summary>
     public required RewriteSteps? Rewrite { get; init; }
+
+    public required VersionCollector Collector { get; init; }
 
     public required NodeLog Log { get; init; }
 

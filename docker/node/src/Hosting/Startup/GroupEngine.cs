@@ -157,6 +157,7 @@ internal sealed class GroupEngine : IAsyncDisposable
                 Rewriter = new ValueRewriter(keys.Values) { ReadCursor = seams.RewriteFrom },
             },
             Clock = clock,
+            Collector = new VersionCollector(files.Rows, TimeSpan.FromMilliseconds(tuning.RetentionMs), settings.Time),
             Lease = lease,
             Time = settings.Time,
             Status = status,

@@ -5,21 +5,24 @@ import { operations } from "./operations.js";
 import { overview } from "./overview.js";
 import { followPointer } from "./pointer.js";
 import { rates } from "./rates.js";
+import { resourceParts, resources } from "./resources.js";
 import { pan, zoom } from "./scale.js";
 import { placeOf } from "./select.js";
 import { moment, plural } from "./words.js";
 
 const Modes = { latency: "Latency", calls: "Calls", keys: "Keys" };
-const Surfaces = [overview, lanes, rates, operations];
+const Surfaces = [overview, lanes, rates, resources, operations];
 
 /** Builds the charts, which share one axis of time, and keeps them drawn. */
 export function buildCharts() {
   const step = (label, text, next) => element("button", { type: "button", class: "quiet", "aria-label": label, title: label, onclick: () => look(next()) }, text);
+  const { chart, chooser } = resourceParts();
   place("charts",
-    overview.canvas, lanes.canvas, rates.canvas,
+    overview.canvas, lanes.canvas, rates.canvas, ...chart,
     element("div", { class: "bar" },
       element("div", { class: "modes", role: "group", "aria-label": "How operations are arranged" },
         Object.entries(Modes).map(([mode, name]) => element("button", { type: "button", "data-mode": mode, onclick: () => look({ mode }) }, name))),
+      ...chooser,
       element("span", { class: "window", id: "window" }),
       step("Earlier", "←", () => pan(-0.5)), step("Later", "→", () => pan(0.5)), step("Zoom in", "+", () => zoom(0.5)), step("Zoom out", "−", () => zoom(2)),
       step("Whole run", "Whole run", () => ({ from: 0, to: app.end }))),

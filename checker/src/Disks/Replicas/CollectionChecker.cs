@@ -1,0 +1,90 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Disks.Groups;
+using Elastickv.Jepsen.Checker.Disks.States;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Disks.Replicas;
+
+/// <summary>
+/// Asks whether a collector of old versions has run, and has kept every live value. Each node collects on its own,
+/// so replicas may differ in all other versions below their retention marks.
+/// </summary>
+public sealed class CollectionChecker : IChecker
+{
+    public const string Title = "collection";
+    private const string Collected = "stores-collected";
+
+    public string Name => Title;
+
+    public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
+    {
+        var notes = new AuditNotes(Name, run.ListsAllFindings);
+        foreach (var disks in new RaftGroups(run).All.Select(group => group.Run.Disks))
+        {
+            // The other disk checkers report what cannot be read.
+            var states = disks.SelectMany(image => ReplicaStates.Of(image, new AuditNotes()));
+            Compare(states, notes, cancellationToken);
+        }
+
+        if (notes.Counted(Collected) > 0)
+            return notes.Result();
+        const string Why = "no node has collected old versions; elastickv does so after 30 to 35 minutes";
+        notes.Doubt(new Finding("collector-not-reached", $"{Why}.") { Subject = Title });
+        return notes.Result() with { NotTested = [new Untested(UntestedReason.NotReached, Title, Why)] };
+    }
+
+    /// <summary>A store must hold the newest version of each key that any state up to its index holds.</summary>
+    private static void Compare(IEnumerable<ReplicaState> states, AuditNotes notes, CancellationToken cancellationToken)
+    {
+        var newest = new Dictionary<string, Newest>(StringComparer.Ordinal);
+        var oldest = ulong.MaxValue;
+        foreach (var atIndex in states.GroupBy(state => state.Index).OrderBy(same => same.Key))
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            foreach (var (state, row) in atIndex.SelectMany(ReadVersions, (state, row) => (state, row)))
+            {
+                var (key, isLive) = (KeyOf(row), row.Header is { IsTombstone: false, ExpireAt: 0 });
+                oldest = Math.Min(oldest, row.CommitTimestamp);
+                if (row.CommitTimestamp > (newest.GetValueOrDefault(key)?.Timestamp ?? 0))
+                    newest[key] = new Newest(row.CommitTimestamp, isLive, state);
+            }
+
+            foreach (var store in atIndex.Where(state => !state.IsSnapshot && !state.Meta.Retains(oldest)))
+                RequireLive(store, newest, notes);
+        }
+    }
+
+    private static void RequireLive(ReplicaState store, Dictionary<string, Newest> newest, AuditNotes notes)
+    {
+        notes.Count(Collected);
+        var held = ReadVersions(store).Where(row => !store.Meta.Retains(row.CommitTimestamp))
+            .Select(row => (KeyOf(row), row.CommitTimestamp)).ToHashSet();
+        foreach (var (key, live) in newest.Where(one => one.Value.IsLive && !store.Meta.Retains(one.Value.Timestamp)))
+        {
+            notes.Count("old-live-values");
+            if (held.Contains((key, live.Timestamp)))
+                continue;
+            var name = PrintableKey.Of(Encoding.Latin1.GetBytes(key));
+            var message = $"{store.Node} lacks version {live.Timestamp} of {name}, which is below its retention mark "
+                + $"but still the newest; {live.Holder.File} of {live.Holder.Node} has it";
+            notes.Violation("live-value-collected", store.Node, kind => new Finding(kind, message)
+            {
+                Node = store.Node,
+                Capture = store.Label,
+                File = store.File,
+                Key = name,
+                Version = live.Timestamp,
+            });
+        }
+    }
+
+    private static IEnumerable<StoredRow> ReadVersions(ReplicaState state) =>
+        state.Read().Where(row => row is { Kind: RowKind.Version, IsRouteCatalog: false });
+
+    private static string KeyOf(StoredRow row) => Encoding.Latin1.GetString(row.UserKey.Span);
+
+    private sealed record Newest(ulong Timestamp, bool IsLive, ReplicaState Holder);
+}

@@ -1,0 +1,22 @@
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>What a node uses at one moment. What could not be read is null.</summary>
+public sealed record ResourceUse
+{
+    /// <summary>The CPU time since the process started.</summary>
+    public double? CpuSeconds { get; init; }
+
+    public long? ResidentBytes { get; init; }
+
+    public long? Descriptors { get; init; }
+
+    public long? Threads { get; init; }
+
+    /// <summary>The total length of the files in the data directory.</summary>
+    public long? DiskBytes { get; init; }
+
+    public long? Goroutines { get; init; }
+
+    /// <summary>The heap right after a garbage collection.</summary>
+    public long? HeapBytes { get; init; }
+}

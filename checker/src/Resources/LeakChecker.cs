@@ -1,0 +1,79 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Resources;
+
+/// <summary>Asks whether an idle node holds more after each cycle of the same work.</summary>
+public sealed class LeakChecker : IChecker
+{
+    public const string Title = "leaks";
+
+    public string Name => Title;
+
+    public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
+    {
+        var (findings, untested) = (new List<Finding>(), new List<Untested>());
+        var looked = ImmutableSortedDictionary<string, long>.Empty;
+        foreach (var (node, rule) in run.Nodes.SelectMany(_ => LeakRule.All, (node, rule) => (node, rule)))
+        {
+            var series = ReadSeries(run, node, rule);
+            if (series.Count >= LeakRule.MinCheckpoints)
+            {
+                var name = rule.Name.Replace(' ', '-') + "-samples";
+                looked = looked.SetItem(name, looked.GetValueOrDefault(name) + series.Count);
+                if (rule.FindGrowth([.. series.Select(at => rule.Read(at)!.Value)]) is { } growth)
+                    findings.Add(Describe(node, rule, series, growth));
+            }
+            else if (rule.Profile is not null && series.Count == 0 && ReadSeries(run, node, LeakRule.Threads).Count > 0)
+            {
+                const string Why = "the node serves no profiles, so its heap and goroutines were not checked for leaks";
+                untested.Add(new Untested(UntestedReason.Unsupported, "pprof", Why));
+            }
+            else if (!findings.Exists(finding => finding.IsDoubt))
+            {
+                var why = $"{node} has {series.Count} checkpoints of its {rule.Name} since its last start, and "
+                    + $"{LeakRule.MinCheckpoints} are needed";
+                untested.Add(new Untested(UntestedReason.NotReached, Title, why));
+                findings.Add(new Finding("too-few-checkpoints", $"{why}.") { IsDoubt = true, Subject = Title });
+            }
+        }
+
+        var verdict = findings.Select(finding => finding.IsDoubt ? Verdict.Unknown : Verdict.Invalid)
+            .Append(Verdict.Valid).Max();
+        return new CheckResult(Name, verdict, [.. findings], looked) { NotTested = [.. untested.Distinct()] };
+    }
+
+    /// <summary>Adds the stacks that grew to each leak.</summary>
+    public static ImmutableArray<Cause> AddStacks(RunRecord run, ImmutableArray<Cause> causes) =>
+        [.. causes.Select(cause => AddStacks(run, cause))];
+
+    private static Cause AddStacks(RunRecord run, Cause cause)
+    {
+        if (LeakRule.All.FirstOrDefault(known => known.Kind == cause.First.Kind) is not { } rule)
+            return cause;
+        var series = ReadSeries(run, cause.First.Node!, rule);
+        var stacks =
+            from stack in rule.FindGrownStacks(series[0], series[^1])
+            select new CallStack($"{rule.Format(stack.Amount)} more {rule.Name} on {cause.First.Node}", stack.Frames);
+        return cause with { Stacks = [.. stacks] };
+    }
+
+    private static List<ResourcesMeasured> ReadSeries(RunRecord run, string node, LeakRule rule)
+    {
+        var own = run.Timeline.Where(entry => entry.Nodes.Contains(node)).Select(entry => entry.Data).ToList();
+        var sinceStart = own.Skip(own.FindLastIndex(data => data is NodeStarted));
+        return [.. sinceStart.OfType<ResourcesMeasured>().Where(at => rule.Read(at) is not null)];
+    }
+
+    private static Finding Describe(string node, LeakRule rule, List<ResourcesMeasured> series, long growth)
+    {
+        var message = $"The {rule.Name} of {node} grew by {rule.Format(growth)} per cycle: "
+            + $"{string.Join(", ", series.Select(at => rule.Format(rule.Read(at)!.Value)))}.";
+        if (rule.Profile is { } profile && series is [{ Profiles: { } first }, .., { Profiles: { } last }])
+            message += $" In the run's folder: go tool pprof -base {first}/{profile}.pb.gz {last}/{profile}.pb.gz";
+        var site = rule.FindGrownStacks(series[0], series[^1]).FirstOrDefault()?.Site;
+        return new Finding(rule.Kind, message) { Node = node, Variant = site };
+    }
+}

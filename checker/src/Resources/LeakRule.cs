@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
+namespace Elastickv.Jepsen.Checker.Resources;
+
+/// <summary>Decides whether one resource leaks, from its values at comparable moments.</summary>
+/// <param name="Kind">The kind of the finding.</param>
+/// <param name="Name">The resource, for a person.</param>
+/// <param name="MinGrowth">The least growth per cycle that counts.</param>
+/// <param name="Read">Its value at a checkpoint.</param>
+internal sealed record LeakRule(string Kind, string Name, long MinGrowth, Func<ResourcesMeasured, long?> Read)
+{
+    public const int MinCheckpoints = 6;
+    private const long MiB = 1 << 20;
+
+    public static LeakRule Heap { get; } = new("memory-leak", "live heap", MiB, at => at.Use.HeapBytes - at.CacheBytes)
+    {
+        Profile = "heap",
+        Stacks = at => at.HeapStacks,
+    };
+
+    public static LeakRule Goroutines { get; } = new("goroutine-leak", "goroutines", 2, at => at.Use.Goroutines)
+    {
+        Profile = "goroutine",
+        Stacks = at => at.GoroutineStacks,
+    };
+
+    public static LeakRule Descriptors { get; } = new("descriptor-leak", "descriptors", 3, at => at.Use.Descriptors);
+
+    public static LeakRule Threads { get; } = new("thread-leak", "threads", 4, at => at.Use.Threads);
+
+    /// <summary>Resident memory and disk use are left out: on a correct node both grow for over 40 minutes.</summary>
+    public static ImmutableArray<LeakRule> All { get; } = [Heap, Goroutines, Descriptors, Threads];
+
+    /// <summary>The pprof profile that shows it; null if the operating system does.</summary>
+    public string? Profile { get; private init; }
+
+    private Func<ResourcesMeasured, ImmutableArray<ProfileStack>> Stacks { get; init; } = _ => [];
+
+    /// <summary>
+    /// The median growth per cycle if it leaks, else null. Only what is never released again counts, and that must
+    /// grow in five of six cycles. Pools, caches and sawtooth patterns do not.
+    /// </summary>
+    public long? FindGrowth(IReadOnlyList<long> values)
+    {
+        var kept = values.Select((_, index) => values.Skip(index).Min()).ToList();
+        var steps = kept.Zip(kept.Skip(1), (before, after) => after - before).Order().ToList();
+        return steps.Count > 0 && steps[steps.Count / 6] >= MinGrowth ? steps[steps.Count / 2] : null;
+    }
+
+    /// <summary>The stacks that explain at least a fifth of the growth, each with its own, the largest first.</summary>
+    public IEnumerable<ProfileStack> FindGrownStacks(ResourcesMeasured first, ResourcesMeasured last) =>
+        from stack in Stacks(last)
+        let before = Stacks(first).FirstOrDefault(old => old.Frames.SequenceEqual(stack.Frames, StringComparer.Ordinal))
+        let growth = stack.Amount - (before?.Amount ?? 0)
+        where growth * 5 >= Read(last) - Read(first)
+        orderby growth descending
+        select stack with { Amount = growth };
+
+    public string Format(long amount) => MinGrowth >= MiB
+        ? string.Create(CultureInfo.InvariantCulture, $"{amount / (double)MiB:0.0} MiB")
+        : amount.ToString(CultureInfo.InvariantCulture);
+}

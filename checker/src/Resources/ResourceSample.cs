@@ -1,0 +1,18 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
+namespace Elastickv.Jepsen.Checker.Resources;
+
+/// <summary>A line of <c>resources.jsonl</c>: a sample of one node, or of the machine.</summary>
+/// <param name="Time">Nanoseconds since the start of the run.</param>
+public sealed record ResourceSample(long Time)
+{
+    public string? Node { get; init; }
+
+    public ResourceUse? Use { get; init; }
+
+    /// <summary>For how long, since it booted, any task of the machine has waited for a processor.</summary>
+    public double? CpuPressureSeconds { get; init; }
+
+    /// <summary>For how long, since it booted, any task of the machine has waited for a disk.</summary>
+    public double? IoPressureSeconds { get; init; }
+}

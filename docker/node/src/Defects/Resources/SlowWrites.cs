@@ -1,0 +1,34 @@
+using System.Diagnostics;
+using Elastickv.Node.Consensus;
+using Elastickv.Node.Defects.Decorators;
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Resources;
+
+/// <summary>Every write takes about 30% longer. No scenario shows that; a comparison with a base build does.</summary>
+internal sealed class SlowWrites() : Plantable(Title)
+{
+    public const string Title = "slow-writes";
+    private const double Slowdown = 0.3;
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Clients = group => new Slow(group) };
+
+    /// <summary>
+    /// Timers are too coarse to delay one write by so little, and the others would use the time. So all writes wait
+    /// for a part of every period.
+    /// </summary>
+    private sealed class Slow(IConsensus group) : ConsensusDecorator(group)
+    {
+        private const double PeriodMs = 100;
+
+        public override async Task<Applied> ProposeAsync(
+            ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken,
+            ulong? leadTerm = null)
+        {
+            var phase = Stopwatch.GetElapsedTime(0).TotalMilliseconds % PeriodMs;
+            if (phase > PeriodMs / (1 + Slowdown))
+                await Task.Delay(TimeSpan.FromMilliseconds(PeriodMs - phase), cancellationToken);
+            return await base.ProposeAsync(payload, kind, cancellationToken, leadTerm);
+        }
+    }
+}

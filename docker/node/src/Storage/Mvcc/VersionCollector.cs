@@ -1,0 +1,65 @@
+using Elastickv.Node.Storage.Rows;
+
+namespace Elastickv.Node.Storage.Mvcc;
+
+/// <summary>
+/// Removes old versions in small steps. Of those at or below the retention mark, each key keeps its newest. Every
+/// replica collects on its own. Owned by the host's loop.
+/// </summary>
+internal sealed class VersionCollector(RowStore rows, TimeSpan retention, TimeProvider time)
+{
+    private const int PassesPerRetention = 6;
+    private const int RowsPerStep = 500;
+
+    /// <summary>A commit timestamp has its milliseconds above so many bits.</summary>
+    private const int CounterBits = 16;
+
+    private long _lastPass = time.GetTimestamp();
+    private byte[]? _next;
+
+    private static ReadOnlySpan<byte> MarkRow => "_meta_min_retained_ts"u8;
+
+    /// <summary>Takes one step if a pass is due or under way. No batch may be open.</summary>
+    public void Step()
+    {
+        if (_next is null && time.GetElapsedTime(_lastPass) < retention / PassesPerRetention)
+            return;
+        _lastPass = time.GetTimestamp();
+        var (newest, age) = (rows.LastCommitTimestamp, (ulong)retention.TotalMilliseconds << CounterBits);
+        var mark = Math.Max(newest - Math.Min(newest, age), MetaRows.Read(rows, MarkRow));
+        var scan = new OldVersions(mark);
+        rows.Scan(_next ?? [], [], ref scan);
+        _next = scan.Next;
+        if (scan.Hidden.Count == 0)
+            return;
+        using var batch = rows.BeginBatch();
+        foreach (var key in scan.Hidden)
+            batch.Delete(key);
+        MetaRows.Write(batch, MarkRow, mark);
+        batch.Commit();
+    }
+
+    /// <summary>The versions of a key come newest first.</summary>
+    private struct OldVersions(ulong mark) : IRowVisitor
+    {
+        private byte[]? _keptKey;
+        private int _examined;
+
+        public List<byte[]> Hidden { get; } = [];
+
+        public byte[]? Next { get; private set; }
+
+        public bool Visit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
+        {
+            var isOld = RowKey.IsVersion(key) && RowKey.CommitTimestamp(key) <= mark;
+            if (isOld && _keptKey is not null && RowKey.UserKey(key).SequenceEqual(_keptKey))
+                Hidden.Add(key.ToArray());
+            else if (_examined >= RowsPerStep)
+                Next = key.ToArray();
+            else if (isOld)
+                _keptKey = RowKey.UserKey(key).ToArray();
+            _examined++;
+            return Next is null;
+        }
+    }
+}

@@ -1,0 +1,115 @@
+using System.Globalization;
+using System.Text;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Resources;
+
+namespace Elastickv.Jepsen.Harness.Clusters;
+
+/// <summary>Reads what a node uses. A reading that fails is null, and never an exception.</summary>
+public abstract class NodeMeter
+{
+    private const string GoroutineText = "goroutine?debug=1";
+    private const string HeapText = "heap?gc=1&debug=1";
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(15);
+
+    private static readonly HttpClient Http = new(
+        new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false })
+    {
+        MaxResponseContentBufferSize = 64 << 20,
+    };
+
+    private readonly string _node;
+    private readonly string _runDirectory;
+    private int _checkpoints;
+
+    private protected NodeMeter(string node, string runDirectory) => (_node, _runDirectory) = (node, runDirectory);
+
+    /// <summary>CPU time, resident memory, threads and, where they are cheap to count, descriptors.</summary>
+    public Task<ResourceUse?> ReadProcessAsync(CancellationToken cancellationToken) =>
+        TryAsync(QueryProcessAsync, cancellationToken);
+
+    /// <summary>Reads all that may leak, and keeps the profiles in the run's folder.</summary>
+    public async Task<ResourcesMeasured?> TakeCheckpointAsync(CancellationToken cancellationToken)
+    {
+        if (await ReadProcessAsync(cancellationToken) is not { } use)
+            return null;
+        use = use with { Descriptors = use.Descriptors ?? await TryAsync(CountDescriptorsAsync, cancellationToken) };
+        var goroutines = await ReadTextAsync(GoroutineText, cancellationToken);
+
+        // This collects once. Go frees what a sync.Pool holds only in the second collection, below.
+        var folder = await TryAsync(KeepProfilesAsync, cancellationToken);
+        var heap = await ReadTextAsync(HeapText, cancellationToken);
+        var (allocations, cache) = heap.ReadStacks();
+        return new ResourcesMeasured(use with { Goroutines = goroutines.Total, HeapBytes = heap.Total })
+        {
+            CacheBytes = cache,
+            GoroutineStacks = goroutines.ReadStacks().Stacks,
+            HeapStacks = allocations,
+            Profiles = folder,
+        };
+    }
+
+    /// <summary>Disk use, goroutines and live heap, which cost more to read.</summary>
+    internal async Task<ResourceUse?> ReadDetailsAsync(CancellationToken cancellationToken) => new()
+    {
+        DiskBytes = await TryAsync(QueryDiskAsync, cancellationToken),
+        Goroutines = (await ReadTextAsync(GoroutineText, cancellationToken)).Total,
+        HeapBytes = (await ReadTextAsync(HeapText, cancellationToken)).Total,
+    };
+
+    private protected abstract Task<ResourceUse?> QueryProcessAsync(CancellationToken cancellationToken);
+
+    private protected abstract Task<long?> QueryDiskAsync(CancellationToken cancellationToken);
+
+    /// <summary>Fetches a path of the node's pprof server.</summary>
+    private protected abstract Task<byte[]?> FetchAsync(string path, CancellationToken cancellationToken);
+
+    private protected virtual Task<long?> CountDescriptorsAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<long?>(null);
+
+    /// <summary>The connection is closed afterwards, so that the node keeps nothing for it.</summary>
+    private protected static async Task<byte[]?> GetAsync(
+        NodeSettings node, string path, CancellationToken cancellationToken)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"http://{node.PprofAddress}{path}");
+        request.Headers.ConnectionClose = true;
+        request.Headers.Authorization = node.PprofToken is { } token ? new("Bearer", token) : null;
+        using var response = await Http.SendAsync(request, cancellationToken);
+        return response.IsSuccessStatusCode ? await response.Content.ReadAsByteArrayAsync(cancellationToken) : null;
+    }
+
+    private async Task<GoProfile> ReadTextAsync(string query, CancellationToken cancellationToken) => new(
+        Encoding.UTF8.GetString(
+            await TryAsync(stop => FetchAsync($"/debug/pprof/{query}", stop), cancellationToken) ?? []));
+
+    private async Task<string?> KeepProfilesAsync(CancellationToken cancellationToken)
+    {
+        var folder = string.Create(CultureInfo.InvariantCulture, $"profiles/{_node}/{++_checkpoints}");
+        foreach (var name in (string[])["goroutine", "heap"])
+        {
+            if (await FetchAsync($"/debug/pprof/{name}?gc=1", cancellationToken) is not { } profile)
+                return null;
+            var target = Directory.CreateDirectory(Path.Combine(_runDirectory, folder));
+            await File.WriteAllBytesAsync(Path.Combine(target.FullName, $"{name}.pb.gz"), profile, cancellationToken);
+        }
+
+        return folder;
+    }
+
+    /// <summary>Faults may take the process, its files, its network or its Docker Engine away at any moment.</summary>
+    private static async Task<T?> TryAsync<T>(
+        Func<CancellationToken, Task<T>> read, CancellationToken cancellationToken)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeout.CancelAfter(ReadTimeout);
+        try
+        {
+            return await read(timeout.Token);
+        }
+        catch (Exception failure) when (failure is not OutOfMemoryException)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return default;
+        }
+    }
+}

@@ -1,0 +1,46 @@
+using System.Globalization;
+
+namespace Elastickv.Jepsen.Harness.Records.Costs;
+
+/// <summary>One measure of a candidate, divided by that of its baseline.</summary>
+/// <param name="Name">As <c>--budget</c> takes it.</param>
+/// <param name="Unit">That of the two values.</param>
+/// <param name="Low">The lower end of the ratio's 95% confidence interval.</param>
+/// <param name="High">Its upper end.</param>
+public sealed record CostRatio(string Name, string Unit, double Baseline, double Candidate, double Low, double High)
+{
+    public double Ratio => Candidate / Baseline;
+
+    public bool HigherIsBetter { get; init; }
+
+    /// <summary>The worst ratio that the budget allows; null if there is no budget.</summary>
+    public double? Limit { get; init; }
+
+    public BudgetStatus? Status =>
+        Limit is not { } limit ? null
+        : (HigherIsBetter ? Low >= limit : High <= limit) ? BudgetStatus.Kept
+        : (HigherIsBetter ? High < limit : Low > limit) ? BudgetStatus.Exceeded
+        : BudgetStatus.Unresolved;
+
+    /// <summary>If it is unresolved, about how long a measurement would decide it; null for over an hour.</summary>
+    public double? SecondsToDecide { get; init; }
+
+    public string FormatRatio() =>
+        string.Create(CultureInfo.InvariantCulture, $"{Ratio:0.00} ({Low:0.00}-{High:0.00})");
+
+    public string FormatBudget() => Limit is null
+        ? ""
+        : string.Create(CultureInfo.InvariantCulture, $"at {(HigherIsBetter ? "least" : "most")} {Limit:0.00#}");
+
+    public string FormatStatus() => (Status, SecondsToDecide) switch
+    {
+        (null, _) => "",
+        (BudgetStatus.Kept, _) => "kept",
+        (BudgetStatus.Exceeded, _) => "exceeded",
+        (_, { } seconds) => $"unresolved, needs about {(int)Math.Ceiling(seconds / 60)} min",
+        _ => "unresolved, too close to decide",
+    };
+
+    public override string ToString() =>
+        $"{Name} {FormatRatio()}{(Limit is null ? "" : $", budget {FormatBudget()}: {FormatStatus()}")}";
+}

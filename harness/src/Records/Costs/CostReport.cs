@@ -1,0 +1,78 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Harness.Records.Costs;
+
+/// <summary><c>cost.json</c>: what encryption, or a change, costs.</summary>
+/// <param name="Baseline">What the ratios are relative to: <see cref="Clear"/> or <c>base</c>.</param>
+/// <param name="Candidate">What is measured: <c>encrypted</c> or <c>change</c>.</param>
+public sealed record CostReport(string Baseline, string Candidate, DateTimeOffset Started)
+{
+    public const string FileName = "cost.json";
+    public const string Clear = "clear";
+
+    private static readonly JsonSerializerOptions Json = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        RespectRequiredConstructorParameters = true,
+        WriteIndented = true,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
+    };
+
+    public int Version { get; init; } = 1;
+
+    /// <summary>The commit of the candidate, if it is known.</summary>
+    public string? Commit { get; init; }
+
+    /// <summary>How many rounds were measured. In each, both clusters take two turns at every load.</summary>
+    public int Rounds { get; init; }
+
+    /// <summary>How many more rounds were left out because a request failed.</summary>
+    public int FailedRounds { get; init; }
+
+    public ImmutableArray<CostRatio> Ratios { get; init; } = [];
+
+    /// <summary>Why nothing was measured; null if something was.</summary>
+    public string? Failure { get; init; }
+
+    /// <summary>The worst status of any budget.</summary>
+    public BudgetStatus Status => Ratios.Max(ratio => ratio.Status) ?? BudgetStatus.Unresolved;
+
+    /// <summary>Reads the report in a folder; null if there is none.</summary>
+    /// <exception cref="StoreException">The file is damaged.</exception>
+    public static CostReport? Read(string folder)
+    {
+        var path = Path.Combine(folder, FileName);
+        try
+        {
+            return File.Exists(path) ? Parse(File.ReadAllText(path)) : null;
+        }
+        catch (JsonException failure)
+        {
+            throw new StoreException($"{path} is damaged: remove it, or measure again.", failure);
+        }
+    }
+
+    public void Write(string folder) =>
+        AtomicFile.Write(Path.Combine(folder, FileName), stream => JsonSerializer.Serialize(stream, this, Json));
+
+    /// <summary>The result in one line, with the measures that decide it.</summary>
+    public string Describe()
+    {
+        var subject = Baseline == Clear ? "encryption" : "the change";
+        var deciding = Ratios.Where(ratio => ratio.Status == Status).Select(one => $"{one.Name} {one.FormatRatio()}");
+        return Failure is not null ? $"the cost of {subject} was not measured: {Failure}" : Status switch
+        {
+            BudgetStatus.Exceeded => $"{subject} slows the node down beyond the budget: ",
+            BudgetStatus.Kept => $"{subject} keeps every budget: ",
+            _ => $"{subject} is not shown to exceed a budget; unresolved: ",
+        } + string.Join(", ", deciding);
+    }
+
+    internal static CostReport? Parse(string json) => JsonSerializer.Deserialize<CostReport>(json, Json);
+
+    internal string ToJson() => JsonSerializer.Serialize(this, Json);
+}

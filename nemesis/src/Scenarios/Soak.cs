@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Disks.Replicas;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>Runs for longer than elastickv retains old versions.</summary>
+internal sealed class Soak(TimeSpan length) : Scenario
+{
+    /// <summary>The rate is chosen for about this many operations, which bounds memory and the stored run.</summary>
+    private const int Operations = 54_000;
+
+    private const int FaultSeconds = 3;
+    private const uint FirstFreeKey = 5;
+    private const string RetentionVariable = "ELASTICKV_MVCC_RETENTION_MS";
+    private static readonly TimeSpan DefaultLength = TimeSpan.FromMinutes(45);
+
+    public Soak()
+        : this(DefaultLength)
+    {
+    }
+
+    public override string Name => "soak";
+
+    public override string Summary =>
+        "Runs light load with kills, pauses, partitions and rotations for 45 minutes, so that old versions are "
+        + "collected. No live value or registry row may go with them.";
+
+    public override ImmutableArray<string> Ids => ["D-193"];
+
+    public override ImmutableArray<Expectation> Expects =>
+        [new("Old versions are collected, and every live value is kept.", [CollectionChecker.Title])];
+
+    /// <summary>A shorter soak asks for a shorter retention, which only the reference node grants.</summary>
+    public override PlanSettings Settle(PlanSettings usual) => usual with
+    {
+        TimeLimit = length,
+        Rate = (int)Math.Clamp(Operations / length.TotalSeconds, 10, 200),
+        Concurrency = 6,
+        SnapshotCount = 2_000,
+        ElectionTimeout = null,
+        NodeEnv = length >= DefaultLength || usual.NodeEnv.ContainsKey(RetentionVariable)
+            ? usual.NodeEnv
+            : usual.NodeEnv.Add(
+                RetentionVariable, (length.TotalMilliseconds / 2).ToString("0", CultureInfo.InvariantCulture)),
+    };
+
+    public override void Write(Script script)
+    {
+        var cycles = (int)Math.Max(1, length.TotalMinutes / 4);
+        var rest = Math.Max(1, Math.Round(length.TotalSeconds / ((3 * cycles) + 1)) - FaultSeconds);
+        script.RollOut();
+        for (var (cycle, key) = (0, FirstFreeKey); cycle < cycles; cycle++)
+        {
+            script.Pause(rest).Do(new Kill(), FaultSeconds, script.Everyone[cycle % script.Everyone.Length]).Elect();
+            script.Pause(rest).Do(new Pause(), FaultSeconds, FaultTarget.Follower(1));
+            script.Pause(rest).Take(RolloutAction.RotateStorage, key++).Take(RolloutAction.RotateRaft, key++);
+            script.Grow(20).Do(new PartitionLeader(), FaultSeconds, FaultTarget.Leader).Elect();
+        }
+
+        script.Rest(rest);
+    }
+}
