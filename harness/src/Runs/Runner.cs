@@ -133,6 +133,7 @@ public sealed class Runner
         var watches = Task.WhenAll(
             _sidecars.WatchAsync(_setup.Cluster, watching.Token),
             new MachineClock(_timeline, _setup.Time).WatchAsync(watching.Token),
+            new ResourceSampler(_setup.Cluster, _setup.Clock, _setup.StoreFolder).WatchAsync(watching.Token),
             new SuiteStallWatch(_timeline, _setup.Time).WatchAsync(watching.Token),
             new GroupWatch(_setup.Cluster, _setup.Control, _timeline, _setup.Time)
                 .WatchAsync(_setup.Plan.Settings.Avoid.Any(avoidance => avoidance.LeadersApart), watching.Token),
