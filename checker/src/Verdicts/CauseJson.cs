@@ -14,6 +14,8 @@ internal static class CauseJson
         json.WriteString("what"u8, cause.What);
         if (cause.Expected is not null)
             json.WriteString("expected"u8, cause.Expected);
+        if (cause.Proof is not null)
+            json.WriteString("proof"u8, cause.Proof);
         json.WriteNumber("findings"u8, cause.Findings);
         if (cause.Time is { } time)
             json.WriteNumber("time"u8, time);
@@ -62,6 +64,7 @@ internal static class CauseJson
         JsonFields.Text(cause, "mechanism"), JsonFields.Text(cause, "what"), FindingJson.Parse(cause.GetProperty("first"u8)), cause.GetProperty("findings"u8).GetInt32())
     {
         Signature = JsonFields.OptionalText(cause, "signature"),
+        Proof = JsonFields.OptionalText(cause, "proof"),
         Expected = JsonFields.OptionalText(cause, "expected"),
         Time = cause.TryGetProperty("time"u8, out var time) ? time.GetInt64() : null,
         After = JsonFields.OptionalText(cause, "after"),

@@ -11,6 +11,9 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     /// <summary>What stands behind the findings, in the order in which it showed.</summary>
     public ImmutableArray<Cause> Causes { get; init; } = [];
 
+    /// <summary>Whether the run was last checked with <c>--accept-known</c>; null in older verdicts.</summary>
+    public bool? AcceptsKnown { get; init; }
+
     /// <summary>The distinct situations that the run is known to have reached.</summary>
     public ImmutableArray<Situation> Situations { get; init; } = [];
 

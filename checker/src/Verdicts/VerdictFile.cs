@@ -21,6 +21,8 @@ public static class VerdictFile
         json.WriteStartObject();
         json.WriteNumber("version"u8, CurrentVersion);
         json.WriteString("verdict"u8, VerdictName.Of(verdict.Verdict));
+        if (verdict.AcceptsKnown is { } accepts)
+            json.WriteBoolean("accepts-known"u8, accepts);
         Write(json, "results", verdict.Results);
         if (!verdict.Remaining.IsEmpty)
             Write(json, "remaining", verdict.Remaining);

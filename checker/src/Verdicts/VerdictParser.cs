@@ -9,6 +9,7 @@ internal static class VerdictParser
     public static RunVerdict Parse(JsonElement root) => new([.. root.GetProperty("results"u8).EnumerateArray().Select(ParseResult)])
     {
         Causes = root.TryGetProperty("causes"u8, out var causes) ? [.. causes.EnumerateArray().Select(CauseJson.Parse)] : [],
+        AcceptsKnown = root.TryGetProperty("accepts-known"u8, out var accepts) ? accepts.GetBoolean() : null,
         Workarounds = JsonFields.Records<WorkaroundCount>(root, "workarounds"),
         Remaining = root.TryGetProperty("remaining"u8, out var left) ? [.. left.EnumerateArray().Select(ParseResult)] : [],
         Issues = JsonFields.Records<IssueOutcome>(root, "issues"),

@@ -3,6 +3,7 @@ using System.Globalization;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Trends;
 
 namespace Elastickv.Jepsen.Cli.Archives;
@@ -12,6 +13,7 @@ internal static class TrendsText
 {
     private const int MaxCommits = 4;
     private const int ShortCommit = 10;
+    private const int MaxName = 80;
 
     public static IEnumerable<string> Lines(ImmutableArray<RunOutline> runs, ImmutableArray<RunSpeed> speeds) =>
     [
@@ -21,13 +23,13 @@ internal static class TrendsText
         "",
         .. ColumnText.Lines(
             ["scenario", " runs", " valid", " invalid", " unknown", " flaky"],
-            KindTrend.Of(runs).Select(kind => (string[])[kind.Name, Text(kind.Runs), Text(kind.Valid), Text(kind.Invalid), Text(kind.Unknown), Flaky(kind)])),
+            KindTrend.Of(runs).Select(kind => (string[])[TextLayout.Clip(kind.Name, MaxName), Text(kind.Runs), Text(kind.Valid), Text(kind.Invalid), Text(kind.Unknown), Flaky(kind)])),
         "",
         .. Speeds(speeds),
     ];
 
     private static IEnumerable<string> Verdicts(ImmutableArray<RunOutline> runs) =>
-        runs.CountBy(run => run.Verdict).OrderBy(count => count.Key).Select(count => string.Create(CultureInfo.InvariantCulture, $"{count.Value} {VerdictName.Of(count.Key)}"));
+        runs.CountBy(run => run.Outcome).OrderBy(count => count.Key).Select(count => string.Create(CultureInfo.InvariantCulture, $"{count.Value} {VerdictName.Of(count.Key)}"));
 
     private static IEnumerable<string> Causes(ImmutableArray<RunOutline> runs)
     {
@@ -38,12 +40,16 @@ internal static class TrendsText
             .ToList();
         return causes.Count == 0
             ? unexplained.DefaultIfEmpty("no run has a cause")
-            : ColumnText.Lines(
-                ["cause", " runs", "first", "last", " runs since"],
-                causes
-                    .Select(cause =>
-                        (string[])[cause.What, Text(cause.Runs), Place(cause.First), Place(cause.Last), Text(cause.Since)]))
-                    .Concat(unexplained);
+            : causes.SelectMany(Describe).Prepend("runs  cause").Concat(unexplained);
+    }
+
+    private static IEnumerable<string> Describe(CauseTrend cause)
+    {
+        var since = cause.Since == 0 ? "" : $"; runs of that kind since: {Text(cause.Since)}";
+        yield return TextLayout.Clip($"{Text(cause.Runs),4}  [{cause.Status}] {cause.What}");
+        if (cause.Runs > 1)
+            yield return TextLayout.Clip($"        first {Place(cause.First)}");
+        yield return TextLayout.Clip($"        last  {Place(cause.Last)}{since}");
     }
 
     /// <summary>Commits stand under each other, so that they can be compared.</summary>

@@ -7,9 +7,6 @@ namespace Elastickv.Jepsen.Cli.Campaigns;
 /// <summary>Writes the reports of <c>campaign</c> and <c>merge</c>, and prints the conclusion.</summary>
 internal static class CampaignReports
 {
-    /// <summary>The file that a step of GitHub's CI shows on the page of its job.</summary>
-    private const string StepSummary = "GITHUB_STEP_SUMMARY";
-
     /// <returns>The exit code.</returns>
     public static async Task<int> WriteAsync(CampaignResult result, CampaignFolder folder, TextWriter output)
     {
@@ -20,8 +17,7 @@ internal static class CampaignReports
             CampaignVerdictFile.Write(result, verdict);
         await using (var junit = File.Create(folder.JUnit))
             JUnitReport.Write(result, junit);
-        if (Environment.GetEnvironmentVariable(StepSummary) is { Length: > 0 } page)
-            await File.AppendAllTextAsync(page, markdown);
+        await JobSummary.AppendAsync(markdown, output);
         await output.WriteAsync(CampaignConclusion.Of(result, folder.Root));
 
         // A merge also lacks the verdict of a run whose files were lost, although that was carried out.

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Cli.Commands;
 internal static class PruneCommand
 {
     private const string Summary = "Remove old runs from the store, by age, count or size. Invalid runs, the latest run, runs in progress, "
-        + "runs of unfinished campaigns and the archive are kept.";
+        + "runs of unfinished campaigns and the archive are kept. A run with only accepted known issues is not invalid.";
 
     public static Command Create()
     {

@@ -39,7 +39,9 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     public async Task<RunVerdict> JudgeAsync(CancellationToken cancellationToken)
     {
         var clock = new RunClock(TimeProvider.System);
-        var stored = Load() with { KnownIssues = known.Issues };
+        var stored = Load() with { KnownIssues = known.Issues, AcceptsKnown = known.Accepts };
+        if (!known.Sources.IsEmpty)
+            stored = stored with { Subject = known.RecordIn(stored.Subject) };
         if (stored.IsPruned)
             return ReadKeptVerdict();
         await output.WriteLineAsync("judging");
@@ -50,6 +52,10 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
             await output.WriteAsync($"\n{PrintableText.OfLines(await File.ReadAllTextAsync(folder.Summary, cancellationToken))}");
 
         _lastLines = ["", .. RunDigest.Format(stored, verdict, known.Of(verdict))];
+
+        // A run without output is part of a campaign or a search, which reports for it.
+        if (output != TextWriter.Null)
+            await JobSummary.AppendAsync(RunMarkdown.Format(stored, verdict), output);
         await ArchiveUpload.SendAsync(Archive, stored, verdict, output, cancellationToken);
         return verdict;
     }

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
@@ -21,6 +22,7 @@ public static class RunExtract
     {
         var settings = run.Plan.Settings;
         var subject = RunSubject.In(run.Timeline);
+        var policy = new OutcomePolicy { AcceptsKnown = verdict.AcceptsKnown ?? run.Subject.AcceptsKnown };
         return new RunOutline
         {
             Folder = run.Folder.Label,
@@ -34,7 +36,8 @@ public static class RunExtract
             Commit = subject?.Commit,
             Nodes = settings.Nodes,
             Verdict = verdict.Verdict,
-            Causes = [.. verdict.Causes.Select(cause => new CauseOutline(cause.Mechanism, cause.What, cause.Findings))],
+            Causes = [.. verdict.Causes.Select(CauseOutline.Of)],
+            RecordedOutcome = policy.Decide(verdict).Verdict,
         };
     }
 }

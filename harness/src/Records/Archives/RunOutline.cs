@@ -35,4 +35,10 @@ public sealed record RunOutline
     public required Verdict Verdict { get; init; }
 
     public ImmutableArray<CauseOutline> Causes { get; init; } = [];
+
+    /// <summary>The verdict of its exit code, which differs from the checkers' if known issues were accepted.</summary>
+    public Verdict Outcome => RecordedOutcome ?? Verdict;
+
+    /// <summary>Null if an earlier release archived the run.</summary>
+    internal Verdict? RecordedOutcome { get; init; }
 }

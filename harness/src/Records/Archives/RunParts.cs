@@ -17,8 +17,12 @@ internal static class RunParts
         new("results", ["run", "checker", "verdict", "findings"], run.Verdict.Results.Select(result => (object?[])[id, result.Checker, VerdictName.Of(result.Verdict), (long)result.Findings.Length])),
         new(
             "causes",
-            ["run", "place", "mechanism", "what", "findings", "seconds", "preceded_by", "first_evidence"],
-            run.Verdict.Causes.Select((cause, place) => (object?[])[id, (long)place, cause.Mechanism, cause.What, (long)cause.Findings, cause.Time / 1e9, cause.After, cause.First.Message])),
+            ["run", "place", "mechanism", "what", "findings", "seconds", "preceded_by", "first_evidence", "signature", "known_issue"],
+            run.Verdict.Causes.Select((cause, place) => (object?[])
+            [
+                id, (long)place, cause.Mechanism, cause.What, (long)cause.Findings, cause.Time / 1e9, cause.After,
+                cause.First.Message, cause.Signature, CauseOutline.Of(cause).KnownIssue,
+            ])),
         new(
             "findings",
             ["run", "checker", "kind", "message", "doubt", "key", "node", "capture", "file", "file_offset", "operations"],

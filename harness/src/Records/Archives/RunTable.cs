@@ -13,9 +13,10 @@ internal static class RunTable
     /// <summary>The row of a run that is there with the same judgement is left alone, and gives no id.</summary>
     private const string Upsert =
         """
-        insert into runs (fingerprint, judgement, folder, started, seconds, seed, workload, scenario, defect, driver, node_commit, nodes, verdict)
-        values (@fingerprint, @judgement, @folder, @started, @seconds, @seed, @workload, @scenario, @defect, @driver, @commit, @nodes, @verdict)
-        on conflict (fingerprint) do update set judgement = excluded.judgement, seconds = excluded.seconds, verdict = excluded.verdict
+        insert into runs (fingerprint, judgement, folder, started, seconds, seed, workload, scenario, defect, driver, node_commit, nodes, verdict, outcome)
+        values (@fingerprint, @judgement, @folder, @started, @seconds, @seed, @workload, @scenario, @defect, @driver, @commit, @nodes, @verdict, @outcome)
+        on conflict (fingerprint) do update set judgement = excluded.judgement, seconds = excluded.seconds, verdict = excluded.verdict,
+          outcome = excluded.outcome
         where runs.judgement <> excluded.judgement
         returning id
         """;
@@ -38,19 +39,24 @@ internal static class RunTable
         ("driver", run.Driver),
         ("commit", run.Commit),
         ("nodes", (long)run.Nodes),
+        ("outcome", run.RecordedOutcome is { } outcome ? VerdictName.Of(outcome) : null),
         ("verdict", VerdictName.Of(run.Verdict)));
 
     public static async Task<ImmutableArray<RunOutline>> ReadAsync(SqlSession session, int most)
     {
         var causes = await session.ReadAsync(
-            $"select run, mechanism, what, findings from causes where run in ({Newest}) order by run, place",
-            row => (Run: row.GetInt64(0), Cause: new CauseOutline(row.GetString(1), row.GetString(2), row.GetInt32(3))),
+            $"select run, mechanism, what, findings, signature, known_issue from causes where run in ({Newest}) order by run, place",
+            row => (Run: row.GetInt64(0), Cause: new CauseOutline(row.GetString(1), row.GetString(2), row.GetInt32(3))
+            {
+                Signature = row.OptionalText(4),
+                KnownIssue = row.OptionalText(5),
+            }),
             ("most", (long)most));
         var ofRun = causes.ToLookup(cause => cause.Run, cause => cause.Cause);
         return
         [
             .. await session.ReadAsync(
-                $"select id, folder, started, seconds, seed, workload, scenario, defect, driver, node_commit, nodes, verdict from runs where id in ({Newest}) order by started, id",
+                $"select id, folder, started, seconds, seed, workload, scenario, defect, driver, node_commit, nodes, verdict, outcome from runs where id in ({Newest}) order by started, id",
                 row => Outline(row) with { Causes = [.. ofRun[row.GetInt64(0)]] },
                 ("most", (long)most)),
         ];
@@ -69,5 +75,6 @@ internal static class RunTable
         Commit = row.OptionalText(9),
         Nodes = row.GetInt32(10),
         Verdict = VerdictName.Parse(row.GetString(11)),
+        RecordedOutcome = row.OptionalText(12) is { } outcome ? VerdictName.Parse(outcome) : null,
     };
 }

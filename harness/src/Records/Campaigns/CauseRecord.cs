@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -30,7 +31,8 @@ internal sealed record CauseRecord(string What, string Mechanism)
     /// </summary>
     public bool Continues(CauseRecord earlier, Campaign campaign)
     {
-        var isStillListed = earlier.IsAccepted && campaign.KnownIssues.Any(issue => $"{issue}" == earlier.Known);
+        var isStillListed = earlier.IsAccepted
+            && campaign.KnownIssues.Any(issue => IssueReference.Names(earlier.Known, issue));
         return Mechanism == NoMechanism || earlier.Mechanism == NoMechanism
             ? What == earlier.What && (IsAccepted || !isStillListed)
             : Identify(IsAccepted).Any(cause => earlier.Identify(isStillListed).Any(cause.IsReproducedBy));

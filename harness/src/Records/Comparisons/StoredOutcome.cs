@@ -14,9 +14,13 @@ public static class StoredOutcome
         if (!File.Exists(run.Verdict))
             return null;
         using var file = File.OpenRead(run.Verdict);
-        var policy = new OutcomePolicy { AcceptsKnown = run.ReadSubject()?.AcceptsKnown == true };
-        return policy.Decide(VerdictFile.Read(file, run.Verdict), ComparisonFile.Read(run)?.Result ?? default);
+        return Decide(run, VerdictFile.Read(file, run.Verdict));
     }
+
+    /// <exception cref="StoreException">Its comparison is damaged.</exception>
+    internal static RunOutcome Decide(RunFolder run, RunVerdict verdict) =>
+        new OutcomePolicy { AcceptsKnown = verdict.AcceptsKnown ?? run.ReadSubject()?.AcceptsKnown ?? false }
+            .Decide(verdict, ComparisonFile.Read(run)?.Result ?? default);
 
     /// <summary>The names of the causes in which the run's build is worse than its base.</summary>
     /// <exception cref="StoreException">Its comparison is damaged.</exception>

@@ -13,6 +13,7 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 using Elastickv.Jepsen.Harness.Records.Reports.Html;
 using Elastickv.Jepsen.Harness.Records.Situations;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -53,6 +54,11 @@ public static class RunJudge
             Situations = ReachedSituations.Of(run.Plan, run.Timeline),
         };
         verdict = KnownCauses.KeepOldRule(verdict, run.KnownIssues, record);
+        verdict = verdict with
+        {
+            AcceptsKnown = run.AcceptsKnown ?? run.Subject.AcceptsKnown,
+            Causes = [.. verdict.Causes.Select(cause => StaleReadProof.AddTo(cause, run.History))],
+        };
         AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
         Write(run.Folder.Summary, Summary.Of(run, verdict));
         AtomicFile.Write(run.Folder.Report, stream => HtmlReport.Write(run, verdict, stream));

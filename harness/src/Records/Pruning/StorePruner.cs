@@ -3,6 +3,8 @@ using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Pruning;
@@ -61,10 +63,16 @@ public sealed class StorePruner(string root, PrunePolicy policy, DateTimeOffset 
             return "not checked yet (--include-invalid removes it)";
         try
         {
-            using var stream = File.OpenRead(run.Verdict);
-            return VerdictFile.Read(stream, run.Verdict).Verdict == Verdict.Invalid ? "invalid (--include-invalid removes it)" : null;
+            // A cause that the base build shares passes a comparison, but no known issue records it.
+            return StoredOutcome.Read(run) switch
+            {
+                { Reason: OutcomeReason.KnownNotAccepted } =>
+                    "invalid: its known issues were not accepted (--include-invalid removes it)",
+                { Verdict: Verdict.Invalid } or { NewCauses.IsEmpty: false } => "invalid (--include-invalid removes it)",
+                _ => null,
+            };
         }
-        catch (MalformedInputException)
+        catch (Exception e) when (e is MalformedInputException or StoreException)
         {
             return "its verdict cannot be read (--include-invalid removes it)";
         }

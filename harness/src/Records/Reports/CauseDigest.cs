@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -15,7 +17,7 @@ namespace Elastickv.Jepsen.Harness.Records.Reports;
 internal sealed partial class CauseDigest(StoredRun run, Cause cause, string label)
 {
     private const int MaxNames = 4;
-    private const int MaxCalls = 3;
+    private const int MaxCalls = 4;
 
     private readonly List<ProvingCall> _calls = ProvingCall.All(run.History, cause.First);
 
@@ -30,7 +32,7 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
         .. Field("expected", cause.Expected, 2),
         .. Circumstances(2),
         .. Proof(4),
-        .. _calls.Take(MaxCalls).SelectMany((call, number) => Field(number == 0 ? "history" : "", call.Line, 1)),
+        .. ListCalls(),
         .. Field("stack", string.Join(" < ", cause.First.Frames), 1),
         .. cause.Stacks.Take(2)
             .SelectMany(stack => Field("stack", $"{stack.Title}: {string.Join(" < ", stack.Frames)}", 2)),
@@ -38,7 +40,9 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
         .. Field("led to", string.Join(", ", cause.Consequences), 1),
     ];
 
-    private string Title => cause.Known is { } issue ? $"[known issue {issue.Split(' ')[0]}] {cause.What}" : cause.What;
+    private string Title => cause.Known is { } known
+        ? $"[known issue {IssueReference.Parse(known, run.KnownIssues).Id}] {cause.What}"
+        : cause.What;
 
     private static string? List(string noun, ImmutableArray<string> names) => names.Length switch
     {
@@ -48,6 +52,13 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
         _ => $"{noun}s {string.Join(", ", names.Take(MaxNames - 1))} and {names.Length - MaxNames + 1} more",
     };
 
+    private IEnumerable<string> ListCalls()
+    {
+        var stale = StaleReadProof.Find(run.History, cause.First)?.Read;
+        return ProvingCall.Choose(run.History, cause.First, MaxCalls).SelectMany((call, number) =>
+            Field(number == 0 ? "history" : "", call == stale ? $"{call.Line}  <- stale" : call.Line, 1));
+    }
+
     private List<string> Circumstances(int maxLines)
     {
         var callers = _calls.Select(call => call.Node).OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
@@ -55,7 +66,7 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
         [
             List("node", cause.Nodes) ?? List("requests to node", [.. callers]),
             List("key", cause.Keys),
-            TextLayout.Count(cause.Findings, "finding"),
+            cause.Violations > 0 ? TextLayout.Count(cause.Violations, "violation") : null,
             cause.Time is { } time ? string.Create(CultureInfo.InvariantCulture, $"first at {time / 1e9:0.0} s") : null,
         ];
         return
@@ -79,15 +90,16 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
             .Select(fault => $"{fault.Name} {EventText.Nodes(fault)}".TrimEnd())
             .Distinct(StringComparer.Ordinal)
             .ToImmutableArray();
-        var step = earlier.FindLast(happened => happened.Kind == RunEventKind.RolloutBegin);
-        return $"(time unknown) {List("fault", faults) ?? "no fault"}; {(step is null ? "no rollout step" : $"the rollout up to {step.Name}")}";
+        var step = earlier.FindLast(happened => happened.Data is RolloutEnded { Result: RolloutResult.Done });
+        return $"(time unknown) {List("fault", faults) ?? "no fault"}; {(step is null ? "no completed rollout step" : $"the rollout up to {step.Name}")}";
     }
 
     private List<string> Proof(int maxLines)
     {
         var finding = cause.First;
         var place = finding.File is null ? null : $"{Folder(finding)}/{finding.File}{(finding.Offset is { } offset ? $", offset {offset}" : "")}";
-        return [.. Field(finding.IsDoubt ? "detail" : "proof", finding.Message, maxLines), .. Field("file", place, 1)];
+        var proof = cause.Proof ?? finding.Message;
+        return [.. Field(finding.IsDoubt ? "detail" : "proof", proof, maxLines), .. Field("file", place, 1)];
     }
 
     /// <summary>Where a finding's disk is in the run's folder.</summary>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
@@ -21,7 +22,7 @@ internal static class CauseSection
         for (var i = 0; i < shown.Count; i++)
         {
             var cause = shown[i];
-            var count = string.Create(CultureInfo.InvariantCulture, $"{cause.Findings} finding{(cause.Findings == 1 ? "" : "s")}");
+            var count = cause.Violations > 0 ? TextLayout.Count(cause.Violations, "violation") : "inconclusive";
             yield return PrintableText.Of(
                 string.Create(
                     CultureInfo.InvariantCulture,
@@ -35,11 +36,11 @@ internal static class CauseSection
             yield return $"and {rest.Count} more in verdict.json: {string.Join(", ", rest.Select(cause => cause.Mechanism))}";
     }
 
-    internal static bool IsCovered(Cause cause) => cause.Known is not null && cause.NotAccepted.IsEmpty;
+    internal static bool IsCovered(Cause cause) => CauseIdentity.IsCovered(cause);
 
     private static IEnumerable<string> Details(Cause cause)
     {
-        var message = cause.First.Message.ReplaceLineEndings(" ").Replace('\t', ' ');
+        var message = (cause.Proof ?? cause.First.Message).ReplaceLineEndings(" ").Replace('\t', ' ');
         yield return $"first {When(cause)}{(message.Length <= MaxMessage ? message : message[..MaxMessage] + " …")}";
         foreach (var frame in cause.First.Frames)
             yield return $"  in {frame}";

@@ -17,7 +17,7 @@ internal static class KnownIssueSection
         .Concat(
             from cause in verdict.Causes
             where cause is { Known: not null, Explained: null }
-            select $"{cause.Known!.Split(' ')[0]} matched by its symptom alone, so it could hide a new bug")
+            select $"{IssueReference.Parse(cause.Known!).Id} matched by its symptom alone, so it could hide a new bug")
         .Distinct(StringComparer.Ordinal)
         .Select(PrintableText.Of);
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -16,9 +17,14 @@ internal static class ProofLine
         var steps = run.Timeline.Count(entry => entry.Data is RolloutEnded { Result: RolloutResult.Done });
         var bytes = verdict.Results.Where(result => result.Checker == "canary-scan")
             .Sum(result => result.Looked.GetValueOrDefault("bytes"));
+
+        // Old runs injected faults without recording their effects.
+        var isRecorded = run.Timeline.Any(entry => entry.Data is FaultWitnessed)
+            || !run.Timeline.Any(entry => entry.Kind == RunEventKind.FaultBegin);
+        var witnessed = isRecorded ? $"{TextLayout.Count(faults, "witnessed fault")}, " : "";
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"{operations:N0} successful operations, {TextLayout.Count(faults, "witnessed fault")}, "
+            $"{operations:N0} successful operations, {witnessed}"
             + $"{TextLayout.Count(steps, "rollout step")}, {FolderSize.Format(bytes)} of disk scanned");
     }
 }

@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -9,7 +8,7 @@ internal static class ReplaySection
 {
     public static IEnumerable<string> Lines(StoredRun run)
     {
-        var subject = RunSubject.In(run.Timeline);
+        var subject = run.Subject;
         return
         [
             $"run the plan again:   {ReplayCommand.Rollout(run.Folder.Plan, subject)}",

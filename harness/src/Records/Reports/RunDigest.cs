@@ -1,13 +1,15 @@
-using Elastickv.Jepsen.Checker.Evidence.Events;
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>
-/// The last lines of a run: its causes, what it did not test, where to read on, how to replay it, and the verdict. Only
+/// The last lines of a run: what is new, known issues, what it did not test, how to replay it, and the verdict. Only
 /// paths and the command may be wider than <see cref="TextLayout.Width"/>, so that they can be copied.
 /// </summary>
 public static class RunDigest
@@ -16,6 +18,8 @@ public static class RunDigest
     public const int MaxLines = 20;
 
     private const int MaxCauses = 5;
+    private const int MaxReasons = 3;
+    private const int MaxKnown = 3;
 
     /// <param name="run">The run.</param>
     /// <param name="verdict">Its result.</param>
@@ -23,29 +27,82 @@ public static class RunDigest
     public static IReadOnlyList<string> Format(StoredRun run, RunVerdict verdict, Verdict outcome)
     {
         var folder = new RunFolder(Shorten(run.Folder.Target));
+        var policy = new OutcomePolicy { AcceptsKnown = outcome != Verdict.Invalid };
+        var overview = new RunOverview(verdict, policy.Decide(verdict));
+
+        // Known issues get their proofs only if they are what fails the run.
+        var (open, folded) = overview.Outcome.Reason == OutcomeReason.KnownNotAccepted
+            ? (overview.Outcome.KnownCauses, [])
+            : (overview.Outcome.NewCauses, overview.Outcome.KnownCauses);
         List<string> ending =
         [
-            .. Label("Violated:", FindViolations(run, verdict), 1),
-            .. Label("Known:", KnownIssueSection.Excused(verdict), 2),
-            .. Label("Unexcused:", KnownIssueSection.NotExcused(run, verdict), 2),
+            .. Label("Violated:", open.IsEmpty ? [] : FindViolations(run, verdict), 1),
+            .. Fold(run, folded),
+            .. Label("Excused:", overview.Outcome.NewCauses.IsEmpty ? KnownIssueSection.Excused(verdict) : [], 2),
+            .. Label("No match:", KnownIssueSection.NotExcused(run, verdict), 2),
             .. Label("Fixed?", KnownIssueSection.MayBeFixed(run, verdict), 1),
             .. Label("Checked:", outcome == Verdict.Valid ? [ProofLine.Format(run, verdict)] : [], 1),
             .. Label("Not tested:", FindUntested(verdict), 2),
             PrintableText.Of($"Report:     {folder.Report} (as text: summary.txt)"),
-            $"Replay:     {ReplayCommand.Rollout(folder.Plan, RunSubject.In(run.Timeline))}",
-            $"{Conclude(verdict, outcome)} (seed {run.Plan.Seed})",
+            $"Replay:     {ReplayCommand.Rollout(folder.Plan, run.Subject)}",
+            $"{overview.Conclusion} (seed {run.Plan.Seed})",
         ];
-        return [.. Causes(run, verdict, MaxLines - ending.Count), .. ending];
+        var room = MaxLines - ending.Count;
+        if (outcome != Verdict.Unknown)
+            return [.. Causes(run, [.. open], "Cause", room), .. ending];
+        var hints = overview.Hints.Take(1).ToList();
+        var reasons = Reasons(overview.Reasons, room - hints.Count);
+        return [.. reasons, .. Causes(run, hints, "Hint", room - reasons.Count), .. ending];
     }
 
-    /// <summary>New causes come first. Each gets a line; then, in order, as many as fit get their proof, then the rest.</summary>
-    private static List<string> Causes(StoredRun run, RunVerdict verdict, int room)
+    /// <summary>As many as fit. Neighbours with the same next step share it.</summary>
+    private static List<string> Reasons(ImmutableArray<UnknownReason> reasons, int room)
     {
-        var noun = verdict.Verdict == Verdict.Invalid ? "Cause" : "Reason";
-        var causes = verdict.Causes.OrderBy(CauseSection.IsCovered).ToList();
-        var digests = causes.Take(MaxCauses).Select((cause, place) => new CauseDigest(run, cause, $"{noun} {place + 1}: ")).ToList();
-        var rest = causes.Count > MaxCauses
-            ? TextLayout.Wrap($"And {causes.Count - MaxCauses} more: ", string.Join(", ", causes.Skip(MaxCauses).Select(cause => cause.Mechanism).Distinct(StringComparer.Ordinal)), 1)
+        for (var count = Math.Min(reasons.Length, MaxReasons); ; count--)
+        {
+            var lines = new List<string>();
+            for (var i = 0; i < count; i++)
+            {
+                lines.AddRange(Label($"Reason {i + 1}:", [reasons[i].Text], 2));
+                if (i + 1 == count || reasons[i + 1].Next != reasons[i].Next)
+                    lines.AddRange(Label("  next:", [reasons[i].Next], 2));
+            }
+
+            if (count < reasons.Length)
+                lines.Add($"And {TextLayout.Count(reasons.Length - count, "more reason")}, in the report");
+            if (lines.Count <= room || count <= 1)
+                return lines;
+        }
+    }
+
+    /// <summary>One line for each, which ends with the whole link.</summary>
+    private static IEnumerable<string> Fold(StoredRun run, ImmutableArray<Cause> known)
+    {
+        const int ShortestTitle = 50;
+        var issues = known.Select(cause => IssueReference.Parse(cause.Known!, run.KnownIssues)).ToList();
+        var listed = known.Length > MaxKnown ? MaxKnown - 1 : known.Length;
+        foreach (var (index, cause) in known.Take(listed).Index())
+        {
+            var end = PrintableText.Of($" ({TextLayout.Count(cause.Violations, "violation")}) {issues[index].Link}");
+            var title = $"{(index == 0 ? "Known:" : ""),-12}{issues[index].Id}: {cause.What}";
+            yield return TextLayout.Clip(title, Math.Max(ShortestTitle, TextLayout.Width - end.Length)) + end.TrimEnd();
+        }
+
+        if (listed < known.Length)
+            yield return TextLayout.Clip($"{"",-12}also {string.Join(", ", issues.Skip(listed).Select(issue => issue.Id))}");
+    }
+
+    /// <summary>Each gets a line; then, in order, as many as fit get their proof, then the rest.</summary>
+    private static List<string> Causes(StoredRun run, List<Cause> causes, string noun, int room)
+    {
+        // The proof of the first is worth more than the titles of the last.
+        const int LinesOfAProof = 8;
+        var listed = Math.Clamp(room - LinesOfAProof, 1, MaxCauses);
+        if (causes.Count == listed + 1)
+            listed++;
+        var digests = causes.Take(listed).Select((cause, place) => new CauseDigest(run, cause, $"{noun} {place + 1}: ")).ToList();
+        var rest = causes.Count > listed
+            ? TextLayout.Wrap($"And {causes.Count - listed} more: ", string.Join(", ", causes.Skip(listed).Select(cause => cause.Mechanism).Distinct(StringComparer.Ordinal)), 1)
             : [];
         var blocks = digests.ConvertAll(digest => digest.Headline());
         var brief = Expand(digests.Count, digest => digest.Brief());
@@ -87,19 +144,6 @@ public static class RunDigest
 
     private static List<string> Label(string label, IEnumerable<string> items, int maxLines) =>
         string.Join("; ", items) is { Length: > 0 } text ? TextLayout.Wrap($"{label,-12}", text, maxLines) : [];
-
-    private static string Conclude(RunVerdict verdict, Verdict outcome)
-    {
-        var known = verdict.Causes.Count(CauseSection.IsCovered);
-        return outcome switch
-        {
-            Verdict.Invalid => $"INVALID: {TextLayout.Count(verdict.Causes.Length, "cause")}{(known > 0 ? $", {known} of them known" : "")}",
-            Verdict.Valid when verdict.Verdict == Verdict.Invalid => "VALID: only known issues were found, and --accept-known accepts them",
-            Verdict.Valid => "VALID: no violation was found",
-            _ when verdict.Verdict == Verdict.Invalid => "UNKNOWN: only known issues were found, but some checks were inconclusive",
-            _ => "UNKNOWN: no violation was found, but some checks were inconclusive",
-        };
-    }
 
     /// <summary>Relative to the working directory, if it is below that.</summary>
     private static string Shorten(string path) =>

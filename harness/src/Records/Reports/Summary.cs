@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -12,9 +11,13 @@ public static class Summary
     public static string Of(StoredRun run, RunVerdict verdict)
     {
         var text = new StringBuilder();
-        text.AppendLine(Headline(verdict));
+        var overview = new RunOverview(verdict);
+        text.AppendLine(Headline(overview));
         text.AppendLine();
-        Append(text, "Causes", CauseSection.Lines(verdict.Causes));
+        var reasons = overview.Reasons.SelectMany(reason => (string[])[reason.Text, $"  next: {reason.Next}"]);
+        Append(text, "Why it is inconclusive", reasons);
+        Append(
+            text, "Causes", CauseSection.Lines(verdict.Verdict == Verdict.Invalid ? verdict.Causes : [.. overview.Hints]));
         Append(text, "Known issues", KnownIssueSection.Lines(run, verdict));
         Append(text, "Run", RunSection.Lines(run));
         Append(text, "Scenario", ScenarioSection.Lines(run, verdict));
@@ -32,16 +35,9 @@ public static class Summary
         return text.ToString();
     }
 
-    private static string Headline(RunVerdict verdict)
-    {
-        var count = verdict.Results.Sum(result => result.Findings.Length);
-        return verdict.Verdict switch
-        {
-            Verdict.Valid => "VALID: every checker had enough evidence and found no violation.",
-            Verdict.Invalid => string.Create(CultureInfo.InvariantCulture, $"INVALID: {count} finding{(count == 1 ? "" : "s")}, proven below."),
-            _ => "UNKNOWN: no violation was found, but some checks were inconclusive; the reasons are below.",
-        };
-    }
+    private static string Headline(RunOverview overview) => overview.Violations == 0
+        ? $"{overview.Conclusion}."
+        : $"{overview.Conclusion}. {TextLayout.Count(overview.Violations, "violation")} in all.";
 
     private static void Append(StringBuilder text, string title, IEnumerable<string> lines)
     {

@@ -9,6 +9,9 @@ public static class TextLayout
 
     private const string Gap = " … ";
 
+    /// <summary>Text is cut between words, unless that loses more than this many characters.</summary>
+    private const int LongestWord = 20;
+
     /// <summary>One printable line.</summary>
     public static string Clip(string text, int width = Width) => Shorten(Flatten(text), width);
 
@@ -30,7 +33,12 @@ public static class TextLayout
         if (text.Length <= length)
             return text;
         var tail = (length - Gap.Length) * 2 / 5;
-        return string.Concat(Head(text, length - Gap.Length - tail), Gap, text.AsSpan(Head(text, text.Length - tail + 1).Length));
+        var (end, resume) = (Head(text, length - Gap.Length - tail).Length, Head(text, text.Length - tail + 1).Length);
+        if (text.LastIndexOf(' ', end) is > 0 and var before && end - before <= LongestWord)
+            end = before;
+        if (text.IndexOf(' ', resume - 1) is > 0 and var after && after - resume < LongestWord)
+            resume = after + 1;
+        return string.Concat(text.AsSpan(0, end), Gap, text.AsSpan(resume));
     }
 
     internal static string Count(int number, string noun) => $"{number} {noun}{(number == 1 ? "" : "s")}";

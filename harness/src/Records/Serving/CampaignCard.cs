@@ -19,5 +19,9 @@ public sealed record CampaignCard(string Id, string Name, string Shard, DateTime
     /// <param name="Id">Its folder in the store; null if the suite failed to carry it out.</param>
     /// <param name="Verdict">As <c>verdict.json</c> spells it; null if there is none.</param>
     /// <param name="Error">Why it failed.</param>
-    public sealed record Run(string Name, double Seconds, string? Id, string? Verdict, string? Error);
+    public sealed record Run(string Name, double Seconds, string? Id, string? Verdict, string? Error)
+    {
+        /// <summary>The verdict once known issues are accepted, if they were.</summary>
+        public string? Outcome { get => field ?? Verdict; init; }
+    }
 }

@@ -12,11 +12,11 @@ internal static class CampaignCards
     /// <param name="runs">Its runs, which know their verdicts.</param>
     public static ImmutableArray<CampaignCard> Read(string store, IEnumerable<RunCard> runs)
     {
-        var verdicts = runs.ToDictionary(run => run.Id, run => run.Verdict, StringComparer.Ordinal);
+        var verdicts = runs.ToDictionary(run => run.Id, StringComparer.Ordinal);
         return [.. CampaignFolder.All(store).Select(campaign => Read(campaign, verdicts))];
     }
 
-    private static CampaignCard Read(CampaignFolder campaign, Dictionary<string, string?> verdicts)
+    private static CampaignCard Read(CampaignFolder campaign, Dictionary<string, RunCard> verdicts)
     {
         var order = TopLevel.Read(campaign.Order, "campaign", "shard");
         var folder = new RunFolder(campaign.Root);
@@ -26,11 +26,14 @@ internal static class CampaignCards
     }
 
     /// <summary>A run that was removed since, or that another store has, keeps its line without a link.</summary>
-    private static CampaignCard.Run Run(CampaignEntry entry, Dictionary<string, string?> verdicts)
+    private static CampaignCard.Run Run(CampaignEntry entry, Dictionary<string, RunCard> verdicts)
     {
         var label = entry.Folder is { } folder ? new RunFolder(folder).Label : null;
-        var isThere = label is not null && verdicts.ContainsKey(label);
-        return new CampaignCard.Run(entry.Id, entry.Seconds, isThere ? label : null, isThere ? verdicts[label!] : null, entry.Error);
+        var run = label is null ? null : verdicts.GetValueOrDefault(label);
+        return new CampaignCard.Run(entry.Id, entry.Seconds, run?.Id, run?.Verdict, entry.Error)
+        {
+            Outcome = run?.Outcome,
+        };
     }
 
     private static string Text(Dictionary<string, JsonElement> order, string name) =>

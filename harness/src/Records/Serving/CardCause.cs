@@ -8,4 +8,10 @@ namespace Elastickv.Jepsen.Harness.Records.Serving;
 /// <param name="What">The same as part of a sentence.</param>
 /// <param name="Nodes">The nodes that show it.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CardCause(string Mechanism, string What, ImmutableArray<string> Nodes);
+public sealed record CardCause(string Mechanism, string What, ImmutableArray<string> Nodes)
+{
+    public string? Signature { get; init; }
+
+    /// <summary>The id of the known issue that covers it, if one does.</summary>
+    public string? KnownIssue { get; init; }
+}

@@ -15,6 +15,9 @@ public sealed record RunCard
     /// <summary>As <c>verdict.json</c> spells it; null for a run that goes on, or was never judged.</summary>
     public string? Verdict { get; init; }
 
+    /// <summary>The verdict of its exit code, which differs if known issues were accepted.</summary>
+    public string? Outcome { get => field ?? Verdict; init; }
+
     /// <summary>As text: a browser has no whole numbers of that size.</summary>
     public string? Seed { get; init; }
 

@@ -1,6 +1,12 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json;
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Reports.Html;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
@@ -9,14 +15,32 @@ namespace Elastickv.Jepsen.Harness.Records.Serving;
 /// <param name="store">The store.</param>
 internal sealed class RunCards(RunStore store)
 {
-    private readonly ConcurrentDictionary<string, (DateTime Judged, RunCard Card)> _known = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, ((DateTime, DateTime) Judged, RunCard Card)> _known = new(StringComparer.Ordinal);
 
     public ImmutableArray<RunCard> Read() => [.. store.Runs.AsParallel().Select(Card).OrderByDescending(card => card.Started).ThenBy(card => card.Id, StringComparer.Ordinal)];
 
+    /// <summary>Null if the run has no verdict that can be read.</summary>
+    public static PageOutcome? ReadOutcome(RunFolder run)
+    {
+        try
+        {
+            using var file = File.OpenRead(run.Verdict);
+            var verdict = VerdictFile.Read(file, run.Verdict);
+            var findings = new Lazy<ListedFindings>(() => new ListedFindings(verdict));
+            var overview = new RunOverview(verdict, StoredOutcome.Decide(run, verdict));
+            return new PageOutcome(overview, cause => PageCause.Of(cause, findings.Value, []));
+        }
+        catch (Exception e)
+            when (e is MalformedInputException or StoreException or IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
     private RunCard Card(RunFolder run)
     {
-        // 1601 for a file that is not there.
-        var judged = File.GetLastWriteTimeUtc(run.Verdict);
+        // 1601 for a file that is not there. A comparison with a base build changes the folder.
+        var judged = (File.GetLastWriteTimeUtc(run.Verdict), Directory.GetLastWriteTimeUtc(run.Root));
         if (_known.TryGetValue(run.Root, out var known) && known.Judged == judged)
             return known.Card;
         var card = Read(run);
@@ -29,6 +53,7 @@ internal sealed class RunCards(RunStore store)
         var plan = TopLevel.Read(run.Plan, "seed", "settings", "scenario");
         var verdict = TopLevel.Read(run.Verdict, "verdict", "causes");
         var settings = plan.GetValueOrDefault("settings");
+        ImmutableArray<CardCause> causes = [.. Items(verdict.GetValueOrDefault("causes")).Select(Cause)];
         return new RunCard
         {
             Id = run.Label,
@@ -39,12 +64,19 @@ internal sealed class RunCards(RunStore store)
             Scenario = Text(Member(plan.GetValueOrDefault("scenario"), "name")),
             Defect = Text(Member(settings, "defect")),
             Nodes = Member(settings, "nodes") is { ValueKind: JsonValueKind.Number } nodes && nodes.TryGetInt32(out var count) ? count : null,
-            Causes = [.. Items(verdict.GetValueOrDefault("causes")).Select(Cause)],
+            Causes = causes,
+            Outcome = causes.IsEmpty ? null : ReadOutcome(run)?.Verdict,
         };
     }
 
     private static CardCause Cause(JsonElement cause) => new(
-        Text(Member(cause, "mechanism")) ?? "", Text(Member(cause, "what")) ?? "", [.. Items(Member(cause, "nodes")).Select(node => Text(node) ?? "")]);
+        Text(Member(cause, "mechanism")) ?? "", Text(Member(cause, "what")) ?? "", [.. Items(Member(cause, "nodes")).Select(node => Text(node) ?? "")])
+    {
+        Signature = Text(Member(cause, "signature")),
+        KnownIssue = Text(Member(cause, "known")) is { } known && Items(Member(cause, "not-accepted")).Length == 0
+            ? IssueReference.Parse(known).Id
+            : null,
+    };
 
     private static JsonElement Member(JsonElement element, string name) => element.ValueKind == JsonValueKind.Object && element.TryGetProperty(name, out var member) ? member : default;
 

@@ -32,6 +32,7 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
         application.MapGet("/api/trends", TrendsAsync);
         application.MapGet("/api/speeds/{name}/{time}", Speeds);
         application.MapGet("/api/subject/{name}/{time}", Subject);
+        application.MapGet("/api/outcome/{name}/{time}", Outcome);
         application.MapGet("/api/files/{**path}", (string? path) => _files.List(path ?? "") is { } entries ? Results.Json(entries) : Results.NotFound());
         application.MapGet("/runs/{**path}", Send);
     }
@@ -67,10 +68,16 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
         return Results.Json(new
         {
             node = subject is null ? null : SubjectText.Node(subject),
-            replay = ReplayCommand.Rollout(run.Plan, subject),
+            replay = ReplayCommand.Rollout(run.Plan, subject ?? StoredRun.UnrecordedSubject),
             judge = ReplayCommand.Judge(run.Root, subject),
         });
     }
+
+    private IResult Outcome(string name, string time) =>
+        _files.Find($"{name}/{time}") is DirectoryInfo found
+        && RunCards.ReadOutcome(new RunFolder(found.FullName)) is { } outcome
+            ? Results.Json(outcome)
+            : Results.NotFound();
 
     /// <summary>Measured anew, so that runs can be compared that are in no archive.</summary>
     private IResult Speeds(string name, string time)

@@ -24,8 +24,20 @@ public sealed record TrendPage(
         var runs = await archive.ReadRunsAsync(MostRuns, cancellationToken);
         return new TrendPage(
             archive.Address,
-            [.. runs.Select(run => new Run(run.Folder, run.Started, RunKind.Of(run), VerdictName.Of(run.Verdict), run.Commit, [.. run.Causes.Select(cause => cause.Mechanism)]))],
-            [.. CauseTrend.Of(runs).Select(cause => new Cause(cause.Mechanism, cause.What, cause.Runs, cause.Since))],
+            [.. runs.Select(run => new Run(run.Folder, run.Started, RunKind.Of(run), VerdictName.Of(run.Verdict), run.Commit, [.. run.Causes.Select(cause => cause.Mechanism)])
+            {
+                Outcome = VerdictName.Of(run.Outcome),
+            })],
+            [
+                .. from found in CauseTrend.Find(runs)
+                   let cause = found.Trend
+                   select new Cause(cause.Mechanism, cause.What, cause.Runs, cause.Since)
+                   {
+                       Signature = cause.Signature,
+                       Status = cause.Status,
+                       ShownBy = [.. found.Runs],
+                   },
+            ],
             [.. KindTrend.Of(runs)],
             [.. SpeedTrend.Of(await archive.ReadSpeedsAsync(MostRuns, cancellationToken))]);
     }
@@ -34,9 +46,22 @@ public sealed record TrendPage(
     /// <param name="Id">Its folder in its store.</param>
     /// <param name="Kind">The row that it is in.</param>
     /// <param name="Causes">The mechanisms that it showed.</param>
-    public sealed record Run(string Id, DateTimeOffset Started, string Kind, string Verdict, string? Commit, ImmutableArray<string> Causes);
+    public sealed record Run(string Id, DateTimeOffset Started, string Kind, string Verdict, string? Commit, ImmutableArray<string> Causes)
+    {
+        /// <summary>The verdict of its exit code.</summary>
+        public string? Outcome { get; init; }
+    }
 
     /// <summary>A cause as a row of a picture.</summary>
     /// <param name="Since">How many runs of the same kind came after the last that showed it.</param>
-    public sealed record Cause(string Mechanism, string What, int Runs, int Since);
+    public sealed record Cause(string Mechanism, string What, int Runs, int Since)
+    {
+        public string? Signature { get; init; }
+
+        /// <inheritdoc cref="CauseTrend.Status"/>
+        public string? Status { get; init; }
+
+        /// <summary>The indices of the runs that show it.</summary>
+        public ImmutableArray<int> ShownBy { get; init; } = [];
+    }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
@@ -37,6 +38,16 @@ public sealed record StoredRun
 
     /// <summary>What is known to be wrong with its nodes.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
+
+    /// <summary>Whether it is checked with <c>--accept-known</c>; null for what the run was given.</summary>
+    public bool? AcceptsKnown { get; init; }
+
+    /// <summary>The node and the known issues that its replay command names.</summary>
+    public RunSubject Subject { get => field ?? RunSubject.In(Timeline) ?? UnrecordedSubject; init; }
+
+    /// <summary>For an old run that does not name its node. Leaving it out would select the reference node.</summary>
+    internal static RunSubject UnrecordedSubject { get; } =
+        new(RunSubject.ProcessDriver, "./elastickv") { IsNamed = true };
 
     /// <summary>Whether the disks were removed after the run was judged, as a campaign does for valid runs.</summary>
     public bool IsPruned =>

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Archives;
 
 namespace Elastickv.Jepsen.Harness.Records.Trends;
@@ -11,13 +12,60 @@ namespace Elastickv.Jepsen.Harness.Records.Trends;
 /// <param name="Since">How many runs of the same kind as the last one came after it, without showing it.</param>
 public sealed record CauseTrend(string Mechanism, string What, int Runs, RunOutline First, RunOutline Last, int Since)
 {
-    /// <summary>Those that showed last come first.</summary>
-    public static IEnumerable<CauseTrend> Of(IReadOnlyList<RunOutline> runs) =>
-        from run in runs.Index()
-        from cause in run.Item.Causes.DistinctBy(cause => cause.Mechanism)
-        group (run.Index, run.Item, cause.What) by cause.Mechanism into shown
-        let last = shown.Last()
-        orderby last.Index descending
-        select new CauseTrend(
-            shown.Key, last.What, shown.Count(), shown.First().Item, last.Item, runs.Skip(last.Index + 1).Count(later => RunKind.Of(later) == RunKind.Of(last.Item)));
+    /// <summary>Null if only earlier releases archived it; then its mechanism identifies it.</summary>
+    public string? Signature { get; init; }
+
+    /// <summary>The known issue that last covered it, if one ever did.</summary>
+    public string? KnownIssue { get; init; }
+
+    /// <summary>Of a cause with a known issue: the runs in which no issue covered it.</summary>
+    public int Uncovered { get; init; }
+
+    /// <summary>
+    /// "new", "known issue U-03", or "inconclusive" for a reason why runs were unknown. "unclassified" if the archive
+    /// does not say whether it was known.
+    /// </summary>
+    public string Status => KnownIssue switch
+    {
+        null when Last.Verdict != Verdict.Invalid => "inconclusive",
+        null => Last.RecordedOutcome is null ? "unclassified" : "new",
+        _ when Uncovered > 0 => $"new in {Uncovered} of {Runs}, else known issue {KnownIssue}",
+        _ => $"known issue {KnownIssue}",
+    };
+
+    /// <summary>One for each signature: new causes first, and among equals those that showed last.</summary>
+    public static IEnumerable<CauseTrend> Of(IReadOnlyList<RunOutline> runs) => Find(runs).Select(found => found.Trend);
+
+    /// <summary>The same, each with the indices of the runs that show it.</summary>
+    internal static IEnumerable<(CauseTrend Trend, List<int> Runs)> Find(IReadOnlyList<RunOutline> runs)
+    {
+        // A cause that was archived without a signature continues in a later one with the same title.
+        var signatures = runs.SelectMany(run => run.Causes).Where(cause => cause.Signature is not null)
+            .ToLookup(cause => cause.What, cause => cause.Signature, StringComparer.Ordinal);
+        return
+            from run in runs.Index()
+            from cause in run.Item.Causes
+            let signature = cause.Signature ?? signatures[cause.What].FirstOrDefault()
+            let isProven = run.Item.Verdict == Verdict.Invalid
+            group (run.Index, Cause: cause with { Signature = signature })
+                by (Name: signature ?? cause.Mechanism, IsProven: isProven) into shown
+            let trend = Create(runs, [.. shown])
+            orderby !shown.Key.IsProven, trend.KnownIssue is not null, trend.Uncovered == 0, shown.Last().Index descending
+            select (trend, shown.Select(entry => entry.Index).Distinct().ToList());
+    }
+
+    private static CauseTrend Create(IReadOnlyList<RunOutline> runs, List<(int Index, CauseOutline Cause)> shown)
+    {
+        var (last, cause) = shown[^1];
+        var issue = shown.Select(entry => entry.Cause.KnownIssue).LastOrDefault(id => id is not null);
+        var since = runs.Skip(last + 1).Count(later => RunKind.Of(later) == RunKind.Of(runs[last]));
+        var count = shown.DistinctBy(entry => entry.Index).Count();
+        return new CauseTrend(cause.Mechanism, cause.What, count, runs[shown[0].Index], runs[last], since)
+        {
+            Signature = cause.Signature,
+            KnownIssue = issue,
+            Uncovered = shown.Count(entry =>
+                issue is not null && entry.Cause.KnownIssue is null && runs[entry.Index].RecordedOutcome is not null),
+        };
+    }
 }

@@ -26,9 +26,9 @@ public sealed record KindTrend(string Name, int Runs, int Valid, int Invalid, in
         return new KindTrend(runs.Key, runs.Count(), Count(runs, Verdict.Valid), Count(runs, Verdict.Invalid), Count(runs, Verdict.Unknown))
         {
             Repeated = pairs.Count,
-            Flips = pairs.Count(pair => pair.First.Verdict != pair.Second.Verdict),
+            Flips = pairs.Count(pair => pair.First.Outcome != pair.Second.Outcome),
         };
     }
 
-    private static int Count(IEnumerable<RunOutline> runs, Verdict verdict) => runs.Count(run => run.Verdict == verdict);
+    private static int Count(IEnumerable<RunOutline> runs, Verdict verdict) => runs.Count(run => run.Outcome == verdict);
 }

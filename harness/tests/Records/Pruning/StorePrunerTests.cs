@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Pruning;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Tests.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Pruning;
 
@@ -46,6 +47,20 @@ public sealed class StorePrunerTests : IDisposable
 
         Assert.That(Prune(new PrunePolicy { Keep = 0 }), Is.Empty);
         Assert.That(Prune(Everything), Has.Count.EqualTo(3));
+    }
+
+    [Test]
+    public void An_accepted_run_goes_and_one_with_a_new_or_unaccepted_cause_stays()
+    {
+        RunVerdict[] verdicts =
+            [OutcomeSample.OnlyKnown, OutcomeSample.WithNewCause, OutcomeSample.OnlyKnown with { AcceptsKnown = false }];
+        foreach (var (index, verdict) in verdicts.Index())
+        {
+            using var stream = File.Create(Add(index + 1).Verdict);
+            VerdictFile.Write(verdict, stream);
+        }
+
+        Assert.That(Prune(new PrunePolicy { Keep = 0 }).Single().Label, Does.StartWith("d1/"));
     }
 
     [Test]

@@ -39,7 +39,7 @@ public sealed class RunDigestTests
 
         Assert.That(
             string.Join('\n', Format(new Cause("cleartext", "a leak", finding, 1))),
-            Does.Contain("captures/f1-kill/n2/wal/0.wal, offset 77").And.Contain("kill n2").And.Contain("bootstrap").And.Not.Contain("pause"));
+            Does.Contain("captures/f1-kill/n2/wal/0.wal, offset 77").And.Contain("kill n2").And.Not.Contain("bootstrap").And.Not.Contain("pause"));
     }
 
     [Test]
@@ -56,7 +56,7 @@ public sealed class RunDigestTests
         };
 
         Assert.That(
-            string.Join('\n', RunDigest.Format(Run(), new RunVerdict([scan]), Verdict.Valid)),
+            string.Join('\n', RunDigest.Format(Run() with { Timeline = [] }, new RunVerdict([scan]), Verdict.Valid)),
             Does.Match(@"1 successful.* 0 witnessed.* 0 rollout.* 12\.0 MB").And.Not.Contain("envelopes"));
     }
 

@@ -19,7 +19,7 @@ public class SummaryTests
         {
             Assert.That(Of(Valid), Does.StartWith("VALID"));
             Assert.That(Of(Valid, Result("live", Verdict.Unknown)), Does.StartWith("UNKNOWN"));
-            Assert.That(Of(Valid, Result("live", Verdict.Invalid, new Finding("x", "m"))), Does.StartWith("INVALID: 1 finding,"));
+            Assert.That(Of(Valid, Result("live", Verdict.Invalid, new Finding("x", "m"))), Does.StartWith("INVALID").And.Contain(" 1 violation in all"));
         });
     }
 

@@ -78,6 +78,19 @@ public sealed class StorePageTests : IDisposable
     }
 
     [Test]
+    public async Task Known_issues_are_found_by_id_and_new_causes_by_their_filter()
+    {
+        await _page.FillAsync("#text", "U-1");
+        await _page.ClickAsync("#list [aria-rowindex='1']");
+        await Assertions.Expect(_page.Locator("#known-causes")).ToContainTextAsync("U-1");
+        await _page.CheckAsync("#only-new");
+        Assert.That(await RowsAsync(), Is.Zero);
+
+        await _page.FillAsync("#text", "");
+        Assert.That(await _page.InnerTextAsync("#list [aria-rowindex='1']"), Does.Contain("1 new cause"));
+    }
+
+    [Test]
     public async Task The_oldest_run_is_at_the_end_of_the_list()
     {
         await _page.EvaluateAsync("document.getElementById('list').scrollTop = 1e9");
@@ -153,7 +166,7 @@ public sealed class StorePageTests : IDisposable
         Assert.That(await _page.Locator("#trends .line path[d^=M]").CountAsync(), Is.GreaterThan(3));
         await _page.ClickAsync("#trends .link");
 
-        Assert.That(await _page.InputValueAsync("#text"), Is.EqualTo("cleartext"));
+        Assert.That(await _page.InputValueAsync("#text"), Is.EqualTo("write-lost"));
         Assert.That(await RowsAsync(), Is.InRange(1, Runs - 1));
     }
 

@@ -63,4 +63,27 @@ public class TrendTests
             new SpeedTrend("b", "phase1", "read", 1, 0, 3, 6),
         }));
     }
+
+    [Test]
+    public void A_signature_is_one_row_and_new_causes_precede_known_ones()
+    {
+        var halt = new CauseOutline("node-halted", "keys missed", 1) { Signature = "keys-missed", KnownIssue = "U-11" };
+        CauseOutline[] causes =
+        [
+            halt with { Signature = null, KnownIssue = null },
+            new("node-halted", "a panic", 1) { Signature = "node-down: panic" },
+            halt,
+            halt with { Mechanism = "sidecar-missing" },
+        ];
+        var runs = causes.Select((cause, number) => ArchiveSample.Outline(number, Verdict.Invalid) with
+        {
+            Causes = [cause],
+            RecordedOutcome = number switch { 0 => null, 1 => Verdict.Invalid, _ => Verdict.Valid },
+        }).ToList();
+
+        Assert.That(
+            CauseTrend.Of(runs).Select(trend => (trend.Status, trend.Runs)),
+            Is.EqualTo([("new", 1), ("known issue U-11", 3)]));
+        Assert.That(KindTrend.Of(runs).Single().Valid, Is.EqualTo(2));
+    }
 }

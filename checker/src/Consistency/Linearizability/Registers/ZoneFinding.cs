@@ -38,13 +38,16 @@ internal static class ZoneFinding
                 + $"{Order(partition, one.FirstToEnd, other.LastToStart)}, which puts one value first; "
                 + $"{Order(partition, other.FirstToEnd, one.LastToStart)}, which puts the other first.";
         var isStale = partition.Calls[one.LastToStart].IsRead || partition.Calls[other.LastToStart].IsRead;
+
+        // The wrong call is the one that still saw the older value.
+        var (older, newer) = one.FirstEnd < other.FirstEnd ? (one, other) : (other, one);
         return partition.FindingOf(
             isStale ? "stale-read" : "not-linearizable",
             message,
-            one.FirstToEnd,
-            other.LastToStart,
-            other.FirstToEnd,
-            one.LastToStart);
+            older.FirstToEnd,
+            newer.LastToStart,
+            newer.FirstToEnd,
+            older.LastToStart);
     }
 
     private static string Order(Partition partition, int first, int second) => first < 0

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -31,6 +32,9 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     /// <summary>The gravest result of comparing it with a base build; null if it was not compared.</summary>
     public ComparedCause? Compared { get; init; }
 
+    /// <summary>Whether a known issue covers it, and no comparison with a base build holds it against the run.</summary>
+    public bool IsKnown => CauseIdentity.IsCovered(Cause) && Compared is null or { Verdict: Verdict.Valid };
+
     /// <summary>One line.</summary>
     public string Title => (Status is null ? "" : $"[{Status}] ")
         + (Compared is null ? "" : $"[{Compared.FormatStatus()}] ")
@@ -40,7 +44,7 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         + (Cause.NotAccepted.IsEmpty ? "" : $"; not accepted: {ShortText.Of(string.Join(", ", Cause.NotAccepted))}");
 
     /// <summary>Its first evidence, and what preceded it.</summary>
-    public string Evidence => $"{(Cause.After is { } after ? $"after {ShortText.Of(after)}: " : "")}{ShortText.Of(Cause.First.Message)}";
+    public string Evidence => $"{(Cause.After is { } after ? $"after {ShortText.Of(after)}: " : "")}{ShortText.Of(Cause.Proof ?? Cause.First.Message)}";
 
     private static ComparedCause? FindComparison(Cause cause, CampaignOutcome outcome) =>
         outcome.Comparison?.Causes.FirstOrDefault(compared => compared.Signature == cause.Signature);

@@ -1,5 +1,7 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -16,6 +18,8 @@ public static class CampaignConclusion
     /// <param name="folder">Where its reports are.</param>
     public static string Of(CampaignResult result, string folder)
     {
+        var causes = CampaignCause.Of(result).ToLookup(cause => cause.IsKnown && result.Campaign.AcceptsKnown);
+        var known = causes[true].Select(cause => IssueReference.Parse(cause.Cause.Known!, result.Campaign.KnownIssues).Id);
         List<string> rest =
         [
             .. Shorten(
@@ -23,12 +27,15 @@ public static class CampaignConclusion
                 MaxListLines),
             .. Changes(result),
             .. Shorten([.. result.Undecided.Select(outcome => $"Undecided: {OutcomeText.Describe(outcome)}")], MaxListLines),
+            .. result.Undecided.SelectMany(run => UnknownReason.FindAll(run.Outcome)).Take(1)
+                .Select(reason => $"Next: {reason.Next}"),
             .. Untested(result),
+            .. causes.Contains(true) ? TextLayout.Wrap("Known issues: ", string.Join(", ", known), 2) : [],
             .. PromiseReport.FormatLine(result),
             $"Details: {Path.Combine(folder, "summary.txt")} (also summary.md, junit.xml and verdict.json)",
             CampaignHeadline.Of(result),
         ];
-        var lines = Causes([.. CampaignCause.Of(result)], MaxLines - rest.Count).Concat(rest);
+        var lines = Causes([.. causes[false]], MaxLines - rest.Count).Concat(rest);
         return string.Concat(lines.Select(line => $"{PrintableText.Of(line.ReplaceLineEndings(" "))}\n"));
     }
 

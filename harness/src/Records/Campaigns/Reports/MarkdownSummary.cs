@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Situations;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -12,20 +13,26 @@ public static class MarkdownSummary
     public static string Of(CampaignResult result)
     {
         var text = new StringBuilder().AppendLine(CultureInfo.InvariantCulture, $"## {Escape(result.Campaign.Name)}: {Escape(CampaignHeadline.Of(result))}");
-        foreach (var cause in CampaignCause.Of(result))
-        {
-            text.AppendLine().AppendLine(CultureInfo.InvariantCulture, $"### {Escape(cause.Title)}").AppendLine().AppendLine(Escape(cause.Evidence));
-            text.AppendLine().Append("Run ").Append(Escape(OutcomeText.Place(cause.Quickest))).AppendLine(". To replay it:");
-            text.AppendLine().Append("    ").AppendLine(PrintableText.Of(OutcomeText.PortableReplay(cause.Quickest)));
-        }
-
+        var causes = CampaignCause.Of(result).ToLookup(cause => cause.IsKnown);
+        foreach (var cause in causes[false])
+            AppendCause(text, cause);
         foreach (var (title, lines) in SummarySections.Of(result, isPortable: true))
             AppendList(text, title, lines);
+        var known = causes[true].ToList();
+        KnownIssueMarkdown.AppendFolded(
+            text, known.ConvertAll(cause => cause.Cause), index => AppendCause(text, known[index]));
         text.Append(PromiseReport.FormatMarkdown(result, Escape));
         if (new SituationMatrix(result.Situations) is { Count: > 0 } matrix)
             AppendMatrix(text, matrix);
         AppendRuns(text, result);
         return text.ToString();
+    }
+
+    private static void AppendCause(StringBuilder text, CampaignCause cause)
+    {
+        text.AppendLine().Append("### ").AppendLine(Escape(cause.Title)).AppendLine().AppendLine(Escape(cause.Evidence));
+        text.AppendLine().Append("Run ").Append(Escape(OutcomeText.Place(cause.Quickest))).AppendLine(". To replay it:");
+        text.AppendLine().Append("    ").AppendLine(PrintableText.Of(OutcomeText.PortableReplay(cause.Quickest)));
     }
 
     private static void AppendList(StringBuilder text, string title, List<string> lines)

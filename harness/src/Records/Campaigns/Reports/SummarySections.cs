@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -9,12 +10,18 @@ internal static class SummarySections
     public static IEnumerable<(string Title, List<string> Lines)> Of(CampaignResult result, bool isPortable = false)
     {
         var change = BaselineChange.Of(result);
+        var nextSteps =
+            from run in result.Undecided
+            from reason in UnknownReason.FindAll(run.Outcome).Take(1)
+            group run.Run.Id by reason.Next into same
+            select $"{ShortText.Of(string.Join(", ", same))}: {same.Key}";
         (string Title, List<string> Lines)[] sections =
         [
             ("Since the baseline", change is null ? [] : [$"{change.Counts} (baseline: {result.Baseline!.Path})", .. change.Lines]),
             ("Against the base", [.. OutcomeText.Comparisons(result, Verdict.Valid)]),
             ("Incomplete", [.. result.Incomplete]),
             ("Undecided", [.. result.Undecided.Select(outcome => $"{OutcomeText.Describe(outcome)}; {Replay(outcome)}")]),
+            ("Next steps", [.. nextSteps]),
             ("Not run", [.. result.Left.Select(run => run.Id)]),
             ("Not tested", [.. GapText.Lines(result)]),
             ("Waivers", [.. result.Campaign.Waivers.Names]),

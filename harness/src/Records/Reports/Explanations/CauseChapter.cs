@@ -39,7 +39,7 @@ internal sealed class CauseChapter(StringBuilder text, StoredRun run, Cause caus
             ("After", cause.After),
             ("Requests in flight", Join(cause.InFlight)),
             ("Consequences", Join(cause.Consequences)),
-            ("Findings", cause.Findings.ToString(CultureInfo.InvariantCulture)),
+            ("Violations", cause.Violations.ToString(CultureInfo.InvariantCulture)),
             ("Known issue", cause.Known),
             ("Excused", cause.Explained),
         ];
@@ -59,7 +59,7 @@ internal sealed class CauseChapter(StringBuilder text, StoredRun run, Cause caus
     private void AppendProof()
     {
         var finding = cause.First;
-        text.Paragraph($"{heading} Proof").Paragraph(Escape(finding.Message));
+        text.Paragraph($"{heading} Proof").Paragraph(Escape(cause.Proof ?? finding.Message));
         if (!finding.Frames.IsEmpty)
             text.Paragraph(Markdown.Block(finding.Frames));
         if (!cause.Stacks.IsEmpty)
@@ -74,8 +74,9 @@ internal sealed class CauseChapter(StringBuilder text, StoredRun run, Cause caus
         var calls = ProvingCall.All(run.History, finding);
         if (calls.Count > 0)
         {
+            var shown = ProvingCall.Choose(run.History, finding, MaxCalls);
             text.Append("| history index | sent | completed | client | node | operation | result |\n|---|---|---|---|---|---|---|\n");
-            text.Paragraph(string.Join('\n', calls.Take(MaxCalls).Select(call => call.FormatRow(Escape))));
+            text.Paragraph(string.Join('\n', shown.Select(call => call.FormatRow(Escape))));
         }
 
         if (calls.Count > MaxCalls)

@@ -13,6 +13,11 @@ internal sealed record ProvingCall(Operation Invocation, Operation? Completion)
 
     public string? Node => Invocation.Node;
 
+    public bool IsOk => Completion?.Type == OperationType.Ok;
+
+    /// <summary>What it wrote or read.</summary>
+    public OperationValue Value => IsOk ? Completion!.Value : Invocation.Value;
+
     /// <summary>The call on one line of a terminal.</summary>
     public string Line => string.Create(
         CultureInfo.InvariantCulture,
@@ -21,14 +26,7 @@ internal sealed record ProvingCall(Operation Invocation, Operation? Completion)
     /// <summary>Findings name a call by either of its two lines in the history.</summary>
     private string Indices => Completion is null ? $"#{Invocation.Index}" : $"#{Invocation.Index}/{Completion.Index}";
 
-    private string Request
-    {
-        get
-        {
-            var value = Completion?.Type == OperationType.Ok ? Completion.Value : Invocation.Value;
-            return TextLayout.Shorten($"{Invocation.Function} {Invocation.Key} {value}", MaxText);
-        }
-    }
+    private string Request => TextLayout.Shorten($"{Invocation.Function} {Invocation.Key} {Value}", MaxText);
 
     private string Outcome => Completion is null
         ? "no response"
@@ -41,6 +39,17 @@ internal sealed record ProvingCall(Operation Invocation, Operation? Completion)
             .DistinctBy(call => call.Invocation.Index)
             .OrderBy(call => call.Invocation.Time),
     ];
+
+    /// <summary>The calls to list if not all fit: the wrong one, and those that completed last.</summary>
+    public static IEnumerable<ProvingCall> Choose(History history, Finding finding, int count)
+    {
+        var calls = All(history, finding).OrderByDescending(call => (call.Completion ?? call.Invocation).Time).ToList();
+        var wrong = StaleReadProof.Find(history, finding)?.Read ?? calls.Find(call => call.Node == finding.Node);
+        return calls.OrderBy(call => call != wrong).Take(count).OrderBy(call => call.Invocation.Time);
+    }
+
+    /// <summary>Whether it succeeded before the other began.</summary>
+    public bool Precedes(ProvingCall other) => IsOk && Completion!.Index < other.Invocation.Index;
 
     /// <summary>The call as a row of a Markdown table.</summary>
     /// <param name="escape">Turns a node's text into that of a cell.</param>

@@ -23,14 +23,14 @@ public static class HtmlReport
     /// <exception cref="IOException">The stream cannot be written.</exception>
     public static void Write(StoredRun run, RunVerdict verdict, Stream stream)
     {
-        var findings = verdict.Results.SelectMany(result => result.Findings.Take(PageFinding.MostPerChecker)).ToList();
-        var calls = ReportedCalls.Of(run.History, findings.SelectMany(finding => finding.Operations));
+        var findings = new ListedFindings(verdict);
+        var calls = ReportedCalls.Of(run.History, findings.All.SelectMany(listed => listed.Finding.Operations));
         var columns = new CallColumns(calls, run.History);
         using var page = new StreamWriter(stream, new UTF8Encoding(encoderShouldEmitUTF8Identifier: false), leaveOpen: true);
         var template = PageTemplate.Read();
         var (data, values) = (template.IndexOf(DataMark, StringComparison.Ordinal), template.IndexOf(ValuesMark, StringComparison.Ordinal));
         page.Write(template.AsSpan(0, data));
-        EmbeddedBlock.Write(page, "content", block => PageContent.Of(run, verdict, calls, columns).Write(block));
+        EmbeddedBlock.Write(page, "content", block => PageContent.Of(run, verdict, findings, calls, columns).Write(block));
         EmbeddedBlock.Write(page, "calls", columns.Write);
         var logs = StoredLog.All(run).Select(log => PageLog.Of(log, verdict.Causes));
         EmbeddedBlock.Write(page, "logs", block => JsonSerializer.Serialize(block, logs, PageContent.Json));

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
@@ -63,11 +64,12 @@ internal sealed record PageContent
 
     public required IEnumerable<PageStatement> Workarounds { get; init; }
 
-    public required IEnumerable<PageCause> Causes { get; init; }
+    public required PageOutcome Outcome { get; init; }
 
     public required IEnumerable<PageFinding> Findings { get; init; }
 
-    public static PageContent Of(StoredRun run, RunVerdict verdict, ReportedCalls calls, CallColumns columns)
+    public static PageContent Of(
+        StoredRun run, RunVerdict verdict, ListedFindings findings, ReportedCalls calls, CallColumns columns)
     {
         var places = new DiskPlaces(run.Disks);
         var troubles = FaultSpans.Of(run.Timeline, run.Plan).Concat(SilentHalts.Of(run.Timeline, verdict.Causes)).ToList();
@@ -93,8 +95,15 @@ internal sealed record PageContent
             Expectations = run.Plan.Scenario is { } scenario ? ExpectationOutcome.Of(scenario, verdict).Select(PageStatement.Of) : [],
             NotTested = UntestedSection.InOrder(verdict).Select(PageStatement.Of),
             Workarounds = verdict.Workarounds.Select(count => new PageStatement("used", $"{count}", "")),
-            Causes = verdict.Causes.OrderBy(CauseSection.IsCovered).Select(cause => PageCause.Of(cause, [.. verdict.Results.SelectMany(result => result.Findings.Take(PageFinding.MostPerChecker))])),
-            Findings = verdict.Results.SelectMany(result => result.Findings.Take(PageFinding.MostPerChecker).Select(finding => PageFinding.Of(result.Checker, finding, calls, places))),
+            Outcome = new PageOutcome(new RunOverview(verdict), cause => PageCause.Of(cause, findings, run.KnownIssues)),
+            Findings =
+                from listed in findings.All
+                let proof = StaleReadProof.Find(run.History, listed.Finding)
+                select PageFinding.Of(listed.Checker, listed.Finding, calls, places) with
+                {
+                    Proof = proof?.ToString(),
+                    Node = proof?.Read.Node ?? listed.Finding.Node,
+                },
         };
     }
 

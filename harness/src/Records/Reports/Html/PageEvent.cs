@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
@@ -16,10 +17,16 @@ internal sealed record PageEvent(double At, string Kind, string Name, ImmutableA
     /// <summary>For the start of a fault, how soon the cluster took writes after it was healed.</summary>
     public string? Recovery { get; init; }
 
+    /// <summary>For the end of a rollout step, whether the step succeeded.</summary>
+    public bool? IsDone { get; init; }
+
     public static PageEvent Of(RunEvent happened) => new(
         PageContent.Seconds(happened.Time),
         happened.Kind,
         happened.Name,
         happened.Nodes.IsDefault ? [] : happened.Nodes,
-        happened.Detail is { Length: > LongestDetail } text ? text[..LongestDetail] + "…" : happened.Detail);
+        happened.Detail is { Length: > LongestDetail } text ? text[..LongestDetail] + "…" : happened.Detail)
+    {
+        IsDone = happened.Data is RolloutEnded ended ? ended.Result == RolloutResult.Done : null,
+    };
 }

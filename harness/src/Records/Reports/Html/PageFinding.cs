@@ -14,6 +14,9 @@ internal sealed record PageFinding
 
     public required string Message { get; init; }
 
+    /// <summary>A plainer sentence than the message, if there is one.</summary>
+    public string? Proof { get; init; }
+
     public required bool Doubt { get; init; }
 
     public string? Key { get; init; }

@@ -39,14 +39,16 @@ internal sealed record PageLog(string Node, string File, string Location, bool I
                 isCut = true;
         }
 
+        var fatal = log.FatalMessages.Select(message => TextLayout.Shorten(message, MaxWidth)).ToList();
         var lines = kept.Concat(tail).Select(entry => new Line(
             entry.Index + 1,
             entry.Line.Offset,
             PageContent.Seconds(entry.Line.Time ?? 0),
-            PrintableText.Of(entry.Line.Text.Replace("\t", "    ", StringComparison.Ordinal))));
+            PrintableText.Of(entry.Line.Text.Replace("\t", "    ", StringComparison.Ordinal)),
+            fatal.Exists(message => entry.Line.Text.Contains(message, StringComparison.Ordinal))));
         return new PageLog(log.Node, log.File.Path, log.Location, isCut, [.. lines]);
     }
 
     /// <summary>A line with its number from 1, and its time in seconds since the start of the run.</summary>
-    internal sealed record Line(int Number, long Offset, double At, string Text);
+    internal sealed record Line(int Number, long Offset, double At, string Text, bool IsFatal);
 }

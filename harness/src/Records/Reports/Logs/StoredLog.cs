@@ -24,6 +24,17 @@ internal sealed class StoredLog(StoredRun run, DiskImage disk, DiskFile file)
     public string Location =>
         $"{(disk.Label == CaptureLabel.LeftBehind ? "nodes" : $"captures/{disk.Label}")}/{Node}/{file.Path}";
 
+    /// <summary>The lines with which the node exited, halted or refused to start. A killed node has none.</summary>
+    public IEnumerable<string> FatalMessages => run.Timeline.Where(IsOwn)
+        .Select(entry => entry.Data switch
+        {
+            NodeExited { Signal: not NodeExited.SigKill } exited => exited.Message,
+            NodeStarted { Result: StartResult.Refused } refused => refused.Message,
+            _ => null,
+        })
+        .OfType<string>()
+        .Where(message => !string.IsNullOrWhiteSpace(message));
+
     public static IEnumerable<StoredLog> All(StoredRun run) =>
         from disk in run.Disks
         where disk.Label is CaptureLabel.Final or CaptureLabel.LeftBehind

@@ -12,7 +12,7 @@ export async function showCampaigns() {
 }
 
 function chapter({ id, name, shard, started, isOver, runs }) {
-  const counts = Map.groupBy(runs, run => run.verdict ?? "unjudged");
+  const counts = Map.groupBy(runs, run => run.outcome ?? "unjudged");
   const told = ["invalid", "unknown", "valid", "unjudged"].filter(verdict => counts.has(verdict)).map(verdict => `${counts.get(verdict).length} ${verdictName(verdict).toLowerCase()}`);
   return element("section", null,
     element("h2", null, name, shard !== "1/1" && `, shard ${shard}`),
@@ -27,6 +27,6 @@ const subject = run => run.name.replace(/ seed \d+$/, "");
 
 /** One run; a click leads to it, if this store has it still. */
 function mark(run) {
-  const name = `${run.error ?? verdictName(run.verdict)}: ${run.name}, ${Math.round(run.seconds)} s`;
-  return element("button", { type: "button", class: `mark ${run.verdict ?? "unjudged"}`, title: name, "aria-label": name, disabled: !run.id, onclick: () => show({ view: "", run: run.id, with: "" }) });
+  const name = `${run.error ?? verdictName(run.outcome)}: ${run.name}, ${Math.round(run.seconds)} s`;
+  return element("button", { type: "button", class: `mark ${run.outcome ?? "unjudged"}`, title: name, "aria-label": name, disabled: !run.id, onclick: () => show({ view: "", run: run.id, with: "" }) });
 }

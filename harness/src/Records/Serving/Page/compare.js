@@ -13,7 +13,7 @@ export async function comparison(one, other, closeButton) {
   return [
     element("div", { class: "top" }, element("h2", null, "Two runs"), closeButton),
     table([" ", ...[one, other].map(run => run.id)],
-      row("verdict", ...[one, other].map(run => verdictName(run.verdict?.verdict))),
+      row("verdict", ...[one, other].map(run => verdictName(run.card?.outcome))),
       Object.keys(left).filter(name => left[name] ?? right[name]).map(name => row(name, left[name] ?? "–", right[name] ?? "–"))),
     causes.length > 0 && [element("h3", null, "Causes"), table([], causes.map(([, a, b]) => row((a ?? b).what, ...[a, b].map(cause => cause ? plural(cause.findings, "finding") : "–"))))],
     element("h3", null, "Checkers"),

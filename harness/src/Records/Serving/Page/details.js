@@ -1,16 +1,21 @@
 import { ask, fileOf } from "./ask.js";
+import { outcomeSections } from "./causes.js";
 import { comparison } from "./compare.js";
 import { element, place } from "./element.js";
 import { fileTree } from "./files.js";
 import { mark } from "./narrow.js";
 import { show, state } from "./state.js";
-import { facts, plural, verdictName } from "./text.js";
+import { facts, verdictName } from "./text.js";
 
 /** What a run's folder says of it: its plan and its judgement, each null if it is not there; and what it tested, with the commands that repeat it. */
 export async function readRun(id) {
   const card = state.runs.find(run => run.id === id);
-  const [plan, verdict, subject] = await Promise.all([ask(fileOf(id, "plan.json")), card?.verdict ? ask(fileOf(id, "verdict.json")) : null, ask(`/api/subject/${id.split("/").map(encodeURIComponent).join("/")}`)]);
-  return { id, plan, verdict, subject, card };
+  const path = id.split("/").map(encodeURIComponent).join("/");
+  const [plan, subject, verdict = null, outcome = null] = await Promise.all([
+    ask(fileOf(id, "plan.json")), ask(`/api/subject/${path}`),
+    ...card?.verdict ? [ask(fileOf(id, "verdict.json")), ask(`/api/outcome/${path}`)] : [],
+  ]);
+  return { id, plan, verdict, outcome, subject, card };
 }
 
 /** The run that was chosen, or two beside each other. */
@@ -30,18 +35,20 @@ export async function showDetails() {
 
 const close = () => element("button", { type: "button", class: "quiet", title: "Close (Escape)", onclick: () => show({ run: "", with: "" }) }, "Close");
 
-function about({ id, plan, verdict, subject, card }) {
-  const findings = verdict?.results.flatMap(result => result.findings) ?? [];
+function about({ id, plan, verdict, outcome, subject, card }) {
+  const openProof = cause => open(`${fileOf(id, "report.html")}#finding=${cause.first + 1}`);
   return [
     element("div", { class: "top" },
-      element("div", null, element("h2", { class: verdict?.verdict ?? "unjudged" }, verdictName(verdict?.verdict), findings.length > 0 && `, ${plural(findings.length, "finding")}`), element("p", { class: "soft" }, id)),
+      element("div", null,
+        element("h2", { class: card?.outcome ?? "unjudged" }, outcome?.heading ?? verdictName(card?.outcome)),
+        element("p", { class: "soft" }, id)),
       close()),
     element("p", { class: "doors" },
       verdict && element("a", { class: "door main", href: fileOf(id, "report.html"), target: "_blank", title: "Enter" }, "Open report"),
       verdict && element("a", { class: "door", href: fileOf(id, "summary.txt"), target: "_blank" }, "Summary"),
       element("button", { type: "button", title: "Tick two runs to compare them (c)", onclick: () => mark(id) }, "Compare")),
     verdict === null && element("p", { class: "explained" }, "This run is in progress or was interrupted. ", element("code", null, subject.judge), " checks what it has stored."),
-    verdict?.causes?.length > 0 && [element("h3", null, verdict.verdict === "invalid" ? "Causes" : "Why it is inconclusive"), element("ol", { class: "causes" }, verdict.causes.map(causeItem))],
+    outcome && outcomeSections(outcome, openProof),
     element("h3", null, "Run"),
     element("dl", { class: "facts" }, Object.entries({ ...facts(plan, card), tested: subject.node }).filter(([, fact]) => fact).flatMap(([name, fact]) => [element("dt", null, name), element("dd", null, fact)])),
     verdict && [element("h3", null, "Checkers"), checkers(verdict.results)],
@@ -52,12 +59,6 @@ function about({ id, plan, verdict, subject, card }) {
   ];
 }
 
-const causeItem = cause => element("li", null,
-  element("b", null, cause.what),
-  element("span", { class: "soft" }, ` · ${plural(cause.findings, "finding")}`, cause.time !== undefined && ` · first at ${(cause.time / 1e9).toFixed(1)} s`),
-  cause.after && element("div", { class: "soft" }, `after ${cause.after}`),
-  element("div", { class: "says" }, cause.first.message));
-
 const checkers = results => element("table", null, results.map(result => element("tr", null,
   element("td", null, element("span", { class: `verdict ${result.verdict}`, title: result.verdict }, element("span", { class: "checker" }, result.checker))),
-  element("td", { class: "number" }, result.findings.length || element("span", { class: "soft" }, "–")))));
+  element("td", { class: "number" }, result.verdict))));

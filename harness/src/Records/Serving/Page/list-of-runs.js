@@ -1,11 +1,11 @@
 import { element, place } from "./element.js";
 import { mark, shownRuns, verdictOf } from "./narrow.js";
 import { show, state, watch } from "./state.js";
-import { moment, verdictName } from "./text.js";
+import { moment, outcomeName } from "./text.js";
 
 const Columns = {
-  verdict: { name: "Verdict", style: "narrow", text: verdictOf },
-  causes: { name: "Causes", style: "first", text: run => run.causes.map(cause => cause.what).join("; ") },
+  verdict: { name: "Verdict", style: "middle", text: verdictOf },
+  causes: { name: "Causes", style: "first", text: causeText },
   run: { name: "Run", style: "middle", text: run => run.scenario ?? run.id.split("/")[0] },
   workload: { name: "Workload", style: "narrow spare", text: run => run.workload ?? "" },
   nodes: { name: "Nodes", style: "narrow first", text: run => [...new Set(run.causes.flatMap(cause => cause.nodes))].toSorted().join(" ") },
@@ -41,7 +41,7 @@ export function buildList() {
   });
   new ResizeObserver(draw).observe(list);
   watch(change => {
-    if (["runs", "text", "hide", "sort"].some(name => Object.hasOwn(change, name)))
+    if (["runs", "text", "hide", "only", "sort"].some(name => Object.hasOwn(change, name)))
       arrange(heads, empty);
     if (Object.hasOwn(change, "run"))
       lookAt(shown.findIndex(run => run.id === state.run));
@@ -92,9 +92,16 @@ function rowOf(run, number) {
 function newRow(run) {
   const cells = Object.entries(Columns).map(([column, { text, style }]) => {
     const told = text(run);
-    return column === "verdict" ? element("td", null, element("span", { class: `verdict ${told}` }, verdictName(run.verdict))) : element("td", { class: style, title: told }, told);
+    return column === "verdict" ? element("td", null, element("span", { class: `verdict ${told}` }, outcomeName(run))) : element("td", { class: style, title: told }, told);
   });
   return element("tr", { "data-run": run.id }, element("td", null, element("input", { type: "checkbox", tabindex: -1, "aria-label": `Compare ${run.id}` })), cells);
+}
+
+/** New causes in words, then known issues by their ids. */
+function causeText({ causes }) {
+  const known = [...new Set(causes.map(cause => cause.knownIssue).filter(Boolean))];
+  const titles = causes.filter(cause => !cause.knownIssue).map(cause => cause.what);
+  return [...titles, ...known.length > 0 ? [`known: ${known.join(", ")}`] : []].join("; ");
 }
 
 function lookAt(row) {

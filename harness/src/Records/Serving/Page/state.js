@@ -1,5 +1,5 @@
 /** What stands in the address. */
-const Kept = ["view", "run", "with", "text", "hide", "sort"];
+const Kept = ["view", "run", "with", "text", "hide", "only", "sort"];
 
 /** What the page shows. Most of it can be shared as a link, and the browser's back works. */
 export const state = { runs: [], marked: [], ...read() };

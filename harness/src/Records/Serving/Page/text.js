@@ -25,6 +25,19 @@ export function day(text) {
 
 export const verdictName = verdict => ({ valid: "Valid", invalid: "Invalid", unknown: "Unknown" })[verdict] ?? "No verdict";
 
+/** The violations of a run that no known issue covers. */
+export const newCauses = run => run.verdict === "invalid" ? run.causes.filter(cause => !cause.knownIssue) : [];
+
+/** A run's outcome for a narrow column. */
+export function outcomeName(run) {
+  const count = newCauses(run).length;
+  if (count > 0 && run.outcome === "invalid")
+    return plural(count, "new cause");
+  if (count > 0 || run.outcome === "unknown" || !run.causes.some(cause => cause.knownIssue))
+    return verdictName(run.outcome);
+  return run.outcome === "valid" ? "Only known issues" : "Known, not accepted";
+}
+
 /** At most three digits that say something. */
 export const short = number => number === null || number === undefined ? "–" : number >= 100 ? grouped(Math.round(number)) : Number(number.toPrecision(3)).toString();
 

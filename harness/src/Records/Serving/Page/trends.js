@@ -15,8 +15,8 @@ export async function showTrends() {
     return;
   }
   place("trends", element("div", { class: "columns" },
+    chapter("Causes", "New causes first, each from its first occurrence to its last.", causes(trends)),
     chapter("Verdicts", `${plural(trends.runs.length, "run")} since ${day(trends.runs[0].started)}, newest on the right. A scenario is flaky if its verdict changes while the node does not.`, kinds(trends)),
-    chapter("Causes", "Each cause from its first occurrence to its last.", causes(trends)),
     chapter("Performance by phase", "One point for each commit of the node, newest on the right. Latencies are medians over its runs.", speeds(trends))));
 }
 
@@ -32,18 +32,20 @@ function kinds({ kinds, runs }) {
 
 /** One run; a click leads to it, if this store has it. */
 function mark(run) {
-  const name = `${verdictName(run.verdict)}: ${run.id}, ${moment(run.started)}`;
-  return element("button", { type: "button", class: `mark ${run.verdict}`, title: name, "aria-label": name, tabindex: -1, onclick: () => show({ view: "", run: run.id, with: "" }) });
+  const name = `${verdictName(run.outcome)}: ${run.id}, ${moment(run.started)}`;
+  return element("button", { type: "button", class: `mark ${run.outcome}`, title: name, "aria-label": name, tabindex: -1, onclick: () => show({ view: "", run: run.id, with: "" }) });
 }
 
 function causes({ causes, runs }) {
   if (causes.length === 0)
     return element("p", null, "No run has a cause.");
   return element("table", null, causes.map(cause => {
-    const shown = runs.map((run, at) => run.causes.includes(cause.mechanism) ? at : -1).filter(at => at >= 0);
+    const shown = cause.shownBy, isNew = cause.status.startsWith("new");
     const [first, last] = [runs[shown[0]], runs[shown.at(-1)]];
     return element("tr", null,
-      element("th", { scope: "row" }, element("button", { type: "button", class: "link", onclick: () => show({ view: "", text: cause.mechanism, run: "" }) }, cause.what), element("div", { class: "soft" }, plural(cause.runs, "run"))),
+      element("th", { scope: "row" }, element("button", { type: "button", class: "link", onclick: () => show({ view: "", text: cause.signature ?? cause.mechanism, run: "" }) }, cause.what),
+        element("div", { class: "soft" },
+          element("b", { class: isNew && "invalid" }, cause.status), " · ", plural(cause.runs, "run"))),
       element("td", { class: "number" }, [...new Set([first, last].map(run => day(run.started)))].join(" – "), element("div", { class: "soft" }, cause.since ? `not seen in the last ${plural(cause.since, "run")}` : "seen in the latest run of its kind")),
       element("td", null, span(shown, runs.length)));
   }));

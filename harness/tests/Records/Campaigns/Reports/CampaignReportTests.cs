@@ -29,7 +29,7 @@ internal sealed class CampaignReportTests
         CampaignSummary.Of(Result).Split('\n'),
         Is.SupersetOf((string[])
         [
-            "INVALID: 5 runs (2 invalid, 1 valid, 1 undecided, 1 not run).",
+            "INVALID: 1 new cause; 5 runs (2 invalid, 1 valid, 1 undecided, 1 not run).",
             "1. an older value was served after a newer one, in 2 runs",
             "   quick proof",
             "   replay: elastickv-jepsen scenario reset --seed 8",
@@ -55,7 +55,7 @@ internal sealed class CampaignReportTests
         var lines = CampaignConclusion.Of(result, "folder").TrimEnd().Split('\n');
 
         Assert.That(lines, Has.Length.AtMost(25).And.Contain("   replay: elastickv-jepsen scenario s0 --seed 1"));
-        Assert.That(lines[^1], Does.StartWith($"INVALID: 60 runs ({causes} invalid"));
+        Assert.That(lines[^1], Does.StartWith($"INVALID: {causes} new cause").And.Contain($"60 runs ({causes} invalid"));
         Assert.That(lines.Any(line => line.EndsWith("more causes", StringComparison.Ordinal)), Is.EqualTo(causes == 40));
     }
 
@@ -112,7 +112,7 @@ internal sealed class CampaignReportTests
         ImmutableArray<CampaignOutcome> outcomes = [CampaignSample.Outcome(Bad, Verdict.Invalid, "slow | <b>proof</b>")];
         var markdown = MarkdownSummary.Of(new CampaignResult(new Campaign("nightly", IsComplete: false, [Bad]), outcomes));
 
-        Assert.That(markdown, Does.StartWith("## nightly: INVALID: 1 run").And.Contains("slow \\| &lt;b>proof&lt;/b>").And.Contains("\n    elastickv-jepsen scenario reset --seed 7\n"));
+        Assert.That(markdown, Does.StartWith("## nightly: INVALID: 1 new cause; 1 run").And.Contains("slow \\| &lt;b>proof&lt;/b>").And.Contains("\n    elastickv-jepsen scenario reset --seed 7\n"));
     }
 
     private static XElement ReadJUnit()

@@ -75,7 +75,7 @@ public sealed class BrowserTests : IDisposable
         await _page.EmulateMediaAsync(new PageEmulateMediaOptions { Media = Media.Print });
 
         Assert.That(await _page.InnerTextAsync("#panel"), Does.Contain("a stale value was read").And.Contain("19 files, 17.9 MB").And.Contain("seed 7"));
-        Assert.That(await _page.InnerTextAsync("#panel"), Does.Contain("recovered in 0.25 s").And.Contain("U-1: 1 of 9 rows"));
+        Assert.That(await _page.InnerTextAsync("#panel"), Does.Contain("recovered in 0.25 s").And.Contain("1 of 9 rows"));
         Assert.That(await _page.PdfAsync(), Has.Length.GreaterThan(20_000));
         Assert.That(_troubles, Is.Empty);
     }
@@ -106,6 +106,7 @@ public sealed class BrowserTests : IDisposable
     public async Task An_opened_finding_shows_its_place_and_can_be_shared()
     {
         await OpenAsync("");
+        await _page.ClickAsync("#all-findings > summary");
         await _page.ClickAsync("[data-finding='1']");
 
         // The page writes its address itself: that is no navigation, whose end could be waited for.
@@ -160,6 +161,23 @@ public sealed class BrowserTests : IDisposable
         await _page.ClickAsync(".log .line button");
         Assert.That(await _page.InnerTextAsync(".log [aria-current]"), Does.Contain("n2 0 s"));
         Assert.That(await _page.EvaluateAsync<double>("report.view.from"), Is.Zero);
+        Assert.That(_troubles, Is.Empty);
+    }
+
+    [Test]
+    public async Task A_new_cause_comes_first_and_opens_its_proof_and_a_known_one_its_description()
+    {
+        await using (var file = File.Create(_folder.At("mixed.html")))
+            HtmlReport.Write(OutcomeSample.Run, OutcomeSample.WithNewCause, file);
+        await OpenAsync("", "mixed.html");
+
+        Assert.That(await _page.InnerTextAsync("#verdict.invalid"), Is.EqualTo("1 new cause"));
+        await Assertions.Expect(_page.Locator("#known-causes a")).ToBeHiddenAsync();
+        await _page.ClickAsync("#known-causes > summary");
+        await _page.ClickAsync("#known-causes a");
+        Assert.That(await _page.InnerTextAsync("#known-causes"), Does.Contain("A forwarded write"));
+        await _page.ClickAsync("#new-causes button");
+        Assert.That(await _page.InnerTextAsync(".explained"), Does.Contain("n2 returned A"));
         Assert.That(_troubles, Is.Empty);
     }
 

@@ -18,11 +18,13 @@ export function explained(number) {
       element("button", { type: "button", onclick: () => look({ finding: null }) }, "All findings"),
       element("span", { class: "last" }), step("Previous", number - 1), step("Next", number + 1)),
     element("h2", null, finding.kind.replaceAll("-", " "), element("span", { class: "soft" }, `  ${finding.checker}`)),
-    element("p", null, withLetters(finding.message, named)),
+    element("p", null, withLetters(finding.proof ?? finding.message, named)),
     line && element("button", { type: "button", class: "link", id: "open-log", onclick: showLog },
       `Show ${finding.node ? `the log of ${finding.node}` : "the logs"} at this finding`),
     named.size > 0 && element("dl", { class: "facts" }, [...named].flatMap(([value, letter]) => [element("dt", null, element("b", null, letter)), element("dd", { class: "code" }, value)])),
     finding.calls.length > 0 && callTable(finding.calls, value => named.get(value) ?? value),
+    finding.proof && element("details", null,
+      element("summary", { class: "soft" }, "The checker's message"), withLetters(finding.message, named)),
     finding.file && disk(finding),
     why && finding.key && why.startsWith(`Key ${finding.key} `) && [element("h3", null, "Step by step"), element("pre", { class: "why", tabindex: 0 }, why)]);
 }

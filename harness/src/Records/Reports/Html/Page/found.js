@@ -19,9 +19,9 @@ export function drawFindings(context, area, y, height) {
   context.fillStyle = colors.soft;
   context.fillText("findings", 0, y + height / 2);
   for (const numbers of together.values()) {
-    const x = placeAt(app.findingTimes[numbers[0]], area), { kind, message } = app.content.findings[numbers[0]];
+    const x = placeAt(app.findingTimes[numbers[0]], area), { kind, message, proof } = app.content.findings[numbers[0]];
     drawMark(context, x, y + height / 2, numbers.includes(app.view.finding));
-    area.surface.spots.push({ x: x - 5, y, width: 10, height, title: numbers.length > 1 ? `${plural(numbers.length, "finding")}, first: ${kind}` : kind, text: message.slice(0, 160), open: numbers[0] });
+    area.surface.spots.push({ x: x - 5, y, width: 10, height, title: numbers.length > 1 ? `${plural(numbers.length, "finding")}, first: ${kind}` : kind, text: (proof ?? message).slice(0, 160), open: numbers[0] });
   }
 }
 

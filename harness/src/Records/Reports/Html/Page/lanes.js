@@ -4,7 +4,7 @@ import { drawFindings } from "./found.js";
 import { drawLog, logs } from "./logs.js";
 import { placeAt, ticks } from "./scale.js";
 import { fitText, Surface } from "./surface.js";
-import { moment } from "./words.js";
+import { moment, plural } from "./words.js";
 import { drawNode } from "./nodes.js";
 
 const [AxisHeight, RowHeight, KeyHeight, LogHeight] = [20, 20, 17, 14];
@@ -62,9 +62,14 @@ const spans = (events, text, title) => events.map((event, number) =>
 function rolloutSteps() {
   const { events } = app.content;
   return events.filter(event => event.kind === "rollout-begin").map(begin => {
-    const end = events.find(event => event.kind === "rollout-end" && event.name === begin.name);
-    const attempts = events.filter(event => event.kind === "rollout-attempt" && event.name === begin.name);
-    return { from: begin.at, to: end?.at ?? app.end, text: begin.name, title: begin.name, detail: `${attempts.length} attempts, ${end?.detail ?? "interrupted"}` };
+    const later = events.slice(events.indexOf(begin)).filter(event => event.name === begin.name);
+    const end = later.find(event => event.kind === "rollout-end"), to = end?.at ?? app.end;
+    const attempts = later.filter(event => event.kind === "rollout-attempt" && event.at <= to);
+    const detail = `${plural(attempts.length, "attempt")}, ${end?.detail ?? "interrupted"}`;
+    const step = { from: begin.at, to, text: begin.name, title: begin.name, detail };
+    return end?.isDone
+      ? step
+      : { ...step, text: `✗ ${begin.name}`, title: `${begin.name} did not complete`, color: colors.fail, ink: "#000" };
   });
 }
 
@@ -86,7 +91,7 @@ function row(context, area, name, y, height, blocks, color) {
       continue;
     context.fillStyle = block.color ?? color;
     context.fillRect(x, y + 2, width, height - 4);
-    context.fillStyle = colors.ink;
+    context.fillStyle = block.ink ?? colors.ink;
     fitText(context, block.text, x + 5, y + height / 2 + 0.5, width - 8);
     area.surface.spots.push({ x, y, width, height, title: block.title, text: `${moment(block.from)} – ${moment(block.to)} ${block.detail}`, go: block });
   }

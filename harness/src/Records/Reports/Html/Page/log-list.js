@@ -81,7 +81,8 @@ function row(line) {
     look(windowOf(line.at - SecondsAround, line.at + SecondsAround));
     listed = [];
   };
-  return element("div", { class: line.isError ? "line error" : "line", "aria-current": line === logs.marked && "true" },
+  const style = line.isFatal ? "line error fatal" : line.isError ? "line error" : "line";
+  return element("div", { class: style, "aria-current": line === logs.marked && "true" },
     line.skipped > 0 && element("i", { class: "soft" }, `${plural(line.skipped, "line")} of ${line.log.node} left out`),
     element("button", { type: "button", class: "link", title: `Go to line ${grouped(line.number)}`, onclick: go },
       `${line.log.node} ${moment(line.at, 100)}`),

@@ -6,7 +6,7 @@ import { colors } from "./theme.js";
 import { moment, plural } from "./words.js";
 
 /**
- * @typedef {{ number: number, offset: number, at: number, text: string }} StoredLine
+ * @typedef {{ number: number, offset: number, at: number, text: string, isFatal: boolean }} StoredLine
  * @typedef {{ node: string, file: string, location: string, isCut: boolean, lines: StoredLine[] }} Log
  * @typedef {StoredLine & { log: Log, skipped: number, isError: boolean }} Line
  */
@@ -35,7 +35,8 @@ export const logs = {
 export function loadLogs(files) {
   logs.files = files;
   logs.lines = files.flatMap(log => log.lines.map((line, index) => ({
-    ...line, log, skipped: line.number - (log.lines[index - 1]?.number ?? 0) - 1, isError: ErrorWords.test(line.text),
+    ...line, log, skipped: line.number - (log.lines[index - 1]?.number ?? 0) - 1,
+    isError: line.isFatal || ErrorWords.test(line.text),
   }))).sort((one, other) => one.at - other.at);
   searchLogs("");
 }

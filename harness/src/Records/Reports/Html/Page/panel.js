@@ -9,7 +9,7 @@ import { runFacts } from "./run.js";
 
 const Pause = 120;
 const Tabs = {
-  findings: { name: () => `Findings ${app.content.checkers.reduce((sum, checker) => sum + checker.found, 0)}`, content: () => app.view.finding === null ? findingList() : explained(app.view.finding) },
+  findings: { name: () => "Findings", content: () => app.view.finding === null ? findingList() : explained(app.view.finding) },
   operations: { name: () => "Operations", content: operationList },
   events: { name: () => "Events", content: eventList },
   logs: { name: () => "Logs", content: logList },

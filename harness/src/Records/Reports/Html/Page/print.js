@@ -11,6 +11,7 @@ export function followPrinter() {
     setTheme("light");
     flush();
     fillAll();
+    document.querySelectorAll("#tab-findings details").forEach(folded => folded.setAttribute("open", ""));
     draw();
   });
   addEventListener("afterprint", () => setTheme(wasDark ? "dark" : "light"));

@@ -1,0 +1,22 @@
+namespace Elastickv.Jepsen.Cli.Terminal;
+
+/// <summary>The file that GitHub Actions shows on the page of a job.</summary>
+internal static class JobSummary
+{
+    private const string Variable = "GITHUB_STEP_SUMMARY";
+
+    /// <summary>Does nothing outside a job. A failure is reported, and does not change the exit code.</summary>
+    public static async Task AppendAsync(string markdown, TextWriter output)
+    {
+        if (Environment.GetEnvironmentVariable(Variable) is not { Length: > 0 } page)
+            return;
+        try
+        {
+            await File.AppendAllTextAsync(page, markdown);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            await output.WriteLineAsync($"The job summary was not written; check {Variable}: {e.Message}");
+        }
+    }
+}

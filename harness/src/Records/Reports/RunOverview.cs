@@ -1,0 +1,62 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
+
+namespace Elastickv.Jepsen.Harness.Records.Reports;
+
+/// <summary>A run's outcome in the words that all of its reports share. It decides nothing.</summary>
+internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
+{
+    /// <summary>Uses the options with which the run was checked.</summary>
+    public RunOverview(RunVerdict verdict)
+        : this(verdict, new OutcomePolicy { AcceptsKnown = verdict.AcceptsKnown == true }.Decide(verdict))
+    {
+    }
+
+    public RunOutcome Outcome => outcome;
+
+    public string Heading => outcome.Reason switch
+    {
+        OutcomeReason.NoViolation => "No violation found",
+        OutcomeReason.OnlyKnownIssues => "Only known issues",
+        OutcomeReason.KnownNotAccepted => "Only known issues, not accepted",
+        OutcomeReason.WorseThanBase => "Worse than the base build",
+        OutcomeReason.SameAsBase => "No worse than the base build",
+        _ when outcome.Verdict == Verdict.Unknown => "Inconclusive",
+        _ when outcome.Verdict == Verdict.Valid => "No new cause",
+        _ when outcome.NewCauses.IsEmpty => "Violations found",
+        _ => TextLayout.Count(outcome.NewCauses.Length, "new cause"),
+    };
+
+    /// <summary>The number of proven violations. Inconclusive findings are not among them.</summary>
+    public int Violations => verdict.Causes.IsEmpty
+        ? verdict.Results.Where(result => result.Verdict == Verdict.Invalid)
+            .Sum(result => result.Findings.Count(finding => !finding.IsDoubt))
+        : outcome.NewCauses.Concat(outcome.KnownCauses).Sum(cause => cause.Violations);
+
+    /// <summary>Why the outcome is unknown; empty for any other outcome.</summary>
+    public ImmutableArray<UnknownReason> Reasons { get; } = UnknownReason.FindAll(outcome);
+
+    /// <summary>In a run without violations: the halts and hangs that the nodes' logs show.</summary>
+    public IEnumerable<Cause> Hints => verdict.Causes.Where(cause =>
+        verdict.Verdict == Verdict.Unknown && (cause.Mechanism == Cause.NodeHalted || !cause.Stacks.IsEmpty));
+
+    /// <summary>One line that begins with the verdict of the exit code.</summary>
+    public string Conclusion => $"{VerdictName.Of(outcome.Verdict).ToUpperInvariant()}: {Explain()}";
+
+    private string Explain()
+    {
+        var known = outcome.KnownCauses.DistinctBy(cause => cause.Known, StringComparer.Ordinal).Count();
+        var checks = outcome.Undecided.Length > 1 ? $"{outcome.Undecided.Length} checks were" : "a check was";
+        return outcome.Reason switch
+        {
+            OutcomeReason.NoViolation => "no violation was found",
+            OutcomeReason.OnlyKnownIssues => "only known issues were found, and --accept-known accepts them",
+            OutcomeReason.KnownNotAccepted => "only known issues were found; add --accept-known to accept them",
+            OutcomeReason.HungStart => "a node hung while it was starting",
+            OutcomeReason.Inconclusive or OutcomeReason.PreventedByKnownIssue =>
+                $"{(known > 0 ? "only known issues were" : "no violation was")} found, but {checks} inconclusive",
+            _ => Heading.ToLowerInvariant() + (known > 0 ? $" and {TextLayout.Count(known, "known issue")}" : ""),
+        };
+    }
+}
