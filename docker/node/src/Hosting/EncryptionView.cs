@@ -21,7 +21,15 @@ internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, IR
 
     public KekWrapper? Kek => cipher?.Kek;
 
-    public Sidecar? ReadSidecar() => HasSidecarPath ? new SidecarFile(options.SidecarPath).Read() : null;
+    /// <summary>In the upstream profile the raft epoch in use can be lower than the file's.</summary>
+    public Sidecar? ReadSidecar()
+    {
+        var sidecar = HasSidecarPath ? new SidecarFile(options.SidecarPath).Read() : null;
+        return options.Profile == NodeProfile.Upstream && cipher?.PinnedEpoch(Purpose.Raft) == 0
+            && sidecar is { ActiveRaft: not 0 and var id }
+            ? sidecar.WithKey(id, sidecar.Keys[id] with { LocalEpoch = 0 })
+            : sidecar;
+    }
 
     public WriterRow? FindWriter(uint dekId, ushort nodeId16) =>
         WriterRegistry.Find(groups[0].Engine.Rows, dekId, nodeId16);

@@ -6,6 +6,7 @@ using Elastickv.Node.Hosting.Startup;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.Shards;
+using Elastickv.Node.StateMachine.Writers;
 using Elastickv.Node.Transport;
 using Elastickv.Node.Transport.Peers;
 
@@ -101,6 +102,12 @@ internal sealed class GroupHost : IAsyncDisposable
             Options.IsDefaultGroup ? Engine.Group : keys.Guard(Engine.Group),
             Engine.SnapshotDirectory,
             reception.AcceptAsync,
-            Counters);
+            Counters)
+        {
+            Redial = Options.Profile == NodeProfile.Upstream ? CreateBackoff : null,
+        };
     }
+
+    private RedialBackoff CreateBackoff(ulong peer) =>
+        new(() => Consensus.Status.Members.Any(member => NodeIdentity.Of(member.Id).FullId == peer), Random.Shared);
 }

@@ -211,6 +211,8 @@ public sealed class NodeHost : IAsyncDisposable
         ? null
         : new WriterRegistrar(cipher, Consensus, _rpc, parts.Log)
         {
+            LogsAsUpstream = _groups[0].Options.Profile == NodeProfile.Upstream,
+
             // Not the wall clock, which may jump.
             Due = () => parts.Seams.Registrations(cipher, Consensus.Status, parts.Time.GetElapsedTime(0)),
         };

@@ -5,8 +5,10 @@ using Elastickv.Node.Defects;
 using Elastickv.Node.Defects.Resources;
 using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Files;
+using Elastickv.Node.Hosting.Startup;
 using Elastickv.Node.Hosting.Upstream;
 using Elastickv.Node.Logging;
+using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Hosting;
 
@@ -48,7 +50,7 @@ public static class NodeProgram
 
             // Halting means ending the process, not closing politely: the host is not disposed.
             var host = await NodeHost.StartAsync(options, log, TimeProvider.System, new Random(), seams);
-            await host.Ended;
+            await WaitForEndAsync(host, seams, options, log);
             return Success;
         }
         catch (HelpException)
@@ -67,6 +69,21 @@ public static class NodeProgram
         {
             Report(e, isUpstream ? options : null, log);
             return Failure;
+        }
+    }
+
+    private static async Task WaitForEndAsync(NodeHost host, NodeSeams seams, NodeOptions options, NodeLog log)
+    {
+        try
+        {
+            await host.Ended;
+        }
+        catch (EngineStoppedException e) when (seams.ExitDelay(e.InnerException!) is { Ticks: > 0 } delay)
+        {
+            log.Write(UpstreamExit.ShutdownLine(e.InnerException!.Message, options));
+            _ = host.DisposeAsync().AsTask();
+            await Task.Delay(delay);
+            throw;
         }
     }
 

@@ -13,6 +13,8 @@ public class LeaderLease(long length)
     private long _ended = long.MinValue;
     private ulong _barredTerm;
 
+    internal bool EndsAtTransfer { get; set; } = true;
+
     public bool IsHeld(long now) => now < Volatile.Read(ref _until);
 
     /// <summary>A majority has confirmed the lead of a term, and what was committed when it was asked is applied here.</summary>
@@ -49,6 +51,8 @@ public class LeaderLease(long length)
     /// <summary>The lead is being handed over: from now on somebody may be elected at any time, also by a message that was long on its way. No more lease in this term.</summary>
     public virtual void Bar(ulong term, long now)
     {
+        if (!EndsAtTransfer)
+            return;
         _barredTerm = term;
         End(now);
     }

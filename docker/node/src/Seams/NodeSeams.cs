@@ -48,6 +48,9 @@ internal sealed record NodeSeams
     /// <summary>The registrations that the node attempts.</summary>
     public RegistrationChoice Registrations { get; init; } = (cipher, _, _) => cipher.MissingRegistrations();
 
+    /// <summary>How long the process lives on with closed ports after its engine has failed with an error.</summary>
+    public Func<Exception, TimeSpan> ExitDelay { get; init; } = _ => TimeSpan.Zero;
+
     /// <summary>The parts of the client protocols.</summary>
     public ClientSeams Protocols { get; init; } = new();
 

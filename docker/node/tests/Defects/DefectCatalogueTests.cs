@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Defects;
 using Elastickv.Node.Defects.Unscripted;
+using Elastickv.Node.Defects.Upstream;
 using Elastickv.Node.Logging;
 using Elastickv.Node.Seams;
 
@@ -23,8 +24,8 @@ public sealed partial class DefectCatalogueTests
     public void Every_defect_changes_a_seam_and_every_seam_serves_a_defect()
     {
         var unscripted = UnscriptedCatalogue.Create(new NodeLog(TextWriter.Null, TimeProvider.System));
-        var changed = DefectCatalogue.All.Concat<Plantable>(unscripted).ToDictionary(
-            defect => defect.Name, defect => Changed(defect).ToList(), StringComparer.Ordinal);
+        var changed = DefectCatalogue.All.Concat<Plantable>(unscripted).Concat(UpstreamNodeDefects.WithoutScenario)
+            .ToDictionary(defect => defect.Name, defect => Changed(defect).ToList(), StringComparer.Ordinal);
 
         Assert.That(changed.Where(defect => defect.Value.Count == 0).Select(defect => defect.Key), Is.Empty, "these change nothing");
         Assert.That(Seam.All.Select(seam => seam.Group).Except(changed.SelectMany(defect => defect.Value),

@@ -136,7 +136,8 @@ internal sealed class SnapshotKeeper(
         {
             // A wiped member may have sealed values before. Only its rows in the snapshot tell under which epochs.
             if (tuning.SnapshotsMembershipChanges && !cipher.Sidecar.IsBootstrapped && state.AppliedIndex == 0)
-                cipher.BeginEpoch(RegisteredEpochs.FirstUnused(received, cipher.Identity));
+                cipher.BeginEpoch(
+                    RegisteredEpochs.FirstUnused(received, cipher.Identity), leader.RaftEnvelopeCutoverIndex != 0);
             SidecarCatchUp.Apply(cipher, leader);
         }
 

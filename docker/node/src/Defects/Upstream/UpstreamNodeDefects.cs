@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Node.Defects.Upstream.Clients;
 using Elastickv.Node.Defects.Upstream.Keys;
 using Elastickv.Node.Defects.Upstream.Leaders;
 using Elastickv.Node.Defects.Upstream.Restarts;
@@ -33,5 +34,10 @@ internal static class UpstreamNodeDefects
         new IndexZeroUnchecked(),
         new OldRegistrationRetried(),
         new RestoreRefused(),
+        new LeaseKeptInTransfer(),
     ];
+
+    /// <summary>Bugs that no scenario is sure to show. Their names are their U-numbers.</summary>
+    public static ImmutableArray<Plantable> WithoutScenario { get; } =
+        [new LateExit(), new BucketConflicts(), new UnregisteredLeader()];
 }

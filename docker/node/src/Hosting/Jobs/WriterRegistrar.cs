@@ -1,3 +1,4 @@
+using System.Globalization;
 using Elastickv.Node.Admin.Client;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Consensus.Proposals;
@@ -30,7 +31,11 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
     /// <summary>The registrations to attempt now.</summary>
     public Func<IEnumerable<Registration>> Due { get; init; } = cipher.MissingRegistrations;
 
-    public void Start() => _run = Task.Run(RunAsync);
+    /// <summary>Whether it logs the lines of the real elastickv.</summary>
+    public bool LogsAsUpstream { get; init; }
+
+    public void Start() =>
+        _run = Task.WhenAll(Task.Run(RunAsync), LogsAsUpstream ? LogFailedRenewalsAsync() : Task.CompletedTask);
 
     /// <summary>Something happened: look again if it was a change of keys or of the lead. Cheap; called on the loop's thread.</summary>
     public void Poke()
@@ -59,8 +64,11 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
         {
             try
             {
-                foreach (var registration in Due())
+                var due = Due().ToList();
+                foreach (var registration in due)
                     await RegisterAsync(registration);
+                if (LogsAsUpstream && lastError is not null && due.Count == 0)
+                    log.Write("INFO encryption: writer registration confirmed committed; first-write barrier released");
                 (backoff, lastError) = (ShortestBackoff, null);
                 await WakeOrAsync(Poll);
             }
@@ -69,11 +77,31 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
                 // Whatever it was: a node that gives up here would write under an epoch that nobody can check for the rest of its life.
                 if (_stop.IsCancellationRequested)
                     return;
-                if (lastError != e.Message)
-                    log.Write($"encryption: writer registration: {lastError = e.Message}");
+                if (LogsAsUpstream)
+                    LogRetry(e.Message, backoff);
+                else if (lastError != e.Message)
+                    log.Write($"encryption: writer registration: {e.Message}");
+                lastError = e.Message;
                 await WakeOrAsync(backoff);
                 backoff = backoff * 2 < AttemptLimit ? backoff * 2 : AttemptLimit;
             }
+        }
+    }
+
+    private void LogRetry(string error, TimeSpan backoff) => log.Write(
+        $"WARN encryption: writer registration attempt failed; retrying error=\"writer registration: {error}\" "
+        + (backoff.TotalSeconds < 1
+            ? $"backoff={backoff.Milliseconds}ms"
+            : string.Create(CultureInfo.InvariantCulture, $"backoff={backoff.TotalSeconds}s")));
+
+    /// <summary>Upstream's leader renews its clock's lease every second, which fails until it has registered.</summary>
+    private async Task LogFailedRenewalsAsync()
+    {
+        while (!_stop.IsCancellationRequested)
+        {
+            if (consensus.Status is { IsLeader: true } status && UnregisteredWriter.FindError(cipher) is { } error)
+                log.Write($"WARN hlc lease renewal failed group_id=1 ceiling_ms={status.CeilingMs} err=\"{error}\"");
+            await Task.Delay(Poll, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -88,7 +116,10 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
             await AskAsync(leader, registration);
         else
             throw Proposer.NotLeader("leader not found", mayHaveHappened: false);
-        log.Write($"encryption: registered as writer of key_id {registration.DekId} with epoch {registration.LocalEpoch}");
+        log.Write(LogsAsUpstream
+            ? "INFO encryption: writer registration committed; first-write barrier released "
+                + $"dek_id={registration.DekId}"
+            : $"encryption: registered as writer of key_id {registration.DekId} with epoch {registration.LocalEpoch}");
     }
 
     /// <summary>Asks for as long as that member leads: one that hangs must not keep its successor waiting, who may propose nothing before it is registered.</summary>

@@ -87,6 +87,7 @@ internal sealed class EncryptionStart
             FindWriter = Find,
             Time = time,
             Compresses = _options.Compresses,
+            IgnoresEarlyRaftEpoch = _options.Profile == NodeProfile.Upstream,
         });
 
         WriterRow? Find(uint dekId, ushort nodeId16) => WriterRegistry.Find(rows, dekId, nodeId16);

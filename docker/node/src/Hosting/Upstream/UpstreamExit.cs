@@ -61,6 +61,11 @@ internal static class UpstreamExit
         _ => [error.Message],
     };
 
+    /// <summary>What the engine logs when it fails.</summary>
+    public static string ShutdownLine(string error, NodeOptions options) =>
+        $"ERROR etcd raft engine shutting down due to error node_id={options.RaftId} "
+        + $"raft_node_id={NodeIdentity.Of(options.RaftId).FullId} err={Quote(error)}";
+
     private static string[] HaltLines(EncryptionException halt, NodeOptions options)
     {
         var reason = Quote(UpstreamErrorText.Halt(halt, options.SidecarPath));
@@ -71,8 +76,7 @@ internal static class UpstreamExit
                 ? $"ERROR raft envelope unwrap failed; halting apply err={reason}"
                 : $"ERROR encryption FSM apply requested halt; not advancing setApplied{index} "
                     + $"err={Quote(UpstreamErrorText.Apply(halt, options.SidecarPath))}",
-            $"ERROR etcd raft engine shutting down due to error node_id={options.RaftId} "
-                + $"raft_node_id={NodeIdentity.Of(options.RaftId).FullId} err={reason}",
+            ShutdownLine(UpstreamErrorText.Halt(halt, options.SidecarPath), options),
         ];
     }
 

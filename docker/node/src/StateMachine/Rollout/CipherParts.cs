@@ -27,6 +27,9 @@ public sealed record CipherParts
     /// <summary>Compress values before they are sealed.</summary>
     public bool Compresses { get; init; }
 
+    /// <summary>Whether a process that starts before the raft cutover has raft epoch 0, as upstream's does.</summary>
+    internal bool IgnoresEarlyRaftEpoch { get; init; }
+
     /// <summary>Writes allowed under one key in one process life.</summary>
     public ulong WriteCeiling { get; init; } = NonceFactory.DefaultCeiling;
 

@@ -38,7 +38,8 @@ public class NodeCipher : IProposalSealer
             Keys.Set(id, _kek.Unwrap(key.Wrapped.AsSpan()));
         _createNonces = epoch => parts.Nonces(Identity.Id16, epoch, parts.WriteCeiling);
         _storageNonces = _createNonces(EpochOf(_sidecar, Purpose.Storage));
-        _raftNonces = _createNonces(EpochOf(_sidecar, Purpose.Raft));
+        _raftNonces =
+            _createNonces(parts.IgnoresEarlyRaftEpoch && !IsActive ? (ushort)0 : EpochOf(_sidecar, Purpose.Raft));
         Values = new ValueSealer(Keys, parts.Compresses);
         Publish(_sidecar);
     }
@@ -75,8 +76,8 @@ public class NodeCipher : IProposalSealer
     /// <summary>
     /// Sets the epoch of this process life, on a node that has no keys yet and so has sealed nothing.
     /// </summary>
-    internal void BeginEpoch(ushort epoch) =>
-        (_storageNonces, _raftNonces) = (_createNonces(epoch), _createNonces(epoch));
+    internal void BeginEpoch(ushort epoch, bool isAfterRaftCutover) =>
+        (_storageNonces, _raftNonces) = (_createNonces(epoch), _createNonces(isAfterRaftCutover ? epoch : (ushort)0));
 
     /// <summary>The 32 bytes of a wrapped key.</summary>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.KekUnwrapFailed"/>.</exception>

@@ -41,10 +41,12 @@ internal sealed class PeerSender : IAsyncDisposable
     /// <param name="hello">Head of the stream.</param>
     /// <param name="unreachable">Called when messages were lost; must not block.</param>
     /// <param name="counters">Told of them, and of streams that ended.</param>
-    public PeerSender(string address, PeerHello hello, Action unreachable, RaftCounters counters)
+    /// <param name="redial">Null to redial within a second.</param>
+    public PeerSender(
+        string address, PeerHello hello, Action unreachable, RaftCounters counters, RedialBackoff? redial = null)
     {
         (_address, _hello, _unreachable, _counters) = (address, hello, unreachable, counters);
-        _run = Task.Run(RunAsync);
+        _run = Task.Run(() => RunAsync(redial));
     }
 
     public void Send(Message message)
@@ -62,11 +64,12 @@ internal sealed class PeerSender : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private async Task RunAsync()
+    private async Task RunAsync(RedialBackoff? redial)
     {
         var backoff = ShortestBackoff;
         while (!_stop.IsCancellationRequested)
         {
+            var dialled = Stopwatch.GetTimestamp();
             try
             {
                 using var connection = await PeerConnection.OpenAsync(_address, _hello, _stop.Token);
@@ -78,7 +81,10 @@ internal sealed class PeerSender : IAsyncDisposable
                 _counters.CountBrokenStream();
                 _counters.CountDroppedMessages(DropQueued());
                 _unreachable();
-                await Task.Delay(backoff, _stop.Token).ContinueWith(_ => { }, TaskScheduler.Default);
+                var pause = redial is null
+                    ? Task.Delay(backoff, _stop.Token)
+                    : BackOffAsync(redial, redial.Next(Stopwatch.GetElapsedTime(dialled)));
+                await pause.ContinueWith(_ => { }, TaskScheduler.Default);
                 backoff = backoff * 2 < LongestBackoff ? backoff * 2 : LongestBackoff;
             }
             catch (OperationCanceledException) when (_stop.IsCancellationRequested)
@@ -86,6 +92,24 @@ internal sealed class PeerSender : IAsyncDisposable
                 return;
             }
         }
+    }
+
+    /// <summary>Messages fail at once during the pause.</summary>
+    private async Task BackOffAsync(RedialBackoff redial, TimeSpan pause)
+    {
+        for (var start = Stopwatch.GetTimestamp(); redial.IsRetrying && Stopwatch.GetElapsedTime(start) < pause;)
+        {
+            await Task.Delay(ShortestBackoff, _stop.Token);
+            redial.ResetIfRemoved();
+            if (DropQueued() is > 0 and var dropped)
+            {
+                _counters.CountDroppedMessages(dropped);
+                _unreachable();
+            }
+        }
+
+        if (!redial.IsRetrying)
+            await _queue.Reader.WaitToReadAsync(_stop.Token);
     }
 
     /// <summary>

@@ -38,6 +38,9 @@ public sealed class PeerTransport : IPeerTransport, IAsyncDisposable
         _snapshots = new SnapshotReceiver(snapshotDirectory);
     }
 
+    /// <summary>Makes the backoff for a peer; null for the short one of the reference profile.</summary>
+    internal Func<ulong, RedialBackoff>? Redial { get; init; }
+
     /// <summary>Takes the streams of other nodes at the endpoint.</summary>
     public void MapTo(KestrelEndpoint endpoint)
     {
@@ -74,7 +77,9 @@ public sealed class PeerTransport : IPeerTransport, IAsyncDisposable
     }
 
     private Lazy<PeerSender> CreateSender((ulong Peer, string Address) to) =>
-        new(() => new PeerSender(to.Address, new PeerHello(PeerHello.Messages, _self, to.Peer, _electionMs), () => _receiver.PeerUnreachable(to.Peer), _counters));
+        new(() => new PeerSender(
+            to.Address, new PeerHello(PeerHello.Messages, _self, to.Peer, _electionMs),
+            () => _receiver.PeerUnreachable(to.Peer), _counters, Redial?.Invoke(to.Peer)));
 
     private async Task ServeAsync(ConnectionContext connection)
     {

@@ -88,6 +88,19 @@ public sealed class UpstreamNodeDefectsTests
     }
 
     [Test]
+    public async Task A_start_before_the_raft_cutover_ignores_the_raft_epoch_in_the_sidecar()
+    {
+        await BootstrapAsync("U-52");
+        await _cluster.StopAsync(0);
+        var sidecar = _rollout.Sidecar(0);
+        new SidecarFile(_cluster.SidecarPath(0)).Write(sidecar.WithKey(2, sidecar.Keys[2] with { LocalEpoch = 8 }));
+
+        await _cluster.StartAsync(0);
+
+        Assert.That(_cluster[0].Cipher!.PinnedEpoch(Purpose.Raft), Is.Zero);
+    }
+
+    [Test]
     public async Task Failed_cutover_marker_shuts_out_writes_until_a_cutover_succeeds()
     {
         await BootstrapAsync("U-09");

@@ -55,10 +55,7 @@ internal sealed class OldRegistrationRetried() : Defect("old-registration-retrie
                 return base.ProposeAsync(payload, kind, cancellationToken, leadTerm);
             }
 
-            throw new ProposalsFullException(
-                "kv: raft payload wrap: raft envelope runtime: writer registration not committed for raft dek_id "
-                + $"{cipher.Sidecar.ActiveRaft} local_epoch {writer.LocalEpoch}: store: storage envelope active but "
-                + "writer not yet registered; refusing to emit nonce before registration");
+            throw new ProposalsFullException(UnregisteredWriter.Format(cipher.Sidecar.ActiveRaft, writer.LocalEpoch));
         }
     }
 }

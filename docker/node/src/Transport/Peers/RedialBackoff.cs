@@ -1,0 +1,31 @@
+namespace Elastickv.Node.Transport.Peers;
+
+/// <summary>How upstream redials a peer: gRPC's default backoff, which starts at 1 s and grows up to 120 s.</summary>
+/// <param name="isMember">Whether the peer is in the group. One that was removed is dialled afresh.</param>
+/// <param name="random">The source of jitter.</param>
+internal sealed class RedialBackoff(Func<bool> isMember, Random random)
+{
+    private const double Multiplier = 1.6, Jitter = 0.2, MaxSeconds = 120;
+
+    /// <summary>A proxy in front of a closed port accepts a connection, and ends it within this time.</summary>
+    private static readonly TimeSpan RefusalTime = TimeSpan.FromMilliseconds(200);
+
+    private int _refusals;
+
+    /// <summary>Whether dials go on by themselves. Otherwise the next one waits for a message.</summary>
+    public bool IsRetrying => _refusals > 0;
+
+    /// <summary>The pause after a connection, or an attempt at one, that ended after so long.</summary>
+    public TimeSpan Next(TimeSpan lasted)
+    {
+        _refusals = lasted < RefusalTime ? _refusals + 1 : 0;
+
+        // The first may have been a reset of a good connection.
+        if (_refusals < 2)
+            return TimeSpan.Zero;
+        var seconds = Math.Min(Math.Pow(Multiplier, _refusals - 2), MaxSeconds);
+        return TimeSpan.FromSeconds(seconds * (1 + (Jitter * ((2 * random.NextDouble()) - 1))));
+    }
+
+    public void ResetIfRemoved() => _refusals = isMember() ? _refusals : 0;
+}
