@@ -86,7 +86,7 @@ repro: build ## List the scenarios and planted defects that make repro-NAME can 
 	@$(JEPSEN) defects
 
 repro-%: build ## Run one scenario, or one planted defect in its scenario; NODE_BINARY or IMAGE tests your node for that bug
-	@$(JEPSEN) scenario $* $(run)
+	@$(JEPSEN) scenario $* $(if $(filter soak,$*),$(call option,--time-limit,TIME_LIMIT)) $(run)
 
 # Options of a campaign: SEED, GENERATOR and NO_SCENARIOS are for nightly only.
 campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) \
@@ -150,6 +150,13 @@ lint: ## Run the C# analyzers, and lint the shell scripts, the Go and the JavaSc
 
 docs: build ## Regenerate docs/faults.md, docs/scenarios.md and the JSON Schemas
 	@$(JEPSEN) docs docs
+
+.PHONY: cost
+cost: build ## Check the cost of encryption, or of a change AGAINST its base; DURATION=5m, COST_BUDGET="write-cpu=15", OUTPUT=DIR
+	@$(JEPSEN) bench node --verdict $(call option,--node-binary,NODE_BINARY) $(call option,--image,IMAGE) \
+	  $(call option,--against,AGAINST) $(call option,--duration,DURATION) $(call each,--budget,$(value COST_BUDGET)) \
+	  $(call option,--output,OUTPUT) $(call option,--defect,DEFECT) $(call switch,--no-encryption,NO_ENCRYPTION) \
+	  $(call each,--node-arg,$(value NODE_ARG)) $(call each,--node-env,$(node_env))
 
 bench: build ## Benchmark the node, the checkers, the disk scan, the check of a run and, if Chromium is installed, the web pages
 	@$(JEPSEN) bench node

@@ -84,6 +84,10 @@ on:
         description: How many clusters each machine runs side by side
         type: number
         default: 1
+      soak:
+        description: Whether the 45-minute soak runs too, as a job of its own
+        type: boolean
+        default: false
       baseline:
         description: The folder of an earlier campaign to compare with. The default is this workflow's previous result.
         type: string
@@ -150,6 +154,10 @@ on:
         description: How many machines share the campaign
         type: number
         default: 4
+      soak:
+        description: Whether the 45-minute soak runs too, as a job of its own
+        type: boolean
+        default: false
 jobs:
   nightly:
     uses: ./.github/workflows/campaign.yml
@@ -176,6 +184,32 @@ jobs:
       shards: ${{ fromJSON(inputs.shards) }}
       jobs: ${{ inputs.jobs || 1 }}
       baseline: ${{ inputs.baseline }}
+      registry: ${{ inputs.registry }}
+      registry-username: ${{ inputs.registry-username }}
+      suite: ${{ inputs.suite }}
+    secrets:
+      suite-token: ${{ secrets.suite-token }}
+      archive: ${{ secrets.archive }}
+      registry-password: ${{ secrets.registry-password }}
+  soak:
+    if: inputs.soak
+    uses: ./.github/workflows/campaign.yml
+    with:
+      campaign: soak
+      name: ${{ inputs.name || 'nightly' }}-soak
+      image: ${{ inputs.image }}
+      binary: ${{ inputs.binary }}
+      artifact: ${{ inputs.artifact }}
+      source: ${{ inputs.source }}
+      commit: ${{ inputs.commit }}
+      known-issues: ${{ inputs.known-issues }}
+      accept-known: ${{ inputs.accept-known }}
+      against: none
+      drop-known: ${{ inputs.drop-known }}
+      node-args: ${{ inputs.node-args }}
+      node-env: ${{ inputs.node-env }}
+      kek-service: ${{ inputs.kek-service }}
+      allow-skip: ${{ inputs.allow-skip }}
       registry: ${{ inputs.registry }}
       registry-username: ${{ inputs.registry-username }}
       suite: ${{ inputs.suite }}

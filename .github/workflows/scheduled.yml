@@ -19,6 +19,7 @@ jobs:
       name: reference-node
       source: ""
       known-issues: ""
+      soak: true
   checks:
     runs-on: ubuntu-latest
     timeout-minutes: 180
