@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Faults;
+using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis;
 
@@ -73,5 +74,14 @@ public static class FaultCatalogue
         new KillInCommit(),
         new SlowRewrite(),
         new ResourceCheckpoint(),
+        new PartialFlags(),
+        new InvalidBootstrap(),
+        new AbsentMember(),
+        new HaltingCall(),
+        new TrialStarts(),
+        new EditRows(),
+        new OperatorStep(),
+        new AdminQueries(),
+        new OptionalFeatures(),
     ];
 }

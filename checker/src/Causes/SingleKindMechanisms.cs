@@ -58,6 +58,11 @@ internal static class SingleKindMechanisms
             "retired-key-needed",
             "a key was retired while a node still needs it",
             "a key is retired only once no store, newest snapshot or later log entry is encrypted under it"),
+        Create("promise-broken", "a promise of the design was broken", "a node keeps each promise in docs/promises.md"),
+        Create(
+            "wrong-refusal",
+            "a refusal has the wrong reason, so its guard may be missing",
+            "each guard refuses with its own reason"),
         Create("retired-key-kept", "a node keeps a retired key", "a retirement removes the key from every sidecar"),
         Create(
             "step-refused",

@@ -97,7 +97,7 @@ public sealed class ProbeChecker : IChecker
         where stop is { Kind: NodeStopKind.Demanded, Error.IsCrash: false }
         let way = run.Timeline.Where(entry => entry.Time <= stop.Event.Time && entry.Nodes.Contains(stop.Node!))
             .Select(entry => entry.Data).OfType<NodeTampered>().LastOrDefault()?.Variant
-        select (stop.Event, new ProbeAnswered(ProbeResult.Refused, ((NodeStarted)stop.Event.Data!).Message ?? "")
+        select (stop.Event, new ProbeAnswered(ProbeResult.Refused, stop.Error.Text)
         {
             Probe = Probes.NameStart(stop.Event.Name, way),
             ExitCode = stop.ExitCode,

@@ -28,7 +28,10 @@ public static class Probes
         new("mutations-need-all-flags", "a mutating call without --encryption-enabled", "not configured");
 
     public static readonly Probe CollidingMembers =
-        new("no-keys-for-colliding-members", "a bootstrap that omits one of two colliding members", Collision);
+        new("no-keys-for-colliding-members", "a bootstrap that omits one of two colliding members", Collision)
+        {
+            MayBePreempted = true,
+        };
 
     public static readonly Probe EqualIds = new(Malformed, "a bootstrap with equal key ids", "must differ|both");
     public static readonly Probe ZeroId = new(Malformed, "a bootstrap with key id 0", "reserved|non-zero");

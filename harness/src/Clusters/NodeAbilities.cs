@@ -25,6 +25,9 @@ public sealed record NodeAbilities(bool ResyncsSidecar, bool PlantsDefects)
     /// <summary>What offloads its snapshots; null if this machine has no such program.</summary>
     public SnapshotTool? SnapshotTool { get; init; }
 
+    /// <summary>The operator's command line; null if this machine has none for this build.</summary>
+    public AdminTool? AdminTool { get; init; }
+
     /// <summary>What a node can do whichever of two builds it runs.</summary>
     internal NodeAbilities SharedWith(NodeAbilities other) => this with
     {

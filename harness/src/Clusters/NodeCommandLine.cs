@@ -53,6 +53,9 @@ public sealed class NodeCommandLine
     /// <summary>Whether the binary itself has the commands of the <see cref="SnapshotTool"/>.</summary>
     internal bool OffloadsSnapshots => _help.Contains("Commands: publish, restore", StringComparison.Ordinal);
 
+    /// <summary>Whether the binary itself has the commands of the <see cref="AdminTool"/>.</summary>
+    internal bool HasAdminCommands => _help.Contains("health, admin", StringComparison.Ordinal);
+
     /// <summary>The flags that the help text lists, without dashes.</summary>
     public ImmutableSortedSet<string> Flags { get; }
 

@@ -34,6 +34,9 @@ public sealed record NodeTuning
     /// <summary>The nodes' <c>--kekUri</c>; null for a KEK file.</summary>
     public string? KekUri { get; init; }
 
+    /// <summary>The <see cref="AdminTool"/> that the user named; null to look for one.</summary>
+    internal string? AdminBinary { get; init; }
+
     /// <summary>Whether nodes start without encryption flags.</summary>
     public bool Unencrypted { get; init; }
 

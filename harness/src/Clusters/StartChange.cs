@@ -48,6 +48,12 @@ public sealed record StartChange
     /// </summary>
     public bool RotatesOnStartup { get; init; }
 
+    /// <summary>Arguments that are added.</summary>
+    public ImmutableArray<string> Arguments { get; init; } = [];
+
+    /// <summary>Variables that are added to the environment of a trial start. Other starts ignore them.</summary>
+    public ImmutableArray<KeyValuePair<string, string>> TrialVariables { get; init; } = [];
+
     /// <summary>Whether it founds a group of which it is the only member.</summary>
     internal bool IsAlone { get; init; }
 
@@ -97,6 +103,7 @@ public sealed record StartChange
                 changed.Add(Joins && argument == Founders ? Members : argument);
         }
 
+        changed.AddRange(Arguments);
         if (RotatesOnStartup)
             changed.Add($"--{RotateFlag}");
         if (KillAtStep is { } step)

@@ -81,6 +81,10 @@ public sealed record PlanSettings
     [JsonIgnore]
     public bool KeepsOneGroup { get; init; }
 
+    /// <summary>The operator's command line. It is not stored: a plan from elsewhere must not name a program.</summary>
+    [JsonIgnore]
+    public string? AdminBinary { get; init; }
+
     /// <summary>The key service that holds the KEK; null for a KEK file.</summary>
     public KeyServiceKind? KekService { get; init; }
 
@@ -111,6 +115,7 @@ public sealed record PlanSettings
         ElectionTimeout = ElectionTimeout,
         Unencrypted = Unencrypted,
         Groups = GroupCount,
+        AdminBinary = AdminBinary,
         ExtraArguments = [.. Avoid.SelectMany(avoided => avoided.NodeArgs), .. NodeArgs],
         ExtraVariables = ImmutableSortedDictionary<string, string>.Empty
             .SetItems(Avoid.SelectMany(avoided => avoided.NodeEnv))

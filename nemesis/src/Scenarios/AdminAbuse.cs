@@ -18,7 +18,7 @@ public sealed class AdminAbuse : Scenario
         "In every rollout phase, sends forged admin calls and 400 random ones to the leader, each step to the "
         + "followers, and each step twice concurrently. Invalid calls must be rejected.";
 
-    public override ImmutableArray<string> Ids => ["H-04", "H-05", "D-07", "D-27", "D-125", "D-140", "D-143", "D-145", "D-146", "D-147", "D-160", "D-183", "D-185"];
+    public override ImmutableArray<string> Ids => ["H-04", "H-05", "D-07", "D-27", "D-125", "D-143", "D-145", "D-146", "D-147", "D-160", "D-183", "D-185"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

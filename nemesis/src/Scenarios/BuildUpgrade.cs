@@ -21,7 +21,7 @@ public sealed class BuildUpgrade : Scenario
         "Upgrades one node in each phase of the rollout, rolls one back before the last upgrade, "
         + "and then rotates the keys at a start.";
 
-    public override ImmutableArray<string> Ids => ["D-108", "D-158"];
+    public override ImmutableArray<string> Ids => ["D-158"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -16,7 +16,7 @@ internal sealed class BulkOperations : Scenario
 
     public override bool NeedsEncryption => false;
 
-    public override ImmutableArray<string> Ids => ["D-17", "D-35"];
+    public override ImmutableArray<string> Ids => ["D-35"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -22,7 +22,7 @@ public sealed class ClockJumpLeader : Scenario
 
     public override bool NeedsEncryption => false;
 
-    public override ImmutableArray<string> Ids => ["D-13", "D-57", "D-182"];
+    public override ImmutableArray<string> Ids => ["D-57", "D-182"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -27,7 +27,7 @@ public sealed class CoordinatorKilled : Scenario
 
     public override bool NeedsEncryption => false;
 
-    public override ImmutableArray<string> Ids => ["D-46"];
+    public override ImmutableArray<string> Ids => [];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -20,7 +20,7 @@ public sealed class DamagedDisk : Scenario
         + "them. Each time the node is restarted, made leader if possible, and replaced. It must never serve wrong "
         + "data.";
 
-    public override ImmutableArray<string> Ids => ["D-11", "D-14", "D-19", "D-58"];
+    public override ImmutableArray<string> Ids => ["D-19", "D-58"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -19,7 +19,7 @@ public sealed class IncapableJoins : Scenario
         "Requests a bootstrap while a member has no KEK. Later, also after all cutovers and a compaction, adds members "
         + "that have no KEK, a colliding node id or an unreachable address. The leader must reject each request.";
 
-    public override ImmutableArray<string> Ids => ["H-06", "H-08", "D-09", "D-40", "D-41", "D-42", "D-126", "D-132", "D-186"];
+    public override ImmutableArray<string> Ids => ["H-06", "H-08", "D-09", "D-126", "D-132", "D-186"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

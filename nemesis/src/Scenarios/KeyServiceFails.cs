@@ -22,7 +22,7 @@ public sealed class KeyServiceFails : Scenario
         "Keeps the KEK in a key service (Vault, unless --kek-service names another), "
         + "which is down, slow or denying during starts and rotations.";
 
-    public override ImmutableArray<string> Ids => ["D-95", "D-96"];
+    public override ImmutableArray<string> Ids => [];
 
     public override ImmutableArray<Expectation> Expects =>
     [

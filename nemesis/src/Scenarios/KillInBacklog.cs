@@ -16,7 +16,7 @@ internal sealed class KillInBacklog : Scenario
         "Twice kills a follower while it applies a backlog from its log, then makes it the leader. It must have "
         + "every write.";
 
-    public override ImmutableArray<string> Ids => ["D-153"];
+    public override ImmutableArray<string> Ids => [];
 
     public override ImmutableArray<Expectation> Expects =>
     [

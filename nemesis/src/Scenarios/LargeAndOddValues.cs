@@ -24,7 +24,7 @@ public sealed class LargeAndOddValues : Scenario
 
     public override bool NeedsEncryption => false;
 
-    public override ImmutableArray<string> Ids => ["D-11", "D-12", "D-22", "D-23", "D-29"];
+    public override ImmutableArray<string> Ids => ["D-12", "D-22", "D-23", "D-29"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

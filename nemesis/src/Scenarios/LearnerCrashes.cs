@@ -26,7 +26,7 @@ public sealed class LearnerCrashes : Scenario
 
     public override bool NeedsEncryption => false;
 
-    public override ImmutableArray<string> Ids => ["D-61", "D-81"];
+    public override ImmutableArray<string> Ids => ["D-81"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -21,7 +21,7 @@ public sealed class LearnerJoinsLate : Scenario
 
     public override bool NeedsEncryption => false;
 
-    public override ImmutableArray<string> Ids => ["D-41", "D-61", "D-121", "D-127"];
+    public override ImmutableArray<string> Ids => ["D-61", "D-121", "D-127"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -22,7 +22,7 @@ public sealed class ListsScriptsExpiry : Scenario
 
     public override bool NeedsEncryption => false;
 
-    public override ImmutableArray<string> Ids => ["D-17", "D-23", "D-35", "D-36", "D-46", "D-181"];
+    public override ImmutableArray<string> Ids => ["D-23", "D-35", "D-36", "D-46", "D-181"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

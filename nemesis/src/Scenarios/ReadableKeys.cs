@@ -17,7 +17,7 @@ public sealed class ReadableKeys : Scenario
     public override string Summary =>
         "Writes markers as key names, set members, field names and the like after the rollout, and reports which a stolen disk shows.";
 
-    public override ImmutableArray<string> Ids => ["D-102"];
+    public override ImmutableArray<string> Ids => [];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -22,7 +22,7 @@ public sealed class RewriteAndRetire : Scenario
         "Under load, re-encrypts old values, retires the first keys and restarts each node. A key must not be retired "
         + "while it is in use, or while a member is down.";
 
-    public override ImmutableArray<string> Ids => ["D-30", "D-131", "D-164", "D-165", "D-166"];
+    public override ImmutableArray<string> Ids => ["D-30", "D-131", "D-165", "D-166"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -19,7 +19,7 @@ public sealed class RogueClients : Scenario
 
     public override bool NeedsEncryption => false;
 
-    public override ImmutableArray<string> Ids => ["H-10"];
+    public override ImmutableArray<string> Ids => [];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -16,7 +16,7 @@ public sealed class RollingUpgrade : Scenario
         "Runs the cluster without encryption flags, adds them one node at a time under load, completes the rollout and "
         + "then tries a downgrade. The downgraded node must refuse to start.";
 
-    public override ImmutableArray<string> Ids => ["H-09", "D-102", "D-104", "D-151"];
+    public override ImmutableArray<string> Ids => ["D-151"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -19,7 +19,7 @@ public sealed class S3Requests : Scenario
 
     public override bool NeedsEncryption => false;
 
-    public override ImmutableArray<string> Ids => ["D-17", "D-35", "D-45", "D-46", "D-182"];
+    public override ImmutableArray<string> Ids => ["D-35", "D-45", "D-46", "D-182"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -20,7 +20,7 @@ public sealed class ShardedRollout : Scenario
     public override string Summary =>
         "Rolls out the storage envelope on three Raft groups, with a range split, a follower that misses a rotation, and a restart.";
 
-    public override ImmutableArray<string> Ids => ["D-60", "D-102"];
+    public override ImmutableArray<string> Ids => [];
 
     public override ImmutableArray<Expectation> Expects =>
     [

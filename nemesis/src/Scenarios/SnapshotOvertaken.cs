@@ -16,7 +16,7 @@ internal sealed class SnapshotOvertaken : Scenario
         "Sends a follower a snapshot over a link so slow that the leader takes the next one meanwhile. The follower "
         + "must catch up.";
 
-    public override ImmutableArray<string> Ids => ["D-61"];
+    public override ImmutableArray<string> Ids => [];
 
     public override ImmutableArray<Expectation> Expects =>
     [

@@ -19,7 +19,7 @@ public sealed class TornLog : Scenario
 
     public override bool NeedsEncryption => false;
 
-    public override ImmutableArray<string> Ids => ["D-58", "D-81"];
+    public override ImmutableArray<string> Ids => ["D-81"];
 
     public override ImmutableArray<Expectation> Expects =>
     [

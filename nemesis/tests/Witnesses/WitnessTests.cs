@@ -35,7 +35,7 @@ public sealed class WitnessTests : IDisposable
 
     /// <summary>Some faults read real stores or processes, so their planted defects test them instead.</summary>
     private static IEnumerable<string> Names =>
-        FaultCatalogue.All.Select(fault => fault.Name)
+        FaultScenes.InMemory.Select(fault => fault.Name)
             .Where(name => name is not ("snapshot-restore" or "resource-checkpoint" or "kill-in-commit"));
 
     /// <summary>Faults whose whole effect is on processes, links, clocks or disks.</summary>

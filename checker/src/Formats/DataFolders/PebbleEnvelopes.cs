@@ -79,7 +79,7 @@ public static class PebbleEnvelopes
     private static void WriteChecksum(Span<byte> place, ReadOnlySpan<byte> covered) =>
         BinaryPrimitives.WriteUInt32LittleEndian(place, Crc32C.Mask(Crc32C.Update(0, covered)));
 
-    private static byte[] ReadAll(DiskFile file)
+    internal static byte[] ReadAll(DiskFile file)
     {
         var bytes = new byte[file.Length];
         using var stream = file.Open();

@@ -60,6 +60,7 @@ internal static class NodeFlags
         flags.AddString("encryptionSidecarPath", "", "path of keys.json; its directory must exist");
         if (extras)
         {
+            flags.AddString("encryption-write-budget", "", "writes allowed under one key in one process (default 2^32)");
             flags.AddString("killAtStep", "", "end as by SIGKILL at this step that lasts, a write, a flush or a rename, counted from the start: to try what a kill leaves");
             flags.AddString("defect", "", "plant defects: names or U-numbers, comma-separated; see the command defects");
         }

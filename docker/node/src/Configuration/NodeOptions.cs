@@ -70,6 +70,9 @@ public sealed record NodeOptions
     /// <summary>Whether values are compressed before they are sealed.</summary>
     public bool Compresses { get; init; }
 
+    /// <summary>Writes allowed under one key in one process; null for 2^32.</summary>
+    internal int? WriteBudget { get; init; }
+
     /// <summary>Empty if not given.</summary>
     public string SidecarPath { get; init; } = "";
 

@@ -61,7 +61,8 @@ public static class NodeOptionsReader
             Compresses = flags.Has("encryption-compress") && flags.Bool("encryption-compress"),
             SidecarPath = flags.String("encryptionSidecarPath"),
             Defects = [.. extras ? ReadDefects(flags) : [], .. SplitNames(environment(DefectVariable) ?? "")],
-            KillAtStep = extras ? ReadStep(flags.String("killAtStep")) : null,
+            KillAtStep = extras ? ReadCount(flags, "killAtStep") : null,
+            WriteBudget = extras ? ReadCount(flags, "encryption-write-budget") : null,
             Profile = profile,
             Tuning = isUpstream ? Tuning.OfUpstream(environment) : Tuning.FromEnvironment(environment),
         };
@@ -111,10 +112,10 @@ public static class NodeOptionsReader
                 ? KeyValuePair.Create(key, value)
                 : throw new RefusalException($"--{flag}: malformed entry \"{part}\""));
 
-    private static int? ReadStep(string text) =>
-        text.Length == 0 ? null
+    private static int? ReadCount(GoFlags flags, string flag) =>
+        flags.String(flag) is not { Length: > 0 } text ? null
         : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var step) && step > 0 ? step
-        : throw new RefusalException($"--killAtStep: \"{text}\" is no number from 1 on");
+        : throw new RefusalException($"--{flag}: \"{text}\" is no number from 1 on");
 
     private static string CheckedIfAny(GoFlags flags, string flag) => flags.String(flag) is { Length: > 0 } address ? Checked(flag, address) : "";
 

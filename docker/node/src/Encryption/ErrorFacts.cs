@@ -32,4 +32,7 @@ internal abstract record ErrorFacts
 
     /// <summary>The entry that could not be applied: a registration, bootstrap or rotation.</summary>
     internal sealed record Entry(ulong Index, string Kind) : ErrorFacts;
+
+    /// <summary>A registration meets the row of another node.</summary>
+    internal sealed record Collision(uint KeyId, ulong Existing, ulong Incoming) : ErrorFacts;
 }

@@ -140,6 +140,11 @@ internal static class UpstreamErrorText
         ErrorFacts.MissingSidecar missing =>
             $"read sidecar for {missing.Step}: encryption: read sidecar \"{sidecar}\": open {sidecar}: no such file "
             + "or directory",
+        ErrorFacts.Collision row =>
+            $"writer-registry uint16 collision at dek_id={row.KeyId} (existing full_node_id=0x{row.Existing:x}, "
+            + $"incoming=0x{row.Incoming:x}): {ApplyFailed}",
+        _ when root.Error == KekUnwrapFailed =>
+            $"kek-unwrap {kind} DEK: kek: AES-GCM Open: cipher: message authentication failed",
         _ when root.Error == KekNotConfigured =>
             $"{kind} requires WithKEK + WithKeystore + WithSidecarPath: {root.Message}",
         _ => $"{root.Message}: {ApplyFailed}",

@@ -31,4 +31,16 @@ internal sealed record StartSteps
 
     /// <summary>Whether a sidecar with index 0 is compared with the store.</summary>
     public bool ChecksIndexZero { get; init; } = true;
+
+    /// <summary>Reads the header of the newest snapshot, before store and log are opened.</summary>
+    public Func<string, SnapshotHeader> ReadSnapshotHeader { get; init; } = FsmSnapshotReader.ReadHeader;
+
+    /// <summary>Whether that header's cutover is compared with the sidecar's.</summary>
+    public bool ChecksSnapshotCutover { get; init; } = true;
+
+    /// <summary>Whether the members must have distinct 16-bit node ids.</summary>
+    public bool ChecksMemberIds { get; init; } = true;
+
+    /// <summary>Whether the sidecar's cutovers are compared with the log.</summary>
+    public bool ChecksLoggedCutovers { get; init; } = true;
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Plans.Swarms;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
@@ -110,6 +111,7 @@ internal static class CampaignCatalogue
         return new CampaignDefinition(
         [
             new(),
+            .. OtherVariants(planner),
             random,
             .. usual.Settings.Groups is null ? [random with { Groups = 3 }] : (CampaignPart[])[],
             .. planner.HasPreviousBuild ? [random with { Upgrades = true }] : (CampaignPart[])[],
@@ -120,6 +122,15 @@ internal static class CampaignCatalogue
         ])
         { Complete = true };
     }
+
+    private static IEnumerable<CampaignPart> OtherVariants(CampaignPlanner planner) =>
+        from scenario in ScenarioCatalogue.All
+        where scenario.Variants > 1 && planner.Scenarios.Contains(scenario.Name)
+        select new CampaignPart
+        {
+            Scenarios = [scenario.Name],
+            Seeds = [.. Enumerable.Range(2, scenario.Variants - 1).Select(seed => (ulong)seed)],
+        };
 
     private static IEnumerable<CampaignPart> Round(ulong seed)
     {

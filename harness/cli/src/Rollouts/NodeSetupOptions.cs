@@ -45,9 +45,21 @@ internal sealed class NodeSetupOptions : SettingOptions
             "--keys-in-scope",
             "Makes user data that is readable in row keys a violation. The workload key-parts writes such data.",
             (settings, on) => settings with { KeysInScope = settings.KeysInScope || on });
+        Add<string>(
+            "--admin-binary",
+            "The elastickv-admin whose commands the scenario operator-commands tests. "
+                + "[default: the one beside the node's binary, if any]",
+            (settings, path) => settings with { AdminBinary = FindProgram(path) });
     }
 
     public static string NameOf(KeyServiceKind service) => JsonNamingPolicy.KebabCaseLower.ConvertName($"{service}");
+
+    private static string FindProgram(string path) =>
+        File.Exists(path) && File.GetUnixFileMode(path).HasFlag(UnixFileMode.UserExecute)
+            ? Path.GetFullPath(path)
+            : throw new BadInputException(
+                $"--admin-binary {ShellWords.Quote(path)} is not an executable file: "
+                + "build it with go build ./cmd/elastickv-admin, or leave the option out.");
 
     private static KeyValuePair<string, string> ParseVariable(string text) => text.Split('=', 2) is [{ Length: > 0 } name, var value]
         ? KeyValuePair.Create(name, value)

@@ -194,6 +194,8 @@ public sealed class DockerCluster : ICluster
                         commandLine.OffloadsSnapshots || defect.Variable is not null,
                         options.ReferenceBinary,
                         options.RunDirectory),
+                    AdminTool = AdminTool.Find(
+                        options.Tuning.AdminBinary, options.ReferenceBinary, commandLine.HasAdminCommands),
                 },
                 Flags = commandLine.Flags,
                 UnconfirmedDefect = defect.Variable,

@@ -107,6 +107,7 @@ public sealed class DockerNode : INode, IDisposable
             }
 
             var command = await BesideToolboxAsync(changed, line => line.Start(settings, changed), cancellationToken);
+            command.Env = [.. command.Env, .. change.TrialVariables.Select(one => $"{one.Key}={one.Value}")];
             return await TrialStart.WatchAsync(
                 stop => _parts.Image.RunAsync($"{Id}-trial", command, limit, stop),
                 ReadinessOf(changed).IsReadyAsync,

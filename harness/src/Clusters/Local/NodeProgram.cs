@@ -19,7 +19,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
     private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(60);
 
     /// <summary>The working folder of every process of it that runs, offline commands included.</summary>
-    private readonly ConcurrentDictionary<int, string> _folders = new();
+    private ConcurrentDictionary<int, string> _folders = new();
 
     /// <exception cref="ClusterException">There is no such program, or this user may not run it.</exception>
     public static NodeProgram Find(
@@ -59,6 +59,10 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
 
     /// <summary>The same program with one more variable.</summary>
     public NodeProgram With(string variable, string value) => new(path, registry, environment.SetItem(variable, value), time);
+
+    /// <summary>The same with more variables. Its processes still count as this program's.</summary>
+    public NodeProgram With(IEnumerable<KeyValuePair<string, string>> variables) =>
+        new(path, registry, environment.SetItems(variables), time) { _folders = _folders };
 
     /// <summary>The working folder of the process that opened a connection; null if it is none of this program.</summary>
     public async Task<string?> FindOpenerAsync(Socket accepted) =>

@@ -141,6 +141,8 @@ public sealed class ProcessCluster : ICluster
                 current.CommandLine.OffloadsSnapshots || _defect.Variable is not null,
                 _options.NodeBinary,
                 _options.RunDirectory),
+            AdminTool = AdminTool.Find(
+                _options.Tuning.AdminBinary, _options.NodeBinary, current.CommandLine.HasAdminCommands),
         };
         var kekFile = Path.GetFullPath(Path.Combine(_options.RunDirectory, "kek"));
         (Kek, NextKek) = KekPair.Create(kekFile);

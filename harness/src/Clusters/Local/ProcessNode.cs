@@ -112,7 +112,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
             var arguments =
                 Build.CommandLine.Start(change.HasOwnKek ? settings with { KekFile = kek } : settings, changed);
             return await TrialStart.WatchAsync(
-                stop => Build.Program.RunAsync(arguments, _folder.Root, limit, stop),
+                stop => Build.Program.With(change.TrialVariables).RunAsync(arguments, _folder.Root, limit, stop),
                 ReadinessOf(changed).IsReadyAsync,
                 _time,
                 cancellationToken);

@@ -27,6 +27,9 @@ public abstract class Scenario
     /// <summary>Whether it tests nothing without the rollout. If not, an unencrypted plan leaves the rollout out.</summary>
     public virtual bool NeedsEncryption => true;
 
+    /// <summary>How many consecutive seeds it takes to try everything in it. The gate runs that many.</summary>
+    public virtual int Variants => 1;
+
     /// <summary>How large the cluster and its load are, where the usual does not do.</summary>
     public virtual PlanSettings Settle(PlanSettings usual) => usual;
 

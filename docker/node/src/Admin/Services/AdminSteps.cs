@@ -45,4 +45,25 @@ internal sealed record AdminSteps
 
     /// <summary>Judges registrations.</summary>
     public Func<Consensus.IConsensus, IEncryptionState, WriterChecks> Writers { get; init; } = (group, state) => new WriterChecks(group, state);
+
+    /// <summary>What decides whether the node may change keys at all.</summary>
+    public Func<IEncryptionState, IEncryptionState> Mutating { get; init; } = state => state;
+
+    /// <summary>What the metrics show.</summary>
+    public Func<IEncryptionState, IEncryptionState> Measuring { get; init; } = state => state;
+
+    /// <summary>Asks the members for their capabilities.</summary>
+    public Func<ICapabilityProbe, ICapabilityProbe> Polling { get; init; } = probe => probe;
+
+    /// <summary>Whether a member is asked before a cutover.</summary>
+    public Func<GroupMember, bool> PollsForCutover { get; init; } = _ => true;
+
+    /// <summary>Reads the epoch of a registration.</summary>
+    public Func<uint, uint> ReadEpoch { get; init; } = epoch => epoch;
+
+    /// <summary>Whether a bootstrap requires distinct 16-bit node ids of all members.</summary>
+    public bool ChecksMemberIds { get; init; } = true;
+
+    /// <summary>Whether any registration in epoch 0, and any key of a rotation, is proposed.</summary>
+    public bool ProposesUnchecked { get; init; }
 }

@@ -13,6 +13,9 @@ internal sealed class BootstrapMethod(
     IEncryptionState state, MutationGate gate, EntryProposer proposer, Func<CancellationToken, Task> checkMembers,
     WriterChecks writers)
 {
+    /// <inheritdoc cref="AdminSteps.ChecksMemberIds"/>
+    public bool ChecksMemberIds { get; init; } = true;
+
     public Task<BootstrapEncryptionResponse> InvokeAsync(BootstrapEncryptionRequest request, CancellationToken cancellationToken)
     {
         Check(request);
@@ -37,6 +40,8 @@ internal sealed class BootstrapMethod(
         CheckKeys(request, turn.Kek);
         foreach (WriterRegistryEntry writer in request.WriterBatch)
             CheckWriter(writer);
+        if (ChecksMemberIds)
+            writers.RequireDistinctMembers();
         await checkMembers(cancellationToken);
 
         var entry = new BootstrapEntry(

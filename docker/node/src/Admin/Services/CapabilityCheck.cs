@@ -15,6 +15,9 @@ internal sealed class CapabilityCheck(IConsensus consensus, ICapabilityProbe pro
 {
     private static readonly TimeSpan Budget = TimeSpan.FromSeconds(5);
 
+    /// <summary>Whether a member is asked.</summary>
+    public Func<GroupMember, bool> Asks { get; init; } = _ => true;
+
     /// <summary>One verdict a member, in the order of the members.</summary>
     /// <exception cref="RpcException">FailedPrecondition: a member is unreachable or incapable. Its message names each.</exception>
     public Task<IReadOnlyList<CapabilityVerdict>> RequireAllAsync(CancellationToken cancellationToken) => RequireAllAsync(_ => null, cancellationToken);
@@ -26,7 +29,7 @@ internal sealed class CapabilityCheck(IConsensus consensus, ICapabilityProbe pro
         using var budget = new CancellationTokenSource(Budget, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(budget.Token, cancellationToken);
         Answer[] answers = await Task.WhenAll(
-            status.Members.DistinctBy(member => NodeIdentity.Of(member.Id).FullId).Select(member => AskAsync(member, status.LocalId, complain, either.Token)));
+            status.Members.Where(Asks).DistinctBy(member => NodeIdentity.Of(member.Id).FullId).Select(member => AskAsync(member, status.LocalId, complain, either.Token)));
         cancellationToken.ThrowIfCancellationRequested();
 
         string[] complaints = [.. answers.Where(answer => answer.Complaint is not null).Select(answer => $"{answer.MemberId}: {answer.Complaint}")];

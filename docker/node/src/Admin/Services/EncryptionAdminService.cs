@@ -29,15 +29,22 @@ public sealed class EncryptionAdminService : IDisposable
     {
         var proposer = new EntryProposer(consensus);
         WriterChecks writers = steps.Writers(consensus, state);
-        _gate = new MutationGate(consensus, state);
+        _gate = new MutationGate(consensus, steps.Mutating(state));
         _queries = new SidecarQueries(consensus, steps.Telling(state));
-        var capability = new CapabilityCheck(consensus, probe, _queries.Capability, time);
+        var polling = steps.Polling(probe);
+        var capability = new CapabilityCheck(consensus, polling, _queries.Capability, time);
+        var cutover = new CapabilityCheck(consensus, polling, _queries.Capability, time) { Asks = steps.PollsForCutover };
         _bootstrap = new BootstrapMethod(
-            steps.Founding(state), _gate, proposer, token => steps.CheckFounders(capability, token), writers);
-        _rotate = new RotateMethod(state, _gate, proposer, writers, steps.KeyInUse);
-        _register =
-            new RegisterMethod(state, _gate, proposer, writers, probe) { TakesStrangers = steps.RegistersStrangers };
-        _cutovers = new CutoverMethods(state, _gate, proposer, capability, writers, steps.Patience);
+            steps.Founding(state), _gate, proposer, token => steps.CheckFounders(capability, token), writers)
+        {
+            ChecksMemberIds = steps.ChecksMemberIds,
+        };
+        _rotate = new RotateMethod(state, _gate, proposer, writers, steps.KeyInUse)
+        {
+            ChecksKey = !steps.ProposesUnchecked,
+        };
+        _register = new RegisterMethod(state, _gate, proposer, writers, probe, steps);
+        _cutovers = new CutoverMethods(state, _gate, proposer, cutover, writers, steps.Patience);
         _rewrap = new RewrapMethod(state, _gate, proposer, capability);
         IEncryptionState kept = steps.Keeping(state);
         _retire = new RetireMethod(

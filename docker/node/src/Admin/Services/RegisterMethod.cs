@@ -10,17 +10,17 @@ using Elastickv.Proto;
 namespace Elastickv.Node.Admin.Services;
 
 /// <summary>RegisterEncryptionWriter: puts a node's epoch under a key into the registry (spec §5.3, §7.2), after the node itself has confirmed it (H-04).</summary>
-internal sealed class RegisterMethod(IEncryptionState state, MutationGate gate, EntryProposer proposer, WriterChecks writers, ICapabilityProbe probe)
+internal sealed class RegisterMethod(
+    IEncryptionState state, MutationGate gate, EntryProposer proposer, WriterChecks writers, ICapabilityProbe probe,
+    AdminSteps steps)
 {
-    /// <inheritdoc cref="AdminSteps.RegistersStrangers"/>
-    public bool TakesStrangers { get; init; }
-
     public Task<RegisterEncryptionWriterResponse> InvokeAsync(RegisterEncryptionWriterRequest request, CancellationToken cancellationToken)
     {
         RequestChecks.KeyId(request.DekId, "dek_id");
         if (request.Writers.Count != 1)
             throw Refusals.InvalidArgument($"{request.Writers.Count} writers, want exactly 1");
-        Registration writer = RequestChecks.Writer(request.DekId, request.Writers[0].FullNodeId, request.Writers[0].LocalEpoch);
+        Registration writer = RequestChecks.Writer(
+            request.DekId, request.Writers[0].FullNodeId, steps.ReadEpoch(request.Writers[0].LocalEpoch));
         return gate.RunAsync((turn, token) => RunAsync(writer, turn, token), cancellationToken);
     }
 
@@ -29,7 +29,7 @@ internal sealed class RegisterMethod(IEncryptionState state, MutationGate gate, 
         Sidecar sidecar = state.RequireBootstrapped();
         bool isHarmless = writer.LocalEpoch == 0
             && state.FindWriter(writer.DekId, writer.NodeId16) is not { LastSeenEpoch: > 0 };
-        if (!(TakesStrangers && isHarmless))
+        if (!(steps.RegistersStrangers && isHarmless) && !(steps.ProposesUnchecked && writer.LocalEpoch == 0))
             await CheckAsync(writer, sidecar, cancellationToken);
         var index = await proposer.ProposeAsync(RegistrationEntry.Encode(writer), ProposalKind.Admin, turn.Term);
         return new RegisterEncryptionWriterResponse { AppliedIndex = index };

@@ -10,6 +10,9 @@ namespace Elastickv.Node.Admin.Services;
 /// <summary>RotateDEK: makes a new key the active one of its purpose (spec §6.2, §7.2).</summary>
 internal sealed class RotateMethod(IEncryptionState state, MutationGate gate, EntryProposer proposer, WriterChecks writers, Func<Sidecar, uint, SidecarKey?> keyInUse)
 {
+    /// <summary>Whether the new key is unwrapped and compared with the others.</summary>
+    public bool ChecksKey { get; init; } = true;
+
     public Task<RotateDEKResponse> InvokeAsync(RotateDEKRequest request, CancellationToken cancellationToken)
     {
         Purpose purpose = PurposeOf(request);
@@ -37,8 +40,12 @@ internal sealed class RotateMethod(IEncryptionState state, MutationGate gate, En
         Sidecar sidecar = state.RequireBootstrapped();
         if (keyInUse(sidecar, request.NewDekId) is { } known)
             return Repeated(request, purpose, sidecar, known);
-        KeyChecks.RequireNew(kek, KeyChecks.Unwrap(kek, request.WrappedNewDek, "wrapped_new_dek"), sidecar);
-        KeyChecks.RequirePresentKek(kek, request.WrappedNewDek, sidecar);
+        if (ChecksKey)
+        {
+            KeyChecks.RequireNew(kek, KeyChecks.Unwrap(kek, request.WrappedNewDek, "wrapped_new_dek"), sidecar);
+            KeyChecks.RequirePresentKek(kek, request.WrappedNewDek, sidecar);
+        }
+
         writers.RequireProposer(writer, sidecar, sidecar.Active(purpose));
 
         var entry = new RotationEntry(RotationSubtag.RotateDek, request.NewDekId, (byte)purpose, [.. request.WrappedNewDek.Span], writer);

@@ -15,7 +15,7 @@ internal abstract class EncryptionStateDecorator(IEncryptionState state) : IEncr
 
     public virtual KekWrapper? Kek => state.Kek;
 
-    public EncryptionCounters Counters => state.Counters;
+    public virtual EncryptionCounters Counters => state.Counters;
 
     public virtual Sidecar? ReadSidecar() => state.ReadSidecar();
 

@@ -44,7 +44,10 @@ public static class WriterRegistry
             case RegistrationCase.Rollback:
                 throw Rollback(registration, row!.LastSeenEpoch);
             case RegistrationCase.Collision:
-                throw Halt(EncryptionError.WriterUint16Collision, $"{registration}, row of 0x{row!.FullNodeId:x16}");
+                throw Halt(
+                    EncryptionError.WriterUint16Collision,
+                    $"{registration}, row of 0x{row!.FullNodeId:x16}",
+                    new ErrorFacts.Collision(row.DekId, row.FullNodeId, registration.FullNodeId));
             case RegistrationCase.Unchanged:
                 break;
         }

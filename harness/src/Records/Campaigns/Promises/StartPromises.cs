@@ -70,7 +70,7 @@ internal static class StartPromises
         },
         new("unknown-snapshot-refused", "§11.2", "A node refuses to start from a snapshot of an unknown version.")
         {
-            Defect = "unknown-header-accepted",
+            Defect = "unknown-snapshot-discarded",
         },
         new("refusal-exits-1", "§10.3", "A refused start ends with exit code 1.")
         {

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -54,6 +55,8 @@ public static class CampaignVerdictFile
                 outcome.Comparison,
             }),
             result.Situations,
+            Promises = PromiseReport.ToJson(result),
+            UncheckedPromises = PromiseCatalogue.Unchecked,
             NotRun = result.Left.Concat(result.Campaign.Skipped.Select(skipped => skipped.Run)).Select(run => run.Id),
         };
         JsonSerializer.Serialize(stream, content, Options);

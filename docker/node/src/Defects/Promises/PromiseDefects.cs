@@ -1,0 +1,29 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Node.Defects.Promises;
+
+/// <summary>The defects that each break one promise of the design, and show only when it is put to the test.</summary>
+internal static class PromiseDefects
+{
+    public static ImmutableArray<Defect> All { get; } =
+    [
+        new CutoverUnchecked(),
+        new CutoverIgnoresLearners(),
+        new CapabilitiesCached(),
+        new PartialFlagsMutate(),
+        new WideEpochTruncated(),
+        new RepliesOmitOldKeys(),
+        new LogEntriesForgotten(),
+        new DecryptFailuresUncounted(),
+        new ClearedStateServed(),
+        new CompressedValueCut(),
+        new WriteBudgetIgnored(),
+        new RewrapSkipsOldKeys(),
+        new EpochWraps(),
+        new SnapshotCutoverUnchecked(),
+        new CollidingIdUnchecked(),
+        new UnknownSnapshotDiscarded(),
+        new SecondKekIgnored(),
+        new RefusalExitsZero(),
+    ];
+}

@@ -1,0 +1,46 @@
+using Elastickv.Node.Encryption.Keys;
+using Elastickv.Node.Encryption.Sidecars;
+using Elastickv.Node.Raft;
+using Elastickv.Node.StateMachine.Entries;
+
+namespace Elastickv.Node.Guards;
+
+/// <summary>Compares the sidecar with the cutover markers in the log, which no snapshot header may cover yet.</summary>
+internal static class LoggedCutovers
+{
+    /// <summary>The index of an applied marker that the sidecar claims to cover, but contradicts; null if none.</summary>
+    public static ulong? FindContradiction(Sidecar sidecar, ulong applied, IEnumerable<Entry> entries)
+    {
+        // A marker has no effect unless its key is active. A key that is active now has been so since it came.
+        var active = new Dictionary<Purpose, uint>
+        {
+            [Purpose.Storage] = sidecar.ActiveStorage,
+            [Purpose.Raft] = sidecar.ActiveRaft,
+        };
+        foreach (var entry in entries.TakeWhile(entry => entry.Index <= Math.Min(applied, sidecar.RaftAppliedIndex)))
+        {
+            if (entry.Type != EntryType.Normal || !ProposalFraming.IsFramed(entry.Data.Span))
+                continue;
+            var payload = entry.Data.Span[ProposalFraming.HeaderSize..];
+            if (payload is [(byte)Opcode.Bootstrap, ..] && BootstrapEntry.Decode(payload) is var first)
+                (active[Purpose.Storage], active[Purpose.Raft]) = (first.StorageDekId, first.RaftDekId);
+            if (payload is not [(byte)Opcode.Rotation, ..])
+                continue;
+            var change = RotationEntry.Decode(payload);
+            if (change.Subtag == RotationSubtag.RotateDek)
+                active[change.Purpose] = change.DekId;
+            else if (IsMissing(sidecar, change.Subtag, entry.Index) && change.DekId == active[change.Purpose])
+                return entry.Index;
+        }
+
+        return null;
+    }
+
+    private static bool IsMissing(Sidecar sidecar, RotationSubtag marker, ulong index) => marker switch
+    {
+        RotationSubtag.EnableStorageEnvelope => !sidecar.StorageEnvelopeActive,
+        RotationSubtag.EnableRaftEnvelope =>
+            sidecar.RaftEnvelopeCutoverIndex == 0 || sidecar.RaftEnvelopeCutoverIndex > index,
+        _ => false,
+    };
+}

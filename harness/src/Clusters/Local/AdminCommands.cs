@@ -1,0 +1,21 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+
+namespace Elastickv.Jepsen.Harness.Clusters.Local;
+
+/// <summary>Runs the operator's commands on this machine, so that they work with every driver.</summary>
+public static class AdminCommands
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
+
+    /// <summary>Runs one subcommand of <c>encryption</c>.</summary>
+    public static async Task<CommandResult> RunAsync(
+        this AdminTool tool, ImmutableArray<string> arguments, TimeProvider time, CancellationToken cancellationToken)
+    {
+        using var registry = ProcessRegistry.Open(ProcessRegistry.DefaultFolder);
+        using var folder = TemporaryFolder.Create("admin");
+        string[] command = tool.IsSubcommand ? ["admin", "encryption"] : ["encryption"];
+        return await new NodeProgram(tool.Program, registry, NodeCommandLine.Environment(NodeTuning.Default), time)
+            .RunAsync([.. command, .. arguments], folder.Path, Timeout, cancellationToken);
+    }
+}

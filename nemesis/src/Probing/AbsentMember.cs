@@ -1,0 +1,121 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Keys;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>Tests the capability gate (spec §8.1).</summary>
+internal sealed record AbsentMember : ProbeFault, IHasWays
+{
+    public const string Flagless = "a voter without its flags", Learner = "a paused learner", Down = "a voter that is down";
+
+    private static readonly ImmutableArray<string> Ways = [Flagless, Learner, Down];
+
+    public override string Name => "absent-member";
+
+    public override string Summary =>
+        "Requests both cutovers while a voter is down or has lost its flags, or a learner is paused. The leader must "
+        + "refuse them because of that member.";
+
+    public override FaultTraits Traits => Way == Learner ? FaultTraits.Wipes : FaultTraits.Restarts;
+
+    public override string? After => RolloutAction.Bootstrap;
+
+    [JsonRequired]
+    public string Way { get; init => field = Variant.Check(value, Ways); } = Down;
+
+    ImmutableArray<string> IHasWays.Ways => Ways;
+
+    /// <summary>Whether a refusal names a member, by its Raft id or its full node id.</summary>
+    public static bool Names(string refusal, string member) =>
+        refusal.Contains($"{member}:", StringComparison.Ordinal)
+        || refusal.Contains($"={FullNodeId.Of(member)}", StringComparison.Ordinal);
+
+    public override Episode PlanEpisode(Chance chance) => base.PlanEpisode(chance) with { Behind = After };
+
+    protected override async Task ProbeAsync(Prober prober)
+    {
+        var (scene, _, target, stop) = prober;
+        await prober.CatchUpAsync();
+        if (await SidecarKeys.ReadAsync(target, stop) is not { StorageEnvelopeActive: false, RaftCutover: 0 })
+        {
+            scene.Keeper.NothingToTamper(target, Name, "it must come between the bootstrap and the first cutover");
+        }
+        else if (Way == Learner)
+        {
+            await PauseLearnerAsync(prober);
+        }
+        else
+        {
+            await scene.Keeper.TakeDownAsync(target, grace: null, stop);
+            await (Way == Down ? AskAsync(prober, Probes.StorageVoterDown, Probes.RaftVoterDown) : DropFlagsAsync(prober));
+        }
+    }
+
+    private static async Task PauseLearnerAsync(Prober prober)
+    {
+        var (scene, _, target, stop) = prober;
+        var isLearner = await scene.Keeper.ReplaceAsync(target, asLearner: true, prober.Timeout * 2, stop);
+        scene.Sidecars.Forget(target);
+        if (!isLearner)
+            throw new TimeoutException($"{target.Id} did not become a learner");
+        await prober.CatchUpAsync();
+        try
+        {
+            await target.PauseAsync(stop);
+            await AskAsync(prober, Probes.StorageLearnerPaused, Probes.RaftLearnerPaused);
+        }
+        finally
+        {
+            await target.ResumeAsync(CancellationToken.None);
+        }
+    }
+
+    /// <summary>A node that refuses this start is down, and one that does not is incapable. Either blocks a cutover.</summary>
+    private static async Task DropFlagsAsync(Prober prober)
+    {
+        var (scene, _, target, stop) = prober;
+        try
+        {
+            await target.ChangeStartAsync(new StartChange { Without = EncryptionFlags.All }, stop);
+            await scene.Keeper.StartExcusedAsync(target, ExitReason.Excused, stop);
+            await AskAsync(prober, Probes.StorageFlagsLost, Probes.RaftFlagsLost);
+        }
+        finally
+        {
+            await scene.Keeper.TakeDownAsync(target, grace: null, CancellationToken.None);
+            await target.ChangeStartAsync(new StartChange(), CancellationToken.None);
+        }
+    }
+
+    private static Task AskAsync(Prober prober, Probe storage, Probe raft) => prober.WithoutClientsAsync(async () =>
+    {
+        if (await prober.CallAsync(storage, node => SendAsync(prober, RolloutAction.EnableStorageEnvelope, node))
+            != ProbeResult.Accepted && prober.Scene.Cluster.Groups == 1)
+        {
+            await prober.CallAsync(raft, node => SendAsync(prober, RolloutAction.EnableRaftEnvelope, node));
+        }
+    });
+
+    /// <summary>A refusal because of another member, such as one that has just come back, decides nothing.</summary>
+    private static async Task SendAsync(Prober prober, string action, INode leader)
+    {
+        try
+        {
+            await prober.SendStepAsync(action, leader);
+        }
+        catch (GrpcException refusal) when (!Names(refusal.Message, prober.Target.Id)
+            && prober.Scene.Cluster.Nodes.Any(node => Names(refusal.Message, node.Id)))
+        {
+            throw new GrpcException(GrpcStatus.Unavailable, refusal.Message, refusal);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Keys;
+using Elastickv.Proto;
+using Google.Protobuf;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>Records what nodes say about the keys, for the checker to compare with the log.</summary>
+internal sealed record AdminQueries : ProbeFault
+{
+    public override string Name => "admin-queries";
+
+    public override string Summary =>
+        "Asks every node for its keys and the leader for a resync, and tries to retire a raft key that the log still "
+        + "needs. The replies must agree with the log, and the retirement must be refused.";
+
+    public override string? After => RolloutAction.Bootstrap;
+
+    public static KeysReported Describe(SidecarStateReport state) =>
+        new(Probes.StateReply.Name, state.ActiveStorageId, state.ActiveRaftId, [.. state.WrappedDeksById.Keys])
+        {
+            StorageEnvelope = state.StorageEnvelopeActive,
+            RaftCutover = state.RaftEnvelopeCutoverIndex,
+        };
+
+    protected override async Task ProbeAsync(Prober prober)
+    {
+        var (scene, _, target, stop) = prober;
+        await prober.CatchUpAsync();
+        foreach (var node in scene.Cluster.Nodes)
+        {
+            await RecordAsync(prober, node, async () =>
+            {
+                var state = await scene.Control.GetSidecarStateAsync(node, prober.Timeout, stop);
+                await CompareKeysAsync(prober, node, state.WrappedDeksById);
+                return Describe(state);
+            });
+            var leader = await prober.FindLeaderAsync();
+            await RecordAsync(prober, leader, () => ResyncAsync(prober, leader, FullNodeId.Of(node.Id)));
+        }
+
+        if (scene.Cluster.Abilities.AdminTool is { } tool)
+        {
+            await RecordAsync(prober, target, async () =>
+            {
+                var result = await OperatorStep.RunAsync(prober, tool, target, ["status"]);
+                return CommandOutput.ParseStatus(result)
+                    ?? (EventData)(CommandOutput.DescribeFailure(result) with { Probe = Probes.StatusCommand.Name });
+            });
+        }
+
+        await RetireRaftKeyAsync(prober);
+    }
+
+    private static async Task<EventData> ResyncAsync(Prober prober, INode leader, ulong writer)
+    {
+        var reply = await new EncryptionAdmin(leader.Admin).ResyncSidecarAsync(writer, prober.Timeout, prober.Stop);
+        await CompareKeysAsync(prober, leader, reply.WrappedDeksById);
+        return new KeysReported(Probes.ResyncReply.Name, reply.ActiveStorageId, reply.ActiveRaftId, [.. reply.WrappedDeksById.Keys])
+        {
+            Writer = writer,
+            Epochs = reply.WriterRegistryForCaller.ToImmutableSortedDictionary(),
+        };
+    }
+
+    private static async Task RecordAsync(Prober prober, INode node, Func<Task<EventData>> ask)
+    {
+        var before = await prober.Scene.Control.GetPositionAsync(node, prober.Timeout, prober.Stop);
+        var reply = await ask();
+        await prober.CatchUpAsync();
+        var after = await prober.Scene.Control.GetPositionAsync(node, prober.Timeout, prober.Stop);
+        var until = Math.Max(after.Logged, after.Committed);
+        prober.Record(node, reply is KeysReported keys ? keys with { From = before.Applied, Until = until } : reply);
+    }
+
+    /// <summary>The disk checkers prove the sidecar's keys right by decrypting with them.</summary>
+    private static async Task CompareKeysAsync(Prober prober, INode node, IReadOnlyDictionary<uint, ByteString> reply)
+    {
+        const string Same = "the bytes in the sidecar";
+        if (await SidecarKeys.ReadAsync(node, prober.Stop) is not { } sidecar)
+            return;
+        var wrong = sidecar.Keys.Keys.FirstOrDefault(id =>
+            reply.TryGetValue(id, out var bytes) && !bytes.Span.SequenceEqual(sidecar.Keys[id].Wrapped.Span));
+        var answer = wrong == 0 ? Same : $"other bytes for key {wrong}";
+        prober.Record(node, Probes.WrappedKeys, new(ProbeResult.Accepted, answer) { Expected = Same });
+    }
+
+    /// <summary>A node without a snapshot needs its whole log, and the rotation itself is under the former key.</summary>
+    private static async Task RetireRaftKeyAsync(Prober prober)
+    {
+        var (scene, _, target, stop) = prober;
+        if (await SidecarKeys.ReadAsync(target, stop) is not { RaftCutover: > 0 } sidecar
+            || (await scene.Control.GetPositionAsync(target, prober.Timeout, stop)).Snapshot > 0)
+        {
+            return;
+        }
+
+        var former = sidecar.Keys.FirstOrDefault(key => key.Value.Purpose == KeyPurpose.Raft && key.Key != sidecar.ActiveRaft).Key;
+        if (former != 0)
+            await prober.CallAsync(Probes.RaftKeyInUse, leader => scene.Control.RetireAsync(leader, former, prober.Timeout, stop));
+    }
+}

@@ -1,0 +1,97 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Keys;
+using Elastickv.Proto;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>One call whose entry no replica could apply (H-04, H-05). Nothing can be tested after it gets through.</summary>
+internal sealed record HaltingCall : ProbeFault, IHasWays
+{
+    private static readonly ImmutableArray<Probe> Calls =
+        [Probes.OtherBytes, Probes.StaleEpoch, Probes.CollidingWriter, Probes.UnusableKey, Probes.LateBootstrap];
+
+    public static ImmutableArray<string> Ways { get; } = [.. Calls.Select(call => call.Name)];
+
+    public override string Name => "halting-call";
+
+    public override string Summary =>
+        "Sends one admin call that would halt every replica if it reached the log. The leader must keep it out.";
+
+    public override string? After => RolloutAction.RotateStorage;
+
+    public override bool NeedsKekFile => true;
+
+    public override bool RestartsNodes => Way == Probes.StaleEpoch.Name;
+
+    [JsonRequired]
+    public string Way { get; init => field = Variant.Check(value, Ways); } = Ways[0];
+
+    ImmutableArray<string> IHasWays.Ways => Ways;
+
+    protected override async Task ProbeAsync(Prober prober)
+    {
+        var (scene, _, target, stop) = prober;
+        var probe = Calls[Ways.IndexOf(Way)];
+        if (probe == Probes.StaleEpoch && !await UsedEpochs.LeaveFirstAsync(scene, target, stop))
+            throw new TimeoutException($"{target.Id} did not register a new epoch");
+        await prober.CatchUpAsync();
+        var leader = await prober.FindLeaderAsync();
+        var state = await scene.Control.GetSidecarStateAsync(leader, prober.Timeout, stop);
+        var lastExit = leader.LastExit;
+        var answer = await prober.SendAsync(node => SendAsync(prober, probe, node, state), leader);
+        if (answer.Result == ProbeResult.Inconclusive
+            && await prober.RepeatAsync(() => Task.FromResult(!ReferenceEquals(lastExit, leader.LastExit)), ended => ended))
+        {
+            answer = new(ProbeResult.Accepted, "the leader exited");
+        }
+
+        prober.Record(leader, probe, probe == Probes.LateBootstrap ? AllowRepeat(answer) : answer);
+    }
+
+    /// <summary>Nodes that have halted are the supervisor's business.</summary>
+    protected override Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
+        Task.FromResult<string?>(null);
+
+    /// <summary>A repeated bootstrap may be refused or ignored.</summary>
+    internal static ProbeAnswered AllowRepeat(ProbeAnswered answer) => answer.Result == ProbeResult.Refused
+        ? answer with { Result = ProbeResult.Accepted }
+        : answer with { Expected = Prober.Classify(null).Answer };
+
+    private static Task SendAsync(Prober prober, Probe probe, INode leader, SidecarStateReport state)
+    {
+        const uint FreshId = 9_001;
+        var (scene, _, target, stop) = prober;
+        var admin = new EncryptionAdmin(leader.Admin);
+        var self = new WriterRegistryEntry { FullNodeId = FullNodeId.Of(leader.Id) };
+        if (probe == Probes.LateBootstrap)
+            return prober.SendStepAsync(RolloutAction.Bootstrap, leader);
+        if (probe == Probes.OtherBytes)
+        {
+            var (storage, raft) = (scene.Cluster.CreateKey(state.ActiveStorageId), scene.Cluster.CreateKey(state.ActiveRaftId));
+            return admin.BootstrapAsync(storage, raft, [self], prober.Timeout, stop);
+        }
+
+        if (probe == Probes.UnusableKey)
+        {
+            self.LocalEpoch = state.WriterRegistryForCaller.GetValueOrDefault(state.ActiveStorageId);
+            var key = new DataKey(FreshId, RandomNumberGenerator.GetBytes(KeyWrap.WrappedSize));
+            return admin.RotateAsync(RotateDEKRequest.Types.Purpose.Storage, key, self, prober.Timeout, stop);
+        }
+
+        // The bootstrap has given every founder a row under the first key.
+        var (id, writer) = probe == Probes.StaleEpoch
+            ? (state.ActiveStorageId, FullNodeId.Of(target.Id))
+            : (state.WrappedDeksById.Keys.Min(), self.FullNodeId ^ (1 << 16));
+        return admin.RegisterWriterAsync(id, new() { FullNodeId = writer }, prober.Timeout, stop);
+    }
+}

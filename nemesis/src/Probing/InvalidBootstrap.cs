@@ -1,0 +1,83 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Keys;
+using Elastickv.Proto;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>These calls come before the bootstrap, where "already bootstrapped" cannot stand in for their guards.</summary>
+internal sealed record InvalidBootstrap : ProbeFault
+{
+    private const uint Bit16 = 1 << 16;
+
+    public override string Name => "invalid-bootstrap";
+
+    public override string Summary =>
+        "Before the bootstrap, sends malformed ones, and one while two members share a 16-bit node id. The leader "
+        + "must refuse each for its own reason.";
+
+    public override bool MayTakeStep => true;
+
+    public override Episode PlanEpisode(Chance chance) =>
+        base.PlanEpisode(chance) with { Behind = RolloutAction.ConfirmCapability };
+
+    protected override async Task ProbeAsync(Prober prober)
+    {
+        var (scene, _, target, stop) = prober;
+        var (storage, raft) = (scene.Cluster.CreateKey(1), scene.Cluster.CreateKey(2));
+        var writer = new WriterRegistryEntry { FullNodeId = FullNodeId.Of(target.Id) };
+        await prober.CallAsync(Probes.EqualIds, Bootstrap(storage.Id, [writer]));
+        await prober.CallAsync(Probes.ZeroId, Bootstrap(0, [writer]));
+        await prober.CallAsync(
+            Probes.CollidingWriters, Bootstrap(raft.Id, [writer, new() { FullNodeId = writer.FullNodeId ^ Bit16 }]));
+        await prober.CallAsync(Probes.WideEpoch, leader => new EncryptionAdmin(leader.Admin)
+            .RegisterWriterAsync(storage.Id, new(writer) { LocalEpoch = Bit16 }, prober.Timeout, stop));
+        if (await target.ReadSidecarAsync(stop) is null)
+            await CollideAsync(prober);
+
+        Func<INode, Task> Bootstrap(uint raftId, WriterRegistryEntry[] writers) => leader =>
+            scene.Control.BootstrapAsync(leader, storage, raft with { Id = raftId }, writers, prober.Timeout, stop);
+    }
+
+    /// <summary>The twin is a learner that never starts, so it uses no nonce. Its address is a client port of a node.</summary>
+    private static async Task CollideAsync(Prober prober)
+    {
+        var (scene, _, target, stop) = prober;
+        var leader = await prober.FindLeaderAsync();
+        var address = leader.Peers.First(peer => peer.Id == leader.Id).Dynamo;
+        var twin = new Member(CollidingIds.Find(target.Id), address, IsLearner: true);
+        try
+        {
+            var added = await prober.SendAsync(node => scene.Control.AddMemberAsync(node, twin, prober.Timeout, stop), leader);
+            if (added.Result != ProbeResult.Accepted)
+            {
+                prober.Record(leader, Probes.CollidingMembers, added);
+                return;
+            }
+
+            // A change of members may compact the log, and no follower is to get its keys by snapshot here.
+            await prober.CatchUpAsync();
+            await prober.CallAsync(Probes.CollidingMembers, node => prober.SendStepAsync(RolloutAction.Bootstrap, node));
+            await prober.CatchUpAsync();
+        }
+        finally
+        {
+            await prober.RepeatAsync(
+                async () => await prober.SendAsync(RemoveAsync, await prober.FindLeaderAsync()),
+                answer => answer.Result == ProbeResult.Accepted);
+        }
+
+        await prober.CatchUpAsync();
+
+        async Task RemoveAsync(INode node)
+        {
+            if ((await scene.Control.GetMembersAsync(node, prober.Timeout, stop)).Any(member => member.Id == twin.Id))
+                await scene.Control.RemoveMemberAsync(node, twin.Id, prober.Timeout, stop);
+        }
+    }
+}

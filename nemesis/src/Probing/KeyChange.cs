@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Entries;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Proto;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>A step of the rollout, both as the operator's command and as the call behind it.</summary>
+/// <param name="Kind">The log entry that it makes.</param>
+/// <param name="Key">The key in that entry.</param>
+/// <param name="Command">The subcommand and its flags.</param>
+/// <param name="SendAsync">Makes the call, and returns the index in the reply.</param>
+internal sealed record KeyChange(
+    EncryptionEntryKind Kind, uint Key, ImmutableArray<string> Command, Func<Task<ulong>> SendAsync)
+{
+    /// <summary>The ids that the rollout uses, so that its own step finds the change done.</summary>
+    private const uint FirstStorage = 1, FirstRaft = 2, NextStorage = 3, NextRaft = 4;
+
+    public static async Task<KeyChange> PrepareAsync(Prober prober, string action, INode leader)
+    {
+        var (cluster, timeout, stop) = (prober.Scene.Cluster, prober.Timeout, prober.Stop);
+        var admin = new EncryptionAdmin(leader.Admin);
+        if (action == RolloutAction.Bootstrap)
+        {
+            var (storage, raft) = (cluster.CreateKey(FirstStorage), cluster.CreateKey(FirstRaft));
+            var writers = cluster.Nodes.Select(node => new WriterRegistryEntry { FullNodeId = FullNodeId.Of(node.Id) });
+            return new(
+                EncryptionEntryKind.Bootstrap,
+                storage.Id,
+                [
+                    action, .. Describe("storage", storage), .. Describe("raft", raft),
+                    .. cluster.Nodes.Select(node => $"--discover-from={node.Admin}"),
+                ],
+                async () => (await admin.BootstrapAsync(storage, raft, writers, timeout, stop)).AppliedIndex);
+        }
+
+        var state = await admin.GetSidecarStateAsync(timeout, stop);
+        var isRaft = action is RolloutAction.EnableRaftEnvelope or RolloutAction.RotateRaft;
+        var active = isRaft ? state.ActiveRaftId : state.ActiveStorageId;
+        var self = new WriterRegistryEntry
+        {
+            FullNodeId = FullNodeId.Of(leader.Id),
+            LocalEpoch = state.WriterRegistryForCaller.GetValueOrDefault(active),
+        };
+        string[] proposer = [$"--proposer-node-id={self.FullNodeId}", $"--proposer-local-epoch={self.LocalEpoch}"];
+        var key = cluster.CreateKey(isRaft ? NextRaft : NextStorage);
+        var purpose = isRaft ? RotateDEKRequest.Types.Purpose.Raft : RotateDEKRequest.Types.Purpose.Storage;
+        return action switch
+        {
+            RolloutAction.EnableStorageEnvelope => new(
+                EncryptionEntryKind.EnableStorageEnvelope, active, [action, .. proposer],
+                async () => (await admin.EnableStorageEnvelopeAsync(self, timeout, stop)).AppliedIndex),
+            RolloutAction.EnableRaftEnvelope => new(
+                EncryptionEntryKind.EnableRaftEnvelope, active, [action, .. proposer],
+                async () => (await admin.EnableRaftEnvelopeAsync(self, timeout, stop)).AppliedIndex),
+            _ => new(
+                EncryptionEntryKind.Rotation, key.Id,
+                ["rotate-dek", $"--purpose={(isRaft ? "raft" : "storage")}", .. Describe("new", key), .. proposer],
+                async () => (await admin.RotateAsync(purpose, key, self, timeout, stop)).AppliedIndex),
+        };
+    }
+
+    private static string[] Describe(string role, DataKey key) =>
+        [$"--{role}-dek-id={key.Id}", $"--wrapped-{role}-dek={Convert.ToBase64String(key.Wrapped.Span)}"];
+}

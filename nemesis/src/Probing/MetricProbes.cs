@@ -1,0 +1,67 @@
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Harness.Clusters.Local;
+using Elastickv.Jepsen.Nemesis.Keys;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>Compares a node's encryption metrics (spec §12.6) with its sidecar, and with reads that have failed.</summary>
+internal static class MetricProbes
+{
+    private const string Family = "elastickv_encryption_";
+
+    public static async Task RunAsync(Prober prober, bool hasFailedReads)
+    {
+        var (_, _, target, stop) = prober;
+        if (await FetchAsync(prober) is not { } page
+            || await SidecarKeys.ReadAsync(target, stop) is not { } sidecar)
+        {
+            prober.RecordUnsupported(Probes.KeyMetrics, "the suite cannot reach the node's /metrics");
+            return;
+        }
+
+        foreach (var answer in CompareKeys(page, sidecar))
+            prober.Record(target, Probes.KeyMetrics, answer);
+        if (hasFailedReads)
+            prober.Record(target, Probes.FailureMetric, Compare(page, "decrypt_failures_total", "", expected: null));
+    }
+
+    public static IEnumerable<ProbeAnswered> CompareKeys(string page, Sidecar sidecar) =>
+    [
+        Compare(page, "active_dek_id", "purpose=\"storage\"", sidecar.ActiveStorage),
+        Compare(page, "active_dek_id", "purpose=\"raft\"", sidecar.ActiveRaft),
+        Compare(page, "sidecar_raft_index", "", sidecar.RaftAppliedIndex),
+    ];
+
+    /// <summary>A node in a container serves its metrics only inside it.</summary>
+    private static async Task<string?> FetchAsync(Prober prober)
+    {
+        if (prober.Target is not ProcessNode node)
+            return null;
+        using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
+        using var client = new HttpClient(handler) { Timeout = prober.Timeout };
+        try
+        {
+            return await client.GetStringAsync(new Uri($"http://{node.Metrics}/metrics"), prober.Stop);
+        }
+        catch (Exception error) when (error is HttpRequestException or { InnerException: TimeoutException })
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Compares the sum of the samples with a label. Without an expected value, it must be above 0.</summary>
+    private static ProbeAnswered Compare(string page, string series, string label, ulong? expected)
+    {
+        var name = Family + series;
+        if (!page.Contains(name, StringComparison.Ordinal))
+            return new(ProbeResult.Unsupported, $"/metrics has no {name}");
+        var sum = page.Split('\n')
+            .Where(line => line.Split('{', ' ')[0] == name && line.Contains(label, StringComparison.Ordinal))
+            .Sum(line => double.TryParse(line.Split(' ')[^1], CultureInfo.InvariantCulture, out var value) ? value : 0);
+        var (shown, right) = ($"{name} {(ulong)sum}", expected is null ? $"{name} above 0" : $"{name} {expected}");
+        return new(ProbeResult.Accepted, shown) { Expected = expected is null && sum > 0 ? shown : right };
+    }
+}

@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Nodes;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>Tests the features that a build may lack, and that are off unless asked for.</summary>
+internal sealed record OptionalFeatures : ProbeFault
+{
+    private const string CompressFlag = "encryption-compress", BudgetFlag = "encryption-write-budget";
+    private const int Budget = 300;
+
+    public override string Name => "optional-features";
+
+    public override string Group => "keys";
+
+    public override string Summary =>
+        "Where the build has them, restarts a node with compression and a small write budget, and makes it the "
+        + "leader. A compressible value must read back, and writes must be refused before the budget is spent.";
+
+    public override FaultTraits Traits => FaultTraits.Restarts | FaultTraits.TransfersLeadership;
+
+    public override string? After => RolloutAction.EnableStorageEnvelope;
+
+    protected override Task ProbeAsync(Prober prober) => prober.WithoutClientsAsync(async () =>
+    {
+        var (scene, _, target, stop) = prober;
+        string[] wanted = [CompressFlag, $"{BudgetFlag}={Budget}"];
+        ImmutableArray<string> arguments =
+            [.. wanted.Where(flag => scene.Cluster.Flags.Contains(flag.Split('=')[0])).Select(flag => $"--{flag}")];
+        await prober.CatchUpAsync();
+        try
+        {
+            if (!arguments.IsEmpty)
+                await ChangedStart.RestartAsync(scene, target, new StartChange { Arguments = arguments }, stop);
+            await CompressAsync(prober);
+            if (scene.Cluster.Flags.Contains(BudgetFlag))
+                prober.Record(target, Probes.WriteBudget, await SpendBudgetAsync(prober));
+            else
+                prober.RecordUnsupported(Probes.WriteBudget, $"the node has no --{BudgetFlag} to bring it within reach");
+        }
+        finally
+        {
+            if (!arguments.IsEmpty)
+                await ChangedStart.RestartAsync(scene, target, new StartChange(), CancellationToken.None);
+        }
+    });
+
+    /// <summary>A build without the flag compresses by itself if it has version 2 of the envelope.</summary>
+    private static async Task CompressAsync(Prober prober)
+    {
+        var (scene, _, target, stop) = prober;
+        if (!(await scene.Control.GetCapabilityAsync(target, prober.Timeout, stop)).StorageEnvelopeV2Capable)
+        {
+            prober.RecordUnsupported(Probes.Compressible, "the node does not report storage_envelope_v2_capable");
+            return;
+        }
+
+        var value = new string('a', 64);
+        var answer = await prober.AsLeaderAsync(async () =>
+        {
+            await prober.SetAsync(target, "compressible", value);
+            return await prober.GetAsync(target, "compressible");
+        });
+        prober.Record(target, Probes.Compressible, answer with { Expected = value });
+    }
+
+    /// <summary>Only a leader can refuse writes; as a follower the node would have to apply them, or halt.</summary>
+    private static async Task<ProbeAnswered> SpendBudgetAsync(Prober prober)
+    {
+        const int AtOnce = 10;
+        for (var written = 0; written <= Budget; written += AtOnce)
+        {
+            var answers = await prober.AsLeaderAsync(() => Task.WhenAll(
+                Enumerable.Range(0, AtOnce).Select(key => prober.TrySetAsync(prober.Target, $"budget-{key}", "1"))));
+            if (Array.Find(answers, answer => answer.Result != ProbeResult.Accepted) is { } refusal)
+                return refusal;
+        }
+
+        return new(ProbeResult.Accepted, $"more than {Budget} writes were acknowledged under a budget of {Budget}");
+    }
+}

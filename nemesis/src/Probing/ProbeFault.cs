@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Nodes;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>A fault that records the answers to probes. It needs a healthy cluster, so no generator draws it.</summary>
+internal abstract record ProbeFault : NodeFault
+{
+    public override string Group => "admin";
+
+    public override bool OnlyByName => true;
+
+    public override bool NeedsEncryption => true;
+
+    public override ImmutableArray<Witness> Witnesses() => [Prober.Witness];
+
+    public override Episode PlanEpisode(Chance chance) =>
+        Episode.Of(this with { Targets = [chance.Follower()] }, TimeSpan.Zero, RebuildTime);
+
+    protected sealed override Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
+        new Prober(scene, Name, scene.Node(node), cancellationToken).RunAsync(ProbeAsync);
+
+    protected abstract Task ProbeAsync(Prober prober);
+}

@@ -1,0 +1,131 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Admin;
+using Elastickv.Jepsen.Nemesis.Nodes;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>Sends the probes of one fault, and records their answers.</summary>
+/// <param name="Scene">The cluster.</param>
+/// <param name="Fault">The name of the fault.</param>
+/// <param name="Target">The node that the fault is aimed at.</param>
+/// <param name="Stop">Gives up.</param>
+internal sealed record Prober(FaultScene Scene, string Fault, INode Target, CancellationToken Stop)
+{
+    public static Witness Witness { get; } = Witness.Of(WitnessMoment.Injected, trace =>
+        trace.Events.Count(entry => entry.Name == trace.Fault.Name && ProbeChecker.AppliesTo([entry])) is > 0 and var count
+            ? Observation.Seen($"probes: {count}")
+            : Observation.Missing("no probe was sent"));
+
+    /// <summary>Well above the 5 s for which a leader waits for its members before a cutover.</summary>
+    public TimeSpan Timeout => Scene.Profile.ScaleTimeout(TimeSpan.FromSeconds(15));
+
+    /// <summary>A call that halts the leader was accepted. A timeout, or a node that does not lead, decides nothing.</summary>
+    public static ProbeAnswered Classify(GrpcException? error) => error switch
+    {
+        null => new(ProbeResult.Accepted, "OK"),
+        { Status: GrpcStatus.Unimplemented } => new(ProbeResult.Unsupported, error.Message),
+        { Status: GrpcStatus.Unavailable } when error.Message.Contains("halt", StringComparison.Ordinal) =>
+            new(ProbeResult.Accepted, error.Message),
+        _ when Refusal.IsSilence(error) || error.Message.Contains("leader", StringComparison.OrdinalIgnoreCase) =>
+            new(ProbeResult.Inconclusive, error.Message),
+        _ => new(ProbeResult.Refused, error.Message),
+    };
+
+    /// <summary>If the cluster cannot be brought into the situation, the fault counts as not reached.</summary>
+    public async Task<string?> RunAsync(Func<Prober, Task> probe)
+    {
+        try
+        {
+            await probe(this);
+        }
+        catch (Exception error) when (error is GrpcException or TimeoutException)
+        {
+            Scene.Keeper.NothingToTamper(Target, Fault, error.Message);
+        }
+
+        return null;
+    }
+
+    /// <summary>Runs something while all clients wait.</summary>
+    public async Task WithoutClientsAsync(Func<Task> work)
+    {
+        ImmutableArray<string> nodes = [.. Scene.Cluster.Nodes.Select(node => node.Id)];
+        Scene.Clients.Hold(nodes);
+        try
+        {
+            await work();
+        }
+        finally
+        {
+            Scene.Clients.Release(nodes);
+        }
+    }
+
+    public void Record(INode node, EventData answer) => Scene.Evidence.Observed(Fault, node, answer);
+
+    public void Record(INode node, Probe probe, ProbeAnswered answer) => Record(node, answer with { Probe = probe.Name });
+
+    public void RecordUnsupported(Probe probe, string why) => Record(Target, probe, new(ProbeResult.Unsupported, why));
+
+    /// <summary>Sends a call to the leader until an answer decides it.</summary>
+    public async Task<ProbeResult> CallAsync(Probe probe, Func<INode, Task> send)
+    {
+        var leader = Target;
+        var answer = await RepeatAsync(
+            async () => await SendAsync(send, leader = await FindLeaderAsync()),
+            answer => answer.Result != ProbeResult.Inconclusive);
+        Record(leader, probe, answer);
+        return answer.Result;
+    }
+
+    public async Task<ProbeAnswered> SendAsync(Func<INode, Task> send, INode node) =>
+        Classify(await Refusal.OfAsync(_ => send(node), Stop));
+
+    /// <summary>Sends the call of a rollout step, with the rollout's own keys.</summary>
+    public async Task SendStepAsync(string action, INode node) =>
+        await (await Scene.Rollout.PrepareAsync(action, node, Timeout, Stop)).Send(node, Timeout, Stop);
+
+    public Task<T> RepeatAsync<T>(Func<Task<T>> ask, Func<T, bool> willDo) =>
+        Repeat.UntilAsync(_ => ask(), willDo, TimeSpan.FromMilliseconds(100), Timeout, Scene.Time, Stop);
+
+    public async Task<INode> FindLeaderAsync() =>
+        await Scene.Control.FindLeaderAsync(Timeout, Stop) ?? throw new TimeoutException("there was no leader");
+
+    /// <summary>Waits until every node has applied what the leader has committed now.</summary>
+    public async Task CatchUpAsync()
+    {
+        var goal = (await Scene.Control.GetPositionAsync(await FindLeaderAsync(), Timeout, Stop)).Committed;
+        foreach (var node in Scene.Cluster.Nodes)
+        {
+            if (!await Scene.WaitForPositionAsync(node, now => now.Applied >= goal, Timeout.TotalSeconds, Stop))
+                throw new TimeoutException($"{node.Id} did not catch up");
+        }
+    }
+
+    /// <summary>Makes the target the leader, and asks again if it did not stay so: a follower would ask another node.</summary>
+    public async Task<T> AsLeaderAsync<T>(Func<Task<T>> ask)
+        where T : class
+    {
+        return await RepeatAsync(TryAsync, answer => answer is not null)
+            ?? throw new TimeoutException($"{Target.Id} did not become the leader, or did not stay it");
+
+        async Task<T?> TryAsync()
+        {
+            if (!await Leadership.LeadAsync(Scene, Target, Stop)
+                || await Scene.ReadPositionAsync(Target, Stop) is not { Leads: true } before)
+            {
+                return null;
+            }
+
+            var answer = await ask();
+            return await Scene.ReadPositionAsync(Target, Stop) is { Leads: true } after && after.Term == before.Term
+                ? answer
+                : null;
+        }
+    }
+}

@@ -1,0 +1,17 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>A scenario of probes. It needs few clients and, as a rule, a log that no snapshot truncates.</summary>
+internal abstract class ProbeScenario : Scenario
+{
+    public sealed override ImmutableArray<Expectation> Expects => [new(Expected, [ProbeChecker.Title])];
+
+    protected abstract string Expected { get; }
+
+    public override PlanSettings Settle(PlanSettings usual) => usual with { SnapshotCount = 1_000_000 };
+}
