@@ -38,6 +38,30 @@ public static class RunJudge
             Write(run.Folder.HistoryOf(name), history);
         if (parts.Count == 0 && run.History.Count > 0)
             Write(run.Folder.HistoryOf(run.Plan.Settings.Workload), run.History);
+        var verdict = Evaluate(run, workload, record, [.. parts], cancellationToken);
+        AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
+        Write(run.Folder.Summary, Summary.Of(run, verdict));
+        AtomicFile.Write(run.Folder.Report, stream => HtmlReport.Write(run, verdict, stream));
+        foreach (var result in verdict.Results)
+        {
+            if (result.Explanation?.Svg is { } picture)
+                Write(run.Folder.Picture(result.Checker), picture);
+        }
+
+        return verdict;
+    }
+
+    /// <summary>Returns the verdict without writing any file.</summary>
+    public static RunVerdict Evaluate(StoredRun run, IWorkload workload, CancellationToken cancellationToken) =>
+        Evaluate(run, workload, Record(run, workload), [.. workload.Split(run.History)], cancellationToken);
+
+    private static RunVerdict Evaluate(
+        StoredRun run,
+        IWorkload workload,
+        RunRecord record,
+        List<KeyValuePair<string, History>> parts,
+        CancellationToken cancellationToken)
+    {
         var checkers = Checkers(run, workload).AddRange(GoReports.FindCheckers(record));
         var verdict = FullStore.Apply(record, RunVerdict.Judge(record, checkers, cancellationToken));
         var again = new SecondCheck(record, CheckAgain)
@@ -59,15 +83,6 @@ public static class RunJudge
             AcceptsKnown = run.AcceptsKnown ?? run.Subject.AcceptsKnown,
             Causes = [.. verdict.Causes.Select(cause => StaleReadProof.AddTo(cause, run.History))],
         };
-        AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
-        Write(run.Folder.Summary, Summary.Of(run, verdict));
-        AtomicFile.Write(run.Folder.Report, stream => HtmlReport.Write(run, verdict, stream));
-        foreach (var result in verdict.Results)
-        {
-            if (result.Explanation?.Svg is { } picture)
-                Write(run.Folder.Picture(result.Checker), picture);
-        }
-
         return verdict;
 
         // A full store puts a result of its own before those of the checkers.
