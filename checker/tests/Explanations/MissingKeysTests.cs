@@ -31,7 +31,20 @@ public sealed class MissingKeysTests
     public void A_snapshot_does_not_explain_a_later_change_that_was_missed() =>
         Assert.That(Explain(hasCutover: true, snapshot: 5, "rotated-key-used", "n2", Store), Is.EqualTo("new"));
 
-    private static string Explain(bool hasCutover, double snapshot, string kind, string node, string? file)
+    [TestCase("enable-raft-envelope", "n2", ExpectedResult = "known")]
+    [TestCase("enable-raft-envelope", "n3", ExpectedResult = "new")]
+    [TestCase("rotate-storage", "n2", ExpectedResult = "new")]
+    public string Only_a_node_that_cannot_open_entries_may_skip_them(string missed, string node) =>
+        Explain(hasCutover: true, snapshot: 10, "log-not-applied", node, Store, missed, "entries skipped");
+
+    private static string Explain(
+        bool hasCutover,
+        double snapshot,
+        string kind,
+        string node,
+        string? file,
+        string missed = "rotate-storage",
+        string? variant = null)
     {
         var wrapped = Convert.ToBase64String(new byte[60]);
         var sidecar = $$$"""
@@ -43,7 +56,7 @@ public sealed class MissingKeysTests
         var sketch = new RunSketch().Elect(1, "n1").Event(20, RunEventKind.Capture, CaptureLabel.Final)
             .Event(snapshot, RunEventKind.Note, RunNote.SnapshotInstalled, "n2", new SnapshotInstalled(50, 9));
         (int, string, uint?)[] steps =
-            [(2, "bootstrap", 1), (3, "enable-storage-envelope", null), (7, "rotate-storage", 3)];
+            [(2, "bootstrap", 1), (3, "enable-storage-envelope", null), (7, missed, 3)];
         foreach (var (time, step, key) in steps)
         {
             var ended = new RolloutEnded(RolloutResult.Done) { StorageKey = key };
@@ -55,7 +68,8 @@ public sealed class MissingKeysTests
             "n2", CaptureLabel.Final, [DiskFile.Of("encryption/keys.json", Encoding.UTF8.GetBytes(sidecar))]);
         var issue =
             new ExplainedIssue("K-1", "K-1", [new MissingKeysExplanation(new IssueTrigger(TriggerEvent.Snapshot))]);
-        var found = new Reporting(new Finding(kind, "") { Node = node, File = file, Capture = CaptureLabel.Final });
+        var found = new Reporting(
+            new Finding(kind, "") { Node = node, File = file, Capture = CaptureLabel.Final, Variant = variant });
         return Explaining.Explain(sketch.Run with { Disks = [disk] }, issue, found).Labels();
     }
 

@@ -16,6 +16,8 @@ internal sealed partial class LoggedRun
 {
     public List<Operation> History { get; } = [];
 
+    public List<RunEvent> Timeline { get; } = [];
+
     public List<Group> Groups { get; init; } = [new([], null, new() { [1] = "n1" })];
 
     public List<LoggedRequest> Log => Groups[0].Requests;
@@ -103,7 +105,7 @@ internal sealed partial class LoggedRun
             select new Canary(
                 "", "", Encoding.Latin1.GetBytes(match.Value), Acked: false)
             { Operation = operation.Index };
-        var run = new RunRecord { History = new History(History), Canaries = [.. canaries] };
+        var run = new RunRecord { History = new History(History), Canaries = [.. canaries], Timeline = [.. Timeline] };
         var evidence = new RunEvidence(run, [], ClientRequest.Of, CancellationToken.None);
         evidence.Share(() => new LogReplay(Groups.ConvertAll(Replay), []));
         return new ExplanationContext(evidence, new ExplainedIssue("K-1", "K-1", [explanation]));

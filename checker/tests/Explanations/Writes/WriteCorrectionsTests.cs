@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -123,6 +124,18 @@ public sealed class WriteCorrectionsTests
         .Entry(4, 5, Text("r", "CNRYc"))
         .Calls("write r CNRYa").Calls("write r CNRYb").Calls("read r CNRYa").Calls("write r CNRYc")
         .Calls($"read r {read}"));
+
+    [TestCase("CNRYa", ExpectedResult = true)]
+    [TestCase("CNRYb", ExpectedResult = false)]
+    public bool A_copy_may_land_during_the_final_reads(string last)
+    {
+        var run = new LoggedRun()
+            .Entry(1, 2, Text("r", "CNRYa")).Entry(2, 3, Text("r", "CNRYb")).Entry(3, 4, Text("r", "CNRYa"))
+            .Calls("write r CNRYa").Calls("write r CNRYb");
+        run.Timeline.Add(new RunEvent(run.History[^1].Time + 1, RunEventKind.FinalReads, "", [], ""));
+        run.Calls("read r CNRYb").Calls("read r CNRYa").Calls($"read r {last}");
+        return IsExplained("register", Repeated, run);
+    }
 
     [Test]
     public void One_entry_that_appends_twice_is_no_repeated_command() => Assert.That(

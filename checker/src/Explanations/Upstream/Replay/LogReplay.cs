@@ -33,7 +33,7 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
             if (log.Gap is { } gap)
                 missing.Add(gap + where);
             if (log.FirstUnknown is { } index)
-                missing.Add($"log entry {index}{where} has an unknown format, so the rows that it changes are unproven");
+                missing.Add($"log entry {index}{where} has an unknown format, so its rows are not replayed");
             if (log.Requests.Count == 0)
                 continue;
             if (GroupStore.Read(group.Run, keys.Ring) is { } store)
