@@ -78,7 +78,8 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
                 // What it declined to explain may be the same bug, beyond its bounds.
                 if (found.Showed || !found.Declined.IsEmpty)
                     return false;
-                if (outcome.Run.Name == issue.Scenario && KnownCauses.Accept(verdict) == Verdict.Valid)
+                if (outcome.Run.Name == issue.Scenario
+                    && outcome.Outcome is { NewCauses.IsEmpty: true, Undecided.IsEmpty: true })
                     triggers += found.Triggers;
             }
         }
