@@ -25,6 +25,8 @@ public static class ComparisonFile
     public static void Write(RunFolder run, BuildComparison comparison) =>
         AtomicFile.Write(Path.Combine(run.Root, OfRun), file => JsonSerializer.Serialize(file, comparison, Options));
 
+    internal static bool Exists(RunFolder run) => File.Exists(Path.Combine(run.Root, OfRun));
+
     /// <summary>Null if the run was not compared.</summary>
     /// <exception cref="StoreException">The file is damaged.</exception>
     public static BuildComparison? Read(RunFolder run) => Parse<BuildComparison>(Path.Combine(run.Root, OfRun));

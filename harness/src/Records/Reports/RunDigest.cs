@@ -38,7 +38,7 @@ public static class RunDigest
         [
             .. Label("Violated:", open.IsEmpty ? [] : FindViolations(run, verdict), 1),
             .. Fold(run, folded),
-            .. Label("Excused:", overview.Outcome.NewCauses.IsEmpty ? KnownIssueSection.Excused(verdict) : [], 2),
+            .. Label("Excused:", overview.Outcome.NewCauses.IsEmpty ? FindExcused(verdict) : [], 2),
             .. Label("No match:", KnownIssueSection.NotExcused(run, verdict), 2),
             .. Label("Fixed?", KnownIssueSection.MayBeFixed(run, verdict), 1),
             .. Label("Checked:", outcome == Verdict.Valid ? [ProofLine.Format(run, verdict)] : [], 1),
@@ -122,6 +122,18 @@ public static class RunDigest
             return count;
         }
     }
+
+    /// <summary>Excused findings are left out, because the line of their issue has counted them.</summary>
+    private static IEnumerable<string> FindExcused(RunVerdict verdict) => KnownIssueSection.Excused(verdict with
+    {
+        Issues =
+        [
+            .. from issue in verdict.Issues
+               let excused = issue.Excused.RemoveAll(part => part.Unit.StartsWith("findings", StringComparison.Ordinal))
+               where !excused.IsEmpty
+               select issue with { Excused = excused },
+        ],
+    });
 
     private static IEnumerable<string> FindViolations(StoredRun run, RunVerdict verdict) => run.Plan.Scenario is { } scenario
         ? ExpectationOutcome.Of(scenario, verdict)

@@ -17,18 +17,20 @@ internal sealed record UnknownReason(string Text, string Next)
     {
         if (outcome.Verdict != Verdict.Unknown)
             return [];
+        var prevented = new PreventedChecks(outcome.KnownCauses);
         ImmutableArray<UnknownReason> reasons =
         [
             .. from result in outcome.Undecided
                from finding in result.Findings.DefaultIfEmpty(new Finding("", "The checker reached no result"))
-               group (result.Checker, Finding: finding) by (finding.Kind, finding.Issue) into same
-               orderby AffectsEveryCheck(same.Key.Kind) descending
+               let isPrevented = prevented.Contains(result with { Findings = [finding] })
+               group (result.Checker, Finding: finding) by (finding.Kind, finding.Issue, isPrevented) into same
+               orderby AffectsEveryCheck(same.Key.Kind) descending, same.Key.isPrevented
                let first = same.First()
                let more = same.Count() - 1
                select new UnknownReason(
                    $"{first.Finding.Message.TrimEnd('.')} (checker {first.Checker}"
                        + (more > 0 ? $"; {more} more like it)" : ")"),
-                   Advise(first.Finding, outcome)),
+                   Advise(first.Finding, same.Key.isPrevented)),
         ];
         return outcome.Reason switch
         {
@@ -45,7 +47,7 @@ internal sealed record UnknownReason(string Text, string Next)
     private static bool AffectsEveryCheck(string kind) =>
         kind is StoreFull.Note or "cut-short" or "abandoned" or PlanStuck.Name;
 
-    private static string Advise(Finding finding, RunOutcome outcome) => finding.Kind switch
+    private static string Advise(Finding finding, bool isPrevented) => finding.Kind switch
     {
         _ when finding.Issue is { } issue =>
             $"Known issue {issue} prevented this check. Try another seed or scenario, or a build that fixes it.",
@@ -62,8 +64,7 @@ internal sealed record UnknownReason(string Text, string Next)
             "Test a build that has this feature, or choose a scenario or faults that do not need it.",
         "fault-unavailable" => "Run the doctor command to see what this machine lacks.",
         "fault-avoided" => "The fault was left out because of a known issue. To inject it, use --drop-known.",
-        _ when outcome.Reason == OutcomeReason.PreventedByKnownIssue =>
-            "A known issue below prevented this. Try another seed, or a build that fixes the issue.",
+        _ when isPrevented => "A known issue of this run prevented this. Try another seed, or a build that fixes it.",
         "not-read" or "no-final-reads" or "not-at-rest" or "not-caught-up" or "not-captured" or "silent-start" =>
             "Read the node's log in the report to see why it was down or behind. If it was only slow, replay the run.",
         "step-not-done" or PlanStuck.Name =>

@@ -54,6 +54,9 @@ internal sealed class RunCards(RunStore store)
         var verdict = TopLevel.Read(run.Verdict, "verdict", "causes");
         var settings = plan.GetValueOrDefault("settings");
         ImmutableArray<CardCause> causes = [.. Items(verdict.GetValueOrDefault("causes")).Select(Cause)];
+
+        // Only these can make the outcome differ from the verdict, and it takes the whole file to tell.
+        var mayPass = causes.Any(cause => cause.KnownIssue is not null) || ComparisonFile.Exists(run);
         return new RunCard
         {
             Id = run.Label,
@@ -65,7 +68,7 @@ internal sealed class RunCards(RunStore store)
             Defect = Text(Member(settings, "defect")),
             Nodes = Member(settings, "nodes") is { ValueKind: JsonValueKind.Number } nodes && nodes.TryGetInt32(out var count) ? count : null,
             Causes = causes,
-            Outcome = causes.IsEmpty ? null : ReadOutcome(run)?.Verdict,
+            Outcome = mayPass ? ReadOutcome(run)?.Verdict : null,
         };
     }
 

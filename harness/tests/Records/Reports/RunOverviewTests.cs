@@ -34,6 +34,21 @@ public sealed class RunOverviewTests
     }
 
     [Test]
+    public void A_reason_that_no_known_issue_accounts_for_comes_first()
+    {
+        var outcome = new RunOutcome(OutcomeReason.Inconclusive)
+        {
+            KnownCauses = [OnlyKnown.Causes[0] with { Mechanism = Cause.NodeHalted }],
+            Undecided = [Result(Verdict.Unknown, new Finding("not-read", "down"), new Finding("unreadable", "damaged"))],
+        };
+
+        var reasons = UnknownReason.FindAll(outcome);
+
+        Assert.That(reasons[0].Text, Does.StartWith("damaged"));
+        Assert.That(reasons[1].Next, Does.Contain("known issue"));
+    }
+
+    [Test]
     public void Inconclusive_findings_are_not_counted_as_violations()
     {
         var cause = FailedRunSample.StaleRead with { Findings = 331, Parts = [new CausePart("died", "live", 8)] };
@@ -41,7 +56,7 @@ public sealed class RunOverviewTests
         Assert.That(Texts(FailedRunSample.Invalid(cause))[..2], Has.All.Contain("8 violations").And.None.Contain("331"));
     }
 
-    [TestCase("n1 write A,n3 write B,n2 read A", "^n2 returned A .* 5.000 s.* B was acknowledged by n3 at 3.000 s")]
+    [TestCase("n1 write A,n3 write B,n2 read A", "^n2 returned A .* 4.000 s.* B was acknowledged by n3 at 3.000 s")]
     [TestCase("n1 write A,n3 read B,n2 read A,n1 read B", "^n2 returned A .* B was returned by n3")]
     [TestCase("n1 write A,n2 read nil", "^n2 returned nil .* A was acknowledged by n1")]
     [TestCase("n1 write A,n1 write B,n2 read B", "^$")]

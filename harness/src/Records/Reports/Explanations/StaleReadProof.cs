@@ -42,7 +42,8 @@ internal sealed record StaleReadProof(ProvingCall Read, ProvingCall Newer)
 
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
-        $"{Read.Node} returned {Format(Read)} for key {Read.Invocation.Key} at {Read.Completion!.Time / 1e9:0.000} s, "
+        $"{Read.Node} returned {Format(Read)} to a read of {Read.Invocation.Key} "
+        + $"sent at {Read.Invocation.Time / 1e9:0.000} s, "
         + $"after the newer value {Format(Newer)} was {(IsRead(Newer) ? "returned" : "acknowledged")} "
         + $"by {Newer.Node} at {Newer.Completion!.Time / 1e9:0.000} s.");
 

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
@@ -8,8 +9,18 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 /// </summary>
 internal sealed class ListedFindings
 {
+    private readonly RunOutcome _outcome;
+    private readonly HashSet<(string Checker, string Kind, string? Place)> _remaining;
+
     public ListedFindings(RunVerdict verdict)
     {
+        _outcome = new OutcomePolicy().Decide(verdict);
+        _remaining =
+        [
+            .. from result in OutcomePolicy.Remaining(verdict)
+               from finding in result.Findings
+               select (result.Checker, finding.Kind, finding.File ?? finding.Key),
+        ];
         All =
         [
             .. from result in verdict.Results
@@ -27,6 +38,11 @@ internal sealed class ListedFindings
     public List<(string Checker, Finding Finding)> All { get; }
 
     public int IndexOf(Finding finding) => All.FindIndex(listed => Identify(listed.Finding) == Identify(finding));
+
+    /// <summary>Beside a new cause, a finding is known only if nothing like it remains for its file or key.</summary>
+    public bool IsKnown(string checker, Finding finding) => !finding.IsDoubt && !_outcome.KnownCauses.IsEmpty
+        && _outcome.NewCauses.All(cause => Identify(cause.First) != Identify(finding)
+            && !_remaining.Contains((checker, finding.Kind, finding.File ?? finding.Key)));
 
     private static (string, string?, string?, string?, long?) Identify(Finding finding) =>
         (finding.Message, finding.Node, finding.Capture, finding.File, finding.Offset);

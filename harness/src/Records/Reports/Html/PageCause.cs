@@ -15,6 +15,9 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 internal sealed record PageCause(
     string What, string? Expected, double? At, string? After, int Violations, int First, string Message)
 {
+    /// <summary>In old verdicts, its mechanism.</summary>
+    public string? Signature { get; init; }
+
     public IssueReference? Issue { get; init; }
 
     /// <summary>What the known issue excused; null if it matched by its symptom alone.</summary>
@@ -34,6 +37,7 @@ internal sealed record PageCause(
         findings.IndexOf(cause.First),
         cause.Proof ?? cause.First.Message)
     {
+        Signature = cause.Signature ?? cause.Mechanism,
         Issue = cause.Known is { } known ? IssueReference.Parse(known, issues) : null,
         Explained = cause.Explained,
         NotAccepted = cause.NotAccepted,

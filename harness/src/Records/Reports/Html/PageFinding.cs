@@ -19,6 +19,9 @@ internal sealed record PageFinding
 
     public required bool Doubt { get; init; }
 
+    /// <summary>Whether known issues account for it.</summary>
+    public bool Known { get; init; }
+
     public string? Key { get; init; }
 
     public string? Node { get; init; }

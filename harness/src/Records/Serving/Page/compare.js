@@ -8,14 +8,14 @@ const Noise = 0.1;
 /** Two runs beside each other; what differs is marked. */
 export async function comparison(one, other, closeButton) {
   const [speeds, others] = await Promise.all([one, other].map(run => ask(`/api/speeds/${run.id}`)));
-  const causes = pairs(one.verdict?.causes, other.verdict?.causes, "mechanism");
+  const causes = pairs(...[one, other].map(({ outcome }) => outcome?.newCauses.concat(outcome.knownCauses)), "signature");
   const [left, right] = [one, other].map(run => facts(run.plan, run.card));
   return [
     element("div", { class: "top" }, element("h2", null, "Two runs"), closeButton),
     table([" ", ...[one, other].map(run => run.id)],
       row("verdict", ...[one, other].map(run => verdictName(run.card?.outcome))),
       Object.keys(left).filter(name => left[name] ?? right[name]).map(name => row(name, left[name] ?? "–", right[name] ?? "–"))),
-    causes.length > 0 && [element("h3", null, "Causes"), table([], causes.map(([, a, b]) => row((a ?? b).what, ...[a, b].map(cause => cause ? plural(cause.findings, "finding") : "–"))))],
+    causes.length > 0 && [element("h3", null, "Causes"), table([], causes.map(([, a, b]) => row((a ?? b).what, ...[a, b].map(cause => cause ? plural(cause.violations, "violation") : "–"))))],
     element("h3", null, "Checkers"),
     table([], pairs(one.verdict?.results, other.verdict?.results, "checker").map(([name, a, b]) => row(name, ...[a, b].map(result => result ? result.verdict : "–")))),
     element("h3", null, "Throughput and p99 latency by phase"),

@@ -173,6 +173,7 @@ public sealed class BrowserTests : IDisposable
 
         Assert.That(await _page.InnerTextAsync("#verdict.invalid"), Is.EqualTo("1 new cause"));
         await Assertions.Expect(_page.Locator("#known-causes a")).ToBeHiddenAsync();
+        Assert.That(await _page.Locator(".finding.known").AllTextContentsAsync(), Is.EqualTo(["a value has two versions"]));
         await _page.ClickAsync("#known-causes > summary");
         await _page.ClickAsync("#known-causes a");
         Assert.That(await _page.InnerTextAsync("#known-causes"), Does.Contain("A forwarded write"));

@@ -27,7 +27,7 @@ export function outcomeSections(outcome, openProof) {
   const steps = [...new Set(reasons.map(reason => reason.next))];
   const isOpen = newCauses.length + reasons.length === 0 || ids.some(isLinkedIssue);
   return [
-    element("p", { class: "group soft", id: "conclusion" }, `${outcome.conclusion}. Exit code ${outcome.exitCode}.`,
+    element("p", { class: "group soft", id: "conclusion" }, `${outcome.conclusion} (exit code ${outcome.exitCode}).`,
       outcome.violations > 0 && ` ${plural(outcome.violations, "violation")} in all.`),
     newCauses.length > 0 && element("section", { class: "group", id: "new-causes" },
       element("h2", null, newCauses.length === 1 ? "New cause" : "New causes"), listOf(newCauses)),

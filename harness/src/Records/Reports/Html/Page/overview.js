@@ -4,7 +4,7 @@ import { placeAt } from "./scale.js";
 import { Surface } from "./surface.js";
 import { count } from "./survey.js";
 import { findingTime } from "./evidence.js";
-import { drawMark } from "./found.js";
+import { drawMark, urgency } from "./found.js";
 
 const Height = 46;
 
@@ -12,8 +12,12 @@ const Height = 46;
 export const overview = new Surface("The whole run: operations over time, and where findings are", () => Height, (context, area) => {
   const whole = { from: 0, to: app.end };
   drawBusy(context, area);
-  const marks = new Set((app.findingTimes ??= app.content.findings.map(findingTime)).filter(time => time !== null).map(time => Math.round(placeAt(time, area, whole) / 3) * 3));
-  marks.forEach(x => drawMark(context, x, 4));
+  app.findingTimes ??= app.content.findings.map(findingTime);
+  for (const level of [0, 1, 2]) {
+    const times = app.findingTimes.filter((time, at) => time !== null && urgency(app.content.findings[at]) === level);
+    const marks = new Set(times.map(time => Math.round(placeAt(time, area, whole) / 3) * 3));
+    marks.forEach(x => drawMark(context, x, 4, level));
+  }
   const left = placeAt(app.view.from, area, whole), right = Math.max(left + 2, placeAt(app.view.to, area, whole));
   context.fillStyle = colors.paper;
   context.globalAlpha = 0.65;
