@@ -96,5 +96,7 @@ public static class WorkloadCatalogue
 
     private static WorkloadKind FindOne(string name) =>
         All.FirstOrDefault(kind => kind.Name == name)
-        ?? throw new PlanException($"the workload {name} is unknown; choose from {string.Join(", ", All.Select(known => known.Name))}.");
+        ?? throw new PlanException($"the workload {name} is unknown; "
+            + (NameHint.Suggest(name, All.Select(known => known.Name))
+                ?? $"choose from {string.Join(", ", All.Select(known => known.Name))}."));
 }

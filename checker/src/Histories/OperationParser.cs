@@ -47,7 +47,9 @@ internal sealed class OperationParser : ILineParser<Operation>
                 fields.Index = JsonText.ReadInteger(ref reader, "index");
                 break;
             case OperationField.Time:
-                fields.Time = JsonText.ReadInteger(ref reader, "time");
+                fields.Time = reader.TokenType != JsonTokenType.String
+                    ? JsonText.ReadInteger(ref reader, "time")
+                    : ReadDate(ref reader) ?? throw new FormatException("\"time\" is not an integer or an RFC 3339 date");
                 break;
             case OperationField.Process:
                 fields.SetProcess(OperationJson.ReadValue(ref reader));
@@ -76,9 +78,19 @@ internal sealed class OperationParser : ILineParser<Operation>
         }
     }
 
-    /// <summary>Another spelling of an optional field may mean something else, such as a date in Go's "Time".</summary>
+    /// <summary>Reads Go's <c>time.Time</c> as nanoseconds since 1970. Its zero value is a missing time.</summary>
+    private static long? ReadDate(ref Utf8JsonReader reader) => !reader.TryGetDateTimeOffset(out var date) ? null
+        : date.Year switch
+        {
+            1 => 0,
+            >= 1970 and < 2262 => (date - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick,
+            _ => null,
+        };
+
+    /// <summary>Another spelling of an optional field may mean something else.</summary>
     private static bool Fits(OperationField field, ref Utf8JsonReader reader) => field switch
     {
+        OperationField.Time when reader.TokenType == JsonTokenType.String => ReadDate(ref reader) is not null,
         OperationField.Index or OperationField.Time => reader.TokenType == JsonTokenType.Number && reader.TryGetInt64(out _),
         OperationField.Node => reader.TokenType == JsonTokenType.String,
         _ => true,

@@ -26,7 +26,8 @@ public static class AvoidanceValidator
         ];
         if (avoidance.Faults.FirstOrDefault(rule => !known.Contains(rule.Fault, StringComparer.Ordinal)) is { } unknown)
             throw new PlanException(
-                $"the avoided fault {unknown.Fault} is unknown; use one of {string.Join(", ", known)}.");
+                $"the avoided fault {unknown.Fault} is unknown; "
+                + (NameHint.Suggest(unknown.Fault, known) ?? $"use one of {string.Join(", ", known)}."));
         foreach (var except in avoidance.Faults.Select(rule => rule.Except).OfType<string>())
         {
             if (!faults.Any(fault => fault.Name == except || fault.Group == except))

@@ -10,5 +10,6 @@ public static class FaultLookup
     public static Fault Named(this ImmutableArray<Fault> faults, string name) =>
         faults.FirstOrDefault(fault => fault.Name == name)
         ?? throw new PlanException(
-            $"the fault {name} is unknown; use one of {string.Join(", ", faults.Select(fault => fault.Name))}.");
+            $"the fault {name} is unknown; " + (NameHint.Suggest(name, faults.Select(fault => fault.Name))
+                ?? $"use one of {string.Join(", ", faults.Select(fault => fault.Name))}."));
 }

@@ -46,8 +46,14 @@ internal sealed class AuditOptions
         Description =
             "The values that were written, to search for in every encoding. JSON lines such as "
                 + "{\"phase\":\"phase1\",\"key\":\"k\",\"value\":\"<base64>\",\"acked\":true}, optionally gzipped, as "
-                + "in a stored run's canaries.jsonl. Without it, disks are searched only for encryption keys.",
+                + "in a stored run's canaries.jsonl. It must have every value of each key that it names, unless "
+                + "--partial-canaries is given. Without it, disks are searched only for encryption keys.",
         HelpName = "FILE",
+    };
+
+    private readonly Option<bool> _partial = new("--partial-canaries")
+    {
+        Description = "--canaries is only a sample: its values are searched for, and rows are not compared with them.",
     };
 
     private readonly Option<string?> _timeline = new("--phase-timeline")
@@ -86,7 +92,7 @@ internal sealed class AuditOptions
 
     public IEnumerable<Option> All =>
     [
-        _disks, _kek, _kekUri, _canaries, _timeline, _processes, _sidecars, _logs,
+        _disks, _kek, _kekUri, _canaries, _partial, _timeline, _processes, _sidecars, _logs,
         _limits.Timeout, _limits.Memory, _unpacked, _json,
     ];
 
@@ -107,6 +113,7 @@ internal sealed class AuditOptions
             ? KeyServiceClient.Open(service, Environment.GetEnvironmentVariable)
             : null,
         Canaries = parsed.GetValue(_canaries),
+        HasPartialCanaries = parsed.GetValue(_partial),
         Timeline = parsed.GetValue(_timeline),
         Json = parsed.GetValue(_json),
         Timeout = _limits.ReadTimeout(parsed),

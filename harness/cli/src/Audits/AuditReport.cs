@@ -34,7 +34,9 @@ internal sealed record AuditReport(
             if (Request.Canaries is null)
                 yield return "Whether values are in cleartext: the disks were searched only for encryption keys. Pass "
                     + "the written values with --canaries.";
-            if (Request.Canaries is not null && Run.Canaries.All(canary => canary.Operation is null))
+            else if (Request.HasPartialCanaries)
+                yield return "Whether rows hold what clients wrote: the values are only a sample.";
+            else if (Run.Canaries.All(canary => canary.Operation is null))
                 yield return "Whether the newest versions are correct: the values do not record their write order. A "
                     + "stored run's canaries.jsonl does.";
             if (!Run.Canaries.IsEmpty && Captures.Where(entry => entry.Capture.HasData)

@@ -26,6 +26,8 @@ internal sealed record AuditRequest
 
     public string? Canaries { get; init; }
 
+    public bool HasPartialCanaries { get; init; }
+
     public string? Timeline { get; init; }
 
     public bool Json { get; init; }

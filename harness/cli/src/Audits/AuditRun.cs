@@ -55,6 +55,8 @@ internal static class AuditRun
         var kek = request.KeyService is null ? KekFile.Read(request.Kek) : [];
         var (phases, timeline) = request.Timeline is { } file ? PhaseTimeline.Read(file) : ([], []);
         var canaries = request.Canaries is { } list ? ReadCanaries(list) : [];
+        if (request.HasPartialCanaries)
+            canaries = [.. canaries.Select(canary => canary with { Type = CanaryType.Conditional })];
         using var captures = Captures.Read(request, cancellationToken);
         if (request.KeyService is null)
             captures.MustNotHold(request.Kek);

@@ -47,7 +47,9 @@ internal sealed record FindingKind(string Kind, string Meaning)
         new("key-unwrap", "Data keys cannot be unwrapped with the KEK: the data that they protect is lost."),
         new("key-purpose", "A storage key was used for the Raft log, or a raft key for rows."),
         new("double-envelope", "Data is encrypted twice: a client would be served an envelope."),
-        new("foreign-value", "Rows hold values that no client wrote to their keys."),
+        new("foreign-value",
+            "Rows hold values that --canaries does not list for their keys. The list must be complete; for a sample, "
+                + "add --partial-canaries."),
         new("rotation-without-effect", "Log entries were still encrypted with a key that had been replaced."),
         new("key-too-early", "A key was used before it had reached all nodes: some could not decrypt that data."),
         new("nonce-zero", "A nonce has counter 0, which no writer should use."),

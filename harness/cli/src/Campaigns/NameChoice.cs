@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
@@ -16,7 +17,8 @@ internal static class NameChoice
     public static ImmutableArray<string> Read(string what, ImmutableArray<string> asked, ImmutableArray<string> known)
     {
         if (asked.FirstOrDefault(name => name != All && !known.Contains(name.TrimStart(Without))) is { } unknown)
-            throw new BadInputException($"the {what} {unknown.TrimStart(Without)} is unknown: use {All}, or any of {string.Join(", ", known)}.");
+            throw new BadInputException($"the {what} {unknown.TrimStart(Without)} is unknown: "
+                + (NameHint.Suggest(unknown.TrimStart(Without), known) ?? $"use {All}, or any of {string.Join(", ", known)}."));
         var wanted = asked.All(name => name[0] == Without) || asked.Contains(All) ? known : [.. asked.Where(name => name[0] != Without)];
         return [.. wanted.Where(name => !asked.Contains($"{Without}{name}")).Distinct(StringComparer.Ordinal)];
     }

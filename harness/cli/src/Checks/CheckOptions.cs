@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Histories.Formats;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Cli.Checks;
 
@@ -45,7 +46,11 @@ internal sealed class CheckOptions
     };
     private readonly Option<bool> _lineOrder = new("--line-order")
     {
-        Description = "Take the lines as the order of events. By default they are sorted if time or index disagree.",
+        Description = "Take the lines as the order of events, as when the times come from several clocks.",
+    };
+    private readonly Option<bool> _timeOrder = new("--time-order")
+    {
+        Description = "Sort the lines by time or index. Without this or --line-order, both orders must give one verdict.",
     };
     private readonly Option<string> _independent = new("--independent")
     {
@@ -72,7 +77,7 @@ internal sealed class CheckOptions
     public IEnumerable<Option> All =>
     [
         _model, _assembly, _consistency, _limits.Timeout, _limits.Memory, _format, _independent, _initial, .. _renames.All,
-        _lineOrder, _all, _json, _svg, .. _transactions.All,
+        _lineOrder, _timeOrder, _all, _json, _svg, .. _transactions.All,
     ];
 
     /// <summary>How a format is spelled.</summary>
@@ -95,6 +100,9 @@ internal sealed class CheckOptions
             },
             Independence = ReadIndependence(parsed.GetRequiredValue(_independent)),
             TrustsLineOrder = parsed.GetValue(_lineOrder),
+            TrustsTimeOrder = parsed.GetValue(_timeOrder) && parsed.GetValue(_lineOrder)
+                ? throw new BadInputException("--time-order contradicts --line-order: give only one of them.")
+                : parsed.GetValue(_timeOrder),
             IsJson = parsed.GetValue(_json),
             Limits = new SearchLimits(_limits.ReadTimeout(parsed)!.Value, _limits.ReadMemory(parsed)!.Value),
             Renames = _renames.Read(parsed),
@@ -145,7 +153,9 @@ internal sealed class CheckOptions
         var names = string.Join(", ", models.Select(model => model.Name));
         if (name is null)
             return assembly is not null && models.Count == 1 ? models[0] : throw new BadInputException($"--model is missing: use {names}.");
-        return models.FirstOrDefault(model => string.Equals(model.Name, name, StringComparison.Ordinal)) ?? throw new BadInputException($"--model {name} is unknown: use {names}.");
+        return models.FirstOrDefault(model => string.Equals(model.Name, name, StringComparison.Ordinal))
+            ?? throw new BadInputException($"--model {name} is unknown: "
+                + (NameHint.Suggest(name, models.Select(model => model.Name)) ?? $"use {names}."));
     }
 
     private static IReadOnlyList<IHistoryModel> ReadAssembly(string path)

@@ -28,4 +28,6 @@ internal sealed record CheckOrder
     public string? Svg { get; init; }
 
     public bool TrustsLineOrder { get; init; }
+
+    public bool TrustsTimeOrder { get; init; }
 }

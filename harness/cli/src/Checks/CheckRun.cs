@@ -89,7 +89,44 @@ internal static class CheckRun
         }
     }
 
+    /// <summary>
+    /// Times that contradict the lines may come from several clocks, or the lines from several files. Nothing in the
+    /// history tells which, so a verdict must hold for both orders.
+    /// </summary>
     private static async Task<Judgement> JudgeAsync(CheckOrder order, string file, HistoryInput input, CancellationToken stop)
+    {
+        var judgement = await JudgeOnceAsync(order, file, input, stop);
+        var result = judgement.Report.Result;
+        if (!input.IsSorted || order.TrustsTimeOrder || result.Verdict == Verdict.Unknown)
+            return judgement;
+        var left = order.Limits.Time - judgement.ParseTime - judgement.CheckTime;
+        var limits = order.Limits with { Time = left > TimeSpan.Zero ? left : TimeSpan.Zero };
+        var byLine = await JudgeByLineAsync(order with { TrustsLineOrder = true, Limits = limits }, file, stop);
+        if (byLine is not { } other || other == result.Verdict)
+            return judgement;
+        var doubt = new Finding(
+            "order-unclear",
+            $"The history is {VerdictName.Of(other)} in the order of its lines, but {VerdictName.Of(result.Verdict)} by "
+                + "time or index. Pass --line-order if the times come from several clocks, or else --time-order.");
+        return judgement with { Report = new CheckReport(result with { Verdict = Verdict.Unknown, Findings = [doubt] }) };
+    }
+
+    /// <summary>Returns null if the lines cannot be a history in their own order.</summary>
+    private static async Task<Verdict?> JudgeByLineAsync(CheckOrder order, string file, CancellationToken stop)
+    {
+        using var input = Open(order, file);
+        try
+        {
+            return (await JudgeOnceAsync(order, file, input, stop)).Report.Result.Verdict;
+        }
+        catch (BadInputException)
+        {
+            return null;
+        }
+    }
+
+    private static async Task<Judgement> JudgeOnceAsync(
+        CheckOrder order, string file, HistoryInput input, CancellationToken stop)
     {
         try
         {

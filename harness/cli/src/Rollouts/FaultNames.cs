@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
@@ -44,7 +45,9 @@ internal static class FaultNames
             name == Everything ? usual.Select(fault => fault.Name)
             : faults.Any(fault => fault.Name == name) ? [name]
             : faults.Any(fault => fault.Group == name) ? Members(name).Select(fault => fault.Name)
-            : throw new BadInputException($"--faults {name} is unknown: use {Everything}, {Nothing}, or a list of {List(faults)}.");
+            : throw new BadInputException($"--faults {name} is unknown: "
+                + (NameHint.Suggest(name, faults.Select(fault => fault.Name))
+                    ?? $"use {Everything}, {Nothing}, or a list of {List(faults)}."));
 
         // Where all of a group are done only if they are asked for, its name asks for them.
         IEnumerable<Fault> Members(string group) => (usual.Exists(fault => fault.Group == group) ? usual : possible).Where(fault => fault.Group == group);

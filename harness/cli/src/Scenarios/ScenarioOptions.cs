@@ -31,8 +31,6 @@ internal sealed class ScenarioOptions
 
     public IEnumerable<Option> All => [_seed, _timeLimit, Repeat.Option, .. _setup.All, .. _cluster.All];
 
-    private static string Names => string.Join(", ", ScenarioCatalogue.All.Select(scenario => scenario.Name));
-
     /// <summary>What every scenario runs on, unless it wants something else.</summary>
     public static PlanSettings Usual { get; } = new()
     {
@@ -73,10 +71,13 @@ internal sealed class ScenarioOptions
 
         if (Find(name) is { } scenario)
             return (scenario, null);
-        var defect = File.Exists(NodeBinary.Default) ? (await NodeDefects.AskAsync(NodeBinary.Default, stop)).FirstOrDefault(defect => defect.IsNamed(name)) : null;
+        var defects = File.Exists(NodeBinary.Default) ? await NodeDefects.AskAsync(NodeBinary.Default, stop) : [];
+        var defect = defects.FirstOrDefault(defect => defect.IsNamed(name));
+        var names = ScenarioCatalogue.All.Select(scenario => scenario.Name).Concat(defects.Select(one => one.Name));
         return defect is not null && Find(defect.Scenario) is { } shown
             ? (shown, defect)
-            : throw new BadInputException($"the scenario {name} is unknown: use a file ending in .json, a defect from {Executable.Name} defects, or one of {Names}.");
+            : throw new BadInputException($"the scenario {name} is unknown: " + (NameHint.Suggest(name, names)
+                ?? $"use a file ending in .json, or a name from {Executable.Name} scenarios or {Executable.Name} defects."));
     }
 
     private static Source WithLength(string name, int seconds)

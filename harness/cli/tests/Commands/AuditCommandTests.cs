@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.IO.Pipes;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
@@ -271,6 +272,27 @@ public sealed class AuditCommandTests : AuditFixture
         var run = await CommandLineRun.OfAsync("audit", "--help");
 
         Assert.That(run.Output, Does.Contain("elastickv-jepsen audit --disk n1=copy/n1").And.Contain("0 valid, 1 invalid, 2 unknown, 254 bad input"));
+    }
+
+    [Test]
+    public async Task A_partial_list_of_values_is_only_searched_for()
+    {
+        using var packed = new GZipStream(File.OpenRead(InFolder("canaries.jsonl.gz")), CompressionMode.Decompress);
+        using var text = new StreamReader(packed);
+        var lines = (await text.ReadToEndAsync()).Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line =>
+            JsonNode.Parse(line)!).ToList();
+
+        // These keys have other values on the disk than the one that is listed.
+        foreach (var line in lines.Where(line => $"{line["phase"]}" == "phase1"))
+            line["value"] = Convert.ToBase64String("qT5vZ1mW8sRk3LxYb7NcWw2Hd9Fp4JeU"u8);
+        var list = Write("sample", string.Concat(lines.Select(line => line.ToJsonString() + "\n")));
+        Unpack("phase2.tar.gz");
+        string[] given = ["--disk", $"n1={InFolder("phase2/n1")}", "--canaries", list];
+
+        Assert.That((await AuditAsync(given)).Output, Does.Contain("foreign-value").And.Contain("--partial-canaries"));
+        Assert.That((await AuditAsync([.. given, "--partial-canaries"])).Code, Is.Zero);
+        Write("phase2/n1/node.log", await ValueOfAsync("phase2"));
+        Assert.That((await AuditAsync([.. given, "--partial-canaries"])).Code, Is.EqualTo(1));
     }
 
     /// <summary>A value that was written in a phase, as text.</summary>

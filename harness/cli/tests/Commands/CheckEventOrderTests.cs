@@ -6,13 +6,14 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 public sealed class CheckEventOrderTests
 {
     [Test]
-    public async Task The_verdict_follows_time_or_index_and_not_the_lines(
+    public async Task Orders_with_different_verdicts_are_unknown_until_one_is_chosen(
         [Values("register", "list-append")] string model, [Values("time", "index")] string field, [Values] bool isStale)
     {
         var (write, read) = (Write(model, field), Read(model, field, isStale ? 30 : 0));
         var text = isStale ? read + write : write + read;
 
-        Assert.That((await CheckAsync(model, text)).Code, Is.EqualTo(isStale ? 1 : 0));
+        Assert.That((await CheckAsync(model, text)).Code, Is.EqualTo(2));
+        Assert.That((await CheckAsync(model, text, "--time-order")).Code, Is.EqualTo(isStale ? 1 : 0));
         Assert.That((await CheckAsync(model, text, "--line-order")).Code, Is.EqualTo(isStale ? 0 : 1));
     }
 
@@ -20,6 +21,26 @@ public sealed class CheckEventOrderTests
     public async Task Indexes_that_give_no_order_are_refused() =>
         (await CheckAsync("register", Write("register", "index") + Read("register", "index", 10)))
             .IsBadInput("--line-order");
+
+    [TestCase("1", 0)]
+    [TestCase("7", 1)]
+    public async Task A_verdict_that_both_orders_give_stands(string value, int code) => Assert.That(
+        (await CheckAsync("register", Write("register", "time") + Call(1, "read", value, "time", 1, 30))).Code,
+        Is.EqualTo(code));
+
+    [Test]
+    public async Task Go_timestamps_are_ordered_with_their_time_zones([Values("time", "Time")] string field)
+    {
+        var text = $$"""
+            {"process":1,"type":"invoke","f":"read","{{field}}":"2026-12-29T03:00:03.123456789Z"}
+            {"process":1,"type":"ok","f":"read","value":null,"{{field}}":"2026-12-29T03:00:04Z"}
+            {"process":0,"type":"invoke","f":"write","value":1,"{{field}}":"2026-12-29T12:00:01.5+09:00"}
+            {"process":0,"type":"ok","f":"write","value":1,"{{field}}":"2026-12-29T12:00:02.5+09:00"}
+
+            """;
+
+        Assert.That((await CheckAsync("register", text, "--time-order")).Code, Is.EqualTo(1));
+    }
 
     private static string Write(string model, string field) => model == "register"
         ? Call(0, "write", "1", field, 10, 20)

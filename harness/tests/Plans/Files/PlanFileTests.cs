@@ -145,6 +145,16 @@ public class PlanFileTests
         Assert.That(() => PlanFile.Read(Path.GetTempPath(), PlanSample.Faults), Throws.TypeOf<PlanException>().With.Message.Contains("is a folder"));
 
     [Test]
+    public void A_plan_has_the_syntax_of_a_scenario_file()
+    {
+        var plan = PlanGenerator.Generate(42, PlanSample.Settings, PlanSample.Faults);
+        PlanFile.Write(plan, _file);
+        File.WriteAllText(_file, '\uFEFF' + File.ReadAllText(_file).Replace("  }", ", /* edited */ }", StringComparison.Ordinal));
+
+        Assert.That(PlanFile.Bytes(PlanFile.Read(_file, PlanSample.Faults)), Is.EqualTo(PlanFile.Bytes(plan)));
+    }
+
+    [Test]
     public void An_unknown_property_of_a_step_is_refused_and_not_left_out()
     {
         PlanFile.Write(PlanSample.Of(PlanSample.Rollout(RolloutAction.Bootstrap)), _file);

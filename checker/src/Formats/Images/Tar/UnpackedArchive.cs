@@ -1,8 +1,6 @@
 using System.Globalization;
 using System.IO.Compression;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
-using SharpCompress.Compressors.Xz;
-using SharpCompress.Compressors.ZStandard;
 
 namespace Elastickv.Jepsen.Checker.Formats.Images.Tar;
 
@@ -33,8 +31,8 @@ internal sealed class UnpackedArchive : Bytes.ReadOnlyStream
         _plain = new Lazy<Stream>(() => _compression switch
         {
             "gzip" => new GZipStream(packed, CompressionMode.Decompress),
-            "xz" => new XZStream(packed),
-            "zstd" => new DecompressionStream(packed),
+            "xz" => new XzStreams(packed),
+            "zstd" => ZstdStreams.Open(packed),
             _ => packed,
         });
     }

@@ -1,0 +1,37 @@
+namespace Elastickv.Jepsen.Harness.Plans;
+
+/// <summary>Finds the name that a user has misspelt.</summary>
+public static class NameHint
+{
+    /// <summary>Returns "did you mean NAME?", or null if no known name is within two typing errors.</summary>
+    public static string? Suggest(string? name, IEnumerable<string> known)
+    {
+        var typed = name ?? "";
+        var allowed = Math.Min(2, typed.Length / 3);
+        var hints =
+            from candidate in known
+            where Math.Abs(candidate.Length - typed.Length) <= allowed
+            let edits = CountEdits(typed.ToUpperInvariant(), candidate.ToUpperInvariant())
+            where edits <= allowed
+            orderby edits
+            select $"did you mean {candidate}?";
+        return hints.FirstOrDefault();
+    }
+
+    /// <summary>The Levenshtein distance.</summary>
+    private static int CountEdits(string typed, string name)
+    {
+        var row = Enumerable.Range(0, name.Length + 1).ToArray();
+        foreach (var letter in typed)
+        {
+            var diagonal = row[0]++;
+            for (var i = 1; i < row.Length; i++)
+            {
+                var replaced = diagonal + (letter == name[i - 1] ? 0 : 1);
+                (diagonal, row[i]) = (row[i], Math.Min(replaced, Math.Min(row[i], row[i - 1]) + 1));
+            }
+        }
+
+        return row[^1];
+    }
+}
