@@ -108,7 +108,7 @@ public sealed class NodeHost : IAsyncDisposable
             _metrics = MetricsServer.At(
                 options.MetricsAddress,
                 options.MetricsToken,
-                new NodeMetrics(Consensus, _groups[0].Counters, view, metrics));
+                new NodeMetrics(Consensus, _groups[0].Counters, seams.Admin.Measuring(view), metrics));
     }
 
     /// <summary>The raw rows.</summary>

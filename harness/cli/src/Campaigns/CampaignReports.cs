@@ -13,6 +13,8 @@ internal static class CampaignReports
         var markdown = MarkdownSummary.Of(result);
         await File.WriteAllTextAsync(folder.Summary, CampaignSummary.Of(result));
         await File.WriteAllTextAsync(folder.Markdown, markdown);
+        await File.WriteAllTextAsync(
+            Path.Combine(folder.Root, PromiseReport.PageName), PromiseReport.FormatPage(result, folder.Root));
         await using (var verdict = File.Create(folder.Verdict))
             CampaignVerdictFile.Write(result, verdict);
         await using (var junit = File.Create(folder.JUnit))

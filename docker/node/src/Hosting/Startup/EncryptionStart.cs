@@ -5,7 +5,6 @@ using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.Guards;
 using Elastickv.Node.Seams;
-using Elastickv.Node.Snapshots;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.StateMachine.Writers;
 using Elastickv.Node.Storage.Rows;
@@ -38,7 +37,7 @@ internal sealed class EncryptionStart
     {
         var file = options.SidecarPath.Length > 0 ? seams.Sidecar(options.SidecarPath) : null;
         if (options.EncryptionEnabled)
-            RequireMatchingCutover(options, file?.Read());
+            RequireMatchingCutover(options, file?.Read(), seams.Start);
         var kek = seams.Kek(seams.LoadKek, options);
         seams.CheckStart(options.EncryptionEnabled, kek, file);
         var start = new EncryptionStart(options, file, kek, seams);
@@ -53,7 +52,7 @@ internal sealed class EncryptionStart
     /// <summary>The first refusal of step 5, which needs no file of the engine: once keys are active, no two members may share the 16 bits of their nonces.</summary>
     public void RequireDistinctMembers(IEnumerable<string> memberIds)
     {
-        if (_sidecar is { ActiveStorage: not 0 })
+        if (_sidecar is { ActiveStorage: not 0 } && _seams.Start.ChecksMemberIds)
             StartupGuards.RequireDistinctNodes(memberIds);
     }
 
@@ -77,6 +76,8 @@ internal sealed class EncryptionStart
         steps.CheckGap(state);
         if (_sidecar is null ? steps.ChecksMissingSidecar : _sidecar.RaftAppliedIndex != 0 || steps.ChecksIndexZero)
             _seams.RequireNoLag(_sidecar, state.Keys, rows, log.Entries);
+        if (steps.ChecksLoggedCutovers && LoggedCutovers.FindContradiction(sidecar, rows.AppliedIndex, log.Entries) is { } at)
+            throw new RefusalException($"encryption: sidecar contradicts the cutover at log entry {at}; run resync-sidecar");
         raised ??= Raise(sidecar);
         return _seams.Cipher(new CipherParts
         {
@@ -87,6 +88,7 @@ internal sealed class EncryptionStart
             FindWriter = Find,
             Time = time,
             Compresses = _options.Compresses,
+            WriteCeiling = (ulong?)_options.WriteBudget ?? NonceFactory.DefaultCeiling,
             IgnoresEarlyRaftEpoch = _options.Profile == NodeProfile.Upstream,
         });
 
@@ -97,12 +99,12 @@ internal sealed class EncryptionStart
     public static void CheckReplayed(NodeCipher cipher, RowStore rows) => LocalEpochs.RequireNoRollbackAfterReplay(
         cipher.Sidecar, cipher.AtStart, cipher.Identity, (dekId, nodeId16) => WriterRegistry.Find(rows, dekId, nodeId16));
 
-    private static void RequireMatchingCutover(NodeOptions options, Sidecar? sidecar)
+    private static void RequireMatchingCutover(NodeOptions options, Sidecar? sidecar, StartSteps steps)
     {
         var directory = Path.Combine(options.DataDirectory, "fsm-snap");
         var newest = Directory.Exists(directory) ? Directory.EnumerateFiles(directory, "*.fsm").Max(StringComparer.Ordinal) : null;
-        if (newest is not null)
-            StartupGuards.RequireMatchingCutover(FsmSnapshotReader.ReadHeader(newest).RaftEnvelopeCutover, sidecar);
+        if (newest is not null && steps.ReadSnapshotHeader(newest) is var header && steps.ChecksSnapshotCutover)
+            StartupGuards.RequireMatchingCutover(header.RaftEnvelopeCutover, sidecar);
     }
 
     private Sidecar Raise(Sidecar sidecar)

@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Encryption;
 using Elastickv.Node.Encryption.Keys;
+using Elastickv.Node.Files;
 using Elastickv.Node.Hosting.Startup;
 using Elastickv.Node.Logging;
 using Elastickv.Node.Raft;
@@ -91,6 +92,9 @@ internal static class UpstreamExit
         var mode = File.GetUnixFileMode(path);
         if (Directory.Exists(path))
             return $"{failed}kek: \"{path}\" is not a regular file (mode=d{Permissions(mode)})";
+        using var handle = PosixFile.OpenNonBlocking(path);
+        if (!PosixFile.Status(handle, path).IsRegular)
+            return $"{failed}kek: \"{path}\" is not a regular file (mode=p{Permissions(mode)})";
         if ((mode & GroupAndWorld) != UnixFileMode.None)
         {
             return $"{failed}\"{path}\" has mode {Convert.ToString((int)mode, 8).PadLeft(4, '0')}: "
