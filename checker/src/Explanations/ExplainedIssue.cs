@@ -17,6 +17,9 @@ public sealed record ExplainedIssue(string Id, string Label, ImmutableArray<Issu
     /// <summary>Whether the run is its scenario. Its triggers are then counted even if nothing went wrong.</summary>
     public bool IsProvoked { get; init; }
 
+    /// <summary>What counts as a trigger in its scenario; null for the triggers of its explanations.</summary>
+    public IssueTry? Try { get; init; }
+
     /// <summary>The checkers that it quarantines in this run.</summary>
     public ImmutableArray<string> Quarantines { get; init; } = [];
 }

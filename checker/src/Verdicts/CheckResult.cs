@@ -22,6 +22,9 @@ public sealed record CheckResult(
     /// <summary>Whether the checker found more violations than it lists.</summary>
     internal bool IsSample { get => field || Findings.Any(finding => finding is { IsRemainder: true, IsDoubt: false }); init; }
 
+    /// <summary>The violations that are only counted, each sort by an example.</summary>
+    internal ImmutableArray<(Finding Like, long Count)> Unlisted { get; init; } = [];
+
     /// <summary>The findings that prove something wrong.</summary>
     internal IEnumerable<Finding> Violations => Findings
         .Where(finding => Verdict == Verdict.Invalid && !finding.IsDoubt)

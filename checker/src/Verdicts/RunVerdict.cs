@@ -14,6 +14,9 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     /// <summary>Whether the run was last checked with <c>--accept-known</c>; null in older verdicts.</summary>
     public bool? AcceptsKnown { get; init; }
 
+    /// <summary>The true number of each kind of violation. Empty in old verdicts.</summary>
+    public ImmutableArray<FindingCount> Counts { get; init; } = [];
+
     /// <summary>The distinct situations that the run is known to have reached.</summary>
     public ImmutableArray<Situation> Situations { get; init; } = [];
 

@@ -31,6 +31,7 @@ public static class VerdictFile
         foreach (var cause in verdict.Causes)
             CauseJson.Write(json, cause);
         json.WriteEndArray();
+        JsonFields.WriteRecordsIfAny(json, "counts", verdict.Counts);
         UntestedJson.Write(json, verdict.NotTested);
         JsonFields.WriteRecordsIfAny(json, "workarounds", verdict.Workarounds);
         JsonFields.WriteRecordsIfAny(json, "recoveries", verdict.Recoveries);

@@ -10,6 +10,7 @@ internal static class VerdictParser
     {
         Causes = root.TryGetProperty("causes"u8, out var causes) ? [.. causes.EnumerateArray().Select(CauseJson.Parse)] : [],
         AcceptsKnown = root.TryGetProperty("accepts-known"u8, out var accepts) ? accepts.GetBoolean() : null,
+        Counts = JsonFields.Records<FindingCount>(root, "counts"),
         Workarounds = JsonFields.Records<WorkaroundCount>(root, "workarounds"),
         Remaining = root.TryGetProperty("remaining"u8, out var left) ? [.. left.EnumerateArray().Select(ParseResult)] : [],
         Issues = JsonFields.Records<IssueOutcome>(root, "issues"),

@@ -28,12 +28,16 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         scan.Run(run.Disks, cancellationToken);
         var writers = new WrittenValues(run);
         // The scan has several workers: what they find is told in an order of its own.
-        var leaks = LastingLeaks.Once(scan.Tally.Leaks, run.Disks)
+        var files = LastingLeaks.Once(scan.Tally.Leaks, run.Disks)
             .OrderByDescending(file => file.Count).ThenBy(file => run.Disks.IndexOf(file.Image)).ThenBy(file => file.Path, StringComparer.Ordinal)
-            .SelectMany(file => Leaks(file, scan, writers)).Concat(MarkerSet.FindGuessableKeys(run)).ToList();
+            .ToList();
+        var leaks = files.SelectMany(file => Leaks(file, scan, writers)).Concat(MarkerSet.FindGuessableKeys(run)).ToList();
         var doubts = Doubts(run, scan, writers).Select(doubt => doubt with { IsDoubt = true }).ToList();
         var verdict = leaks.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
-        return new CheckResult(Name, verdict, [.. leaks, .. doubts], Looked(run, scan));
+        return new CheckResult(Name, verdict, [.. leaks, .. doubts], Looked(run, scan))
+        {
+            Unlisted = [.. files.SelectMany(file => CountUnlisted(file, scan))],
+        };
     }
 
     internal static bool MayRewrite(RunEvent happened) => happened is
@@ -61,6 +65,13 @@ public sealed class CanaryScanChecker : IConcurrentChecker
             };
         }
     }
+
+    private static IEnumerable<(Finding, long)> CountUnlisted(FileLeaks file, CanaryScan scan) =>
+        from marker in file.All.Select(number => scan.Markers.Markers[number])
+            .Except(file.First.Select(sighting => sighting.Marker))
+        group marker by FindingCount.Generalize(marker.Canary?.Key) into same
+        let like = new Finding(same.Key is null ? "key-leak" : "canary-leak", "") { Key = same.Key, File = file.Path }
+        select (like, same.LongCount());
 
     private static Finding Leak(Sighting leak, CanaryScan scan, WrittenValues writers)
     {

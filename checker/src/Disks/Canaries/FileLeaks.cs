@@ -25,6 +25,9 @@ internal sealed class FileLeaks(DiskImage image, string path, int markers, int n
     /// <summary>How many different markers.</summary>
     public int Count { get; private set; }
 
+    /// <summary>The numbers of those markers.</summary>
+    public IEnumerable<int> All => Enumerable.Range(0, markers).Where(marker => _seen[marker] || _seen[Other(marker)]);
+
     /// <summary>The first of them, in the order of the file.</summary>
     public IEnumerable<Sighting> First => _wholes.InOrder
         .Concat(_parts.InOrder.Where(part => !_seen[Other(part.Marker)]))

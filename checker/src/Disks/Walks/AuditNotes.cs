@@ -149,6 +149,12 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
         {
             NotTested = [.. _notTested],
             IsSample = _isSampled,
+            Unlisted =
+            [
+                .. from same in _violations.GroupBy(finding => (finding.Kind, finding.Node))
+                   where _seen.GetValueOrDefault(same.Key) > KeptOfAKind
+                   select (same.Last(), _seen[same.Key] - KeptOfAKind),
+            ],
         };
     }
 

@@ -91,9 +91,10 @@ internal static class CampaignSession
     /// <summary>Finds out what the campaign will not be able to test, and says so.</summary>
     private static async Task<Campaign> PrepareAsync(CampaignOrder order, TextWriter output)
     {
-        var campaign = order.Campaign.IsComplete
-            ? order.Campaign with { Unsupported = CampaignPreflight.FindSkipped(order) }
-            : order.Campaign;
+        var skipped = CampaignPreflight.FindSkipped(order);
+        var campaign = order.Campaign.WaiveLacks(skipped);
+        if (campaign.IsComplete)
+            campaign = campaign with { Unsupported = skipped };
         var gaps = CampaignGap.Of(campaign, []);
         foreach (var gap in gaps)
             await output.WriteLineAsync($"will not be tested: {GapText.Describe(gap)}");

@@ -12,7 +12,7 @@ internal sealed class AgainstOptions
 
     private readonly Option<string?> _base = new(DriverRequest.AgainstOption)
     {
-        Description = "The base build. If a run has a cause that is not accepted, its plan runs on both builds. "
+        Description = "The base build. If a run has a violation, even a known one, its plan runs on both builds. "
             + "Exit codes: 1 the candidate is worse, 0 the base shows the same, 2 undecided.",
         HelpName = "BINARY|IMAGE",
     };

@@ -34,6 +34,8 @@ internal sealed class BaseResults(string digest)
     {
         var conditions = JsonSerializer.SerializeToUtf8Bytes(new
         {
+            // Results without the counts of their findings would make every kind look new.
+            HasCounts = true,
             Plan = PlanFile.Bytes(request.Plan),
             Subjects.SuiteVersion,
             request.Subject.Driver,

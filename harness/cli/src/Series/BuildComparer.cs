@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
-using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -17,6 +16,9 @@ internal sealed class BuildComparer : IDisposable
     private readonly TextWriter _output;
     private readonly CancellationToken _stop;
     private readonly CancellationTokenSource _end;
+    private readonly Dictionary<(string Plan, string Build), QuietRuns> _launchers = [];
+    private BaseResults? _stored;
+    private string? _digest;
 
     public BuildComparer(BaseBuild against, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
     {
@@ -26,75 +28,94 @@ internal sealed class BuildComparer : IDisposable
         signals.Answer = _ => output.WriteLine(SeriesText.Stopping);
     }
 
-    /// <summary>Adds runs until they decide, and stores the result in the folder of the first.</summary>
-    /// <param name="runs">With the candidate's first run.</param>
-    /// <param name="requests">The candidate's runs, which are taken in rotation.</param>
-    /// <param name="isTested">See <see cref="QuietRuns.IsTested"/>.</param>
-    public async Task<BuildComparison> CompareAsync(
-        PairedRuns runs, IReadOnlyList<RolloutRequest> requests, Func<RunVerdict, bool>? isTested)
+    /// <summary>Adds runs until they decide, and stores each result in the folder of its plan's first run.</summary>
+    /// <param name="group">Chooses the plan of each run.</param>
+    /// <param name="plans">Its plans, at least one.</param>
+    /// <returns>The result of each plan, as soon as it has one.</returns>
+    public async IAsyncEnumerable<(string Id, BuildComparison Result)> CompareAsync(
+        ComparisonGroup group, IReadOnlyList<PlanComparison> plans)
     {
-        string? digest = null, interruption = null;
-        var planted = requests[0].Plan.Settings.Defect is null ? "" : ", which runs without the planted defects";
+        var defect = plans[0].Requests[0].Plan.Settings.Defect;
+        var planted = defect is null ? "" : ", which runs without the planted defects";
         await _output.WriteLineAsync(PrintableText.Of($"comparing with {_against.Node.Node}{planted}"));
-        try
+        var open = plans.ToList();
+        while (group.Next() is { } next)
         {
-            digest = await Subjects.DigestAsync(_against.Node, requests[0].Engines.Values.FirstOrDefault(), _end.Token);
-            await RunAsync(runs, requests, new BaseResults(digest ?? "missing"), isTested);
-        }
-        catch (OperationCanceledException) when (_end.IsCancellationRequested)
-        {
-            interruption = _stop.IsCancellationRequested
-                ? "the comparison was stopped"
-                : "the budget ended before the comparison was decided (raise --against-budget)";
-        }
-        catch (Exception e) when (QuietRuns.IsUnusableBuild(e))
-        {
-            var build = digest is null || runs.IsTurnOfBase ? "base" : "candidate";
-            interruption = $"the {build} cannot run the plan: {ErrorLine.Of(e.Message)}";
+            foreach (var plan in open.FindAll(plan => plan.Runs.IsDone))
+            {
+                open.Remove(plan);
+                yield return (plan.Id, Conclude(plan));
+            }
+
+            await TryRunAsync(plans.First(plan => plan.Runs == next));
         }
 
-        var comparison = runs.Conclude(interruption) with { Base = _against.Node.Node, BaseDigest = digest };
-        ComparisonFile.Write(new RunFolder(runs.Candidate[0].Folder!), comparison);
-        foreach (var cause in comparison.Causes.Where(cause => cause.Run is not null))
+        foreach (var plan in open)
         {
-            new CauseRates(new RunFolder(cause.Run!), requests[0].Plan)
+            if (!plan.Runs.IsDone)
+                plan.Runs.Interruption = "the comparison ended when another plan proved a regression";
+            yield return (plan.Id, Conclude(plan));
+        }
+    }
+
+    public void Dispose() => _end.Dispose();
+
+    private BuildComparison Conclude(PlanComparison plan)
+    {
+        var comparison = plan.Runs.Conclude() with { Base = _against.Node.Node, BaseDigest = _digest };
+        ComparisonFile.Write(new RunFolder(plan.Runs.Candidate[0].Folder!), comparison);
+
+        // The first run alone was selected for its causes, and measures no rate.
+        foreach (var cause in comparison.Causes.Where(cause => cause is { Run: not null, Candidate.Runs: > 1 }))
+        {
+            new CauseRates(new RunFolder(cause.Run!), plan.Requests[0].Plan)
                 .Add(cause.Signature, cause.Candidate.Shown, cause.Candidate.Runs);
         }
 
         return comparison;
     }
 
-    public void Dispose() => _end.Dispose();
-
-    private async Task RunAsync(
-        PairedRuns runs, IReadOnlyList<RolloutRequest> requests, BaseResults stored, Func<RunVerdict, bool>? isTested)
+    private async Task TryRunAsync(PlanComparison plan)
     {
-        var candidate = new QuietRuns("against-candidate", _faults) { IsTested = isTested };
-        var other = new QuietRuns("against-base", _faults);
-        while (!runs.IsDone)
+        var runs = plan.Runs;
+        var (build, done) = runs.IsTurnOfBase ? ("base", runs.Base.Count) : ("candidate", runs.Candidate.Count);
+        var request = plan.Requests[done % plan.Requests.Count];
+        _launchers.TryAdd((plan.Id, build), new QuietRuns($"against-{build}", _faults) { Policy = plan.Policy });
+        var launcher = _launchers[(plan.Id, build)];
+        try
         {
             _end.Token.ThrowIfCancellationRequested();
-            var request = requests[runs.Base.Count % requests.Count];
-            var label = $"pair {runs.Base.Count + 1}, {(runs.IsTurnOfBase ? "base" : "candidate")}";
             runs.Add(await SeriesText.ShowAsync(
-                label,
+                PrintableText.Of($"{(plan.Id.Length == 0 ? "" : $"{plan.Id}: ")}{build}, run {done + 1}"),
                 () => runs.IsTurnOfBase
-                    ? RunBaseAsync(_against.Repeat(request))
-                    : candidate.RunAsync(request, _end.Token),
+                    ? RunBaseAsync(launcher, _against.Repeat(request))
+                    : launcher.RunAsync(request, _end.Token),
                 _output));
         }
-
-        async Task<RunSample> RunBaseAsync(RolloutRequest request)
+        catch (OperationCanceledException) when (_end.IsCancellationRequested)
         {
-            if (stored.Take(request) is { } earlier)
-            {
-                await _output.WriteAsync("(stored result) ");
-                return earlier;
-            }
-
-            var result = await other.RunAsync(request, _end.Token);
-            stored.Keep(request, result);
-            return result;
+            runs.Interruption = _stop.IsCancellationRequested
+                ? "the comparison was stopped"
+                : "the budget ended before the comparison was decided (raise --against-budget)";
         }
+        catch (Exception e) when (QuietRuns.IsUnusableBuild(e))
+        {
+            runs.Interruption = $"the {build} cannot run the plan: {ErrorLine.Of(e.Message)}";
+        }
+    }
+
+    private async Task<RunSample> RunBaseAsync(QuietRuns launcher, RolloutRequest request)
+    {
+        _digest ??= await Subjects.DigestAsync(_against.Node, request.Engines.Values.FirstOrDefault(), _end.Token);
+        _stored ??= new BaseResults(_digest ?? "missing");
+        if (_stored.Take(request) is { } earlier)
+        {
+            await _output.WriteAsync("(stored result) ");
+            return earlier;
+        }
+
+        var result = await launcher.RunAsync(request, _end.Token);
+        _stored.Keep(request, result);
+        return result;
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Rollouts;
@@ -6,13 +7,14 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Series;
 
 /// <summary>
-/// Compares the invalid runs of a campaign with the base, the quickest first. That the base shows a signature under
-/// one plan excuses no other plan, where another bug may have the same signature.
+/// Compares every run of a campaign that has violations with the base, accepted ones too: the base may have fixed a
+/// listed bug.
 /// </summary>
 internal sealed class CampaignComparison(
     CampaignOrder order, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
@@ -23,45 +25,38 @@ internal sealed class CampaignComparison(
     /// <param name="against">Null if nothing is compared, which removes the comparisons of an earlier attempt.</param>
     public async Task RunAsync(BaseBuild? against, CampaignResult result, CampaignFolder folder)
     {
+        var shown = result.Final.RemoveAll(outcome => outcome.Judgement?.Verdict != Verdict.Invalid);
         var done = against is null ? [] : await ReadDecidedAsync(against, folder);
+
+        // A repeat since then needs a comparison of its own.
+        done = done.RemoveRange(
+            shown.Where(one => ComparisonFile.Read(new RunFolder(one.Entry.Folder!)) is null)
+                .Select(one => one.Run.Id));
+        var open = shown.RemoveAll(outcome => done.ContainsKey(outcome.Run.Id));
         ComparisonFile.WriteAll(folder.Root, done);
-        if (against is null)
+        if (against is null || open.IsEmpty)
             return;
 
-        var launcher = new CampaignLauncher(order.Store, order.Archive, faults);
+        var group = new ComparisonGroup(shown.Length * order.Shard.Count);
         using var comparer = new BuildComparer(against, faults, output, signals);
-        var invalid = result.Final.Where(outcome => outcome.Verdict == Verdict.Invalid);
-        foreach (var outcome in invalid.OrderBy(outcome => outcome.Entry.Seconds))
+        await output.WriteLineAsync();
+        await foreach (var (id, comparison) in comparer.CompareAsync(group, [.. open.Select(one => Begin(group, one))]))
         {
-            var request = launcher.Request(order.Subjects[0], outcome.Run.Plan, outcome.Run.Name, folder: null);
-            var first = RunSample.Read(new RunFolder(outcome.Entry.Folder!), request.KnownIssues, outcome.IsTestedBy);
-            if (done.ContainsKey(outcome.Run.Id) || IsBlamedAlready(first, done))
-                continue;
-
-            await output.WriteAsync($"\n{outcome.Run.Id}: ");
-            var shared = done.Values.SelectMany(run => run.Causes).Where(cause => cause.Status == CauseStatus.Shared);
-            var runs = new PairedRuns(repeat: 1, fix: null)
-            {
-                SharedElsewhere = [.. shared.Select(cause => cause.Signature)],
-            };
-            runs.Add(first);
-            var comparison = await comparer.CompareAsync(runs, [request], outcome.IsTestedBy);
-            done = done.Add(outcome.Run.Id, comparison);
+            done = done.Add(id, comparison);
             ComparisonFile.WriteAll(folder.Root, done);
-            foreach (var line in SeriesText.List(comparison))
+            foreach (var line in SeriesText.List(comparison).Prepend(PrintableText.Of($"{id}: {comparison.Reason}")))
                 await output.WriteLineAsync(line);
         }
     }
 
-    /// <summary>Such a run stays invalid without more runs.</summary>
-    private static bool IsBlamedAlready(RunSample run, ImmutableDictionary<string, BuildComparison> done)
+    private PlanComparison Begin(ComparisonGroup group, CampaignOutcome outcome)
     {
-        var causes = done.Values.SelectMany(comparison => comparison.Causes).ToList();
-        var verdicts = run.Symptoms.Where(symptom => !symptom.IsAccepted && !symptom.IsConsequence)
-            .Select(symptom =>
-                causes.Where(one => one.Signature == symptom.Signature).Max(one => (Verdict?)one.Verdict))
-            .ToList();
-        return verdicts.Contains(Verdict.Invalid) && !verdicts.Contains(null);
+        var first = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
+        var runs = group.Begin(RunSample.Of(first, outcome.Policy), outcome.Entry.Seconds);
+        runs.IsTestedElsewhere = outcome.IsTestedBy(first.Verdict);
+        var request = new CampaignLauncher(order.Store, order.Archive, faults)
+            .Request(order.Subjects[0], outcome.Run.Plan, outcome.Run.Name, folder: null);
+        return new PlanComparison(runs, [request], outcome.Policy, outcome.Run.Id);
     }
 
     private async Task<ImmutableDictionary<string, BuildComparison>> ReadDecidedAsync(

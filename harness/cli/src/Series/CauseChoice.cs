@@ -1,8 +1,8 @@
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Series;
@@ -28,14 +28,13 @@ internal static class CauseChoice
     public static SoughtCause? FromRun(RunFolder run, bool isOwnPlan, string? name)
     {
         var accepts = run.ReadSubject()?.AcceptsKnown == true;
-        var compared = ComparisonFile.Read(run)?.Causes ?? [];
-        var symptoms = RunSample.Read(run, KnownIssueChoice.Nothing with { Accepts = accepts }).Symptoms
-            .OrderByDescending(one =>
-                compared.Any(cause => cause.Verdict == Verdict.Invalid && cause.Signature == SoughtCause.Of(one).Name))
-            .ThenBy(one => one.IsConsequence)
-            .ThenBy(one => one.IsAccepted)
-            .ToList();
-        if (symptoms.Find(one => name is null ? !one.IsAccepted : one.IsCalled(name)) is not { } seen)
+        var blamed = StoredOutcome.ReadBlamed(run);
+        var all = RunSample.Read(run, new OutcomePolicy { AcceptsKnown = accepts }).Symptoms
+            .Where(one => !one.IsCount || IsBlamed(one))
+            .OrderBy(one => one.IsConsequence);
+        var symptoms =
+            CauseIdentity.Rank(all, one => one.Identity with { Signature = SoughtCause.Of(one).Name }, blamed).ToList();
+        if (symptoms.Find(one => name is null ? !one.IsAccepted || IsBlamed(one) : one.IsCalled(name)) is not { } seen)
         {
             return name is null || symptoms.Count == 0 ? null : throw new BadInputException(
                 $"--cause {name} is not in that run: "
@@ -50,5 +49,7 @@ internal static class CauseChoice
             other => (!other.IsAccepted || !accepts || seen.IsAccepted)
                 && (hasSignature ? sought.Matches(other with { IsAccepted = false }) : other.IsCalled(seen.Mechanism)),
             isOwnPlan ? seen.Trigger : [Milestones.WholePlan]);
+
+        bool IsBlamed(Symptom symptom) => blamed.Contains(symptom.Signature, StringComparer.Ordinal);
     }
 }

@@ -3,47 +3,58 @@ using Elastickv.Jepsen.Harness.Records.Comparisons;
 namespace Elastickv.Jepsen.Cli.Series;
 
 /// <summary>
-/// Decides whether a candidate build is worse than its base in one cause. It is asked after every pair of runs, and its
-/// thresholds keep the false blame of all those looks together under 2%.
+/// Decides whether a candidate build is worse than its base in one cause. It is asked after every run. Fisher's test is
+/// so conservative with few runs that all those looks together stay within the error rate that it is given.
 /// </summary>
 internal static class DecisionRule
 {
     public const int MaxPairs = 20;
 
-    private const double Significance = 0.02;
+    /// <summary>How often one command may blame an unchanged build.</summary>
+    public const double Significance = 0.02;
 
-    /// <summary>For each of the two tests of a cause that both builds show.</summary>
-    private const double SharedSignificance = 0.005;
+    /// <summary>The share of the error rate for each of the two tests of a cause that both builds show.</summary>
+    private const double SharedShare = 0.25;
 
     private const int FrequencyFactor = 2;
-    private const int DamageFactor = 5;
+    private const int DamageFactor = 3;
 
-    /// <param name="candidateRuns">Without the run that first showed the cause, which was selected for that.</param>
-    /// <param name="isLast">Whether all pairs have run, so that a mere suspicion is dropped.</param>
+    /// <param name="first">The run that was selected for showing it. It raises a suspicion, but proves none.</param>
+    /// <param name="candidateRuns">The candidate's other runs.</param>
+    /// <param name="significance">The share of the error rate for this cause.</param>
     public static ComparedCause Compare(
         SoughtCause cause,
+        RunSample first,
         IReadOnlyCollection<RunSample> candidateRuns,
         IReadOnlyCollection<RunSample> baseRuns,
-        bool isLast)
+        double significance)
     {
         var (ours, theirs) = (cause.Count(candidateRuns), cause.Count(baseRuns));
-        return new ComparedCause(cause.Name, Decide(), ours, theirs);
+        var status = Decide();
+        return new(cause.Name, status, candidateRuns.Count == 0 ? cause.Count([first]) : ours, theirs);
 
         CauseStatus Decide()
         {
             if (theirs.Shown == 0)
-                return Statistics.Fisher(ours, theirs) <= Significance ? CauseStatus.New : CauseStatus.Undecided;
-            if (Statistics.Fisher(ours, theirs) <= SharedSignificance)
+                return Statistics.Fisher(ours, theirs) <= significance ? CauseStatus.New : CauseStatus.Undecided;
+            if (Statistics.Fisher(ours, theirs) <= significance * SharedShare)
                 return CauseStatus.MoreFrequent;
-            var seemsWorse = ours.Findings >= DamageFactor * theirs.Findings
-                && cause.MeasureDamage(candidateRuns)[0] > cause.MeasureDamage(baseRuns)[^1];
-            if (seemsWorse && Statistics.Separation(ours.Shown, theirs.Shown) <= SharedSignificance)
+            IReadOnlyCollection<RunSample> suspects = candidateRuns.Count == 0 ? [first] : candidateRuns;
+            var seen = cause.Count(suspects);
+            var seemsWorse = seen.Findings / DamageFactor >= theirs.Findings
+                && cause.MeasureDamage(suspects)[0] > cause.MeasureDamage(baseRuns)[^1];
+            if (seemsWorse && Statistics.Separation(ours.Shown, theirs.Shown) <= significance * SharedShare)
                 return CauseStatus.MoreDamage;
-            var seemsFrequent = ours.Shown > 0
-                && ours.Shown * theirs.Runs >= FrequencyFactor * theirs.Shown * ours.Runs;
-            return (seemsWorse || seemsFrequent) && !isLast ? CauseStatus.Undecided : CauseStatus.Shared;
+            var seemsFrequent = seen.Shown * theirs.Runs >= FrequencyFactor * theirs.Shown * seen.Runs;
+
+            // The pairs would not suffice to prove anything of a cause that shows less often.
+            var isCommon = seen.Shown * 2 >= suspects.Count;
+            return isCommon && (seemsWorse || seemsFrequent) ? CauseStatus.Undecided : CauseStatus.Shared;
         }
     }
+
+    /// <summary>Whether the candidate has failed to show a cause again in about two runs of three.</summary>
+    public static bool IsRare(int shown, int runs, bool isAccepted) => runs >= (3 * shown) + (isAccepted ? 2 : 3);
 
     /// <summary>Decides, once and at the end of a series, whether the candidate fixes a cause.</summary>
     public static ComparedCause TestFix(

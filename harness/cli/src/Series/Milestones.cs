@@ -16,7 +16,7 @@ internal sealed class Milestones(ImmutableArray<RunEvent> timeline, RunVerdict v
     public const string WholePlan = "the end of the plan with every check decided";
 
     /// <summary>Whether every check came to a result, be it a violation.</summary>
-    public bool IsConclusive => Counted.All(result => result.Verdict == Verdict.Valid
+    private bool IsConclusive => Counted.All(result => result.Verdict == Verdict.Valid
         || (result.Verdict == Verdict.Invalid && !result.Findings.Any(finding => finding.IsDoubt)));
 
     public ImmutableArray<string> Reached =>

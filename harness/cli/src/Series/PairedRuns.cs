@@ -6,14 +6,26 @@ namespace Elastickv.Jepsen.Cli.Series;
 
 /// <summary>
 /// The runs of a comparison so far, and what follows from them. Every violation of the candidate that is not accepted
-/// must be decided, also one that appears only in a later run.
+/// must be decided, also one that appears only in a later run. What is accepted passes unless it is worse.
 /// </summary>
+/// <param name="group">The comparisons of the same command.</param>
 /// <param name="repeat">How many runs the user asked for. With more than one, fixes are looked for too.</param>
 /// <param name="fix">The cause that the candidate is meant to fix; null for none.</param>
-internal sealed class PairedRuns(int repeat, SoughtCause? fix)
+internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause? fix)
 {
     /// <summary>A base that misses a trigger so often, and never reaches it, lacks something.</summary>
     private const int RunsToGiveUp = 5;
+
+    /// <summary>One run cannot tell a rare bug of the base from one that has become certain.</summary>
+    private const int FirstBaseRuns = 2;
+
+    /// <summary>One sighting on the base settles a rare cause, so it then runs this many times as often.</summary>
+    private const int SearchFactor = 3;
+
+    /// <summary>How many runs the candidate gets to decide every check.</summary>
+    private const int RunsToTest = 3;
+
+    private const int MaxListedDetails = 5;
 
     private readonly List<RunSample> _candidate = [];
     private readonly List<RunSample> _base = [];
@@ -23,20 +35,33 @@ internal sealed class PairedRuns(int repeat, SoughtCause? fix)
 
     public IReadOnlyList<RunSample> Base => _base;
 
-    /// <summary>The signatures that the base has shown under other plans.</summary>
-    public ImmutableHashSet<string> SharedElsewhere { get; init; } = [];
+    /// <summary>Whether other runs of the campaign decide the checks that the first run left open.</summary>
+    public bool IsTestedElsewhere { get; set; }
+
+    /// <summary>Why no more runs can be made; null while they can.</summary>
+    public string? Interruption { get; set; }
+
+    public bool IsTurnOfBase => _base.Count < repeat
+        ? _base.Count < _candidate.Count
+        : Open.Any() && _base.Count < Math.Max(FirstBaseRuns, Pairs * (Open.All(IsRare) ? SearchFactor : 1));
+
+    public bool IsWorse => _questions.Exists(question => question.Answer.Verdict == Verdict.Invalid);
+
+    /// <summary>Whether an open question is about something that every run of the candidate shows.</summary>
+    public bool SeemsWorse => Open.Any(question => _candidate.TrueForAll(question.Cause.IsShownBy));
+
+    public bool IsDone => Interruption is not null || (_base.Count >= repeat
+        && (IsLast || IsWorse || fix?.Count(_candidate).Shown > 0 || (Open.All(IsOutOfReach) && !NeedsTestedRun)));
 
     /// <summary>A single run that began the comparison has no partner.</summary>
-    public bool IsTurnOfBase => _base.Count < _candidate.Count - (repeat == 1 ? 1 : 0);
+    private int Pairs => _candidate.Count - (repeat == 1 ? 1 : 0);
 
-    public bool IsDone => !IsTurnOfBase
-        && _candidate.Count >= repeat
-        && (IsLast
-            || _questions.Exists(question => question.Answer.Verdict == Verdict.Invalid)
-            || fix?.Count(_candidate).Shown > 0
-            || Open.All(IsOutOfReach));
+    private bool IsLast => _base.Count >= Math.Max(repeat, DecisionRule.MaxPairs)
+        && (Pairs >= DecisionRule.MaxPairs || _base.Count >= 2 * DecisionRule.MaxPairs);
 
-    private bool IsLast => _base.Count >= Math.Max(repeat, DecisionRule.MaxPairs);
+    private bool IsTested => _candidate.Exists(run => run.IsConclusive);
+
+    private bool NeedsTestedRun => !IsTested && !IsTestedElsewhere && repeat == 1 && _candidate.Count < RunsToTest;
 
     private IEnumerable<Question> Open => _questions.Where(question => question.Answer.Verdict == Verdict.Unknown);
 
@@ -46,69 +71,102 @@ internal sealed class PairedRuns(int repeat, SoughtCause? fix)
         if (IsTurnOfBase)
         {
             _base.Add(run);
+            return;
         }
-        else
+
+        // Extra runs would keep turning up rare known issues.
+        var asked = run.Symptoms.Where(one => !one.IsAccepted || (_candidate.Count < repeat && !one.IsConsequence));
+        foreach (var symptom in asked.Where(one => fix?.Matches(one) != true))
         {
-            foreach (var symptom in run.Symptoms.Where(one => !one.IsAccepted && fix?.Matches(one) != true))
-            {
-                var cause = SoughtCause.Of(symptom);
-                if (!_questions.Exists(question => question.Cause.Name == cause.Name))
-                    _questions.Add(new Question(cause, _candidate.Count, symptom.IsConsequence));
-            }
-
-            _candidate.Add(run);
+            var cause = SoughtCause.Of(symptom);
+            if (!_questions.Exists(other => (other.Cause.Name, other.Seen.Known) == (cause.Name, symptom.Known)))
+                _questions.Add(new Question(cause, _candidate.Count, symptom));
         }
 
-        if (!IsTurnOfBase && _candidate.Count >= repeat)
-            Decide(canWait: true);
+        _candidate.Add(run);
     }
 
-    /// <param name="interruption">Why no more runs were made although they were needed; null if none were.</param>
-    public BuildComparison Conclude(string? interruption)
+    /// <summary>Answers the questions that the runs so far decide.</summary>
+    public void Decide()
     {
-        Decide(canWait: false);
+        foreach (var question in Open.Where(_ => _base.Count >= repeat))
+        {
+            if (_base.Count >= FirstBaseRuns || question.Seen.IsAccepted || IsShownElsewhere(question))
+                question.Answer = Answer(question);
+        }
+    }
 
-        // Consequences are listed only where they decide the result.
-        var worst = _questions.Where(one => !one.IsConsequence).Max(one => (Verdict?)one.Answer.Verdict);
+    public BuildComparison Conclude()
+    {
+        foreach (var question in Open)
+            question.Answer = Answer(question);
+
+        // Consequences and counts are listed only where they decide the result.
+        var isDetail = _questions.ToLookup(one => one.Seen.IsConsequence || one.Seen.IsCount);
+        var worst = isDetail[false].Max(one => (Verdict?)one.Answer.Verdict) ?? Verdict.Valid;
+        var details = isDetail[true].Where(one => one.Answer.Verdict > worst)
+            .OrderByDescending(one => (one.Answer.Verdict, one.Seen.Findings))
+            .Take(MaxListedDetails);
         ImmutableArray<ComparedCause> causes =
         [
-            .. _questions.Where(one => !one.IsConsequence || one.Answer.Verdict > (worst ?? Verdict.Valid))
+            .. isDetail[false].Concat(details)
                 .Select(one => one.Answer with { Run = _candidate[one.FirstRun].Folder })
                 .Concat(FindFixes())
                 .OrderBy(cause => cause.Status),
         ];
-        var (verdict, reason) = Judge(causes.FirstOrDefault(), interruption);
-        return new BuildComparison(verdict, reason, causes);
+        var (verdict, reason) = Judge(causes.FirstOrDefault());
+        if (verdict != Verdict.Valid || IsTested || fix is not null)
+            return new BuildComparison(verdict, reason, causes);
+        reason = _questions.Count == 0
+            ? "no run of the candidate was decided"
+            : "the candidate is no worse, but none of its runs decided every check";
+        return new BuildComparison(Verdict.Unknown, reason, causes) { Untested = true };
     }
 
-    private (Verdict Verdict, string Reason) Judge(ComparedCause? gravest, string? interruption) => gravest switch
+    private (Verdict Verdict, string Reason) Judge(ComparedCause? gravest) => gravest switch
     {
         { Status: CauseStatus.NotFixed } => (Verdict.Invalid, "not fixed"),
         { Verdict: Verdict.Invalid } => (Verdict.Invalid, "the candidate is worse than the base"),
         _ when _candidate.Exists(run => run.Verdict == Verdict.Invalid && run.Symptoms.All(one => one.IsAccepted)) =>
             (Verdict.Invalid, "a run is invalid without a cause that could be compared"),
-        _ when interruption is not null && (Open.Any() || _base.Count < repeat) => (Verdict.Unknown, interruption),
+        _ when Interruption is not null && (Open.Any() || _base.Count < repeat) => (Verdict.Unknown, Interruption),
         _ when Open.FirstOrDefault(IsOutOfReach) is { } open =>
             (Verdict.Unknown, $"the base does not reach {open.Cause.FindMissing(_base[^1]).First()}"),
-        { Verdict: Verdict.Unknown } => (Verdict.Unknown, $"{_base.Count} pairs of runs are too few to decide"),
-        { Status: CauseStatus.Fixed } when fix is not null => (Verdict.Valid, "fixed"),
-        _ when !_candidate.Exists(run => run.IsConclusive) => (Verdict.Unknown, _questions.Count == 0
-            ? "no run of the candidate was decided"
-            : "a bug of both builds kept the plan from being tested"),
+        { Verdict: Verdict.Unknown } => (Verdict.Unknown, $"{_base.Count + _candidate.Count} runs are too few to decide"),
+        _ when _candidate.Exists(run => run.HasHung) =>
+            (Verdict.Unknown, "a node of the candidate hung when it was started"),
         null => (Verdict.Valid, "no violation was found, and no fix is proven"),
         { Status: CauseStatus.Fixed } => (Verdict.Valid, "fixed"),
-        _ => (Verdict.Valid, "the base shows every cause too"),
+        _ => (Verdict.Valid, "the candidate is no worse than the base"),
     };
 
-    private void Decide(bool canWait)
+    private ComparedCause Answer(Question question)
     {
-        // One pair cannot tell a rare bug of the base from one that has become certain.
-        foreach (var question in Open.Where(one => !canWait || _base.Count > 1 || IsSharedElsewhere(one)))
+        var (first, others) = (_candidate[question.FirstRun], _candidate.ToList());
+        others.RemoveAt(question.FirstRun);
+        var answer = DecisionRule.Compare(question.Cause, first, others, _base, group.Significance);
+        if (answer.Verdict == Verdict.Invalid)
+            answer = DecisionRule.Compare(question.Cause, first, others, _base, group.Significance / CountTests());
+        var status = answer switch
         {
-            var sample = _candidate.Where((_, place) => place != question.FirstRun).ToList();
-            question.Answer = DecisionRule.Compare(question.Cause, sample, _base, IsLast);
-        }
+            { Status: not CauseStatus.Undecided } => answer.Status,
+            { Base.Shown: > 0 } => IsLast ? CauseStatus.Shared : CauseStatus.Undecided,
+            _ when question.Seen.IsAccepted && (IsRare(question) || IsOutOfReach(question)) => CauseStatus.Accepted,
+            _ when IsRare(question) && IsShownElsewhere(question) => CauseStatus.SharedElsewhere,
+            _ => CauseStatus.Undecided,
+        };
+        return answer with { Status = status };
     }
+
+    /// <summary>
+    /// How many chances the runs had to blame the candidate. Symptoms that show in the same runs are one chance, and
+    /// one that all runs show alike is none.
+    /// </summary>
+    private int CountTests() => (
+        from question in _questions
+        let shown = _candidate.Concat(_base).Select(question.Cause.IsShownBy).ToList()
+        where question.Answer.Verdict != Verdict.Valid || shown.Contains(item: false)
+        select string.Concat(shown)).Distinct(StringComparer.Ordinal).Count();
 
     private IEnumerable<ComparedCause> FindFixes() => fix is not null
         ? [DecisionRule.TestFix(fix, _candidate, _base)]
@@ -118,12 +176,14 @@ internal sealed class PairedRuns(int repeat, SoughtCause? fix)
             .Select(symptom => DecisionRule.TestFix(SoughtCause.Of(symptom), _candidate, _base))
             .Where(cause => cause.Status == CauseStatus.Fixed);
 
-    private bool IsSharedElsewhere(Question question) =>
-        question.IsConsequence ? !SharedElsewhere.IsEmpty : SharedElsewhere.Contains(question.Cause.Name);
+    private bool IsShownElsewhere(Question question) => group.IsShownElsewhere(question.Cause, this);
+
+    private bool IsRare(Question question) => DecisionRule.IsRare(
+        _candidate.Count(question.Cause.IsShownBy) - 1, _candidate.Count - 1, question.Seen.IsAccepted);
 
     private bool IsOutOfReach(Question question) => _base.Count >= RunsToGiveUp && !_base.Exists(question.Cause.Counts);
 
-    private sealed record Question(SoughtCause Cause, int FirstRun, bool IsConsequence)
+    private sealed record Question(SoughtCause Cause, int FirstRun, Symptom Seen)
     {
         public ComparedCause Answer { get; set; } = new(Cause.Name, CauseStatus.Undecided, default, default);
     }

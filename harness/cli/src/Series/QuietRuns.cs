@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Series;
@@ -20,8 +20,8 @@ internal sealed class QuietRuns(string name, ImmutableArray<Fault> faults)
 {
     private readonly HashSet<string> _kept = new(StringComparer.Ordinal);
 
-    /// <summary>Whether a run is conclusive enough for its campaign; null outside one.</summary>
-    public Func<RunVerdict, bool>? IsTested { get; init; }
+    /// <summary>The rules of their campaign; null outside one.</summary>
+    public OutcomePolicy? Policy { get; init; }
 
     /// <summary>Whether a run failed because its build is missing, does not start, or cannot run the plan.</summary>
     public static bool IsUnusableBuild(Exception failure) =>
@@ -34,11 +34,9 @@ internal sealed class QuietRuns(string name, ImmutableArray<Fault> faults)
         var isKept = false;
         try
         {
-            using var signals = new Signals(end);
             var quiet = request with { Folder = folder, Archive = new NoArchive(), Compacts = false };
-            await RolloutRun.RunAsync(quiet, faults, TextWriter.Null, signals);
-            end.ThrowIfCancellationRequested();
-            var sample = RunSample.Read(folder, request.KnownIssues, IsTested);
+            var judged = await RolloutRun.RunQuietlyAsync(quiet, faults, end);
+            var sample = RunSample.Of(judged, Policy ?? request.KnownIssues.Policy);
             isKept = sample.Verdict != Verdict.Valid && _kept.Add(sample.ToString());
             if (isKept && request.Compacts)
                 await new RunEnding(folder, faults, request.KnownIssues, TextWriter.Null).CompactAsync(end);

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Series;
@@ -17,30 +18,49 @@ internal sealed record RunSample(
     /// <summary>Null if the run was not kept.</summary>
     public string? Folder { get; init; }
 
-    /// <param name="isTested">Whether a run is conclusive enough for its campaign.</param>
-    public static RunSample Read(RunFolder folder, KnownIssueChoice known, Func<RunVerdict, bool>? isTested = null)
+    /// <summary>Whether a node hung when it was started.</summary>
+    public bool HasHung { get; init; }
+
+    public static RunSample Read(RunFolder folder, OutcomePolicy policy)
     {
         using var file = File.OpenRead(folder.Verdict);
-        var verdict = VerdictFile.Read(file, folder.Verdict);
-        ImmutableArray<RunEvent> timeline = [.. TimelineReader.ReadFile(folder.Timeline)];
-        var sample = Of(verdict, timeline, known);
-        return sample with { Folder = folder.Root, IsConclusive = isTested?.Invoke(verdict) ?? sample.IsConclusive };
+        return Of(new JudgedRun(folder, VerdictFile.Read(file, folder.Verdict)), policy);
     }
 
-    public static RunSample Of(RunVerdict verdict, ImmutableArray<RunEvent> timeline, KnownIssueChoice known)
+    public static RunSample Of(JudgedRun run, OutcomePolicy policy) =>
+        Of(run.Verdict, [.. TimelineReader.ReadFile(run.Folder.Timeline)], policy) with { Folder = run.Folder.Root };
+
+    public static RunSample Of(RunVerdict verdict, ImmutableArray<RunEvent> timeline, OutcomePolicy policy)
     {
-        var (milestones, counted) = (new Milestones(timeline, verdict), known.Of(verdict));
+        var milestones = new Milestones(timeline, verdict);
         var symptoms = verdict.Verdict == Verdict.Invalid ? verdict.Causes.SelectMany(Describe) : [];
+        var ifShared = policy.Decide(verdict, ComparisonResult.NoWorseButUntested);
         return new RunSample(
-            counted, counted == Verdict.Valid || milestones.IsConclusive, [.. symptoms], milestones.Reached);
+            policy.Decide(verdict).Verdict,
+            ifShared.Undecided.IsEmpty,
+            [.. symptoms, .. verdict.Counts.Select(Measure)],
+            milestones.Reached)
+        {
+            HasHung = ifShared.Reason == OutcomeReason.HungStart,
+        };
+
+        Symptom Measure(FindingCount count)
+        {
+            var keys = count.Keys is null ? "" : $", keys {count.Keys}";
+            var name = $"{count.Signature} (found by {count.Checker}{keys})";
+            var cause = verdict.Causes.FirstOrDefault(one => one.Parts.Any(part => part.Signature == count.Signature));
+            var trigger = cause is null ? [] : milestones.FindTrigger(cause);
+            return new(name, name, int.CreateSaturating(count.Count), trigger) { IsCount = true, IsAccepted = true };
+        }
 
         IEnumerable<Symptom> Describe(Cause cause)
         {
-            var (isKnown, trigger) = (known.Accepts && cause.Known is not null, milestones.FindTrigger(cause));
-            var signature = cause.Signature ?? cause.Mechanism;
+            var (isKnown, trigger) = (policy.AcceptsKnown && cause.Known is not null, milestones.FindTrigger(cause));
+            var signature = CauseIdentity.Of(cause).Name;
             yield return new Symptom(signature, cause.Mechanism, Math.Max(1, cause.Findings), trigger)
             {
                 IsAccepted = isKnown && cause.NotAccepted.IsEmpty,
+                Known = isKnown && cause.NotAccepted.IsEmpty ? cause.Known : null,
             };
             foreach (var name in cause.Consequences)
             {

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Judging;
 
 namespace Elastickv.Jepsen.Cli.Series;
 
@@ -26,8 +27,7 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
             {
                 _ when options.Bisects(parsed) => await BisectAsync(series),
                 { Against: { } against } => ExitCode.Of(await CompareAsync(series, against)),
-                { Runs: [var only] } => only.KnownIssues.Policy
-                    .Decide((await RolloutRun.RunAsync(only, faults, _output, signals)).Verdict).ExitCode,
+                { Runs: [var only] } => only.KnownIssues.Policy.Decide((await LaunchAsync(only)).Verdict).ExitCode,
                 _ => ExitCode.Of(await RepeatAsync(series)),
             };
         }
@@ -52,7 +52,7 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
             foreach (var request in series.Runs.TakeWhile(_ => !signals.Stop.IsCancellationRequested))
             {
                 await _output.WriteLineAsync($"repeat {runs.Count + 1} of {series.Runs.Count}");
-                runs.Add(await RunAloudAsync(request));
+                runs.Add(RunSample.Of(await LaunchAsync(request), request.KnownIssues.Policy));
                 await _output.WriteLineAsync();
             }
         }
@@ -66,6 +66,7 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         var verdict = runs.Select(run => run.Verdict)
             .Append(isCutShort || series.Sought?.Count(runs).Runs == 0 ? Verdict.Unknown : Verdict.Valid)
             .Max();
+        await JobSummary.AppendAsync($"\n## All repeats: {VerdictName.Of(verdict)}\n", _output);
         if (runs.Find(run => run.Verdict == Verdict.Invalid) is { } invalid)
             await PrintAsync([$"First invalid run: {invalid.Folder}"]);
         await PrintAsync(SeriesText.Summarize(runs, series.Sought, SeriesText.Heading(verdict)));
@@ -74,26 +75,29 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
 
     private async Task<Verdict> CompareAsync(SeriesRequest series, BaseBuild against)
     {
-        var first = await RunAloudAsync(series.Runs[0]);
-        if (series.Runs.Count == 1 && first.Verdict != Verdict.Invalid)
-            return first.Verdict;
+        var (first, policy) = (await LaunchAsync(series.Runs[0]), series.Runs[0].KnownIssues.Policy);
+        if (series.Runs.Count == 1 && first.Verdict.Verdict != Verdict.Invalid)
+            return policy.Decide(first.Verdict).Verdict;
 
         await _output.WriteLineAsync();
-        var runs = new PairedRuns(series.Runs.Count, series.Sought);
-        runs.Add(first);
+        var group = new ComparisonGroup(shares: 1);
+        var runs = group.Begin(RunSample.Of(first, policy), repeat: series.Runs.Count, fix: series.Sought);
         using var comparer = new BuildComparer(against, faults, _output, signals);
-        var comparison = await comparer.CompareAsync(runs, series.Runs, isTested: null);
+        var (_, comparison) = await comparer.CompareAsync(group, [new PlanComparison(runs, series.Runs, policy)])
+            .SingleAsync(CancellationToken.None);
         series.RecordRate(runs.Candidate);
 
-        var heading = $"{SeriesText.Heading(comparison.Verdict)} {comparison.Reason}";
+        var verdict = policy.Decide(first.Verdict, comparison.Result).Verdict;
+        var heading = $"{SeriesText.Heading(verdict)} {comparison.Reason}";
+        await JobSummary.AppendAsync($"\n## Against the base: {VerdictName.Of(verdict)}\n", _output);
         await PrintAsync(["", $"Against {against.Node.Node}:", .. SeriesText.List(comparison)]);
         await PrintAsync(
             series.Runs.Count == 1 ? [heading] : SeriesText.Summarize(runs.Candidate, series.Sought, $"{heading};"));
-        return comparison.Verdict;
+        return verdict;
     }
 
-    private async Task<RunSample> RunAloudAsync(RolloutRequest request) =>
-        RunSample.Read((await RolloutRun.RunAsync(request, faults, _output, signals)).Folder, request.KnownIssues);
+    private Task<JudgedRun> LaunchAsync(RolloutRequest request) =>
+        RolloutRun.RunAsync(request, faults, _output, signals);
 
     private async Task PrintAsync(IEnumerable<string> lines)
     {

@@ -14,8 +14,9 @@ internal sealed record SoughtCause(string Name, Func<Symptom, bool> Matches, Imm
     /// <summary>A consequence has no signature, so any violation of its kind is the same.</summary>
     public static SoughtCause Of(Symptom seen) => new(
         seen.IsConsequence ? $"{seen.Signature} (as a consequence)" : seen.Signature,
-        other => !other.IsAccepted
-            && (seen.IsConsequence ? other.IsCalled(seen.Signature) : other.Signature == seen.Signature),
+        other => seen.IsConsequence ? !other.IsAccepted && other.IsCalled(seen.Signature)
+            : seen.Known is not null && other.Known is not null ? seen.Known == other.Known
+            : seen.Identity.IsReproducedBy(other.Identity),
         seen.Trigger);
 
     public bool IsShownBy(RunSample run) => run.Symptoms.Any(Matches);

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Cli.Series;
 
@@ -13,7 +15,18 @@ internal sealed record Symptom(string Signature, string Mechanism, int Findings,
 
     public bool IsConsequence { get; init; }
 
-    /// <summary>Whether a name is its mechanism, its signature, or the part of that before a colon.</summary>
-    public bool IsCalled(string name) =>
-        name == Mechanism || name == Signature || Signature.StartsWith($"{name}: ", StringComparison.Ordinal);
+    /// <summary>
+    /// Whether it is the count of one kind of finding. That is accepted, because its cause answers for it, and
+    /// matters only if a comparison shows that the base has less of it.
+    /// </summary>
+    public bool IsCount { get; init; }
+
+    /// <summary>The known issue that accepts it. Several can have one signature.</summary>
+    public string? Known { get; init; }
+
+    [JsonIgnore]
+    public CauseIdentity Identity => new(Mechanism, Signature) { IsKnown = IsAccepted };
+
+    /// <inheritdoc cref="CauseIdentity.IsCalled"/>
+    public bool IsCalled(string name) => IsCount ? name == Signature : Identity.IsCalled(name);
 }

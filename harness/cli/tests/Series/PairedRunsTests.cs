@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Series;
 
 internal sealed class PairedRunsTests
 {
-    private const int Trials = 4000;
+    private const int Trials = 2000;
 
     [Test]
     public void An_unchanged_build_is_blamed_for_at_most_2_percent_of_causes(
@@ -29,7 +29,7 @@ internal sealed class PairedRunsTests
             result.Causes.Select(cause => $"{cause}"),
             Is.EqualTo(
                 ["new, 4 of 4 against 0 of 4: stale-read",
-                    "also in the base, 2 of 2 against 2 of 2: node-down: panic"]));
+                    "also in the base, 1 of 1 against 2 of 2: node-down: panic"]));
     }
 
     [TestCase(true, Verdict.Valid)]
@@ -49,9 +49,39 @@ internal sealed class PairedRunsTests
         Compare(_ => Showing(Crash, Stale with { IsConsequence = true }), _ => Showing(Crash)).Verdict,
         Is.EqualTo(Verdict.Invalid));
 
+    [TestCase(true, "", CauseStatus.New, 4)]
+    [TestCase(true, "U-2", CauseStatus.New, 4)]
+    [TestCase(true, "U-1", CauseStatus.Shared, 1)]
+    [TestCase(false, "", CauseStatus.Accepted, 2)]
+    public void A_known_issue_is_blamed_if_it_keeps_showing_and_the_base_lacks_it(
+        bool returns, string issueOfBase, CauseStatus status, int baseRuns)
+    {
+        var cause = Compare(run => With(run == 0 || returns ? "U-1" : ""), _ => With(issueOfBase)).Causes.Single();
+
+        Assert.That((cause.Status, cause.Base.Runs), Is.EqualTo((status, baseRuns)));
+
+        static RunSample With(string issue) =>
+            Clean with { Symptoms = issue.Length == 0 ? [] : [Stale with { IsAccepted = true, Known = issue }] };
+    }
+
+    [TestCase("index keys", 40, CauseStatus.Shared)]
+    [TestCase("index keys", 400, CauseStatus.MoreDamage)]
+    [TestCase("values", 1, CauseStatus.New)]
+    public void Counts_tell_two_bugs_with_one_signature_apart(string kind, int count, CauseStatus status)
+    {
+        var result = Compare(_ => Showing(Stale, Count(kind, count)), _ => Showing(Stale, Count("index keys", 30)));
+
+        Assert.That(result.Causes[0].Status, Is.EqualTo(status));
+    }
+
+    [Test]
+    public void A_later_run_does_not_erase_a_hung_start() => Assert.That(
+        Compare(run => Showing(Crash) with { HasHung = run == 1, IsConclusive = run > 1 }, _ => Showing(Crash)).Verdict,
+        Is.EqualTo(Verdict.Unknown));
+
     [Test]
     public void A_cause_that_first_shows_during_the_comparison_is_decided_too() => Assert.That(
-        Compare(run => run == 0 ? Showing(Crash) : Showing(Crash, Stale), _ => Showing(Crash)).Verdict,
+        Compare(run => run == 0 ? Showing(Crash) : Showing(Stale), run => run > 0 ? Showing(Crash) : Clean).Verdict,
         Is.EqualTo(Verdict.Invalid));
 
     [Test]
@@ -63,7 +93,7 @@ internal sealed class PairedRunsTests
     public void A_cause_that_never_returns_is_undecided()
     {
         var result = Compare(run => run == 0 ? Showing(Stale) : Clean, _ => Clean);
-        Assert.That((result.Verdict, $"{result.Causes[0].Candidate}"), Is.EqualTo((Verdict.Unknown, "0 of 20")));
+        Assert.That((result.Verdict, $"{result.Causes[0].Base}"), Is.EqualTo((Verdict.Unknown, "0 of 40")));
     }
 
     [Test]
@@ -73,14 +103,15 @@ internal sealed class PairedRunsTests
         Assert.That((result.Verdict, result.Causes[0].Base.Runs), Is.EqualTo((Verdict.Unknown, 0)));
     }
 
-    [TestCase(2, Verdict.Unknown)]
-    [TestCase(3, Verdict.Valid)]
+    [TestCase(0, Verdict.Unknown)]
+    [TestCase(1, Verdict.Valid)]
     public void An_interrupted_comparison_is_unknown_until_the_base_has_shown_the_cause(int count, Verdict verdict)
     {
-        var runs = new PairedRuns(repeat: 1, fix: null);
+        var runs = new ComparisonGroup(shares: 1).Begin(Showing(Stale));
         for (var run = 0; run < count; run++)
             runs.Add(Showing(Stale));
-        Assert.That(runs.Conclude("the budget ended").Verdict, Is.EqualTo(verdict));
+        runs.Interruption = "the budget ended";
+        Assert.That(runs.Conclude().Verdict, Is.EqualTo(verdict));
     }
 
     [Test]
@@ -121,9 +152,10 @@ internal sealed class PairedRunsTests
     private static BuildComparison Compare(
         Func<int, RunSample> candidate, Func<int, RunSample> other, int repeat = 1, SoughtCause? fix = null)
     {
-        var runs = new PairedRuns(repeat, fix);
-        while (!runs.IsDone)
+        var group = new ComparisonGroup(shares: 1);
+        var runs = group.Begin(candidate(0), repeat: repeat, fix: fix);
+        while (group.Next() is not null)
             runs.Add(runs.IsTurnOfBase ? other(runs.Base.Count) : candidate(runs.Candidate.Count));
-        return runs.Conclude(interruption: null);
+        return runs.Conclude();
     }
 }

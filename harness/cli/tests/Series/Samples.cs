@@ -14,6 +14,9 @@ internal static class Samples
 
     public static Symptom Crash { get; } = new("node-down: panic", "node-died", Findings: 1, ["the kill"]);
 
+    public static Symptom Count(string kind, int findings) =>
+        new(kind, kind, findings, ["the kill"]) { IsCount = true, IsAccepted = true };
+
     public static RunSample Showing(params Symptom[] symptoms) =>
         Clean with { Verdict = Verdict.Invalid, Symptoms = [.. symptoms] };
 }

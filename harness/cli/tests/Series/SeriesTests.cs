@@ -55,7 +55,7 @@ internal sealed class SeriesTests : IDisposable
         Assert.That(runs.Select(sought.Counts), Is.EqualTo([true, false, false]));
 
         RunSample Run(Verdict verdict, int events) =>
-            RunSample.Of(Judged(verdict), timeline[..events], KnownIssueChoice.Nothing);
+            RunSample.Of(Judged(verdict), timeline[..events], KnownIssueChoice.Nothing.Policy);
     }
 
     [Test]

@@ -33,4 +33,18 @@ public sealed record Campaign(string Name, bool IsComplete, ImmutableArray<Campa
 
     /// <summary>Whether a run that shows nothing but known issues is good enough.</summary>
     public bool AcceptsKnown { get; init; }
+
+    /// <summary>
+    /// Waives what accepted known issues say that the build lacks, as far as its probe confirms that. A feature that
+    /// the build has gained must be tested.
+    /// </summary>
+    /// <param name="probed">What the probe says that the runs cannot test.</param>
+    public Campaign WaiveLacks(IEnumerable<Untested> probed)
+    {
+        var lacks = probed.Concat(Skipped.Select(run => run.Reason))
+            .Where(item => AcceptsKnown && item.Reason == UntestedReason.Unsupported)
+            .Select(item => item.Name)
+            .Intersect(KnownIssues.SelectMany(issue => issue.Lacks), StringComparer.Ordinal);
+        return this with { Waivers = new Waivers(Waivers.Names.Union(lacks)) };
+    }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
@@ -18,7 +19,8 @@ public sealed record BuildComparison(Verdict Verdict, string Reason, ImmutableAr
     /// <summary>Whether it is unknown only because no run of the candidate decided every check.</summary>
     public bool Untested { get; init; }
 
-    internal ComparisonResult Result => Verdict switch
+    [JsonIgnore]
+    public ComparisonResult Result => Verdict switch
     {
         Verdict.Invalid => ComparisonResult.Worse,
         Verdict.Valid => ComparisonResult.NoWorse,

@@ -23,4 +23,10 @@ public enum CauseStatus
 
     /// <summary>The base shows it too.</summary>
     Shared,
+
+    /// <summary>The candidate shows it rarely, and the base showed it under another plan of the campaign.</summary>
+    SharedElsewhere,
+
+    /// <summary>It is accepted, and too rare to compare or out of the base's reach.</summary>
+    Accepted,
 }

@@ -11,7 +11,7 @@ public sealed record ComparedCause(string Signature, CauseStatus Status, Tally C
 
     public Verdict Verdict => Status switch
     {
-        CauseStatus.Fixed or CauseStatus.Shared => Verdict.Valid,
+        CauseStatus.Fixed or CauseStatus.Shared or CauseStatus.SharedElsewhere or CauseStatus.Accepted => Verdict.Valid,
         CauseStatus.Undecided => Verdict.Unknown,
         _ => Verdict.Invalid,
     };
@@ -24,6 +24,8 @@ public sealed record ComparedCause(string Signature, CauseStatus Status, Tally C
         CauseStatus.NotFixed => "not fixed",
         CauseStatus.Fixed => "fixed",
         CauseStatus.Shared => "also in the base",
+        CauseStatus.SharedElsewhere => "rare, and in the base under another plan",
+        CauseStatus.Accepted => "known, and not shown to be worse",
         _ => "undecided",
     };
 

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
@@ -49,25 +50,15 @@ public static class KnownCauses
 
     /// <summary>Whether a run is invalid for known issues alone, and none of them has a consequence that its entry does not list.</summary>
     public static bool ShowsOnlyKnown(RunVerdict verdict) =>
-        verdict.Verdict == Verdict.Invalid
-            && !verdict.Causes.IsEmpty
-            && verdict.Causes.All(cause => cause.Known is not null && cause.NotAccepted.IsEmpty);
+        new OutcomePolicy().Decide(verdict).Reason == OutcomeReason.KnownNotAccepted;
 
     /// <summary>The verdict for those who accept what is known: if there is nothing else, what is left is valid, or unknown where something could not be judged.</summary>
-    public static Verdict Accept(RunVerdict verdict)
-    {
-        if (!ShowsOnlyKnown(verdict))
-            return verdict.Verdict;
-        return RemainingResults(verdict).Any(result =>
-            result.Verdict == Verdict.Unknown
-                || (result.Verdict == Verdict.Invalid && result.Findings.Any(finding => finding.IsDoubt)))
-            ? Verdict.Unknown
-            : Verdict.Valid;
-    }
+    public static Verdict Accept(RunVerdict verdict) =>
+        new OutcomePolicy { AcceptsKnown = true }.Decide(verdict).Verdict;
 
     /// <summary>The results without what known issues explain.</summary>
     internal static ImmutableArray<CheckResult> RemainingResults(RunVerdict verdict) =>
-        verdict.Remaining.IsEmpty ? verdict.Results : verdict.Remaining;
+        OutcomePolicy.Remaining(verdict);
 
     /// <summary>The issues of a run's nodes that have explanations or a quarantine.</summary>
     internal static ImmutableArray<ExplainedIssue> Explain(
@@ -78,6 +69,7 @@ public static class KnownCauses
            select new ExplainedIssue(issue.Id, issue.ToString(), issue.CompleteExplanations())
            {
                Summary = issue.Summary,
+               Try = issue.Try,
                IsAvoided = plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id),
                IsProvoked = issue.Scenario is not null && issue.Scenario == plan.Scenario?.Name,
                Quarantines = issue.Quarantine?.AppliesTo(plan, timeline) == true ? issue.Quarantine.Checkers : [],

@@ -27,6 +27,13 @@ public sealed record KnownIssue(string Id, string Link)
     /// <summary>How many triggers must pass without the bug before it may be fixed. A race needs more than one.</summary>
     public int Tries { get; init; } = 1;
 
+    /// <summary>What counts as one of the <see cref="Tries"/>; null for a trigger of its explanations.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IssueTry? Try { get; init; }
+
+    /// <summary>The faults and steps that its builds do not support, as <c>--allow-skip</c> names them.</summary>
+    public ImmutableArray<string> Lacks { get; init; } = [];
+
     /// <summary>The signatures of its causes, as <c>verdict.json</c> has them; empty for any. A file may give just one.</summary>
     [JsonConverter(typeof(TextOrListConverter))]
     public ImmutableArray<string> Signature { get; init; } = [];
@@ -56,7 +63,7 @@ public sealed record KnownIssue(string Id, string Link)
     public ImmutableArray<string> Despite { get; init; } = [];
 
     /// <summary>Whether it accepts every cause that looks like it, for lack of a better description.</summary>
-    internal bool MatchesBySymptom => Explanations.IsEmpty && Quarantine is null;
+    internal bool MatchesBySymptom => Explanations.IsEmpty && Quarantine is null && Lacks.IsEmpty;
 
     public override string ToString() => $"{Id} {Link}";
 

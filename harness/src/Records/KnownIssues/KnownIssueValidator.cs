@@ -99,6 +99,9 @@ public static class KnownIssueValidator
                 throw new FormatException("an explanation is null: remove it");
             foreach (var explanation in issue.CompleteExplanations())
                 explanation.Validate(namesOf);
+            issue.Try?.Validate(namesOf);
+            if (issue.Lacks.Any(string.IsNullOrWhiteSpace))
+                throw new FormatException("\"lacks\" has an empty name: complete or remove it");
             issue.Quarantine?.Validate();
         }
         catch (FormatException exception)

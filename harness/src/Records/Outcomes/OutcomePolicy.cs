@@ -76,7 +76,7 @@ public sealed record OutcomePolicy
             return OutcomeReason.Inconclusive;
         if (open.SelectMany(Elsewhere.FindMissing).Any())
             return OutcomeReason.PreventedByKnownIssue;
-        if (!open.IsEmpty)
+        if (!found.Undecided.IsEmpty && found.Undecided.All(prevented.Contains))
             return OutcomeReason.DecidedElsewhere;
         if (HasLostFaults(verdict))
             return OutcomeReason.NotTested;

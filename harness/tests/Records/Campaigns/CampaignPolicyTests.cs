@@ -47,6 +47,20 @@ internal sealed class CampaignPolicyTests
         Assert.That(gate.Gaps.Select(gap => gap.Item.Name), Is.EqualTo(["lost", "kill"]));
     }
 
+    [TestCase("rewrap-keys", UntestedReason.Unsupported, true, ExpectedResult = true)]
+    [TestCase("rewrap-keys", UntestedReason.Unsupported, false, ExpectedResult = false)]
+    [TestCase("rewrap-keys", UntestedReason.Unavailable, true, ExpectedResult = false)]
+    [TestCase("rotate-raft", UntestedReason.Unsupported, true, ExpectedResult = false)]
+    public bool A_lack_is_waived_if_it_is_declared_accepted_and_confirmed(string name, UntestedReason why, bool accepts)
+    {
+        var gate = new Campaign("gate", IsComplete: true, [])
+        {
+            KnownIssues = [Issue with { Lacks = ["rewrap-keys"] }],
+            AcceptsKnown = accepts,
+        };
+        return !gate.WaiveLacks([new Untested(why, name, "why")]).Waivers.Names.IsEmpty;
+    }
+
     private static CampaignOutcome Attempt(string name, string cause = "", string doubt = "") =>
         CampaignSample.Outcome(CampaignSample.Scenario(name), Verdict.Valid) with
         {

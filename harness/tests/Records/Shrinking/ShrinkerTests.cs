@@ -182,6 +182,24 @@ public sealed class ShrinkerTests : IDisposable, IShrinkObserver
         Assert.That((result.IsCutShort, _runs), Is.EqualTo((true, 0)));
     }
 
+    [Test]
+    public async Task A_cause_is_reproduced_even_if_no_time_is_left_to_measure_its_rate([Values] bool shows)
+    {
+        using var journal = new Journal<Showing>(_folder.At("shrink.jsonl"));
+        var budget = TimeSpan.FromSeconds(30);
+
+        var result = await new Shrinker(SpendBudgetAsync, journal, this, _time)
+            .RunAsync(Long, shown: null, budget, CancellationToken.None);
+
+        Assert.That((result.IsReproduced, result.Runs), Is.EqualTo((shows, 0)));
+
+        Task<Showing> SpendBudgetAsync(Plan plan, CancellationToken end)
+        {
+            _time.Advance(budget);
+            return Task.FromResult(new Showing("", shows, Seconds: null));
+        }
+    }
+
     public void Tries(Plan plan) => _runs++;
 
     public void Tried(bool isShown)

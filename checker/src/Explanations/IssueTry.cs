@@ -1,0 +1,46 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>
+/// What gives a bug a real chance to show, where its explanations have no trigger or a wider one. It excuses nothing,
+/// and only counts towards saying that the bug may be fixed.
+/// </summary>
+public sealed record IssueTry
+{
+    /// <summary>A regular expression for a completed operation: its type, function, value and error.</summary>
+    public string? Operation { get; init; }
+
+    /// <summary>The event that is a try.</summary>
+    public IssueTrigger? When { get; init; }
+
+    /// <summary>An earlier event. A write that may have been committed between the two spoils the try.</summary>
+    public IssueTrigger? NoWriteSince { get; init; }
+
+    /// <inheritdoc cref="IssueExplanation.Validate"/>
+    public void Validate(Func<TriggerEvent, IReadOnlyCollection<string>> namesOf)
+    {
+        Parameters.Require(
+            Operation is null ? When is not null : When is null && NoWriteSince is null,
+            "\"try\" takes either \"operation\", or \"when\" with an optional \"no-write-since\"");
+        Parameters.CheckPattern(Operation, "operation");
+        foreach (var trigger in IssueTrigger.Flatten(When).Concat(IssueTrigger.Flatten(NoWriteSince)))
+            trigger.Validate(namesOf);
+    }
+
+    internal int Count(RunEvidence evidence)
+    {
+        if (When is null)
+            return evidence.Attempts.Count(attempt => Parameters.Matches(Operation, Format(attempt.Completion)));
+        var earlier = NoWriteSince?.FindWindows(evidence);
+        var writes =
+            evidence.Attempts.Where(one => one.Request.Writes && one.Completion.Type != OperationType.Fail).ToList();
+        return When.FindWindows(evidence).Count(window => earlier is null || earlier.Exists(since =>
+            since.End <= window.Begin
+            && !writes.Exists(write => write.Completion.Time > since.Begin && write.Invocation.Time < window.Begin)));
+    }
+
+    private static string Format(Operation done) =>
+        $"{Encoding.UTF8.GetString(OperationTypeName.Of(done.Type))} {done.Function} {done.Value} {done.Error}";
+}
