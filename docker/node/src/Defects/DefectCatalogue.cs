@@ -184,6 +184,8 @@ internal static class DefectCatalogue
         List<Plantable> found =
         [
             .. All.Where(defect => defect.Name == name || IsUpstreamBug(defect, name)),
+            .. UpstreamNodeDefects.WithoutScenario.Where(defect =>
+                name == AllOfUpstream || defect.Name.Equals(name, StringComparison.OrdinalIgnoreCase)),
             .. unscripted.Append<Plantable>(new SlowWrites()).Where(defect => defect.Name == name),
         ];
         return found.Count > 0 ? found : throw new UsageException(
