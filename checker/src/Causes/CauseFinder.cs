@@ -114,6 +114,7 @@ public static class CauseFinder
             where halt.Time is not { } time
                 || !(NodeStops.HasSpoiltDisk(run, node, time)
                     || NodeStops.HasSpoiltDisk(run, node, time + LogPrecision))
+            where !FailedWrites.Allow(run, halt)
             select halt;
     }
 }

@@ -15,6 +15,8 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     /// <summary>The faults that take the leadership from a node while it keeps running.</summary>
     private readonly ImmutableArray<Period> _depositions = [.. Period.Faults(run.Timeline).Where(fault => Describe(fault) is not null)];
 
+    private readonly Leadership _leadership = new(run.Timeline);
+
     public void Apply()
     {
         FollowForeignReplies();
@@ -29,13 +31,11 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         FollowWorkload();
     }
 
-    private static string? Describe(Period fault) => fault.Name.Split('-')[0] switch
-    {
-        "pause" => "its pause",
-        "partition" => "its partition",
-        "transfer" => "it handed over its leadership",
-        _ => null,
-    };
+    private static string? Describe(Period fault) =>
+        fault.Does(FaultActions.Pauses) ? "its pause"
+        : fault.Does(FaultActions.Partitions) ? "its partition"
+        : fault.Does(FaultActions.TransfersLeadership) ? "it handed over its leadership"
+        : null;
 
     /// <summary>A write that is repeated, lost or applied against its reply is wrong whichever node is asked.</summary>
     private static bool IsWrongRead(Clue clue) =>
@@ -48,7 +48,14 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
 
     /// <summary>The fault that had just deposed the node through which an operation completed, if any.</summary>
     private Period? FindDeposition(Operation operation) =>
-        _depositions.LastOrDefault(fault => fault.Nodes.Contains(operation.Node ?? "") && fault.Covers(operation.Time, StepDownTime));
+        _depositions.LastOrDefault(fault =>
+            fault.Covers(operation.Time, StepDownTime) && Deposes(fault, operation.Node));
+
+    /// <summary>A transfer may be aimed at the successor. It deposes the node that led when it began.</summary>
+    private bool Deposes(Period fault, string? node) => !NodeStops.HasSpoiltDisk(run, node, fault.End ?? long.MaxValue)
+        && (fault.Does(FaultActions.TransfersLeadership) && _leadership.IsKnown
+            ? _leadership.MayLead(node, fault.Begin)
+            : fault.Nodes.Contains(node ?? ""));
 
     /// <summary>Where replies reach the wrong clients, nothing that clients saw can be trusted.</summary>
     private void FollowForeignReplies()

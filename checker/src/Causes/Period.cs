@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
 
 namespace Elastickv.Jepsen.Checker.Causes;
 
@@ -11,6 +12,11 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// <param name="End">When it ended; null if it never did.</param>
 internal sealed record Period(string Name, ImmutableArray<string> Nodes, long Begin, long? End)
 {
+    /// <inheritdoc cref="FaultBegan.FailingPlace"/>
+    public Place? FailingPlace { get; private init; }
+
+    private FaultActions Actions { get; init; }
+
     public static ImmutableArray<Period> Faults(ImmutableArray<RunEvent> timeline) =>
         Pair(timeline, RunEventKind.FaultBegin, RunEventKind.FaultEnd);
 
@@ -20,12 +26,20 @@ internal sealed record Period(string Name, ImmutableArray<string> Nodes, long Be
     /// <summary>Whether a moment lies within the period, or at most <paramref name="grace"/> nanoseconds after it.</summary>
     public bool Covers(long time, long grace = 0) => time >= Begin && (End is not { } end || time <= end + grace);
 
+    /// <summary>Whether it is a fault that does any of these things.</summary>
+    public bool Does(FaultActions actions) => (Actions & actions) != FaultActions.None;
+
     private static ImmutableArray<Period> Pair(ImmutableArray<RunEvent> timeline, string beginKind, string endKind) =>
     [
         .. from begin in timeline
            where begin.Kind == beginKind
            let end = timeline.FirstOrDefault(other => other.Kind == endKind && other.Time >= begin.Time && Ends(other, begin))
-           select new Period(begin.Name, begin.Nodes, begin.Time, end?.Time),
+           let fault = begin.Data as FaultBegan
+           select new Period(begin.Name, begin.Nodes, begin.Time, end?.Time)
+           {
+               Actions = fault?.Actions ?? ReleasedFaults.ActionsOf(begin.Name),
+               FailingPlace = fault?.FailingPlace ?? ReleasedFaults.FindFailingPlace(timeline, begin),
+           },
     ];
 
     /// <summary>Faults of one name may overlap, so the ids of their steps are compared too.</summary>

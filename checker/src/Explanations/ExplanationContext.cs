@@ -1,5 +1,4 @@
 using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -11,7 +10,7 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     private readonly List<ExcusedEvidence> _counts = [];
     private readonly List<string> _declined = [];
     private int _triggers;
-    private long _from = long.MinValue;
+    private List<TriggerWindow> _exposures = [TriggerWindow.Always];
 
     public ExplainedIssue Issue => issue;
 
@@ -44,15 +43,11 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     /// From when the triggers of an explanation count; null for never. An avoided issue must not show, until the suite
     /// has failed to work around it.
     /// </summary>
-    public long? AppliesFrom(IssueExplanation explanation) => explanation.EvenIfAvoided || !issue.IsAvoided
-        ? long.MinValue
-        : Run.Timeline.FirstOrDefault(recorded =>
-            recorded.Data is WorkaroundUsed { Failure: not null } used && used.Issue == issue.Id
-            && explanation.Triggers.Any())?.Time;
+    public long? AppliesFrom(IssueExplanation explanation) => FindExposures(explanation).FirstOrDefault()?.Begin;
 
     public void Apply(IssueExplanation explanation)
     {
-        _from = AppliesFrom(explanation) ?? long.MaxValue;
+        _exposures = FindExposures(explanation);
         explanation.Apply(this);
     }
 
@@ -79,8 +74,20 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     {
         if (trigger is null)
             return [TriggerWindow.Always];
-        var windows = trigger.FindWindows(evidence).FindAll(window => window.End >= _from);
+        var windows = trigger.FindWindows(evidence).Select(KeepExposed).OfType<TriggerWindow>().ToList();
         Witness(windows.Count);
         return windows;
+    }
+
+    private List<TriggerWindow> FindExposures(IssueExplanation explanation) =>
+        explanation.EvenIfAvoided || !issue.IsAvoided ? [TriggerWindow.Always]
+        : explanation.Triggers.Any() ? FailedWorkarounds.Find(Run, issue.Id)
+        : [];
+
+    private TriggerWindow? KeepExposed(TriggerWindow window)
+    {
+        var open = _exposures.FindAll(exposure => window.End >= exposure.Begin && window.Begin <= exposure.Until);
+        var nodes = window.Nodes.RemoveAll(node => !open.Exists(exposure => exposure.Concerns(node)));
+        return open.Count == 0 || (nodes.IsEmpty && !window.Nodes.IsEmpty) ? null : window with { Nodes = nodes };
     }
 }

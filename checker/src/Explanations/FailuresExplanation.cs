@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -22,7 +24,17 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
     /// </summary>
     public bool StopsWrites { get; init; }
 
-    internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(When);
+    /// <summary>
+    /// Other evidence of the error, such as a line in the node's log, for clients that see only a timeout. While its
+    /// effect lasts, any failure counts as one with the error.
+    /// </summary>
+    public IssueTrigger? ShownBy { get; init; }
+
+    /// <summary>Whether a request must have lost a race: it overlaps an acknowledged write of its workload.</summary>
+    public bool OverlapsWrite { get; init; }
+
+    internal override IEnumerable<IssueTrigger> Triggers =>
+        IssueTrigger.Flatten(When).Concat(IssueTrigger.Flatten(ShownBy));
 
     internal override ExplanationStage Stage => ExplanationStage.Weaken;
 
@@ -41,25 +53,63 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
             && leadership.MayHave(Through, attempt.Node, attempt.Invocation.Time));
         if (When is null)
             context.Witness(attempts.Count);
-        var (excused, outageBegan) = (0, (long?)null);
+        var signs = (windows.Count == 0 ? null : ShownBy?.FindWindows(context.Evidence)) ?? [];
+        var (excused, outageBegan, committed) = (0, (long?)null, long.MinValue);
+        var others = new List<Attempt>();
         foreach (var attempt in attempts)
         {
-            var time = attempt.Completion.Time;
             if (attempt.HasCommitted && attempt.Invocation.Time > outageBegan)
                 outageBegan = null;
-            if (!attempt.HasFailed || !windows.Exists(window => IsAffected(window, attempt)))
+            if (!windows.Exists(window => IsAffected(window, attempt, leadership)))
+                continue;
+            if (attempt.HasCommitted && StopsWrites)
+                committed = Math.Max(committed, attempt.Invocation.Time);
+            if (!attempt.HasFailed || (OverlapsWrite && !HasLostRace(attempt, context.Evidence.Attempts)))
                 continue;
             var hasError = Parameters.Matches(Error, attempt.Completion.Error);
+            if (!hasError && DecryptionFailures.IsOne(attempt.Completion.Error))
+                continue;
+            hasError = hasError
+                || signs.Exists(sign => sign.Begin > committed && IsAffected(sign, attempt, leadership));
             if (hasError && StopsWrites)
-                outageBegan = time;
-            if ((hasError || outageBegan is not null) && context.History.ExcuseFailure(attempt))
+                outageBegan = attempt.Completion.Time;
+            if (!hasError && outageBegan is null)
+                others.Add(attempt);
+            else if (Excuse(context.History, attempt))
                 excused++;
         }
 
         context.Count(excused, context.Evidence.Attempts.Count, "requests");
-
-        bool IsAffected(TriggerWindow window, Attempt attempt) => window.Covers(attempt.Completion.Time) && (StopsWrites
-            ? window.Nodes.IsEmpty || window.Nodes.Any(node => leadership.MayLead(node, attempt.Completion.Time))
-            : window.Concerns(attempt.Node));
+        NearMatches.ReportFailures(context, Error, others);
     }
+
+    /// <summary>The first letter of a key names its workload.</summary>
+    private static bool HasLostRace(Attempt loser, List<Attempt> attempts) => attempts.Exists(winner =>
+        winner.Completion.Time >= loser.Invocation.Time && winner.Invocation.Time <= loser.Completion.Time
+        && winner.IsOk && winner.Request.Writes && winner.Key?.FirstOrDefault() == loser.Key?.FirstOrDefault());
+
+    private static bool Names(OperationValue value, string key) =>
+        value.Text == key || value.Items?.Any(item => Names(item, key)) == true;
+
+    private bool Excuse(HistoryEditor history, Attempt attempt)
+    {
+        var isNew = history.ExcuseFailure(attempt);
+
+        // The winner of the race has tested what the loser could not.
+        if (OverlapsWrite)
+            history.Weakened.Remove(attempt.Completion.Index);
+        return isNew;
+    }
+
+    /// <summary>A node may log the same while no node leads, and is then not the reason why writes fail.</summary>
+    private bool Leads(Leadership leadership, string node, long time) => leadership.MayHaveTakenOver(node, time)
+        && (ShownBy is null || !leadership.IsKnown
+            || leadership.FindFirstLead(node, time, time + Parameters.ToNanoseconds(1)) is not null);
+
+    private bool IsAffected(TriggerWindow window, Attempt attempt, Leadership leadership) =>
+        window.Covers(attempt.Completion.Time)
+        && (window.Key is not { } key || attempt.Key == key || Names(attempt.Invocation.Value, key))
+        && (StopsWrites && !window.Nodes.IsEmpty
+            ? window.Nodes.Any(node => Leads(leadership, node, attempt.Completion.Time))
+            : window.Concerns(attempt.Node));
 }

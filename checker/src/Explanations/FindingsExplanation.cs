@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -12,7 +13,13 @@ public sealed record FindingsExplanation : IssueExplanation
     /// <summary>The checker that reports them; null for any.</summary>
     public string? Checker { get; init; }
 
-    /// <summary>A regular expression for their message.</summary>
+    /// <summary>Their <c>kind</c> in <c>verdict.json</c>; null for any.</summary>
+    public string? FindingKind { get; init; }
+
+    /// <summary>What their checker must have established about them.</summary>
+    public FindingFact? Fact { get; init; }
+
+    /// <summary>A regular expression for their message, which a later release may reword.</summary>
     public string? Message { get; init; }
 
     /// <summary>A regular expression for their key.</summary>
@@ -53,10 +60,17 @@ public sealed record FindingsExplanation : IssueExplanation
 
         if (!similar.TrueForAll(IsTriggered))
             context.Decline("a finding like it lacks its trigger or is beyond its bounds");
+        foreach (var error in evidence.Violations.Where(IsOtherError).Where(IsTriggered))
+            NearMatches.ReportFinding(context, Signature, error);
         context.Excuse(finding => IsSimilar(finding) && IsTriggered(finding));
+
+        bool IsOtherError(Finding finding) => !Signature.Contains(evidence.SignatureOf(finding))
+            && evidence.MechanismOf(finding).Name is MechanismCatalogue.KeepsFailing or MechanismCatalogue.Unavailable;
 
         bool IsSimilar(Finding finding) => Signature.Contains(evidence.SignatureOf(finding))
             && (Checker is null || Checker == finding.Checker)
+            && (FindingKind is null || FindingKind == finding.Kind)
+            && (Fact is null || Fact == finding.Fact)
             && Parameters.Matches(Message, finding.Message)
             && Parameters.Matches(Key, finding.Key)
             && Parameters.Matches(File, finding.File);

@@ -13,6 +13,9 @@ public sealed record IssueTrigger(TriggerEvent Event)
     /// <summary>A regular expression for the node's error at a refused start or a failed step.</summary>
     public string? Error { get; init; }
 
+    /// <summary>A regular expression for a line of a log. Its group <c>key</c> limits failures to that key.</summary>
+    public string? Line { get; init; }
+
     /// <summary>The role that the node had when the event began.</summary>
     public NodeRole Role { get; init; }
 
@@ -34,6 +37,10 @@ public sealed record IssueTrigger(TriggerEvent Event)
     internal void Validate(Func<TriggerEvent, IReadOnlyCollection<string>> namesOf)
     {
         Parameters.CheckPattern(Error, "error");
+        Parameters.CheckPattern(Line, "line");
+        Parameters.Require(
+            Event == TriggerEvent.Log ? Line is not null : Line is null,
+            "\"line\" and \"event\": \"log\" belong together: give both or neither");
         Parameters.CheckSeconds(Seconds, "seconds");
         Parameters.CheckTexts(Name, "name");
         var names = Event == TriggerEvent.Start ? TriggerEvents.StartReasons : namesOf(Event);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -10,6 +11,12 @@ public sealed record NodeDownExplanation : IssueExplanation
     /// <summary>The signatures of the error.</summary>
     public ImmutableArray<string> Signature { get; init; } = [];
 
+    /// <summary>A regular expression for the node's error, where its signatures are too many to list.</summary>
+    public string? Error { get; init; }
+
+    /// <summary>What the node's captured files must show.</summary>
+    public StopProof Proof { get; init; }
+
     /// <summary>Limits the first stop to the nodes and the time of a trigger.</summary>
     public IssueTrigger? When { get; init; }
 
@@ -17,7 +24,12 @@ public sealed record NodeDownExplanation : IssueExplanation
 
     internal override ExplanationStage Stage => ExplanationStage.Excuse;
 
-    internal override void CheckParameters() => Parameters.CheckSignatures(Signature);
+    internal override void CheckParameters()
+    {
+        Parameters.CheckPattern(Error, "error");
+        if (Error is null || !Signature.IsEmpty)
+            Parameters.CheckSignatures(Signature);
+    }
 
     internal override void Apply(ExplanationContext context)
     {
@@ -26,13 +38,33 @@ public sealed record NodeDownExplanation : IssueExplanation
         var outages = new NodeOutages(context);
         foreach (var stop in evidence.Stops)
         {
-            var isOwn = Signature.Contains(evidence.SignatureOf(stop));
-            if (outages.TryContinue(stop, isOwn) || !isOwn)
+            var (node, signature) = (new StoppedNode(evidence, stop), evidence.SignatureOf(stop));
+            var isOwn = Signature.Contains(signature) || (Error is not null && Parameters.Matches(Error, node.Error));
+            if (outages.TryContinue(stop, isOwn))
                 continue;
-            if (windows.Exists(window => window.Covers(stop.Node, evidence.TimeOf(stop))))
-                outages.Begin(stop);
-            else
+            var logged = evidence.TimeOf(node.FirstReport);
+            var isTriggered =
+                windows.Exists(window => window.Covers(stop.Node, node.Time) || window.Covers(stop.Node, logged));
+            if (isOwn && !isTriggered)
                 context.Decline($"{stop.Node} stopped with its error, but without its trigger");
+            else if (isOwn && FitsDisk(context, node))
+                outages.Begin(stop);
+            else if (!isOwn && isTriggered && !evidence.KnownStops.Any(known => known.Signature.Contains(signature)))
+                NearMatches.ReportFinding(context, Signature, stop);
         }
+    }
+
+    private bool FitsDisk(ExplanationContext context, StoppedNode node)
+    {
+        var (holds, condition) = (StopProofs.Check(Proof, node), StopProofs.Describe(Proof));
+        if (holds == false)
+            context.Decline($"{node.Node} stopped with its error, but the evidence rules out that {condition}");
+        if (holds is null)
+        {
+            var why = $"it looks like {context.Issue.Id}, but no capture shows whether {condition}";
+            context.Evidence.NotTested.Add(new Untested(UntestedReason.NotReached, $"the stop of {node.Node}", why));
+        }
+
+        return holds != false;
     }
 }

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 internal sealed class NodeOutages
 {
     /// <summary>A node that halts again within this many nanoseconds of a start has met the same entry again.</summary>
-    private const long ReplayTime = 10_000_000_000;
+    public const long ReplayTime = 10_000_000_000;
 
     private readonly RunEvidence _evidence;
     private readonly List<(Finding Stop, TriggerWindow Down)> _outages = [];
@@ -29,8 +29,12 @@ internal sealed class NodeOutages
         var (node, time) = (stop.Node!, stop.Time ?? 0);
         var start = EventsOf(node)
             .FirstOrDefault(entry => entry.Time > time && entry.Data is NodeStarted { Result: StartResult.Ready });
+
+        // A node that keeps crashing after the last fault is of no use, although the suite keeps restarting it.
+        var keepsStopping = _outages.Exists(outage => outage.Stop.Node == node && outage.Down.Until < time)
+            && _evidence.Run.Timeline.Any(entry => entry.Kind == RunEventKind.Healed && entry.Time < time);
         _outages.Add((stop, new TriggerWindow([node], time, time) { Until = start?.Time ?? long.MaxValue }));
-        if (start is null)
+        if (start is null || keepsStopping)
             Lose(node);
     }
 
@@ -54,7 +58,9 @@ internal sealed class NodeOutages
 
         // No plan can keep the restart after a crash away from other known bugs. Nor is the node to blame for refusing
         // a sidecar that the suite made in trying to repair it.
-        bool IsKnownRefusal(TriggerWindow down) => _evidence.KnownStops.Contains(_evidence.SignatureOf(stop))
+        bool IsKnownRefusal(TriggerWindow down) => _evidence.KnownStops.Any(known =>
+                known.Signature.Contains(_evidence.SignatureOf(stop))
+                && StopProofs.Check(known.Proof, new StoppedNode(_evidence, stop)) != false)
             || (stop.Frames.IsEmpty && EventsOf(stop.Node).Any(entry =>
                 entry.Name == RunNote.SidecarRebuilt && entry.Time > down.Begin && entry.Time < stop.Time));
     }

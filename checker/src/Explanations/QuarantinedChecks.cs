@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -18,7 +19,9 @@ internal static class QuarantinedChecks
         // A key whose only write was lost leaves no row, which a disk checker can only suspect.
         var id = context.Issue.Id;
         result = Attribute(result, id, doubt => doubt is { Kind: "part-missing", Key: not null });
-        var violations = result.Violations.ToLookup(finding => CanCover(context.Evidence.MechanismOf(finding)));
+        var violations = result.Violations.ToLookup(finding =>
+            CanCover(context.Evidence.MechanismOf(finding))
+            && !context.Evidence.OperationsOf(finding).Any(reply => DecryptionFailures.IsOne(reply.Error)));
         var (covered, left) = (violations[true].ToList(), violations[false].ToList());
         if (left.Count > 0)
             context.Decline($"a quarantine covers only consistency and availability, not {left[0].Kind}");

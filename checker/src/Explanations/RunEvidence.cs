@@ -40,8 +40,8 @@ internal sealed class RunEvidence(
             .OrderBy(finding => finding.Time),
     ];
 
-    /// <summary>The signatures of the stops that any known issue names.</summary>
-    public ImmutableArray<string> KnownStops { get; init; } = [];
+    /// <summary>The stops that any known issue names.</summary>
+    public ImmutableArray<NodeDownExplanation> KnownStops { get; init; } = [];
 
     /// <summary>The snapshots that nodes installed.</summary>
     public List<TriggerWindow> Snapshots => field ??= [.. TriggerEvents.FindSnapshots(this)];

@@ -31,7 +31,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         var stops = issues.SelectMany(issue => issue.Explains).OfType<NodeDownExplanation>();
         var evidence = new RunEvidence(run, verdict.Results, RequestOf, cancellationToken)
         {
-            KnownStops = [.. stops.SelectMany(stop => stop.Signature)],
+            KnownStops = [.. stops],
         };
         var contexts = issues.Select(issue => new ExplanationContext(evidence, issue)).ToList();
         var results = verdict.Results.ToArray();

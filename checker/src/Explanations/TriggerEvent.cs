@@ -23,4 +23,12 @@ public enum TriggerEvent
 
     /// <summary>A client's request, on the node that got it. Its name is the command.</summary>
     Request,
+
+    /// <summary>A line of a node's log.</summary>
+    Log,
+
+    /// <summary>
+    /// A node became leader. With several Raft groups, its name is the group, such as <c>group-2</c>.
+    /// </summary>
+    Elected,
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -34,6 +35,12 @@ internal static class TriggerEvents
                     && (HasError(start.Message) || (!start.Output.IsDefault && start.Output.Any(HasError))))
                 .Select(At),
             TriggerEvent.Snapshot => evidence.Snapshots,
+            TriggerEvent.Log => FindLines(trigger.Line!, evidence),
+            TriggerEvent.Elected => timeline
+                .Where(entry => !entry.Nodes.IsEmpty
+                    && entry.Data is GroupLeaderSeen or RaftObserved { Change: RaftChange.LeaderElected })
+                .Where(entry => trigger.HasName(entry.Data is GroupLeaderSeen seen ? $"group-{seen.Group}" : ""))
+                .Select(At),
             _ => evidence.Attempts
                 .Where(attempt => attempt.Node is not null && attempt.Request.Commands.Any(trigger.HasName))
                 .Select(
@@ -54,6 +61,20 @@ internal static class TriggerEvents
         NodeRole.Follower => leadership.MayFollow(node, time),
         _ => true,
     };
+
+    /// <summary>A line was written at some time within the second of its timestamp.</summary>
+    private static IEnumerable<TriggerWindow> FindLines(string pattern, RunEvidence evidence)
+    {
+        var regex = new Regex(pattern, RegexOptions.NonBacktracking, Regex.InfiniteMatchTimeout);
+        var lines =
+            from node in evidence.Run.Nodes
+            from line in evidence.Logs.ReadLines(node)
+            where line.Time is not null && regex.IsMatch(line.Text)
+            let key = regex.Match(line.Text).Groups["key"]
+            select (Node: node, Time: line.Time!.Value, Key: key.Success ? key.Value : null);
+        return lines.Distinct().Select(line =>
+            new TriggerWindow([line.Node], line.Time - Parameters.ToNanoseconds(1), line.Time) { Key = line.Key });
+    }
 
     private static TriggerWindow At(RunEvent entry) => new(entry.Nodes, entry.Time, entry.Time);
 

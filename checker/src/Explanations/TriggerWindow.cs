@@ -13,6 +13,9 @@ internal sealed record TriggerWindow(ImmutableArray<string> Nodes, long Begin, l
     /// <summary>When its effect ends.</summary>
     public long Until { get; init; } = long.MaxValue;
 
+    /// <summary>The key that the event names; null if it concerns all.</summary>
+    public string? Key { get; init; }
+
     public bool Concerns(string? node) => Nodes.IsEmpty || Nodes.Contains(node ?? "");
 
     public bool Covers(long time) => time >= Begin && time <= Until;

@@ -55,7 +55,7 @@ public sealed class AdminChecker : IChecker
 
     /// <summary>The fault that made a call. Faults of other kinds may be active at the same time.</summary>
     private static string? FindFault(RunEvent call, ImmutableArray<Period> faults) =>
-        faults.LastOrDefault(fault => fault.Covers(call.Time) && fault.Name.Split('-')[0] is "admin" or "incapable")?.Name;
+        faults.LastOrDefault(fault => fault.Covers(call.Time) && fault.Does(FaultActions.CallsAdmin))?.Name;
 
     private static Finding Explain(RunEvent call, ImmutableArray<Period> faults)
     {

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// The stretches of a run in which every request is owed an answer: no fault is active, every node runs, and the
-/// cluster has shown since the last disturbance that it has a leader, or has had ample time to elect one.
+/// When a cluster owes service. That needs clients that send requests, and a cluster that has shown since the last
+/// disturbance that it has a leader, or has had ample time to elect one.
 /// </summary>
 internal sealed class HealthyTime
 {
@@ -20,104 +20,120 @@ internal sealed class HealthyTime
 
     private const int Elections = 3;
 
-    private readonly List<(long Begin, long End)> _stretches = [];
-    private readonly List<(long Begin, long End)> _elections = [];
+    /// <summary>
+    /// Clients were held if none had a request open for a second, and for so many of their usual intervals.
+    /// </summary>
+    private const int HeldIntervals = 10;
+
+    private readonly RunRecord _run;
+    private readonly long _timeout;
+    private readonly List<RunEvent> _changes;
+    private readonly List<Attempt> _successes;
+    private readonly List<Absence> _absences;
+    private readonly List<(long Begin, long End)> _elections;
+
+    /// <summary>The times in which the suite asked nothing, or could not hear the answers.</summary>
+    private readonly List<(long Begin, long End)> _unobserved;
 
     public HealthyTime(RunRecord run, List<Attempt> attempts)
     {
         var measured = run.Timeline.Select(entry => entry.Data).OfType<NodeProfiled>().FirstOrDefault();
-        var timeout = Math.Max(MinElectionTime, (long)(Elections * (measured?.ElectionMilliseconds ?? 0) * 1e6));
-        var changes = run.Timeline.Where(Leadership.IsChange).ToList();
-        var successes = attempts.FindAll(attempt => attempt.IsOk);
-        var gaps =
-            from gap in FindDisturbances(run, successes)
-                .Prepend((Begin: 0, End: attempts.FirstOrDefault()?.Invocation.Time ?? 0))
-            select gap.End == long.MaxValue ? gap : (gap.Begin, End: FindLeader(gap.End, needsWrite: false));
+        _run = run;
+        _timeout = Math.Max(MinElectionTime, (long)(Elections * (measured?.ElectionMilliseconds ?? 0) * 1e6));
+        _changes = [.. run.Timeline.Where(Leadership.IsChange)];
+        _successes = attempts.FindAll(attempt => attempt.IsOk);
+        _absences = Absences.Find(run, _successes);
 
         // A deposed leader may still serve reads, so only a write shows that a lost leader has a successor.
-        _elections.AddRange(
-            from change in changes
-            where Leadership.LeaderAfter(change) is null
-            select (change.Time, FindLeader(change.Time, needsWrite: true)));
-        var (begin, last) = (0L, attempts.LastOrDefault()?.Completion.Time ?? 0);
-        foreach (var gap in gaps.Concat(_elections).Append((Begin: last, End: long.MaxValue)).Order())
-        {
-            if (gap.Begin > begin)
-                _stretches.Add((begin, gap.Begin));
-            begin = Math.Max(begin, gap.End);
-        }
-
-        long FindLeader(long time, bool needsWrite)
-        {
-            var seen = changes.Find(change => change.Time >= time && Leadership.LeaderAfter(change) is not null)?.Time;
-            var served = successes.Find(one => one.Invocation.Time >= time && (one.HasCommitted || !needsWrite));
-            return Math.Min(time + timeout, Math.Min(seen ?? long.MaxValue, served?.Completion.Time ?? long.MaxValue));
-        }
+        _elections =
+        [
+            .. from change in _changes
+               where Leadership.LeaderAfter(change) is null
+               select (change.Time, FindLeader(change.Time, attempt => attempt.HasCommitted)),
+        ];
+        var pauses = FindPauses(run).Append((0, attempts.FirstOrDefault()?.Invocation.Time ?? 0)).ToList();
+        _unobserved = [.. pauses.Select(Settle), .. FindHolds(attempts)];
+        List<(long Begin, long End)> disturbances =
+        [
+            .. Period.Faults(run.Timeline).Select(fault => Settle(SpanOf(fault))),
+            .. _absences.Select(absence => Settle((absence.Begin, absence.End))),
+        ];
+        var provoked = _elections.Where(election => disturbances.Concat(pauses).Any(gap =>
+            gap.Begin <= election.Begin && election.Begin - (_timeout / Elections) <= gap.End));
+        Undisturbed = new Stretches([.. _unobserved, .. disturbances, .. provoked]);
+        Whole = new Stretches([.. _unobserved, .. disturbances, .. _elections]);
     }
+
+    /// <summary>No fault is active, every node runs, and no election is due.</summary>
+    public Stretches Whole { get; }
+
+    /// <summary><see cref="Whole"/>, with the elections that nothing provoked.</summary>
+    public Stretches Undisturbed { get; }
+
+    /// <summary>The nanoseconds of <see cref="Whole"/> between two moments.</summary>
+    public long Between(long begin, long end) => Whole.Between(begin, end);
 
     /// <summary>Whether the cluster was seen without a leader, and still had time to elect one.</summary>
     public bool IsElection(long time) => _elections.Exists(election => time >= election.Begin && time < election.End);
 
-    /// <summary>Whether an attempt lies within one stretch, and begins at least so many nanoseconds into it.</summary>
-    public bool Contains(Attempt attempt, long after = 0)
-    {
-        foreach (var (begin, end) in _stretches)
-        {
-            if (attempt.Completion.Time <= end)
-                return attempt.Invocation.Time >= begin + after;
-        }
+    /// <summary>Whether the node of an attempt was away, or its peers may not have reconnected yet.</summary>
+    public bool IsCutOff(Attempt attempt) => _absences.Exists(absence => absence.Node == attempt.Node
+        && attempt.Completion.Time >= absence.Begin && attempt.Invocation.Time < absence.Rejoined);
 
-        return false;
+    /// <summary>
+    /// The time in which a majority ran, was connected, and was left alone by faults and rollout steps.
+    /// </summary>
+    public Stretches FindMajority()
+    {
+        var leadership = new Leadership(_run.Timeline);
+        var away = _absences.Concat(Absences.FindLags(_run)).ToList();
+        var moments = away.SelectMany(absence => new[] { absence.Begin, absence.Rejoined }).Order().ToList();
+        var withoutQuorum = moments.Zip(moments.Skip(1)).Where(span => _run.Nodes.Length <= 2 * away
+            .Where(absence => absence.Begin <= span.First && span.First < absence.Rejoined)
+            .DistinctBy(absence => absence.Node).Count());
+
+        // A fault is recorded before it strikes, so not even a write shows that its leader has been replaced.
+        var successions = _absences
+            .Where(absence => absence.End > absence.Begin && leadership.MayLead(absence.Node, absence.Begin))
+            .Select(absence => (absence.Begin, FindLeader(absence.Begin, _ => false)));
+        var disturbances = Period.Faults(_run.Timeline).Where(fault => !fault.Does(FaultActions.SparesOthers))
+            .Concat(Period.Steps(_run.Timeline))
+            .Select(SpanOf);
+        return new Stretches(
+            [.. _unobserved, .. _elections, .. successions, .. disturbances.Concat(withoutQuorum).Select(Settle)]);
     }
 
-    /// <summary>The healthy nanoseconds between two moments.</summary>
-    public long Between(long begin, long end) =>
-        _stretches.Sum(stretch => Math.Max(0, Math.Min(end, stretch.End) - Math.Max(begin, stretch.Begin)));
+    private static (long Begin, long End) SpanOf(Period period) => (period.Begin, period.End ?? long.MaxValue);
 
-    private static IEnumerable<(long Begin, long End)> FindDisturbances(RunRecord run, List<Attempt> successes)
+    private static IEnumerable<(long Begin, long End)> FindPauses(RunRecord run) => SuiteStalls.Find(run).Concat(
+        from entry in run.Timeline
+        let paused = entry.Data as KeyOperationCaptured
+        where paused is not null
+        select (entry.Time - (long)(paused.Seconds * Second), entry.Time));
+
+    private static IEnumerable<(long Begin, long End)> FindHolds(List<Attempt> attempts)
     {
-        foreach (var fault in Period.Faults(run.Timeline))
-            yield return (fault.Begin, fault.End ?? long.MaxValue);
-        foreach (var stall in SuiteStalls.Find(run))
-            yield return stall;
-        foreach (var entry in run.Timeline)
+        var sent = attempts.OrderBy(attempt => attempt.Invocation.Time).ToList();
+        var usual = sent.Zip(sent.Skip(1), (one, next) => next.Invocation.Time - one.Invocation.Time)
+            .Order().ElementAtOrDefault((sent.Count - 1) / 2);
+        var busyUntil = 0L;
+        foreach (var attempt in sent)
         {
-            if (entry.Data is KeyOperationCaptured paused)
-                yield return (entry.Time - (long)(paused.Seconds * Second), entry.Time);
+            if (attempt.Invocation.Time - busyUntil > Math.Max(Second, HeldIntervals * usual))
+                yield return (busyUntil, attempt.Invocation.Time);
+            busyUntil = Math.Max(busyUntil, attempt.Completion.Time);
         }
 
-        foreach (var node in run.Nodes)
-        {
-            long? down = null;
-            foreach (var entry in run.Timeline.Where(entry => entry.Nodes.Contains(node)))
-            {
-                if (IsUp(run, node, entry) is not { } isUp)
-                    continue;
-
-                // An exit is noticed late, that of a lost host only once it is back. It dates from the last answer.
-                down ??= entry.Data is NodeExited
-                    ? successes.FindLast(one => one.Node == node && one.Completion.Time < entry.Time)?.Completion.Time
-                    : null;
-                down ??= entry.Time;
-                if (!isUp)
-                    continue;
-                yield return (down.Value, entry.Time);
-                down = null;
-            }
-
-            if (down is { } since)
-                yield return (since, long.MaxValue);
-        }
+        yield return (busyUntil, long.MaxValue);
     }
 
-    /// <summary>Whether a node runs as a full member after an event; null if the event does not tell.</summary>
-    private static bool? IsUp(RunRecord run, string node, RunEvent entry) => entry.Data switch
+    private (long Begin, long End) Settle((long Begin, long End) gap) =>
+        gap.End == long.MaxValue ? gap : (gap.Begin, FindLeader(gap.End, _ => true));
+
+    private long FindLeader(long time, Predicate<Attempt> showsLeader)
     {
-        NodeStarted start => start.Result == StartResult.Ready
-            && entry.Name != StartReason.Newcomer
-            && !NodeStops.HasSpoiltDisk(run, node, entry.Time),
-        NodeExited => false,
-        MembershipChanged { Failure: null } change => change.Role == MemberRole.Voter,
-        _ => null,
-    };
+        var seen = _changes.Find(change => change.Time >= time && Leadership.LeaderAfter(change) is not null)?.Time;
+        var served = _successes.Find(attempt => attempt.Invocation.Time >= time && showsLeader(attempt));
+        return Math.Min(time + _timeout, Math.Min(seen ?? long.MaxValue, served?.Completion.Time ?? long.MaxValue));
+    }
 }

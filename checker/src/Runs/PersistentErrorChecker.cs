@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
 /// Asks whether an operation keeps failing with the same error on a healthy cluster. Timeouts and proper answers, such as
-/// <c>BUSY</c>, <c>NOTLEADER</c> and conflicts, never count.
+/// <c>BUSY</c>, <c>NOTLEADER</c> and conflicts, never count. A failed decryption counts at once.
 /// </summary>
 /// <param name="nameOf">Names the request that an invocation sends; null for its function and key.</param>
 public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = null) : IChecker
@@ -46,6 +46,7 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
                         : Describe(failures, isOutage: false));
         }
 
+        findings.AddRange(DecryptionFailures.Find(run, attempts));
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("operations", replies.Count)
             .Add("errors", errors.Sum(error => error.LongCount()));
         return new CheckResult(

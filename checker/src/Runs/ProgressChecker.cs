@@ -61,9 +61,15 @@ public sealed class ProgressChecker : IChecker
             CultureInfo.InvariantCulture,
             $"{happened.Nodes[0]} stayed at entry {replica.Applied} for {replica.IdleSeconds:0} s after all faults were healed, "
             + $"while its leader had committed entry {replica.Committed}{replica.InGroup}.");
-        if (replica.Snapshot > 1 && replica.Applied == replica.Snapshot)
+        var isAtSnapshot = replica.Snapshot > 1 && replica.Applied == replica.Snapshot;
+        if (isAtSnapshot)
             message += " It has applied nothing since its snapshot.";
-        return new Finding(MechanismCatalogue.ReplicaStalled, message) { Node = happened.Nodes[0], Time = happened.Time };
+        return new Finding(MechanismCatalogue.ReplicaStalled, message)
+        {
+            Node = happened.Nodes[0],
+            Time = happened.Time,
+            Fact = isAtSnapshot ? FindingFact.IdleSinceSnapshot : null,
+        };
     }
 
     private static Finding? CheckQuorum(RunEvent entry) =>

@@ -50,6 +50,9 @@ public sealed record Finding(string Kind, string Message)
     /// <summary>Whether it stands for further findings that its checker did not list. No known issue excuses it.</summary>
     internal bool IsRemainder { get; init; }
 
+    /// <summary>What a known issue may require of it, in place of words of its message.</summary>
+    internal FindingFact? Fact { get; init; }
+
     /// <summary>Where two replicas differ, the one that is not <see cref="Node"/>.</summary>
     internal string? OtherNode { get; init; }
 

@@ -46,7 +46,7 @@ public sealed class AvailabilityCheckerTests
     [TestCase(24, Verdict.Invalid)]
     public void Healthy_time_adds_up_across_a_fault(int begin, Verdict verdict)
     {
-        var sketch = Healthy().Fault(begin, 40, "pause", "n3").Elect(40, "n1").Calls(20, 42, "n2", "read", "EOF");
+        var sketch = Healthy().Fault(begin, 40, "slow-link", "n3").Elect(40, "n1").Calls(20, 42, "n2", "read", "EOF");
 
         Assert.That(Check(sketch), Is.EqualTo(verdict));
     }
@@ -92,6 +92,88 @@ public sealed class AvailabilityCheckerTests
         Assert.That(
             RecoveryTimes.Measure(sketch.Run, ClientRequest.Of)
                 .Select(time => time.Seconds), Is.EqualTo(new double?[] { 3, null }));
+    }
+
+    [TestCase(21, "n3", 37, Verdict.Valid)]
+    [TestCase(29, "n3", 37, Verdict.Invalid)]
+    [TestCase(21, "n3", 45, Verdict.Invalid)]
+    [TestCase(21, "n2", 37, Verdict.Invalid)]
+    public void A_node_gets_time_to_be_redialled_that_grows_with_its_absence(
+        int killed, string node, int end, Verdict verdict)
+    {
+        var sketch = Healthy().Fault(killed, 30, "kill", "n3").Elect(30, "n1")
+            .Calls(30, end, node, "read", "NOTLEADER");
+
+        Assert.That(Check(sketch), Is.EqualTo(verdict));
+    }
+
+    [TestCase(true, Verdict.Valid)]
+    [TestCase(false, Verdict.Invalid)]
+    public void Time_in_which_no_client_sends_anything_is_no_outage(bool areHeld, Verdict verdict)
+    {
+        var sketch = Healthy().Calls(20, 22, "n2", "read", "EOF").Calls(22, areHeld ? 22 : 27, "n1", "read");
+
+        Assert.That(Check(sketch.Calls(27, 28, "n2", "read", "EOF")), Is.EqualTo(verdict));
+    }
+
+    [TestCase("n2", Verdict.Valid)]
+    [TestCase("n3", Verdict.Invalid)]
+    public void A_recovery_before_the_next_fault_ends_a_streak(string recovered, Verdict verdict)
+    {
+        var sketch = Healthy().Calls(20, 24, "n2", "read", "EOF")
+            .Event(24, RaftObserved.Kind, "installed", recovered, new RaftObserved(RaftChange.SnapshotInstalled, 1))
+            .Fault(25, 26, "reset", "n2").Elect(26, "n1").Calls(26, 30, "n2", "read", "EOF");
+
+        Assert.That(Check(sketch), Is.EqualTo(verdict));
+    }
+
+    [TestCase("kill", "n3", 28, Verdict.Invalid)]
+    [TestCase("partition-halves", "n3", 28, Verdict.Invalid)]
+    [TestCase("idle", "n1", 28, Verdict.Invalid)]
+    [TestCase("kill", "n1", 28, Verdict.Valid)]
+    [TestCase("kill", "n1", 38, Verdict.Invalid)]
+    [TestCase("kill", "n2", 38, Verdict.Valid)]
+    [TestCase("kill", "n1 n3", 38, Verdict.Valid)]
+    [TestCase("partition-one-way", "n3", 38, Verdict.Valid)]
+    public void A_connected_majority_owes_service(string fault, string nodes, int end, Verdict verdict)
+    {
+        var sketch = Healthy().Calls(20, end, "n2", "write", "NOTLEADER leader not found");
+        foreach (var node in nodes.Split(' '))
+            sketch.Fault(20, 40, fault, node);
+
+        Assert.That(Check(sketch), Is.EqualTo(verdict));
+    }
+
+    [TestCase(1, false, Verdict.Valid)]
+    [TestCase(2, false, Verdict.Unknown)]
+    [TestCase(5, false, Verdict.Invalid)]
+    [TestCase(5, true, Verdict.Valid)]
+    public void Elections_that_no_fault_provoked_add_up(int elections, bool areProvoked, Verdict verdict)
+    {
+        var sketch = Healthy();
+        for (var lost = 20; lost < 20 + (7 * elections); lost += 7)
+        {
+            sketch.Event(lost, RaftObserved.Kind, "leader-lost", "n1", new RaftObserved(RaftChange.LeaderLost, 1))
+                .Calls(lost, lost + 6, "n2", "read", "NOTLEADER").Elect(lost + 6, "n1")
+                .Calls(lost + 6, lost + 7, "n2", "read");
+            if (areProvoked)
+                sketch.Fault(lost - 0.5, lost - 0.4, "reset", "n1");
+        }
+
+        Assert.That(Check(sketch), Is.EqualTo(verdict));
+    }
+
+    [TestCase("ERR decrypt value: cipher: message authentication failed", StartReason.Restart, Verdict.Invalid)]
+    [TestCase("InternalError: value failed integrity check (GCM tag mismatch)", StartReason.Restart, Verdict.Invalid)]
+    [TestCase("ERR encryption: unknown key_id", StartReason.Restart, Verdict.Invalid)]
+    [TestCase("ERR decrypt value: cipher: message authentication failed", StartReason.SpoiltDisk, Verdict.Valid)]
+    [TestCase("ERR envelope cutover in progress", StartReason.Restart, Verdict.Valid)]
+    public void One_failed_decryption_is_invalid_unless_a_disk_was_damaged(string error, string start, Verdict verdict)
+    {
+        var sketch = Healthy().Fault(20, 30, "kill", "n3").Start(21, "n3", start);
+        sketch.Call(22, "n2", "read", "k", error);
+
+        Assert.That(sketch.Check(new PersistentErrorChecker()).Verdict, Is.EqualTo(verdict));
     }
 
     private static RunSketch Healthy() => new RunSketch().Elect(0.5, "n1").Calls(1, 20, "n2", "read");

@@ -16,6 +16,8 @@ public sealed record DiskFull : DiskFault
 
     public override string Name => "disk-full";
 
+    public override FaultTraits Traits => base.Traits | FaultTraits.FailsWrites;
+
     public override string Summary =>
         "Fills a node's disk, then frees the space and restarts the node. It must start and keep every acknowledged "
         + "write.";

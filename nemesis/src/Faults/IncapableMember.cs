@@ -18,6 +18,8 @@ public sealed record IncapableMember : FlaglessFault
 
     public override string Group => "keys";
 
+    public override FaultTraits Traits => base.Traits | FaultTraits.CallsAdmin;
+
     public override string Summary =>
         "Requests a bootstrap while one member runs without a KEK. The leader must reject it.";
 

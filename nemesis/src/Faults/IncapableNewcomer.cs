@@ -30,6 +30,8 @@ public sealed record IncapableNewcomer : MembershipFault
 
     public override string Name => "incapable-newcomer";
 
+    public override FaultTraits Traits => base.Traits | FaultTraits.CallsAdmin;
+
     public override string Summary =>
         "Adds a member that has no KEK, has a colliding 16-bit node id, or is unreachable. The leader of an encrypted "
         + "cluster must reject it.";

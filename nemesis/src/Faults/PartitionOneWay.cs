@@ -9,6 +9,8 @@ public sealed record PartitionOneWay : PartitionFault
 {
     public override string Name => "partition-one-way";
 
+    public override FaultTraits Traits => base.Traits | FaultTraits.CutsSomeLinks;
+
     public override string Summary => "Drops the leader's Raft traffic in one direction only, inbound or outbound.";
 
     /// <summary>Which bytes are lost, as the target sees them.</summary>

@@ -12,7 +12,7 @@ public sealed record PartitionRing : PartitionFault
         "Leaves each node a majority, and no two nodes the same one. Of three, only the middle one reaches both "
         + "others.";
 
-    public override FaultTraits Traits => FaultTraits.SwarmOnly;
+    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.CutsSomeLinks;
 
     public override Episode PlanEpisode(Chance chance)
     {

@@ -33,11 +33,15 @@ public sealed record WriteError : DiskFault
 
     public override string Name => "write-error";
 
+    public override FaultTraits Traits => base.Traits | FaultTraits.FailsWrites;
+
     public override string Summary =>
         "Makes writes to a node's log, store, snapshots or sidecar fail for a while. It may exit, but must recover and "
         + "keep every acknowledged write.";
 
     public override bool RestartsNodes => true;
+
+    public override Place? FailingPlace => Places[Part];
 
     /// <summary>Where writes fail.</summary>
     [JsonRequired]

@@ -99,7 +99,7 @@ public sealed class Mix : IWorkload
 
     public Invocation? TryProbe(OperationSlot slot, Func<RequestKind, bool> admits)
     {
-        var candidates = _ready.Append(_spare)
+        var candidates = (slot.WantsFreshKey ? _ready.Prepend(_spare) : _ready.Append(_spare))
             .Select(part => part.Workload.Probe(slot))
             .Append(SpareWorkload.FirstRead);
         return Announce(candidates.FirstOrDefault(invocation => admits(KindOf(invocation))), slot);

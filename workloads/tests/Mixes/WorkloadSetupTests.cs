@@ -100,6 +100,15 @@ public sealed class WorkloadSetupTests
         Assert.That(mix.TryProbe(default, kind => !kind.Writes)!.Function, Is.EqualTo(FunctionName.Read));
     }
 
+    [TestCase(false, 'b')]
+    [TestCase(true, 'p')]
+    public void A_probe_can_avoid_the_keys_of_the_workload(bool isFresh, char letter)
+    {
+        using var mix = Create("bank");
+
+        Assert.That(mix.Probe(new OperationSlot(0, 0, 0) { WantsFreshKey = isFresh }).Key![0], Is.EqualTo(letter));
+    }
+
     private Mix Create(string names) => new(WorkloadCatalogue.Find(names), 7, _ => new SteadyConnection(_server));
 
     /// <summary>A node of which only its addresses are asked.</summary>

@@ -153,6 +153,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
             notes.Violation(collector.WithOrigin(
                 new Finding("nonce-unregistered", $"a nonce under key {writer.KeyId} names node {writer.Node:x4} in epoch {writer.Epoch}, {why}")
                 {
+                    Fact = lastSeen is null ? null : FindingFact.EarlierEpochRegistered,
                     Node = first.Image.Node,
                     Capture = first.Image.Label,
                     File = first.File,

@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>A fault was injected (<see cref="RunEventKind.FaultBegin"/>).</summary>
@@ -5,5 +7,11 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 [EventType("fault-began")]
 public sealed record FaultBegan(string Step) : EventData
 {
+    /// <summary>What the fault does. Null in old timelines.</summary>
+    public FaultActions? Actions { get; init; }
+
+    /// <summary>The part of the disk to which writes fail, unless that is all or none of it.</summary>
+    public Place? FailingPlace { get; init; }
+
     public override string Describe() => Step;
 }

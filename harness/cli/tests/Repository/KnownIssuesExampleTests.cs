@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Nemesis;
 
@@ -26,17 +27,29 @@ internal sealed class KnownIssuesExampleTests
         var bugs = KnownIssueFile.ReadShipped().RemoveAll(issue => issue.Id.StartsWith("C-", StringComparison.Ordinal));
 
         // No run decodes a snapshot, sends FLUSHLEGACY, or has a table whose name begins with another's.
-        var numbers = Enumerable.Range(1, 49).Append(59).Except([28, 29, 31, 48]);
+        var numbers = Enumerable.Range(1, 54).Concat([59, 61]).Except([28, 29, 31, 48]);
         Assert.That(bugs.Select(bug => bug.Id), Is.EquivalentTo(numbers.Select(number => $"U-{number:00}")));
         Assert.That(
             bugs.Where(bug => bug.Scenario is null).Select(bug => bug.Id),
-            Is.EquivalentTo(["U-43", "U-44", "U-46", "U-47", "U-49", "U-59"]));
+            Is.EquivalentTo(["U-43", "U-44", "U-46", "U-47", "U-49", "U-50", "U-51", "U-52", "U-53", "U-54",
+                "U-59", "U-61"]));
         Assert.That(bugs.Where(bug => bug.Signature.IsEmpty && bug.Quarantine is null), Is.Empty);
     }
 
     [Test]
     public void No_shipped_issue_is_accepted_by_its_symptom() => Assert.That(
         KnownIssueFile.ReadShipped().Where(issue => issue.Explanations.IsEmpty && issue.Quarantine is null), Is.Empty);
+
+    [Test]
+    public void No_shipped_issue_depends_on_the_wording_of_a_finding()
+    {
+        var issues = KnownIssueFile.ReadShipped();
+        var patterns = issues.SelectMany(issue => issue.Explanations).OfType<FindingsExplanation>()
+            .Select(explanation => explanation.Message)
+            .Concat(issues.Select(issue => issue.Message ?? issue.After));
+
+        Assert.That(patterns, Is.Not.Empty.And.All.Null);
+    }
 
     private static string Example([CallerFilePath] string thisFile = "") => Path.Combine(Path.GetDirectoryName(thisFile)!, "../../../../known-issues.example.json");
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
@@ -22,6 +23,9 @@ public abstract record Fault
 
     /// <summary>What it does to a cluster. The flags below follow from it, so a new fault need not set them.</summary>
     public virtual FaultTraits Traits => FaultTraits.None;
+
+    /// <summary>The part of its nodes' disks to which writes fail, if it is only one.</summary>
+    public virtual Place? FailingPlace => null;
 
     /// <summary>Whether a classic plan has it only if it is named.</summary>
     public virtual bool OnlyByName => (Traits & (FaultTraits.OnlyByName | FaultTraits.SwarmOnly)) != FaultTraits.None;

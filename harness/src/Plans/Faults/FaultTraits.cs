@@ -37,4 +37,13 @@ public enum FaultTraits
 
     /// <summary>It needs a healthy cluster, and no other fault may be active during it.</summary>
     RunsAlone = 1 << 10,
+
+    /// <summary>It makes admin calls of its own. The faults of the group <c>admin</c> need not say so.</summary>
+    CallsAdmin = 1 << 11,
+
+    /// <summary>Writes to its nodes' disks fail: everywhere, or in <see cref="Fault.FailingPlace"/>.</summary>
+    FailsWrites = 1 << 12,
+
+    /// <summary>It cuts only some links of its nodes, which can then still disturb the others.</summary>
+    CutsSomeLinks = 1 << 13,
 }

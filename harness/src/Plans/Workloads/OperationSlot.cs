@@ -11,4 +11,7 @@ public readonly record struct OperationSlot(long Index, int Process, int Phase)
 
     /// <summary>Whether the plan is done and the run only waits for missing witnesses.</summary>
     public bool IsCoolDown { get; init; }
+
+    /// <summary>Whether a probe should avoid the workload's keys, which may be locked.</summary>
+    public bool WantsFreshKey { get; init; }
 }

@@ -82,7 +82,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         }
 
         var check = _active[step.Id] = new WitnessCheck(Scene, fault, timeline);
-        timeline.RecordData(RunEventKind.FaultBegin, fault.Name, nodes, new FaultBegan(step.Id));
+        timeline.RecordData(RunEventKind.FaultBegin, fault.Name, nodes, FaultDescription.Create(step.Id, fault));
         if (await WhileBusyAsync(() => fault.BeginAsync(Scene, cancellationToken)) is { } detail)
             timeline.Record(RunEventKind.Note, fault.Name, nodes, detail);
         await check.ObserveAsync(WitnessMoment.Injected, cancellationToken);

@@ -18,6 +18,7 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
     /// <summary>The same where too few run to agree on a write: healing has shown that the others will not.</summary>
     private static readonly TimeSpan LimitOfFew = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan FreshKeyDelay = TimeSpan.FromSeconds(4);
 
     /// <summary>A try that is still open so long after the limit is given up.</summary>
     private static readonly TimeSpan Overrun = TimeSpan.FromMilliseconds(250);
@@ -53,13 +54,8 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
     {
         await using var session = new ClientSession(node, workload, history, numbers) { Policy = Policy };
         var downSince = time.GetTimestamp();
-        return await Repeat.UntilAsync(
-            _ => TryAsync(session, SuitsEveryNode, abort),
-            served => served || GiveUpIfDown(),
-            Pause,
-            limit,
-            time,
-            cancellationToken);
+        return await RepeatAsync(
+            isFresh => TryAsync(session, SuitsEveryNode, isFresh, abort), GiveUpIfDown, limit, cancellationToken);
 
         bool GiveUpIfDown()
         {
@@ -76,16 +72,41 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
         RequestPolicy policy, TimeSpan limit, CancellationToken abort, CancellationToken cancellationToken)
     {
         await using var sessions = new LeaderSessions(policy, workload, history, numbers);
-        return await Repeat.UntilAsync(WriteAsync, Pause, limit, time, cancellationToken);
+        return await RepeatAsync(WriteAsync, () => false, limit, cancellationToken);
 
         // Without a leader nothing can be forwarded, and the history must show that a write was tried.
-        async Task<bool> WriteAsync(CancellationToken _) => await TryAsync(
-            await sessions.FindAsync() ?? sessions.At(cluster.Nodes[0]), kind => kind.Writes && policy.Allows(kind), abort);
+        async Task<bool> WriteAsync(bool isFresh) => await TryAsync(
+            await sessions.FindAsync() ?? sessions.At(cluster.Nodes[0]),
+            kind => kind.Writes && policy.Allows(kind),
+            isFresh,
+            abort);
+    }
+
+    /// <summary>
+    /// Repeats the workload's write until it succeeds. If that takes long, every other try writes a fresh key until one
+    /// of those succeeds, which tells locked keys from a cluster that is down.
+    /// </summary>
+    private async Task<bool> RepeatAsync(
+        Func<bool, Task<bool>> tryAsync, Func<bool> givesUp, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var (began, isFresh, isLive) = (time.GetTimestamp(), false, false);
+        await Repeat.UntilAsync(TryNextAsync, Pause, limit, time, cancellationToken);
+        return isLive;
+
+        async Task<bool> TryNextAsync(CancellationToken _)
+        {
+            isFresh = !isFresh && !isLive && time.GetElapsedTime(began) > FreshKeyDelay;
+            var isServed = await tryAsync(isFresh);
+            isLive |= isServed;
+            return isServed ? !isFresh : givesUp();
+        }
     }
 
     private bool SuitsEveryNode(RequestKind kind) =>
         Policy is null ? !kind.NeedsLeader : Policy.Allows(kind) && !Policy.NeedsLeader(kind);
 
-    private async Task<bool> TryAsync(ClientSession session, Func<RequestKind, bool> admits, CancellationToken abort) =>
-        await session.TryInvokeAsync(slot => workload.TryProbe(slot, admits), abort) is { Type: OperationType.Ok };
+    private async Task<bool> TryAsync(
+        ClientSession session, Func<RequestKind, bool> admits, bool isFresh, CancellationToken abort) =>
+        await session.TryInvokeAsync(slot => workload.TryProbe(slot with { WantsFreshKey = isFresh }, admits), abort)
+            is { Type: OperationType.Ok };
 }

@@ -1,0 +1,24 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Causes;
+
+/// <summary>Relates a halt in a node's log to the fault that made writes to its disk fail.</summary>
+internal static class FailedWrites
+{
+    private const long Second = 1_000_000_000;
+
+    /// <summary>The fault during which the halt was logged, if the halt names a file that the fault affects.</summary>
+    public static Period? FindFault(RunRecord run, Finding halt) => Period.Faults(run.Timeline).LastOrDefault(fault =>
+        fault.Does(FaultActions.FailsWrites) && fault.Nodes.Contains(halt.Node ?? "")
+        && halt.Time is { } time && fault.Covers(time, Second)
+        && halt.Message.Split(' ', ':', '"', '\'').Select(Places.Of).Any(place =>
+            fault.FailingPlace is { } failing ? place == failing : place != Place.Other));
+
+    /// <summary>Whether a halt was the answer to such a fault, and the node ran again by the end of it.</summary>
+    public static bool Allow(RunRecord run, Finding halt) => FindFault(run, halt) is { } fault
+        && run.Timeline.Any(entry => entry.Kind == RunEventKind.NodeStart && entry.Nodes.Contains(halt.Node!)
+            && entry.Time >= halt.Time - Second && fault.Covers(entry.Time));
+}

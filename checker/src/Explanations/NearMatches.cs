@@ -1,0 +1,45 @@
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>Points out a new error that may be a known one in other words. It excuses nothing.</summary>
+internal static partial class NearMatches
+{
+    /// <summary>An error resembles a known one if it has so many of its words, and at least half of them.</summary>
+    private const int MinWords = 2;
+
+    public static void ReportFinding(ExplanationContext context, IEnumerable<string> signatures, Finding finding)
+    {
+        var own = context.Evidence.SignatureOf(finding);
+        var near = signatures.FirstOrDefault(known => known.Split(": ", 2) is [var mechanism, var error]
+            && own.StartsWith(mechanism, StringComparison.Ordinal) && Resembles(error, finding.Variant ?? ""));
+        if (near is not null)
+            context.Decline($"\"{own}\" resembles its \"{near}\": if the error was reworded, add it to \"signature\"");
+    }
+
+    /// <summary>Considers only the failures that a violation cites.</summary>
+    public static void ReportFailures(ExplanationContext context, string pattern, List<Attempt> failures)
+    {
+        var cited = context.Evidence.Violations.SelectMany(finding => finding.Operations).ToHashSet();
+        var near = failures.Select(failure => failure.Completion).FirstOrDefault(reply =>
+            cited.Contains(reply.Index) && pattern.Split('|').Any(known => Resembles(known, reply.Error!)));
+        if (near is not null)
+            context.Decline(
+                $"\"{near.Error}\" resembles its \"{pattern}\": if the error was reworded, change \"error\"");
+    }
+
+    private static bool Resembles(string known, string error)
+    {
+        var words = WordsOf(known);
+        var shared = WordsOf(error).Count(words.Contains);
+        return shared >= MinWords && shared * 2 >= words.Count;
+    }
+
+    private static HashSet<string> WordsOf(string text) =>
+        Word().Matches(text).Select(word => word.Value).ToHashSet(StringComparer.OrdinalIgnoreCase);
+
+    [GeneratedRegex("[A-Za-z_]{3,}", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Word();
+}

@@ -1,0 +1,182 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.States;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Entries;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Wal;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>Checks a <see cref="StopProof"/>. What cannot be read here is reported by the disk checkers.</summary>
+internal static partial class StopProofs
+{
+    /// <summary>The opcodes of the log entries that hold clients' writes.</summary>
+    private const byte SingleWrite = 0, BatchWrite = 1;
+
+    /// <summary>Returns null if the files that would tell were not captured, or cannot be read.</summary>
+    public static bool? Check(StopProof proof, StoppedNode node) => proof switch
+    {
+        StopProof.SidecarBehindSnapshot => IsSidecarBehind(node),
+
+        // These conditions last, so a node that then runs on the same files did not have them.
+        StopProof.KeyEntryReplayed => node.Recovery is null ? ReplaysKeyEntry(node) : false,
+        StopProof.NoRegistryRow => node.Recovery is null ? LacksRegistryRow(node) : false,
+        StopProof.EmptyLog => node.Recovery is null ? HasEmptyLog(node) : false,
+        StopProof.ConflictingKeys => HasConflictingKeys(node),
+        StopProof.NoEntryAfterSnapshot => HasLostOnlySnapshot(node),
+        StopProof.SnapshotAboveCommit => node.Groups.All.Max(group => HasSnapshotAboveCommit(node.FindDisk(group.Run))),
+        StopProof.FailedWrite => FailedWrites.FindFault(node.Evidence.Run, node.FirstReport) is not null,
+        _ => true,
+    };
+
+    /// <summary>The condition, as a clause about the node.</summary>
+    public static string Describe(StopProof proof) => proof switch
+    {
+        StopProof.SidecarBehindSnapshot => "its sidecar was behind its snapshot",
+        StopProof.KeyEntryReplayed => "it had to replay a key change or registration",
+        StopProof.NoRegistryRow => "it lacked its row in the writer registry",
+        StopProof.EmptyLog => "its log had no entry",
+        StopProof.ConflictingKeys => "its log has two keys with one id",
+        StopProof.NoEntryAfterSnapshot => "it had acknowledged no entry after its last installed snapshot",
+        StopProof.SnapshotAboveCommit => "it took a snapshot above its commit index",
+        _ => "a fault made writes to that file fail when it logged the error",
+    };
+
+    private static bool? IsSidecarBehind(StoppedNode node)
+    {
+        var edit = node.UntilRepair.Find(entry => entry.Data is SidecarKept);
+        if (node.Recovery?.Time < (edit?.Time ?? long.MaxValue))
+            return false;
+        var (file, snapshot) = edit?.Data is SidecarKept kept
+            ? (DiskFile.Of(SidecarReader.FileName, Encoding.UTF8.GetBytes(kept.Content)), kept.Snapshot)
+            : node.FindDisk(node.Groups.DefaultRun) is { } disk
+                ? (SidecarFile.Of(disk), DiskWalk.Entries(disk, new AuditNotes(), _ => { }).NewestSnapshot)
+                : default;
+        return file is not null && SidecarReader.Read(file, out _) is { } sidecar
+            ? sidecar.RaftAppliedIndex < snapshot
+            : null;
+    }
+
+    private static bool? ReplaysKeyEntry(StoppedNode node)
+    {
+        if (node.FindDisk(node.Groups.DefaultRun) is not { } disk || ReadStore(disk) is not { } rows)
+            return null;
+        var meta = new StoreMeta();
+        foreach (var row in rows.Where(row => row.Kind == RowKind.Meta))
+            meta.Take(row);
+        using var keys = new DiskKeys(node.Groups.DefaultRun);
+        var (writes, lastKeyEntry) = (new List<ulong> { 0 }, 0UL);
+        var log = DiskWalk.Entries(disk, new AuditNotes(), entry =>
+        {
+            if (OpenedEntries.EncryptionOf(entry, keys) is not null)
+                lastKeyEntry = Math.Max(lastKeyEntry, entry.Index);
+            else if (OpenedEntries.TryPlain(entry, keys, out var plain) && plain is [SingleWrite or BatchWrite, ..])
+                writes.Add(entry.Index);
+        });
+        var applied = Math.Min(meta.AppliedIndex ?? 0, log.Committed);
+        return lastKeyEntry > writes.Where(index => index <= applied).Max();
+    }
+
+    private static bool? LacksRegistryRow(StoppedNode node)
+    {
+        using var keys = new DiskKeys(node.Groups.DefaultRun);
+        if (node.FindDisk(node.Groups.DefaultRun) is not { } disk || keys.SidecarOf(disk) is not { } sidecar)
+            return null;
+        var id = FullNodeId.Of(keys.IdentityOf(disk).RaftId);
+        return !ReadStore(disk)?.Where(row => row.Kind == RowKind.Registry).Select(RegistryRow.Parse)
+            .Any(row => row?.KeyId == sidecar.ActiveStorage && row.FullNode == id);
+    }
+
+    private static bool? HasEmptyLog(StoppedNode node)
+    {
+        if (node.FindDisk(node.Groups.DefaultRun) is not { } disk)
+            return null;
+        var isEmpty = true;
+        DiskWalk.Entries(disk, new AuditNotes(), _ => isEmpty = false);
+        return isEmpty;
+    }
+
+    /// <summary>Every node has the entries, so any disk can show them.</summary>
+    private static bool? HasConflictingKeys(StoppedNode node)
+    {
+        using var keys = new DiskKeys(node.Groups.DefaultRun);
+        var (material, isWhole) = (new HashSet<(uint Id, string Wrapped)>(), false);
+        foreach (var disk in node.Groups.DefaultRun.Disks)
+        {
+            var log = DiskWalk.Entries(disk, new AuditNotes(), entry =>
+            {
+                if (OpenedEntries.TryPlain(entry, keys, out var plain)
+                    && EncryptionEntry.WrappedKeysOf(plain) is [_, ..] all)
+                    material.Add((EncryptionEntry.Parse(plain)!.KeyId, string.Concat(all.Select(Convert.ToHexString))));
+            });
+            isWhole |= log is { Files.Count: > 0, FirstSnapshot: <= 1 };
+        }
+
+        return material.CountBy(key => key.Id).Any(id => id.Value > 1) ? true : isWhole ? false : null;
+    }
+
+    /// <summary>A leader tells a follower to commit at most what that follower has acknowledged.</summary>
+    private static bool? HasLostOnlySnapshot(StoppedNode node)
+    {
+        if (Commit().Match(node.Error) is not { Success: true } match)
+            return null;
+        var acknowledged = ulong.Parse(match.Groups["index"].ValueSpan, CultureInfo.InvariantCulture);
+        var logged = node.Evidence.Logs.FindRestoredSnapshots(node.Node)
+            .Where(snapshot => snapshot.Begin <= node.Time).Select(snapshot => snapshot.Index);
+        var polled = node.Events.Where(entry => entry.Time <= node.Time)
+            .Select(entry => entry.Data).OfType<SnapshotInstalled>().Select(snapshot => snapshot.Index);
+        if (logged.Concat(polled).Contains(acknowledged))
+            return !node.Groups.All.All(group => group.Run.Disks.Where(IsEarlier).Any(HasLaterEntry));
+        return node.Groups.All.Max(group => node.FindDisk(group.Run) is { } disk
+            ? DiskWalk.Entries(disk, new AuditNotes(), _ => { }).InstalledIndex == acknowledged
+            : logged.Concat(polled).Any() ? false : (bool?)null);
+
+        bool IsEarlier(DiskImage disk) => disk.Node == node.Node && node.Events
+            .Where(entry => entry.Time < node.Time).Reverse()
+            .TakeWhile(entry => entry.Name != StartReason.Newcomer).Any(entry => entry.Name == disk.Label);
+
+        bool HasLaterEntry(DiskImage disk) =>
+            DiskWalk.Entries(disk, new AuditNotes(), _ => { }).Committed > acknowledged;
+    }
+
+    private static bool? HasSnapshotAboveCommit(DiskImage? disk)
+    {
+        if (disk is null)
+            return null;
+        var (commit, isAbove) = (0UL, false);
+        WalLog? log = null;
+        log = new WalLog(disk) { OnState = state => (isAbove, commit) = (IsAbove(), state.Commit) };
+        return DiskWalk.Guard(disk, new AuditNotes(), "wal", () => _ = log.Entries().Count()) ? IsAbove() : null;
+
+        bool IsAbove() =>
+            isAbove || log!.NewestSnapshot > Math.Max(commit, Math.Max(log.InstalledIndex, log.FirstSnapshot));
+    }
+
+    /// <summary>The rows of the store itself, without those of snapshots.</summary>
+    private static IReadOnlyList<StoredRow>? ReadStore(DiskImage disk)
+    {
+        var rows = PebbleState.Of(disk, new AuditNotes());
+        DiskWalk.Rows(disk, new AuditNotes(), source =>
+        {
+            if (rows is null && source is { IsWhole: true, Index: null })
+                rows = [.. source.Read().Where(row => row.Kind is RowKind.Meta or RowKind.Registry).Select(Copy)];
+        });
+        return rows;
+
+        static StoredRow Copy(StoredRow row) => row with { Key = row.Key.ToArray(), Value = row.Value.ToArray() };
+    }
+
+    [GeneratedRegex(
+        @"tocommit\((?<index>[0-9]{1,18})\)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Commit();
+}

@@ -1,0 +1,89 @@
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Runs;
+
+/// <summary>Finds when each node took no part in its cluster.</summary>
+internal static class Absences
+{
+    /// <summary>
+    /// gRPC waits 1.6 times longer before each attempt to connect, give or take a fifth. So the wait in which a node
+    /// comes back can last this share of its absence.
+    /// </summary>
+    private const double RedialShare = 0.75;
+
+    public static List<Absence> Find(RunRecord run, List<Attempt> successes)
+    {
+        var faults = Period.Faults(run.Timeline).RemoveAll(fault => !fault.Does(FaultActions.Disconnects));
+        var absences = new List<Absence>();
+        foreach (var node in run.Nodes)
+        {
+            var answers = successes.FindAll(attempt => attempt.Node == node);
+            var cuts = faults.Where(fault => fault.Nodes.Contains(node))
+                .Select(fault => (fault.Begin, End: fault.End ?? long.MaxValue));
+            var (since, rejoined) = (0L, long.MinValue);
+            foreach (var (begin, end) in FindDowntimes(run, node, answers).Concat(cuts).Order())
+            {
+                // The backoff keeps growing if the node leaves again before its peers have reached it.
+                since = begin > rejoined ? begin : since;
+                var answered = answers.Find(answer => answer.Invocation.Time >= end)?.Invocation.Time ?? long.MaxValue;
+                var due = end == long.MaxValue ? end : end + (long)((end - since) * RedialShare);
+                rejoined = Math.Max(rejoined, Math.Min(answered, due));
+                absences.Add(new Absence(node, begin, end, rejoined));
+            }
+        }
+
+        return absences;
+    }
+
+    /// <summary>
+    /// The times in which a node waited for a snapshot. It may forward requests, but acknowledges no entry.
+    /// </summary>
+    public static IEnumerable<Absence> FindLags(RunRecord run) =>
+        from due in run.Timeline
+        where due.Data is RaftObserved { Change: RaftChange.SnapshotDue }
+        from node in due.Nodes
+        let end = run.Timeline.FirstOrDefault(entry => entry.Time > due.Time && HasCaughtUp(entry, node))?.Time
+        select new Absence(node, due.Time, end ?? long.MaxValue, end ?? long.MaxValue);
+
+    /// <summary>Whether an event shows that a node has heard from its leader.</summary>
+    public static bool HasCaughtUp(RunEvent entry, string? node) => entry.Nodes.Contains(node ?? "")
+        && (entry.Data is SnapshotInstalled or RaftObserved { Change: RaftChange.SnapshotInstalled }
+            || (entry.Data is ReplicaObserved replica && replica.Applied >= replica.Committed));
+
+    private static IEnumerable<(long Begin, long End)> FindDowntimes(RunRecord run, string node, List<Attempt> answers)
+    {
+        long? down = null;
+        foreach (var entry in run.Timeline.Where(entry => entry.Nodes.Contains(node)))
+        {
+            if (IsUp(run, node, entry) is not { } isUp)
+                continue;
+
+            // An exit is noticed late, that of a lost host only once it is back. It dates from the last answer.
+            down ??= entry.Data is NodeExited
+                ? answers.FindLast(answer => answer.Completion.Time < entry.Time)?.Completion.Time
+                : null;
+            down ??= entry.Time;
+            if (!isUp)
+                continue;
+            yield return (down.Value, entry.Time);
+            down = null;
+        }
+
+        if (down is { } since)
+            yield return (since, long.MaxValue);
+    }
+
+    /// <summary>Whether a node runs as a full member after an event; null if the event does not tell.</summary>
+    private static bool? IsUp(RunRecord run, string node, RunEvent entry) => entry.Data switch
+    {
+        NodeStarted start => start.Result == StartResult.Ready
+            && entry.Name != StartReason.Newcomer
+            && !NodeStops.HasSpoiltDisk(run, node, entry.Time),
+        NodeExited => false,
+        MembershipChanged { Failure: null } change => change.Role == MemberRole.Voter,
+        _ => null,
+    };
+}

@@ -1,0 +1,111 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Tests.Causes;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Explanations;
+
+public sealed class FailureEvidenceTests
+{
+    private const string Timeout = "no answer: timeout";
+
+    private static readonly FailuresExplanation Unregistered = new("writer not yet registered")
+    {
+        StopsWrites = true,
+        ShownBy = new IssueTrigger(TriggerEvent.Log) { Line = "registration failed", Seconds = 5 },
+        When = new IssueTrigger(TriggerEvent.Elected) { Seconds = 15 },
+    };
+
+    [TestCase("n1", "write", 20, Timeout, false)]
+    [TestCase("n2", "write", 20, Timeout, true)]
+    [TestCase("n1", "read", 20, Timeout, true)]
+    [TestCase("n1", "write", 35, Timeout, true)]
+    [TestCase("n1", "write", 20, "ERR cipher: message authentication failed", true)]
+    public void The_log_of_the_leader_begins_a_bounded_outage_of_writes(
+        string logger, string function, int end, string error, bool isNew)
+    {
+        var sketch = Logged(logger, "registration failed").Calls(11, end, "n3", function, error);
+
+        Assert.That(sketch.Explain(Unregistered).Labels(), isNew ? Does.Contain("new") : Is.EqualTo("known"));
+    }
+
+    [Test]
+    public void A_log_line_explains_nothing_after_the_next_commit()
+    {
+        var sketch = Logged("n1", "registration failed").Calls(11, 12, "n3", "write")
+            .Calls(12, 20, "n3", "write", Timeout);
+
+        Assert.That(sketch.Explain(Unregistered).Labels(), Is.EqualTo("new"));
+    }
+
+    [TestCase("write", "known")]
+    [TestCase("other", "new")]
+    public void A_log_line_that_names_a_key_explains_only_that_key(string key, string labels)
+    {
+        var locked = new FailuresExplanation("locked")
+        {
+            ShownBy = new IssueTrigger(TriggerEvent.Log) { Line = @"(?<key>\w+) is locked" },
+        };
+
+        var verdict = Logged("n1", $"{key} is locked").Calls(11, 20, "n1", "write", Timeout).Explain(locked);
+
+        Assert.That(verdict.Labels(), Is.EqualTo(labels));
+    }
+
+    [TestCase("o2", 0, "known")]
+    [TestCase("o2", 0.05, "new")]
+    [TestCase("r2", 0, "new")]
+    public void A_conflict_needs_a_concurrent_winner_in_its_workload(string key, double delay, string labels)
+    {
+        var sketch = new RunSketch();
+        for (var tenth = 10; tenth < 90; tenth++)
+        {
+            sketch.Call(tenth / 10.0, "n1", "write", "o1", "Aborted", "1");
+            sketch.Call((tenth / 10.0) + delay, "n2", "write", key, value: "2");
+        }
+
+        var verdict = sketch.Explain(new FailuresExplanation("Aborted") { OverlapsWrite = true });
+
+        Assert.That(verdict.Labels(), Is.EqualTo(labels));
+    }
+
+    [Test]
+    public void A_reworded_failure_names_its_near_match()
+    {
+        var verdict = Logged("n1", "").Calls(11, 20, "n3", "write", "ERR writer is not registered")
+            .Explain(Unregistered);
+
+        Assert.That(verdict.Issues.Single().Declined, Has.One.Contains(Unregistered.Error));
+    }
+
+    [TestCase(50u, "replica-stalled", "known")]
+    [TestCase(51u, "replica-stalled", "new")]
+    [TestCase(50u, "died", "new")]
+    public void Findings_are_matched_by_kind_and_fact(uint applied, string kind, string labels)
+    {
+        var run = new RunSketch()
+            .Event(30, "raft", ReplicaObserved.Name, "n2", new ReplicaObserved(applied, 90, 50, 20)).Run;
+        var stalled = new FindingsExplanation
+        {
+            Signature = ["replica-stalled"],
+            FindingKind = kind,
+            Fact = FindingFact.IdleSinceSnapshot,
+        };
+
+        var verdict = Explaining.Explain(run, new("K-1", "K-1", [stalled]), new ProgressChecker());
+
+        Assert.That(verdict.Labels(), Is.EqualTo(labels));
+    }
+
+    [TestCase(TriggerEvent.Log, null)]
+    [TestCase(TriggerEvent.Log, ".*")]
+    [TestCase(TriggerEvent.Start, "ready")]
+    public void Only_a_log_trigger_has_a_line_and_it_must_be_specific(TriggerEvent kind, string? line) => Assert.That(
+        () => (Unregistered with { ShownBy = new IssueTrigger(kind) { Line = line } }).Validate(_ => []),
+        Throws.TypeOf<FormatException>());
+
+    private static RunSketch Logged(string node, string line) =>
+        new RunSketch().Elect(10, "n1").Calls(10, 11, "n3", "read")
+        .Log(node, "2026/01/01 00:00:00 ready", $"2026/01/01 00:00:09 {line}");
+}

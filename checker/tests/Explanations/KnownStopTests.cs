@@ -1,0 +1,137 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Wal;
+using Elastickv.Jepsen.Checker.Tests.Causes;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Explanations;
+
+/// <summary>The disks are those of real nodes: three after a known stop, and the healthy <c>rotated</c>.</summary>
+public sealed class KnownStopTests
+{
+    private const string Error = "the registry lacks this writer";
+
+    private static readonly NodeDownExplanation Stop = new()
+    {
+        Signature = [$"node-down: {Error}"],
+        When = new IssueTrigger(TriggerEvent.Start) { Seconds = 5 },
+    };
+
+    [TestCase(StopProof.KeyEntryReplayed, "restart-after-bootstrap", "known")]
+    [TestCase(StopProof.KeyEntryReplayed, "phase1", "new")]
+    [TestCase(StopProof.NoRegistryRow, "restart-after-rotation", "known")]
+    [TestCase(StopProof.NoRegistryRow, "restart-after-bootstrap", "new")]
+    [TestCase(StopProof.ConflictingKeys, "double-bootstrap", "known")]
+    [TestCase(StopProof.ConflictingKeys, "restart-after-rotation", "new")]
+    [TestCase(StopProof.SidecarBehindSnapshot, "rotated", "known")]
+    [TestCase(StopProof.SidecarBehindSnapshot, "restart-after-rotation", "new")]
+    [TestCase(StopProof.SnapshotAboveCommit, "rotated", "new")]
+    public void A_stop_is_known_only_if_the_disk_shows_its_reason(StopProof proof, string capture, string labels) =>
+        Assert.That(Check(proof, Captured.Image(capture)), Is.EqualTo(labels));
+
+    [TestCase(2, StopProof.SnapshotAboveCommit, "known")]
+    [TestCase(3, StopProof.SnapshotAboveCommit, "new")]
+    [TestCase(3, StopProof.EmptyLog, "new")]
+    public void The_log_shows_whether_a_snapshot_was_committed(byte commit, StopProof proof, string labels)
+    {
+        // The fields of a hard state are term and commit index, and those of a snapshot index and term.
+        var wal = new ForgedWal().Entry(1, 2, []).Entry(1, 3, [])
+            .Append((ulong)WalRecordType.HardState, [.. ForgedWal.Field(1, 1), .. ForgedWal.Field(3, commit)])
+            .Append((ulong)WalRecordType.Snapshot, [.. ForgedWal.Field(1, 3), .. ForgedWal.Field(2, 1)]);
+        var disk = new Disk("n1").With("data/n1/wal/0000000000000000-0000000000000000.wal", wal.ToArray());
+
+        Assert.That(Check(proof, disk.Image), Is.EqualTo(labels));
+    }
+
+    [Test]
+    public void A_lasting_stop_is_new_if_the_node_then_starts_without_a_repair(
+        [Values(StopProof.SidecarBehindSnapshot, StopProof.KeyEntryReplayed, StopProof.NoRegistryRow)]
+        StopProof proof) =>
+        Assert.That(Refused().Start(11, "n1").Explain(Stop with { Proof = proof }).Labels(), Is.EqualTo("new"));
+
+    [Test]
+    public void A_stop_without_a_capture_is_not_tested() => Assert.That(
+        Refused().Explain(Stop with { Proof = StopProof.NoRegistryRow })
+            .Remaining[^1].NotTested.Select(item => item.Name),
+        Is.EqualTo(["the stop of n1"]));
+
+    [TestCase(150, "known")]
+    [TestCase(151, "new")]
+    public void A_node_may_forget_its_snapshot_but_no_entry_after_it(int commit, string labels)
+    {
+        var sketch = new RunSketch()
+            .Event(5, RunEventKind.Note, RunNote.SnapshotInstalled, "n1", new SnapshotInstalled(150, 120))
+            .Start(9, "n1").Exit(10, "n1", $"panic: tocommit({commit}) is out of range [lastIndex(120)].");
+
+        var verdict = sketch.Explain(Stop with { Error = "tocommit", Proof = StopProof.NoEntryAfterSnapshot });
+
+        Assert.That(verdict.Labels(), Is.EqualTo(labels));
+    }
+
+    [TestCase(12, "fsm-snap", "known")]
+    [TestCase(12, "fsm.db", "new")]
+    [TestCase(20, "fsm-snap", "new")]
+    public void A_late_exit_needs_a_log_line_within_the_fault_about_the_failing_part(
+        int second, string part, string labels)
+    {
+        var error = $"open /n1/{part}/1.tmp: operation not permitted";
+        var began = new FaultBegan("f1") { Actions = FaultActions.FailsWrites, FailingPlace = Place.Snapshots };
+        var sketch = new RunSketch().Event(10, RunEventKind.FaultBegin, "broken", "n1", began)
+            .Event(15, RunEventKind.FaultEnd, "broken", "n1", new FaultEnded("f1", null))
+            .Log("n1", "2026/01/01 00:00:00 ready",
+                $"2026/01/01 00:00:{second} shutting down due to error err=\"{error}\"")
+            .Exit(40, "n1", $"failed to serve: engine stopped: {error}");
+        var late = new NodeDownExplanation
+        {
+            Error = "engine stopped",
+            Proof = StopProof.FailedWrite,
+            When = new IssueTrigger(TriggerEvent.Fault) { Seconds = 1 },
+        };
+
+        Assert.That(sketch.Explain(late).Labels(), Is.EqualTo(labels));
+    }
+
+    [TestCase("n1", 20, "known")]
+    [TestCase(null, 20, "known")]
+    [TestCase("n2", 20, "new")]
+    [TestCase("n1", 5, "new")]
+    [TestCase("n1", 9, "known")]
+    public void A_failed_workaround_exposes_its_nodes_until_it_succeeds_for_them(
+        string? node, int success, string labels)
+    {
+        var used = new WorkaroundUsed("wait", "K-1");
+        var sketch = Refused().Fault(8, 10, "kill", "n1")
+            .Event(2, WorkaroundUsed.Kind, "wait", node, used with { Failure = "timed out" })
+            .Event(success, WorkaroundUsed.Kind, "wait", data: used);
+
+        var verdict = Explaining.Explain(sketch.Run, new ExplainedIssue("K-1", "K-1", [Stop]) { IsAvoided = true });
+
+        Assert.That(verdict.Labels(), Is.EqualTo(labels));
+    }
+
+    [TestCase("this writer is missing from the registry", 1)]
+    [TestCase("the log is corrupt", 0)]
+    public void A_reworded_error_is_new_and_names_its_near_match(string error, int hints)
+    {
+        var verdict = new RunSketch().Refuse(10, "n1", error).Explain(Stop);
+
+        Assert.That(verdict.Labels(), Is.EqualTo("new"));
+        Assert.That(verdict.Issues.SelectMany(issue => issue.Declined), Has.Exactly(hints).Contains(Error));
+    }
+
+    private static RunSketch Refused() => new RunSketch().Refuse(10, "n1", Error);
+
+    private static string Check(StopProof proof, DiskImage disk)
+    {
+        var run = Refused().Event(11, RunEventKind.Capture, disk.Label, "n1").Run with { Disks = [disk] };
+        var verdict = Explaining.Explain(run, new ExplainedIssue("K-1", "K-1", [Stop with { Proof = proof }]));
+        return verdict.Remaining.Any(result => result is { Checker: "excused", Verdict: Verdict.Unknown })
+            ? "unproven"
+            : verdict.Labels();
+    }
+}

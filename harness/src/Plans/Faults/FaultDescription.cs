@@ -1,0 +1,29 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
+namespace Elastickv.Jepsen.Harness.Plans.Faults;
+
+/// <summary>Tells the checkers what a fault does, so that they need not know its name.</summary>
+internal static class FaultDescription
+{
+    public static FaultBegan Create(string step, Fault fault)
+    {
+        var cuts = fault is { Group: FaultGroup.Network, DisablesNodes: true };
+        var callsAdmin = fault.Group == FaultGroup.Admin || fault.Traits.HasFlag(FaultTraits.CallsAdmin);
+        var actions = If(fault.TransfersLeadership, FaultActions.TransfersLeadership)
+            | If(callsAdmin, FaultActions.CallsAdmin)
+            | If(fault.Traits.HasFlag(FaultTraits.FailsWrites), FaultActions.FailsWrites);
+        var onlyRemoves = actions == FaultActions.None && !fault.Traits.HasFlag(FaultTraits.CutsSomeLinks)
+            && fault is { DisablesNodes: true, WipesNodes: false, RunsAlone: false };
+        return new FaultBegan(step)
+        {
+            FailingPlace = fault.FailingPlace,
+            Actions = actions
+                | If(fault.StopsNodes && !fault.RestartsNodes, FaultActions.Pauses)
+                | If(cuts && !fault.ForcesSnapshot && !fault.RunsAlone, FaultActions.Partitions)
+                | If(fault.DisablesNodes, FaultActions.Disconnects)
+                | If(onlyRemoves || fault.Group == FaultGroup.Clients, FaultActions.SparesOthers),
+        };
+    }
+
+    private static FaultActions If(bool holds, FaultActions action) => holds ? action : FaultActions.None;
+}
