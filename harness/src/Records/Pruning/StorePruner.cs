@@ -68,7 +68,8 @@ public sealed class StorePruner(string root, PrunePolicy policy, DateTimeOffset 
             {
                 { Reason: OutcomeReason.KnownNotAccepted } =>
                     "invalid: its known issues were not accepted (--include-invalid removes it)",
-                { Verdict: Verdict.Invalid } or { NewCauses.IsEmpty: false } => "invalid (--include-invalid removes it)",
+                { Verdict: Verdict.Invalid } or { NewCauses.IsEmpty: false } =>
+                    "invalid (--include-invalid removes it)",
                 _ => null,
             };
         }

@@ -89,7 +89,8 @@ public static class RunDigest
         }
 
         if (listed < known.Length)
-            yield return TextLayout.Clip($"{"",-12}also {string.Join(", ", issues.Skip(listed).Select(issue => issue.Id))}");
+            yield return TextLayout.Clip(
+                $"{"",-12}also {string.Join(", ", issues.Skip(listed).Select(issue => issue.Id))}");
     }
 
     /// <summary>Each gets a line; then, in order, as many as fit get their proof, then the rest.</summary>

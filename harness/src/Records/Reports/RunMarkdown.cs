@@ -29,7 +29,8 @@ public static class RunMarkdown
         return text.ToString();
 
         void AppendCause(Cause cause) =>
-            text.Paragraph($"### {Escape(cause.What)}").Paragraph($"Proof: {Escape(cause.Proof ?? cause.First.Message)}");
+            text.Paragraph($"### {Escape(cause.What)}")
+                .Paragraph($"Proof: {Escape(cause.Proof ?? cause.First.Message)}");
 
         string Escape(string value) => Markdown.Text(TextLayout.Shorten(RunPaths.Strip(value, run.Folder), MaxText));
     }

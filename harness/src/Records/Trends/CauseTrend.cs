@@ -50,7 +50,8 @@ public sealed record CauseTrend(string Mechanism, string What, int Runs, RunOutl
             group (run.Index, Cause: cause with { Signature = signature })
                 by (Name: signature ?? cause.Mechanism, IsProven: isProven) into shown
             let trend = Create(runs, [.. shown])
-            orderby !shown.Key.IsProven, trend.KnownIssue is not null, trend.Uncovered == 0, shown.Last().Index descending
+            orderby !shown.Key.IsProven, trend.KnownIssue is not null, trend.Uncovered == 0,
+                shown.Last().Index descending
             select (trend, shown.Select(entry => entry.Index).Distinct().ToList());
     }
 

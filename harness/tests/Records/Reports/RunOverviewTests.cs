@@ -13,7 +13,8 @@ public sealed class RunOverviewTests
     {
         Assert.That(Texts(OnlyKnown), Has.All.Match(@"\bVALID: only known").And.All.Contain("findings.md#u-03"));
         Assert.That(Texts(OnlyKnown with { AcceptsKnown = false }), Has.All.Contain("INVALID: only known"));
-        Assert.That(Texts(WithNewCause), Has.All.Contain("INVALID: 1 new cause").And.All.Match("(?s)n2 returned.*U-03"));
+        Assert.That(
+            Texts(WithNewCause), Has.All.Contain("INVALID: 1 new cause").And.All.Match("(?s)n2 returned.*U-03"));
     }
 
     [Test]
@@ -39,7 +40,8 @@ public sealed class RunOverviewTests
         var outcome = new RunOutcome(OutcomeReason.Inconclusive)
         {
             KnownCauses = [OnlyKnown.Causes[0] with { Mechanism = Cause.NodeHalted }],
-            Undecided = [Result(Verdict.Unknown, new Finding("not-read", "down"), new Finding("unreadable", "damaged"))],
+            Undecided =
+                [Result(Verdict.Unknown, new Finding("not-read", "down"), new Finding("unreadable", "damaged"))],
         };
 
         var reasons = UnknownReason.FindAll(outcome);
@@ -53,7 +55,8 @@ public sealed class RunOverviewTests
     {
         var cause = FailedRunSample.StaleRead with { Findings = 331, Parts = [new CausePart("died", "live", 8)] };
 
-        Assert.That(Texts(FailedRunSample.Invalid(cause))[..2], Has.All.Contain("8 violations").And.None.Contain("331"));
+        Assert.That(
+            Texts(FailedRunSample.Invalid(cause))[..2], Has.All.Contain("8 violations").And.None.Contain("331"));
     }
 
     [TestCase("n1 write A,n3 write B,n2 read A", "^n2 returned A .* 4.000 s.* B was acknowledged by n3 at 3.000 s")]

@@ -19,7 +19,8 @@ public static class CampaignConclusion
     public static string Of(CampaignResult result, string folder)
     {
         var causes = CampaignCause.Of(result).ToLookup(cause => cause.IsKnown && result.Campaign.AcceptsKnown);
-        var known = causes[true].Select(cause => IssueReference.Parse(cause.Cause.Known!, result.Campaign.KnownIssues).Id);
+        var known = causes[true]
+            .Select(cause => IssueReference.Parse(cause.Cause.Known!, result.Campaign.KnownIssues).Id);
         List<string> rest =
         [
             .. Shorten(

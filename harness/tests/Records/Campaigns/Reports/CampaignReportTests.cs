@@ -3,6 +3,7 @@ using System.Xml.Linq;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Tests.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Reports;
 
@@ -104,6 +105,22 @@ internal sealed class CampaignReportTests
 
         Assert.That(troubles, Is.Empty);
         Assert.That(JUnitSchema.Check(wrong), Has.Exactly(2).Items);
+    }
+
+    [Test]
+    public void Accepted_known_issues_are_folded_below_a_new_cause()
+    {
+        var (known, mixed) = (Accept(OutcomeSample.OnlyKnown), Accept(OutcomeSample.WithNewCause));
+
+        Assert.That(MarkdownSummary.Of(known), Does.StartWith("## nightly: VALID: only known issues"));
+        Assert.That(
+            MarkdownSummary.Of(mixed),
+            Does.Match("(?s)INVALID: 1 new cause.*n2 returned A.*<summary>1 known issue.*A forwarded write"));
+        Assert.That(CampaignConclusion.Of(mixed, "store"), Does.Match("(?s)^1. a stale read.*Known issues: U-03\n"));
+
+        static CampaignResult Accept(RunVerdict verdict) => new(
+            new Campaign("nightly", IsComplete: false, [Bad]) { AcceptsKnown = true },
+            [CampaignSample.Outcome(Bad, Verdict.Invalid) with { Judgement = verdict, AcceptsKnown = true }]);
     }
 
     [Test]

@@ -65,7 +65,8 @@ function causeItem(cause, openProof) {
     after && `after ${after}`,
   ];
   return element("li", null,
-    element("button", { type: "button", class: "link", title: "Open the proof", onclick: () => openProof(cause) }, what),
+    element("button",
+      { type: "button", class: "link", title: "Open the proof", onclick: () => openProof(cause) }, what),
     element("div", { class: "soft" }, facts.filter(Boolean).join(", ")),
     element("div", { class: "says" }, shortenValues(message)),
     expected && element("div", { class: "soft" }, `Expected: ${expected}.`),
@@ -95,5 +96,6 @@ function issueLink({ id, link, url, description }) {
     event.preventDefault();
     facts.hidden = !facts.hidden;
   };
-  return [element("a", { href: `#issue=${encodeURIComponent(id)}`, title: "Show its description", onclick }, id), facts];
+  const href = `#issue=${encodeURIComponent(id)}`;
+  return [element("a", { href, title: "Show its description", onclick }, id), facts];
 }
