@@ -32,6 +32,8 @@ inputs:
     description: The number of Raft groups
   kek-service:
     description: The key service that holds the KEK, such as vault
+  admin-binary:
+    description: The elastickv-admin executable whose commands the gate tests. The default is the one beside the binary.
   install-key-services:
     description: Whether to install vault and moto from conda-forge, if the campaign may need them (true or false)
     default: "true"
@@ -130,6 +132,7 @@ runs:
         INPUT_NODE_ENV: ${{ inputs.node-env }}
         INPUT_NO_ENCRYPTION: ${{ inputs.no-encryption }}
         INPUT_GROUPS: ${{ inputs.groups }}
+        INPUT_ADMIN_BINARY: ${{ inputs.admin-binary }}
         INPUT_KEK_SERVICE: ${{ inputs.kek-service }}
         KEY_SERVICES: ${{ steps.key-services.outputs.environment-path }}
         INPUT_ALLOW_SKIP: ${{ inputs.allow-skip }}
