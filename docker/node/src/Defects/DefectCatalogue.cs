@@ -9,6 +9,7 @@ using Elastickv.Node.Defects.Groups;
 using Elastickv.Node.Defects.Leaks;
 using Elastickv.Node.Defects.Nonces;
 using Elastickv.Node.Defects.Operators;
+using Elastickv.Node.Defects.Promises;
 using Elastickv.Node.Defects.Proposals;
 using Elastickv.Node.Defects.Registry;
 using Elastickv.Node.Defects.Replicas;
@@ -156,6 +157,7 @@ internal static class DefectCatalogue
         new TaskLeak(),
         new DescriptorLeak(),
         new CutoverStalls(),
+        .. PromiseDefects.All,
         .. UpstreamClientDefects.All.Concat(UpstreamNodeDefects.All)
             .OrderBy(defect => defect.Id, StringComparer.Ordinal),
     ];
