@@ -24,6 +24,9 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
 
     public const string Quiet = "quiet";
 
+    /// <summary>The count of the kinds of steps that were measured.</summary>
+    public const string Steps = "steps";
+
     private const long Millisecond = 1_000_000;
     private const long MinStall = 1_000 * Millisecond;
     private const int QuietFactor = 4;
@@ -56,6 +59,7 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
                 findings.Add(Describe(gap, stalled, usual));
         }
 
+        looked = looked.Add(Steps, looked.Keys.Count(name => name != Quiet + GapSuffix));
         return new CheckResult(Name, findings.Count == 0 ? Verdict.Valid : Verdict.Invalid, [.. findings], looked);
     }
 

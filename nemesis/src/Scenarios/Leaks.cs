@@ -26,7 +26,10 @@ internal sealed class Leaks : Scenario
     public override ImmutableArray<string> Ids => ["D-191"];
 
     public override ImmutableArray<Expectation> Expects =>
-        [new("No node leaks memory, goroutines, threads or descriptors.", [LeakChecker.Title])];
+    [
+        new("No node leaks memory, goroutines, threads or descriptors.", [LeakChecker.Title]),
+        new("No cutover or rotation stalls writes.", [StallChecker.Title]),
+    ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { SnapshotCount = 200, CatchUpEntries = 100 };
 

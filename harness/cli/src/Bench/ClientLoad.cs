@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using Elastickv.Jepsen.Cli.Costs;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Redis;

@@ -1,4 +1,8 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Costs;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Cli.Bench;
 
@@ -17,8 +21,8 @@ internal sealed class NodeBench(NodeBenchOptions options, TextWriter output)
         var folder = Directory.CreateTempSubdirectory("elastickv-bench-");
         try
         {
-            await using var clear = await BenchCluster.StartAsync(options, Path.Combine(folder.FullName, "clear"), cancellationToken);
-            await using var encrypted = await BenchCluster.StartAsync(options, Path.Combine(folder.FullName, "encrypted"), cancellationToken);
+            await using var clear = await StartAsync(Path.Combine(folder.FullName, "clear"), cancellationToken);
+            await using var encrypted = await StartAsync(Path.Combine(folder.FullName, "encrypted"), cancellationToken);
             await encrypted.EncryptAsync(cancellationToken);
             await output.WriteLineAsync(
                 $"3 nodes, {options.Clients} clients on the leader, {options.ValueBytes}-byte values, "
@@ -64,8 +68,22 @@ internal sealed class NodeBench(NodeBenchOptions options, TextWriter output)
         await Report.WriteClientsAsync(output, Sum(turns[ClientKind.Raw]), Sum(turns[ClientKind.Strict]));
     }
 
-    private static async Task<(LoadResult Sets, LoadResult Gets)> TakeTurnAsync(BenchCluster cluster, TimeSpan lasts, CancellationToken cancellationToken, ClientKind? kind = null) =>
-        (await cluster.SetAsync(lasts, cancellationToken, kind), await cluster.GetAsync(lasts, cancellationToken, kind));
+    private async Task<(LoadResult Sets, LoadResult Gets)> TakeTurnAsync(BenchCluster cluster, TimeSpan lasts, CancellationToken cancellationToken, ClientKind? kind = null) =>
+        (await LoadAsync(cluster, BenchCluster.Set(options.ValueBytes), lasts, kind, cancellationToken),
+            await LoadAsync(cluster, BenchCluster.Get, lasts, kind, cancellationToken));
+
+    private Task<BenchCluster> StartAsync(string folder, CancellationToken stop) => BenchCluster.StartAsync(
+        new RunSubject(RunSubject.ProcessDriver, options.NodeBinary), NodeTuning.Default, defect: null, folder, stop);
+
+    /// <param name="kind">Which of the workloads' clients; null for a load that costs as little as it can.</param>
+    private async Task<LoadResult> LoadAsync(
+        BenchCluster cluster, Func<int, RespCommand> next, TimeSpan lasts, ClientKind? kind, CancellationToken stop)
+    {
+        var leader = await cluster.FindLeaderAsync(stop);
+        return kind is { } library
+            ? await new ClientLoad(leader, library, options.Clients, lasts).RunAsync(next, stop)
+            : await Task.Run(() => new ClosedLoad(leader, options.Clients, lasts).Run(next, stop), stop);
+    }
 
     private static (LoadResult Sets, LoadResult Gets) Sum(List<(LoadResult Sets, LoadResult Gets)> turns) =>
         (LoadResult.Sum([.. turns.Select(turn => turn.Sets)]), LoadResult.Sum([.. turns.Select(turn => turn.Gets)]));

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Elastickv.Jepsen.Cli.Costs;
 
 namespace Elastickv.Jepsen.Cli.Bench;
 

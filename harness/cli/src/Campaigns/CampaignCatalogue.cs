@@ -13,7 +13,8 @@ internal static class CampaignCatalogue
     public const string Nightly = "nightly";
     public const string Gate = "gate";
     public const string PullRequest = "pull-request";
-    public const string Names = $"{PullRequest}, {Nightly}, {Gate}";
+    public const string Soak = "soak";
+    public const string Names = $"{PullRequest}, {Nightly}, {Gate}, {Soak}";
 
     /// <summary>More rounds than any night has time for.</summary>
     private const int MaxRounds = 50;
@@ -43,6 +44,7 @@ internal static class CampaignCatalogue
         "duplicate-forward",
         "redis-structures",
         "lists-scripts-expiry",
+        "leaks",
     ];
 
     /// <summary>
@@ -59,6 +61,9 @@ internal static class CampaignCatalogue
         Faults = "kill,partition-leader",
         TimeLimit = WorkloadTimeLimit,
     };
+
+    public static CampaignDefinition SoakAlone { get; } =
+        new([new CampaignPart { Scenarios = [Soak] }]) { AddsReproductions = false, NeedsEveryRun = true };
 
     /// <summary>Two rollouts and a few scenarios. Known issues add no runs to it.</summary>
     public static CampaignDefinition PullRequestOf(CampaignPlanner planner)

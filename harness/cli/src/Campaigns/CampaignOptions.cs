@@ -133,6 +133,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
             return new CampaignSource(name, (planner, _) => CampaignCatalogue.GateOf(planner)) { NeedsProbe = true };
         if (name == CampaignCatalogue.PullRequest)
             return new CampaignSource(name, (planner, _) => CampaignCatalogue.PullRequestOf(planner));
+        if (name == CampaignCatalogue.Soak)
+            return new CampaignSource(name, (_, _) => CampaignCatalogue.SoakAlone);
         var definition = CampaignFile.Read(name);
         return new CampaignSource(Path.GetFileNameWithoutExtension(name), (_, _) => definition)
         {

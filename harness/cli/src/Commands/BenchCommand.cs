@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary>The <c>bench</c> commands: measure, and print ratios within one run. Judge nothing.</summary>
+/// <summary>The <c>bench</c> commands: measure, and print ratios within one run.</summary>
 internal static class BenchCommand
 {
     private const int MaxClients = 1_000;
@@ -49,6 +49,8 @@ internal static class BenchCommand
             "Measure SET and GET throughput on a three-node cluster, unencrypted and after the rollout, with a raw "
             + "client and with StackExchange.Redis. Also measure envelope encryption and decryption.")
             { clients, valueBytes, seconds, binary };
+        var verdict = new NodeVerdictOptions(binary, clients, seconds);
+        verdict.All.ToList().ForEach(command.Add);
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var options = new NodeBenchOptions
@@ -58,6 +60,8 @@ internal static class BenchCommand
                 ValueBytes = InRange(parsed.GetRequiredValue(valueBytes), MaxValueBytes, valueBytes.Name),
                 Lasts = TimeSpan.FromSeconds(InRange(parsed.GetRequiredValue(seconds), MaxSeconds, seconds.Name)),
             };
+            if (verdict.IsAskedFor(parsed))
+                return await verdict.RunAsync(parsed, options, cancellationToken);
             await new NodeBench(options, parsed.InvocationConfiguration.Output).RunAsync(cancellationToken);
             return ExitCode.Valid;
         });

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
@@ -16,7 +17,9 @@ internal static class CampaignCommand
         pull-request  Two rollouts, over all protocols, and the scenarios that find the most bugs, in at most 10 minutes.
         nightly       Swarm plans and scenarios, new every day, as many as fit the budget.
         gate          Every scenario, workload and fault, always the same.
+        soak          The scenario soak, which takes 45 minutes.
 
+        The gate, a nightly of 20m or more, and pull-request --against then measure cost for 2 more minutes.
         A pull-request or gate is unknown if the budget leaves out a run.
         The gate, and a file with "complete": true, is also unknown while anything is untested, unless --allow-skip or
         "allow-skip" in the file names it. An undecided run is repeated once. The disks of valid runs are removed.
@@ -41,8 +44,14 @@ internal static class CampaignCommand
             var (order, output) = (await options.ReadAsync(parsed, stop), parsed.InvocationConfiguration.Output);
             var other = against.Read(parsed, [.. order.Subjects.Select(one => one.Driver.Driver)], repeats: false);
             var comparison = new CampaignComparison(order, faults, output, signals);
-            return await CampaignSession.RunAsync(
-                order, (result, folder) => comparison.RunAsync(other, result, folder), faults, output, signals);
+            var cost = new CampaignCost(parsed.GetRequiredValue(options.Argument), order, other?.Node, output);
+            return await CampaignSession.RunAsync(order, CompareAsync, faults, output, signals);
+
+            async Task CompareAsync(CampaignResult result, CampaignFolder folder)
+            {
+                await comparison.RunAsync(other, result, folder);
+                await cost.RunAsync(result, folder, signals.Stop);
+            }
         });
         return command;
     }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Elastickv.Jepsen.Cli.Archives;
+using Elastickv.Jepsen.Cli.Costs;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -10,6 +11,7 @@ namespace Elastickv.Jepsen.Cli.Commands;
 internal static class TrendsCommand
 {
     private const int DefaultLast = 1_000;
+    private const int MaxCosts = 30;
 
     public static Command Create()
     {
@@ -29,6 +31,9 @@ internal static class TrendsCommand
         if (runs.IsEmpty)
             throw new BadInputException($"the archive {archive.Address} is empty: start a run, or add stored runs with {Executable.Name} archive.");
         foreach (var line in TrendsText.Lines(runs, await archive.ReadSpeedsAsync(last, stop)))
+            await output.WriteLineAsync(line);
+        var costs = archive is SqlArchive sql ? await CostTable.ReadAsync(sql, Math.Min(last, MaxCosts), stop) : [];
+        foreach (var line in CostText.FormatTrend(costs))
             await output.WriteLineAsync(line);
         return ExitCode.Valid;
     }

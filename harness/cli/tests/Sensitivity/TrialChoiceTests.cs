@@ -29,7 +29,7 @@ public sealed class TrialChoiceTests
 
     [Test]
     public void Without_a_choice_the_sound_node_is_tried_in_every_scenario() =>
-        Assert.That(new TrialChoice("1", Shard: null, Only: null).Of(Known).Where(trial => trial.Defect is null).Select(trial => trial.Scenario), Is.EquivalentTo(ScenarioCatalogue.All));
+        Assert.That(new TrialChoice("1", Shard: null, Only: null).Of(Known).Where(trial => trial.Defect is null).Select(trial => trial.Scenario), Is.EquivalentTo(ScenarioCatalogue.Usual));
 
     [Test]
     public void The_sound_node_can_be_left_out() =>

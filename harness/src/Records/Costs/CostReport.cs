@@ -59,6 +59,15 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
     public void Write(string folder) =>
         AtomicFile.Write(Path.Combine(folder, FileName), stream => JsonSerializer.Serialize(stream, this, Json));
 
+    internal string FormatBriefly() => Status switch
+    {
+        BudgetStatus.Exceeded => Describe(),
+        BudgetStatus.Kept => "cost within budget",
+        _ => Failure is null ? "cost unresolved" : "cost not measured",
+    };
+
+    internal List<string> ListLines() => [Describe(), .. Ratios.Select(ratio => ratio.ToString())];
+
     /// <summary>The result in one line, with the measures that decide it.</summary>
     public string Describe()
     {

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Checker.Resources;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -70,7 +71,7 @@ public static class RunJudge
             Workloads = parts.Count > 0 ? [.. parts] : [new(run.Plan.Settings.Workload, run.History)],
         };
         verdict = again.Apply(verdict, KnownCauses.Explain(run.KnownIssues, run.Plan, run.Timeline), cancellationToken);
-        var causes = GoReports.AddStacks(record, verdict.Causes);
+        var causes = LeakChecker.AddStacks(record, GoReports.AddStacks(record, verdict.Causes));
         verdict = verdict with
         {
             Causes = KnownCauses.Name(causes, run.KnownIssues, run.Timeline),
@@ -119,6 +120,7 @@ public static class RunJudge
         new AvailabilityChecker(DescribeRequests(workload)),
         .. DiskAudit.Checkers,
         .. KeyOperationChecker.AppliesTo(run.Timeline) ? [new KeyOperationChecker()] : ImmutableArray<IChecker>.Empty,
+        .. CostCheckers.Find(run, DescribeRequests(workload)),
         new RefusalChecker(),
         new AdminChecker(),
         .. run.Plan.Scenario?.Expects(ProbeChecker.Title) == true || ProbeChecker.AppliesTo(run.Timeline)

@@ -54,6 +54,7 @@ internal sealed record UnknownReason(string Text, string Next)
         StoreFull.Note => "Free some disk space, for example with the prune command, and replay the run.",
         "cut-short" or "abandoned" => "Replay the run and let it finish.",
         SuiteStalled.Note => "Replay the run on a less busy machine, or with a lower --rate.",
+        "collector-not-reached" => "Run the soak with a longer --time-limit.",
         "checker-failed" => "This is a bug in the suite. Report it, with the run's folder.",
         "capture-lost" or "no-kek" => "Restore the run's missing files and judge it again, or replay it.",
         "gave-up" or "memory-limit" or "too-many-rows" or "too-many-nonces" =>

@@ -8,7 +8,7 @@ internal sealed class CutoverStalls() : Defect("cutover-stalls", "D-192")
 {
     public override string Summary => "The Raft cutover holds back all writes for 3 seconds.";
 
-    public override Detector FoundBy => new("rollout-quiet", "stalls");
+    public override Detector FoundBy => new("leaks", "stalls");
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { Group = group => new Stalling(group) };
 

@@ -5,13 +5,25 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Resources;
 
-/// <summary>Every write takes about 30% longer. No scenario shows that; a comparison with a base build does.</summary>
+/// <summary>With encryption, writes take about 30% longer. Only a benchmark shows that.</summary>
 internal sealed class SlowWrites() : Plantable(Title)
 {
     public const string Title = "slow-writes";
     private const double Slowdown = 0.3;
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Clients = group => new Slow(group) };
+    private bool _encrypts;
+
+    public override IEnumerable<string> Wraps => [nameof(NodeSeams.Cipher)];
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with
+    {
+        Cipher = parts =>
+        {
+            _encrypts = true;
+            return seams.Cipher(parts);
+        },
+        Clients = group => _encrypts ? new Slow(group) : group,
+    };
 
     /// <summary>
     /// Timers are too coarse to delay one write by so little, and the others would use the time. So all writes wait

@@ -53,6 +53,8 @@ internal sealed record PageContent
 
     public required IEnumerable<NodeSpan> Spans { get; init; }
 
+    public IEnumerable<PageSeries> Resources { get; init; } = [];
+
     public required IEnumerable<DataKeyLife> DataKeys { get; init; }
 
     public required IEnumerable<PageChecker> Checkers { get; init; }
@@ -90,6 +92,7 @@ internal sealed record PageContent
             Events = run.Timeline.Take(MostEvents)
                 .Select(entry => PageEvent.Of(entry) with { Recovery = FaultSection.FindRecovery(verdict, entry) }),
             Spans = [.. troubles, .. LeaderSpans.Of(run, troubles)],
+            Resources = PageSeries.Of(run),
             DataKeys = DataKeyLives.Of(run.Timeline, verdict),
             Checkers = verdict.Results.Select(PageChecker.Of),
             Expectations = run.Plan.Scenario is { } scenario ? ExpectationOutcome.Of(scenario, verdict).Select(PageStatement.Of) : [],

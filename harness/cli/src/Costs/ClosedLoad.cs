@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Workloads.Redis;
 
-namespace Elastickv.Jepsen.Cli.Bench;
+namespace Elastickv.Jepsen.Cli.Costs;
 
 /// <summary>
 /// A closed load: every client has one connection and sends its next command when the last one is answered. One thread serves all of them as the

@@ -4,7 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using Elastickv.Jepsen.Workloads.Redis;
 
-namespace Elastickv.Jepsen.Cli.Bench;
+namespace Elastickv.Jepsen.Cli.Costs;
 
 /// <summary>One client of a load: sends a command, and the next when that one is answered. Its socket never blocks the load's thread.</summary>
 internal sealed class LoadConnection : IDisposable

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using Elastickv.Jepsen.Cli.Terminal;
 
-namespace Elastickv.Jepsen.Cli.Bench;
+namespace Elastickv.Jepsen.Cli.Costs;
 
 /// <summary>What a load of one kind of command did.</summary>
 /// <param name="Times">How long each acknowledged command took, ascending, in ticks of the <see cref="Stopwatch"/>.</param>

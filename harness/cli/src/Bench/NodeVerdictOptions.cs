@@ -1,0 +1,128 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+using System.Globalization;
+using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Costs;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Costs;
+
+namespace Elastickv.Jepsen.Cli.Bench;
+
+/// <summary>The options with which <c>bench node</c> gives a verdict.</summary>
+internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOption, Option secondsOption)
+{
+    private static readonly string Names = string.Join(", ", CostMeasure.Defaults.Select(measure => measure.Name));
+
+    private readonly NodeSetupOptions _setup = new();
+
+    private readonly Option<bool> _verdict = new("--verdict")
+    {
+        Description = $"Compares encrypted with clear, by default with {CostRequest.DefaultClients} clients. Every "
+            + "option below implies it. Exit codes: 0 all budgets kept, 1 one exceeded, 2 unresolved.",
+    };
+
+    private readonly Option<string?> _against = new(DriverRequest.AgainstOption)
+    {
+        Description = "Compares the node with this base build instead. Both are encrypted.",
+        HelpName = "BINARY|IMAGE",
+    };
+
+    private readonly Option<string?> _image = new("--image") { Description = "The image to measure." };
+
+    private readonly Option<string?> _duration = new("--duration")
+    {
+        Description = "How long to measure, such as 90s or 10m. [default: 100s]",
+    };
+
+    private readonly Option<string[]> _budgets = new("--budget")
+    {
+        Description = $"By how much a measure may be worse, or none. Can be repeated. The measures are {Names}.",
+        HelpName = "MEASURE=PERCENT",
+    };
+
+    private readonly Option<string?> _output = new("--output")
+    {
+        Description = "Folder for cost.json, cost.svg and cost.bench. [default: jepsen-cost]",
+    };
+
+    public IEnumerable<Option> All =>
+    [
+        _verdict, _against, _image, _duration, _budgets, _output,
+        .. _setup.All.Where(option => option.Name is "--defect" or "--node-arg" or "--node-env" or "--no-encryption"),
+    ];
+
+    public bool IsAskedFor(ParseResult parsed) =>
+        parsed.GetValue(_verdict) || All.Any(option => option != _verdict && IsGiven(parsed, option));
+
+    /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
+    public async Task<int> RunAsync(ParseResult parsed, NodeBenchOptions options, CancellationToken stop)
+    {
+        var binary = IsGiven(parsed, binaryOption) ? options.NodeBinary : null;
+        var clients = IsGiven(parsed, clientsOption) ? options.Clients : CostRequest.DefaultClients;
+        var request = Read(parsed, binary) with { Clients = clients, ValueBytes = options.ValueBytes };
+        if (IsGiven(parsed, secondsOption))
+            throw new BadInputException("--seconds does not apply to a verdict: use --duration.");
+        if (request is { Base: null, Settings.Unencrypted: true })
+            throw new BadInputException("--no-encryption leaves nothing to compare: add --against, or leave it out.");
+        if (request.Duration > CostRequest.MaxDuration)
+            throw new BadInputException("--duration is too long: give at most 1h.");
+        if (request.Measures.All(measure => measure.Budget is null))
+            throw new BadInputException("--budget leaves nothing to decide: keep at least one budget.");
+        if (parsed.GetValue(_image) is { } image)
+            await DriverFinder.FindAsync(new DriverRequest(Driver: null, binary, image), stop);
+        var (folder, output) = (CreateFolder(parsed), parsed.InvocationConfiguration.Output);
+        var report = await new CostComparison(request, output).RunAsync(folder, stop);
+        await output.WriteLineAsync($"Details: cost.json, cost.svg and cost.bench in {folder}");
+        await output.WriteLineAsync($"{report.Status.ToString().ToUpperInvariant()}: {report.Describe()}.");
+        return report.Status switch
+        {
+            BudgetStatus.Kept => ExitCode.Valid,
+            BudgetStatus.Exceeded => ExitCode.Invalid,
+            _ => ExitCode.Unknown,
+        };
+    }
+
+    private static bool IsGiven(ParseResult parsed, Option option) => parsed.GetResult(option) is { Implicit: false };
+
+    private CostRequest Read(ParseResult parsed, string? binary)
+    {
+        var (image, against) = (parsed.GetValue(_image), parsed.GetValue(_against));
+        var driver = image is null ? Driver.Process : Driver.Docker;
+        if (against is not null && File.Exists(against) != (driver == Driver.Process))
+            throw new BadInputException($"--against {against} must be an image with --image, and else a file.");
+        var other = against is null ? null : Subjects.Name(driver, against, against, commit: null);
+        return new CostRequest(Subjects.Name(driver, binary, image, commit: null), other, _setup.Read(parsed))
+        {
+            Duration = parsed.GetValue(_duration) is { } text
+                ? Budget.Parse(text, _duration.Name)
+                : CostRequest.DefaultDuration,
+            Measures = (parsed.GetValue(_budgets) ?? []).Aggregate(CostMeasure.Defaults, SetBudget),
+        };
+    }
+
+    private static ImmutableArray<CostMeasure> SetBudget(ImmutableArray<CostMeasure> measures, string text)
+    {
+        if (text.Split('=') is not [var name, var value] || !measures.Any(measure => measure.Name == name))
+            throw new BadInputException($"--budget {text} is not valid: write MEASURE=PERCENT with one of {Names}.");
+        var old = measures.First(measure => measure.Name == name);
+        var isNumber =
+            double.TryParse(value.TrimEnd('%'), NumberStyles.Float, CultureInfo.InvariantCulture, out var percent);
+        return value == "none" || (isNumber && percent is >= 0 and < 100)
+            ? measures.Replace(old, old with { Budget = isNumber ? percent : null })
+            : throw new BadInputException($"--budget {text} is out of range: give a percentage below 100, or none.");
+    }
+
+    private string CreateFolder(ParseResult parsed)
+    {
+        var folder = parsed.GetValue(_output) ?? "jepsen-cost";
+        try
+        {
+            return OutputFolder.Create(folder);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new BadInputException($"--output {folder} cannot be created: name another folder.", failure);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Costs;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Costs;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Campaigns;
+
+/// <summary>Measures cost after the runs of a campaign, when nothing else is running. Shard 1 does it.</summary>
+/// <param name="name">The campaign as the command line has it.</param>
+internal sealed class CampaignCost(string name, CampaignOrder order, RunSubject? against, TextWriter output)
+{
+    /// <summary>A measurement would overrun a shorter budget by too much.</summary>
+    private static readonly TimeSpan MinNightlyBudget = TimeSpan.FromMinutes(20);
+
+    /// <summary>What the campaign compares; null for nothing.</summary>
+    public CostRequest? Choose()
+    {
+        var subject = order.Subjects[0];
+        var overhead = new CostRequest(subject.Node, Base: null, subject.SetupFor(scenario: null));
+        return name switch
+        {
+            _ when order.Shard.Number > 1 => null,
+            CampaignCatalogue.PullRequest when against is not null => overhead with { Base = against },
+            _ when overhead.Settings.Unencrypted => null,
+            CampaignCatalogue.Gate => overhead,
+            CampaignCatalogue.Nightly when order.Budget >= MinNightlyBudget => overhead,
+            _ => null,
+        };
+    }
+
+    /// <summary>A campaign that must be resumed measures when its runs are done.</summary>
+    public async Task RunAsync(CampaignResult result, CampaignFolder folder, CancellationToken stop)
+    {
+        File.Delete(Path.Combine(folder.Root, CostReport.FileName));
+        if (Choose() is not { } request || result.IsFailure || stop.IsCancellationRequested
+            || (result.Campaign.NeedsEveryRun && !result.Left.IsEmpty))
+        {
+            return;
+        }
+
+        try
+        {
+            await output.WriteLineAsync();
+            var report = await new CostComparison(request, output).RunAsync(folder.Root, stop);
+            var archive = order.Archive as SqlArchive ?? new SqliteArchive(new RunStore(order.Store).Archive);
+            if (request.Base is null)
+                await CostTable.AddAsync(archive, report, CancellationToken.None);
+        }
+        catch (ArchiveException failure)
+        {
+            await output.WriteLineAsync($"cost not archived: {ErrorLine.Of(failure.Message)}");
+        }
+        catch (Exception failure) when (
+            failure is ClusterException or EngineException or IOException or OperationCanceledException)
+        {
+            var reason = stop.IsCancellationRequested ? "the campaign was interrupted" : ErrorLine.Of(failure.Message);
+            (request.BeginReport() with { Failure = reason }).Write(folder.Root);
+        }
+    }
+}

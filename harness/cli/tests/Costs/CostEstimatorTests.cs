@@ -1,0 +1,88 @@
+using Elastickv.Jepsen.Cli.Costs;
+using Elastickv.Jepsen.Harness.Records.Costs;
+using MathNet.Numerics.Distributions;
+
+namespace Elastickv.Jepsen.Cli.Tests.Costs;
+
+internal sealed class CostEstimatorTests
+{
+    private static readonly CostMeasure Throughput = CostMeasure.Defaults[0];
+
+    /// <summary>Rounds of equal real clusters differed by 30% on a busy machine. 5% is the tightest budget.</summary>
+    [Test]
+    public void Equal_builds_are_not_blamed([Values(0.05, 0.3)] double noise) =>
+        Assert.That(Simulate(Throughput with { Budget = 5 }, 1, noise), Has.None.EqualTo(BudgetStatus.Exceeded));
+
+    [Test]
+    public void Writes_that_are_30_percent_slower_exceed_the_budget() =>
+        Assert.That(Simulate(Throughput, 1 / 1.3, 0.1), Is.All.EqualTo(BudgetStatus.Exceeded));
+
+    [Test]
+    public void An_unresolved_budget_names_a_time_that_decides_it()
+    {
+        var first = Estimate(Throughput, Alternate(10));
+        var second = Estimate(Throughput, Alternate((int)first.SecondsToDecide!.Value));
+
+        Assert.That(first.Status, Is.EqualTo(BudgetStatus.Unresolved));
+        Assert.That(second.Status, Is.EqualTo(BudgetStatus.Kept));
+
+        static List<LoadPair> Alternate(int rounds) =>
+            [.. Enumerable.Range(0, rounds).Select(round => Pair(100, round % 2 == 0 ? 70 : 130))];
+    }
+
+    [Test]
+    public void A_slowdown_that_new_clusters_do_not_confirm_is_unresolved() => Assert.That(
+        Estimate(Throughput, [.. Enumerable.Repeat(Pair(100, 50), 9)], [.. Enumerable.Repeat(Pair(99, 99), 9)]).Status,
+        Is.EqualTo(BudgetStatus.Unresolved));
+
+    [TestCase(1, ExpectedResult = BudgetStatus.Unresolved)]
+    [TestCase(10, ExpectedResult = BudgetStatus.Exceeded)]
+    public BudgetStatus? One_stall_does_not_decide_the_p99(int stalledRounds)
+    {
+        var rounds = Enumerable.Range(0, 20).Select(round =>
+            new LoadPair(CostLoad.ScheduledWrite, Turn(1_000), Turn(round < stalledRounds ? 90_000 : 1_000)));
+        return Estimate(CostMeasure.Defaults.Single(measure => measure.Name == "write-p99"), [.. rounds]).Status;
+
+        static LoadTotals Turn(long latency)
+        {
+            var histogram = LoadTotals.CreateHistogram();
+            histogram.RecordValueWithCount(latency, 100);
+            return new LoadTotals(100, 1, 1, histogram);
+        }
+    }
+
+    [Test]
+    public void CPU_time_that_cannot_be_read_is_left_out()
+    {
+        var report = new CostReport("base", "change", DateTimeOffset.UnixEpoch);
+        var cpu = CostMeasure.Defaults.Single(measure => measure.Name == "write-cpu");
+
+        Assert.That(CostEstimator.Estimate(cpu, [[Pair(1, 1), Pair(1, 1)]], TimeSpan.Zero), Is.Null);
+        Assert.That(
+            CostText.FormatBenchmarks(report, [Pair(200, 150)]),
+            Is.EqualTo(["BenchmarkWrite/cluster=base 200 200 ops/s", "BenchmarkWrite/cluster=change 150 150 ops/s"]));
+    }
+
+    /// <summary>The machine's speed drifts from round to round, and each pair of clusters has a bias.</summary>
+    private static List<BudgetStatus?> Simulate(CostMeasure measure, double ratio, double noise)
+    {
+        var random = new Random(1);
+        return [.. Enumerable.Range(0, 40).Select(_ => Estimate(measure, Measure(), Measure()).Status)];
+
+        List<LoadPair> Measure()
+        {
+            var bias = LogNormal.Sample(random, 0, 0.03);
+            var speeds = Enumerable.Range(0, 28).Select(_ => LogNormal.Sample(random, 7, 0.3));
+            return [.. speeds.Select(speed => Pair(Jitter(speed), Jitter(speed * ratio * bias)))];
+        }
+
+        long Jitter(double speed) => (long)(speed * LogNormal.Sample(random, 0, noise / Math.Sqrt(2)));
+    }
+
+    private static CostRatio Estimate(CostMeasure measure, List<LoadPair> rounds, List<LoadPair>? again = null) =>
+        CostEstimator.Estimate(
+            measure, again is null ? [rounds] : [rounds, again], TimeSpan.FromSeconds(rounds.Count))!;
+
+    private static LoadPair Pair(long baseline, long candidate) =>
+        new(CostLoad.Write, new LoadTotals(baseline, 1, double.NaN), new LoadTotals(candidate, 1, double.NaN));
+}

@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Resources;
+using Elastickv.Jepsen.Harness.Records.Costs;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+
+/// <summary>The promises about speed and resources.</summary>
+internal static class CostPromises
+{
+    /// <summary>No run decides this one, but the campaign's measurement.</summary>
+    public static Promise Overhead { get; } =
+        new("overhead-within-budget", "§14", "Encryption costs at most 10% of throughput and p99, 5% for small writes.")
+        {
+            Defect = "slow-writes",
+        };
+
+    public static ImmutableArray<Promise> All { get; } =
+    [
+        Overhead,
+        new("steps-do-not-stall", "§3.5", "No rollout step holds back writes for long.")
+        {
+            Evidence = [new(StallChecker.Title, StallChecker.Steps, "steps measured")],
+            BrokenBy = ["writes-stalled"],
+            Defect = "cutover-stalls",
+        },
+        new("no-leaks", "§14", "Repeated work leaks no memory, goroutines, threads or descriptors.")
+        {
+            Evidence =
+            [
+                new(LeakChecker.Title, "live-heap-samples", "heaps compared"),
+                new(LeakChecker.Title, "descriptors-samples", "descriptor counts compared"),
+            ],
+            BrokenBy = ["memory-leak", "goroutine-leak", "descriptor-leak", "thread-leak"],
+            Needs = ["pprof", LeakChecker.Title],
+            Defect = "memory-leak",
+        },
+    ];
+
+    public static PromiseRow CreateOverheadRow(CostReport? cost)
+    {
+        if (cost is not { Baseline: CostReport.Clear })
+            return new PromiseRow(Overhead, PromiseStatus.NotTested, "this campaign did not measure it", [], []);
+        var status = cost.Status switch
+        {
+            BudgetStatus.Kept => PromiseStatus.Kept,
+            BudgetStatus.Exceeded => PromiseStatus.Broken,
+            _ => PromiseStatus.NotTested,
+        };
+        var ratios = string.Join("; ", cost.Ratios.Where(ratio => ratio.Limit is not null));
+        return new PromiseRow(Overhead, status, cost.Failure ?? ratios, [], [("rounds", cost.Rounds)]);
+    }
+}
