@@ -5,62 +5,72 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Drafts the narrowest explanations that cover a cause, with a margin for its next occurrence.</summary>
+/// <summary>Drafts explanations that cover a cause, with a margin for its next occurrence.</summary>
 public static class ExplanationDraft
 {
-    /// <summary>Counts and times may be this many times what was seen.</summary>
-    private const int Margin = 2;
+    /// <summary>A run may have this many times the findings that were seen, and at least <see cref="Few"/>.</summary>
+    private const int Margin = 4;
 
-    /// <summary>An event that ended longer ago than this, in nanoseconds, is not taken for the trigger.</summary>
-    private const long Reach = 15_000_000_000;
+    private const int Few = 20;
 
     /// <summary>
     /// Returns none if the cause does not list all of its findings; it can then be known only by its symptom.
     /// </summary>
-    public static ImmutableArray<IssueExplanation> Create(Cause cause, ImmutableArray<RunEvent> timeline)
-    {
-        if (cause.Parts.Any(part => part.Truncated))
-            return [];
+    public static ImmutableArray<IssueExplanation> Create(Cause cause, ImmutableArray<RunEvent> timeline) =>
+        Create([new CauseOccurrence(cause, timeline)], _ => DraftBounds.Narrow);
 
-        // Disk checkers list different samples of the same damage, so each may also have what another has listed.
+    /// <summary>The same for all occurrences of one bug.</summary>
+    /// <param name="occurrences">The occurrences.</param>
+    /// <param name="boundsOf">How the findings with a signature are limited.</param>
+    public static ImmutableArray<IssueExplanation> Create(
+        IReadOnlyList<CauseOccurrence> occurrences, Func<string, DraftBounds> boundsOf)
+    {
+        var seen = occurrences.SelectMany(one => one.Cause.Parts, (one, part) => (Part: part, one.Timeline)).ToList();
+        if (seen.Exists(one => one.Part.Truncated || boundsOf(one.Part.Signature) == DraftBounds.None))
+            return [];
         return
         [
-            .. cause.Parts.Where(part => part.From is not null).Select(Explain),
-            .. from part in cause.Parts
-               where part.From is null
-               group part.Findings by part.Signature into counts
-               select Explain(new CausePart(counts.Key, "", counts.Sum())),
+            .. from one in seen
+               group one by (one.Part.Signature, IsTimed: one.Part.From is not null || IsStop(one.Part)) into same
+               select Explain([.. same], boundsOf(same.Key.Signature), occurrences),
         ];
-
-        IssueExplanation Explain(CausePart part) => part.Signature.StartsWith(Cause.NodeDown, StringComparison.Ordinal)
-            ? new NodeDownExplanation { Signature = [part.Signature], When = FindTrigger(part, timeline) }
-            : new FindingsExplanation
-            {
-                Signature = [part.Signature],
-                Checker = part.Checker.Length > 0 ? part.Checker : null,
-                When = FindTrigger(part, timeline),
-                AtMost = part.Findings * Margin,
-            };
     }
 
-    /// <summary>
-    /// The last fault or rollout step before the first finding, lasting until well after the last finding.
-    /// </summary>
-    private static IssueTrigger? FindTrigger(CausePart part, ImmutableArray<RunEvent> timeline)
+    private static IssueExplanation Explain(
+        List<(CausePart Part, ImmutableArray<RunEvent> Timeline)> seen,
+        DraftBounds bounds,
+        IReadOnlyList<CauseOccurrence> occurrences)
     {
-        if (part is not { From: { } first, Until: { } last })
-            return null;
-        var (kind, period) = Period.Faults(timeline).Select(fault => (TriggerEvent.Fault, Period: fault))
-            .Concat(Period.Steps(timeline).Select(step => (TriggerEvent.Step, Period: step)))
-            .Where(before => before.Period.Covers(first, Reach))
-            .OrderBy(before => before.Period.Nodes.Any(part.Nodes.Contains))
-            .ThenBy(before => before.Period.Begin)
-            .LastOrDefault();
-        return period is null ? null : new IssueTrigger(kind)
+        var part = seen[0].Part;
+
+        // A halt that only a log shows has no time, and as a rule repeats a recorded exit.
+        var timed = seen.FindAll(one => one.Part.From is not null);
+        var trigger = timed.Count == 0 || bounds >= DraftBounds.Signature ? null
+            : (bounds == DraftBounds.Narrow ? TriggerDraft.Create(timed, TriggerEvent.Fault, anyNode: false) : null)
+                ?? TriggerDraft.Create(timed, TriggerEvent.Fault, anyNode: true)
+                ?? (IsStop(part) ? TriggerDraft.Create(timed, TriggerEvent.Step, anyNode: true) : null);
+        if (IsStop(part))
+            return new NodeDownExplanation { Signature = [part.Signature], When = trigger };
+
+        // Disk checkers list different samples of the same damage, so each may also have what another has listed. But
+        // an anomaly on a disk must not excuse those that clients see.
+        var isAnomaly = MechanismCatalogue.All.Any(mechanism =>
+            mechanism.Scope == MechanismScope.Key && mechanism.Name == part.Signature.Split(':')[0]);
+        var checker = (isAnomaly || timed.Count > 0) && seen.TrueForAll(one => one.Part.Checker == part.Checker)
+            ? part.Checker
+            : null;
+        var most = occurrences.Max(occurrence => occurrence.AllParts
+            .Where(other => other.Signature == part.Signature && (checker is null || other.Checker == checker))
+            .Sum(other => other.Findings));
+        return new FindingsExplanation
         {
-            Name = [period.Name],
-            Seconds = Math.Ceiling(Math.Max(0, last - (period.End ?? timeline[^1].Time)) * Margin / 1e9) + 1,
-            AnyNode = part.Nodes.IsEmpty || !part.Nodes.All(period.Nodes.Contains),
+            Signature = [part.Signature],
+            Checker = checker,
+            When = trigger,
+            WithEffects = isAnomaly,
+            AtMost = bounds == DraftBounds.Narrow ? Math.Max(Few, most * Margin) : null,
         };
     }
+
+    private static bool IsStop(CausePart part) => part.Signature.StartsWith(Cause.NodeDown, StringComparison.Ordinal);
 }

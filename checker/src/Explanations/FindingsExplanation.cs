@@ -34,6 +34,9 @@ public sealed record FindingsExplanation : IssueExplanation
     /// <summary>If the first check has more such findings than this, none is excused.</summary>
     public int? AtMost { get; init; }
 
+    /// <summary>Whether weaker anomalies of their keys are excused too, such as a stale read of a lost write.</summary>
+    public bool WithEffects { get; init; }
+
     internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(When);
 
     internal override ExplanationStage Stage => ExplanationStage.Excuse;
@@ -63,6 +66,10 @@ public sealed record FindingsExplanation : IssueExplanation
         foreach (var error in evidence.Violations.Where(IsOtherError).Where(IsTriggered))
             NearMatches.ReportFinding(context, Signature, error);
         context.Excuse(finding => IsSimilar(finding) && IsTriggered(finding));
+        var effects = new AnomalyEffects(evidence, similar.Where(IsTriggered), windows);
+        context.Excuse(effects.RestsOnExcusedRead);
+        if (WithEffects)
+            context.Excuse(effects.IsWeakerAnomaly);
 
         bool IsOtherError(Finding finding) => !Signature.Contains(evidence.SignatureOf(finding))
             && evidence.MechanismOf(finding).Name is MechanismCatalogue.KeepsFailing or MechanismCatalogue.Unavailable;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.CommandLine;
-using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -11,50 +10,84 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>known-issue DIRECTORY</c>: drafts known issues for the new causes of a run or a campaign.</summary>
+/// <summary><c>known-issue DIRECTORY...</c>: drafts known issues for the new causes of runs and campaigns.</summary>
 internal static class KnownIssueCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var directory = new Argument<string?>("directory")
+        var directories = new Argument<string[]>("directory")
         {
-            Description = "Folder of a run or a campaign, for example store/latest.",
-            Arity = ArgumentArity.ZeroOrOne,
+            Description = "Folders of runs or campaigns, for example store/latest. More runs give a better entry.",
+            Arity = ArgumentArity.ZeroOrMore,
         };
         var addTo = new Option<string?>("--add-to")
         {
             Description = "Adds the entries to this file instead of printing them. Its entries and comments stay.",
             HelpName = "file",
         };
+        var lists = new Option<string[]>("--known-issues")
+        {
+            Description = "A list that the runs were checked with, besides the shipped one and that of --add-to. Can be "
+                + $"repeated. [default: {KnownIssueFile.Name} in this folder, if there is one]",
+            HelpName = "list",
+        };
         var shipped = new Option<bool>("--shipped") { Description = $"Prints the list '{KnownIssueFile.Shipped}'." };
-        var summary = $"Draft entries for {KnownIssueFile.Name}, one for each cause that is not known yet.";
-        var command = new Command("known-issue", summary) { directory, addTo, shipped };
-        command.SetAction(parsed => parsed.InvocationConfiguration.Output.Write(
-            (parsed.GetValue(shipped), parsed.GetValue(directory), parsed.GetValue(addTo)) switch
-            {
-                (true, null, null) => KnownIssueFile.ReadShippedText(),
-                (false, { Length: > 0 } path, null) => KnownIssueAppender.Append(null, Draft(path, faults)).Text,
-                (false, { Length: > 0 } path, { } file) => Describe(Drafts.AddTo(file, Draft(path, faults)), file),
-                _ => throw new BadInputException("name the folder of a run or a campaign, or give --shipped alone."),
-            }));
+        var summary = $"Draft entries for {KnownIssueFile.Name}, one for each cause that is not known yet. "
+            + "The runs are checked with them, and the exit code is 2 if one stays invalid.";
+        var command = new Command("known-issue", summary) { directories, addTo, lists, shipped };
+        command.SetAction((parsed, cancel) => Task.Run(() => Run(parsed, cancel), cancel));
         return command;
+
+        int Run(ParseResult parsed, CancellationToken cancel)
+        {
+            var (output, error) = (parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error);
+            var (paths, file) = (parsed.GetValue(directories) ?? [], parsed.GetValue(addTo));
+            if (parsed.GetValue(shipped) ? paths.Length > 0 || file is not null : paths is [] or [""])
+                throw new BadInputException("name the folder of a run or a campaign, or give --shipped alone.");
+            if (paths.Length == 0)
+            {
+                output.Write(KnownIssueFile.ReadShippedText());
+                return ExitCode.Valid;
+            }
+
+            var session = new DraftSession(faults, Drafts.ReadLists(parsed.GetValue(lists) ?? [], file), error);
+            AddRuns(session, paths, faults);
+            var isAccepted = session.Verify(cancel);
+            output.Write(file is null
+                ? KnownIssueAppender.Append(null, session.Entries).Text
+                : Describe(Drafts.AddTo(file, session.Entries), file));
+            return isAccepted ? ExitCode.Valid : ExitCode.Unknown;
+        }
     }
 
     private static string Describe(IReadOnlyList<string> added, string file) => ErrorLine.Of(added.Count == 0
         ? $"There is nothing new to add to {file}."
         : $"Added {string.Join(", ", added)} to {file}. Give each the id and link of its bug report.") + "\n";
 
-    private static List<JsonObject> Draft(string directory, ImmutableArray<Fault> faults)
+    /// <summary>A race does not show on every seed, so runs without a bug are passed over if another has one.</summary>
+    private static void AddRuns(DraftSession session, string[] paths, ImmutableArray<Fault> faults)
     {
-        if (NewCauses.IsCampaign(directory))
-            return [.. NewCauses.OfCampaign(directory).SelectMany(found => Draft(found.Run.Root, faults))];
-        var run = StoredRun.Load(directory, faults);
-        var verdict = StoredVerdict.Read(run.Folder, directory);
-        if (verdict.Verdict != Verdict.Invalid)
-            throw new BadInputException($"{directory} is {VerdictName.Of(verdict.Verdict)}, so it shows no bug; name an invalid run.");
-        if (verdict.Causes.Any(cause => cause.Signature is null))
-            throw new BadInputException(
-                $"the verdict of {directory} comes from an older version of the suite and has no signatures; {StoredVerdict.JudgeIt(directory)}");
-        return [.. Drafts.Create(run, NewCauses.OfRun(verdict))];
+        var passed = 0;
+        foreach (var folder in paths.SelectMany(path =>
+            NewCauses.IsCampaign(path) ? NewCauses.OfCampaign(path).Select(found => found.Run.Root) : [path]))
+        {
+            var run = StoredRun.Load(folder, faults);
+            var verdict = StoredVerdict.Read(run.Folder, folder);
+            if (verdict.Verdict != Verdict.Invalid)
+            {
+                if (++passed < paths.Length)
+                    continue;
+                throw new BadInputException(
+                    $"{folder} is {VerdictName.Of(verdict.Verdict)}, so it shows no bug; name an invalid run.");
+            }
+
+            if (verdict.Causes.Any(cause => cause.Signature is null))
+            {
+                throw new BadInputException($"the verdict of {folder} comes from an older version of the suite and has "
+                    + $"no signatures; {StoredVerdict.JudgeIt(folder)}");
+            }
+
+            session.Add(folder, run, verdict);
+        }
     }
 }

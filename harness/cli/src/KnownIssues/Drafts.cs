@@ -1,21 +1,31 @@
 using System.Text.Json.Nodes;
-using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
-using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.KnownIssues;
 
-/// <summary>Drafts known issues for a run, and adds them to a user's file.</summary>
+/// <summary>Reads the lists beside which entries are drafted, and adds the entries to a user's file.</summary>
 internal static class Drafts
 {
-    /// <param name="run">An invalid run.</param>
-    /// <param name="verdict">Its verdict, with only the causes that are not known yet.</param>
-    public static IEnumerable<JsonObject> Create(StoredRun run, RunVerdict verdict)
+    /// <summary>The entries of the shipped list, of the named lists or the default one, and of the file to add to.</summary>
+    /// <exception cref="BadInputException">A list cannot be read.</exception>
+    public static List<KnownIssue> ReadLists(string[] named, string? target)
     {
-        var scenario = run.Plan.Scenario?.Name is { } name && IssueScenarios.IsAllowed(name) ? name : null;
-        var text = KnownIssueDraft.Format(verdict.Causes, scenario, run.Timeline);
-        return JsonNode.Parse(text)!.AsArray().Cast<JsonObject>();
+        try
+        {
+            var found = new[] { named.Length == 0 ? KnownIssueFile.Name : null, target }.OfType<string>()
+                .Where(path => File.Exists(path) && new FileInfo(path).Length > 0)
+                .Where(path => !File.ReadLines(path).All(string.IsNullOrWhiteSpace));
+            return
+            [
+                .. KnownIssueFile.ReadAll([KnownIssueFile.Shipped, .. named, .. found]).SelectMany(list => list)
+                    .GroupBy(issue => issue.Id, (_, versions) => versions.Last(), StringComparer.Ordinal),
+            ];
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new BadInputException($"cannot read the known issues: {exception.Message} Name another file.", exception);
+        }
     }
 
     /// <summary>Returns the ids of the entries that the file did not have.</summary>

@@ -69,6 +69,22 @@ public sealed class AcceptKnownTests : IDisposable
             (accepted.Code, (await JudgeAsync(file)).Code), Is.EqualTo((code, 1)), accepted.Output + accepted.Error);
     }
 
+    [Test]
+    public async Task A_draft_that_is_too_narrow_is_widened_and_leaves_the_verdict_alone()
+    {
+        await UnpackAsync("scan-panic");
+        var (file, path) = (Path.Combine(_run, "mine.json"), Path.Combine(_run, "verdict.json"));
+        await CommandLineRun.OfAsync("judge", _run);
+        var verdict = await File.ReadAllTextAsync(path);
+        await File.AppendAllBytesAsync(FileOf("node.log"), await File.ReadAllBytesAsync(Path.Combine(_run, "kek")));
+
+        var drafted = await CommandLineRun.OfAsync("known-issue", _run, _run, "--add-to", file);
+
+        Assert.That((drafted.Code, await File.ReadAllTextAsync(path)), Is.EqualTo((0, verdict)), drafted.Error);
+        Assert.That(JsonNode.Parse(await File.ReadAllTextAsync(file))!.AsArray(), Has.Count.EqualTo(2));
+        Assert.That((await JudgeAsync(file)).Code, Is.EqualTo(2));
+    }
+
     private static IEnumerable<TestCaseData> Damages() =>
         from run in new (string Name, int Seeds)[] { ("unregistered-nonce", 4), ("wiped-sidecar", 2), ("groups-lost-write", 1) }
         from damage in Enum.GetValues<Damage>()

@@ -27,31 +27,37 @@ public static class KnownIssueDraft
     /// <param name="causes">The causes, each with a signature.</param>
     /// <param name="scenario">The scenario of their run, if it had one.</param>
     /// <param name="timeline">The timeline of their run.</param>
-    public static string Format(IEnumerable<Cause> causes, string? scenario, ImmutableArray<RunEvent> timeline)
-    {
-        var dropped = timeline.Select(happened => happened.Data).OfType<RequestDropped>().Select(request => request.Command).ToList();
-        return new JsonArray([.. causes.Select(cause => Draft(cause, scenario, dropped, timeline))])
+    public static string Format(IEnumerable<Cause> causes, string? scenario, ImmutableArray<RunEvent> timeline) =>
+        new JsonArray([.. causes.Select(cause => Create([new(cause, timeline)], scenario, _ => DraftBounds.Narrow))])
             .ToJsonString(Options);
-    }
 
-    private static JsonObject Draft(Cause cause, string? scenario, List<string> dropped, ImmutableArray<RunEvent> timeline)
+    /// <summary>Drafts one entry for all occurrences of a bug. The first gives it its name.</summary>
+    /// <param name="occurrences">The occurrences, each with a signature.</param>
+    /// <param name="scenario">The scenario that shows it, if there is one.</param>
+    /// <param name="boundsOf">How the findings with a signature are limited.</param>
+    public static JsonObject Create(
+        IReadOnlyList<CauseOccurrence> occurrences, string? scenario, Func<string, DraftBounds> boundsOf)
     {
+        var cause = occurrences[0].Cause;
+        var signatures = List(occurrences.Select(one => one.Cause.Signature!));
+        var dropped = List(occurrences.Where(one => !one.Cause.InFlight.IsEmpty).SelectMany(one => one.Timeline)
+            .Select(happened => happened.Data).OfType<RequestDropped>().Select(request => request.Command));
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(cause.Signature!)));
         var entry = new JsonObject
         {
             ["id"] = $"{cause.Mechanism}-{hash[..IdDigits]}",
             ["link"] = "",
             ["summary"] = cause.What,
-            ["signature"] = cause.Signature
+            ["signature"] = signatures.Count > 1 ? signatures : JsonValue.Create(cause.Signature),
         };
-        if (ExplanationDraft.Create(cause, timeline) is { IsEmpty: false } explanations)
+        if (ExplanationDraft.Create(occurrences, boundsOf) is { IsEmpty: false } explanations)
             entry["explains"] = RemoveDefaults(JsonSerializer.SerializeToNode(explanations, Options)!);
-        if (!cause.Consequences.IsEmpty)
-            entry["consequences"] = List(cause.Consequences);
+        if (List(occurrences.SelectMany(one => one.Cause.Consequences)) is { Count: > 0 } consequences)
+            entry["consequences"] = consequences;
         if (scenario is not null)
             entry["scenario"] = scenario;
-        if (!cause.InFlight.IsEmpty && dropped.Count > 0)
-            entry["avoid"] = new JsonObject { ["commands"] = List(dropped) };
+        if (dropped.Count > 0)
+            entry["avoid"] = new JsonObject { ["commands"] = dropped };
         return entry;
     }
 
@@ -60,10 +66,11 @@ public static class KnownIssueDraft
         JsonArray items => new JsonArray([.. items.Select(item => RemoveDefaults(item!))]),
         JsonObject fields => new JsonObject(
             from pair in fields
-            where pair.Value?.ToJsonString() is not (null or "[]" or "false" or "\"any\"")
+            where pair.Value?.ToJsonString() is not (null or "[]" or "false" or "\"any\"" or "\"none\"")
             select KeyValuePair.Create(pair.Key, (JsonNode?)RemoveDefaults(pair.Value!))),
         _ => node.DeepClone(),
     };
 
-    private static JsonArray List(IEnumerable<string> texts) => [.. texts.Select(text => JsonValue.Create(text))];
+    private static JsonArray List(IEnumerable<string> texts) =>
+        [.. texts.Distinct(StringComparer.Ordinal).Select(text => JsonValue.Create(text))];
 }

@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Tests.Causes;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Explanations;
+
+public sealed class ExplanationDraftTests
+{
+    private const long SecondWrite = 2;
+    private const long StaleRead = 4;
+
+    [TestCase("pause", 14.5, "known")]
+    [TestCase("partition-leader", 16, "known")]
+    [TestCase("kill", 14.5, "new")]
+    [TestCase("pause", 40, "new")]
+    public void A_draft_has_the_triggers_of_all_its_runs(string fault, double time, string label) => Assert.That(
+        ReadStale(fault, time).Explain([.. Draft(ReadStale("pause", 14.5), ReadStale("partition-leader", 15))]).Labels(),
+        Is.EqualTo(label));
+
+    [Test]
+    public void A_bug_that_once_showed_without_a_fault_needs_none() => Assert.That(
+        ReadStale("kill", 40).Explain([.. Draft(ReadStale("pause", 14.5), ReadStale("pause", 8))]).Labels(),
+        Is.EqualTo("known"));
+
+    [TestCase("r", StaleRead, "known")]
+    [TestCase("r", SecondWrite, "known new")]
+    [TestCase("other", StaleRead, "known new")]
+    public void Only_an_excused_read_proves_nothing_against_a_disk(string key, long proof, string labels)
+    {
+        var run = ReadStale("pause", 14.5);
+        var row = new Finding("stale-value", "") { Key = key, Capture = CaptureLabel.Final, Operations = [0, proof] };
+
+        var verdict = Explaining.Explain(run.Run, new ExplainedIssue("K-1", "K-1", Draft(run)), new DiskChecker(row));
+
+        Assert.That(verdict.Labels(), Is.EqualTo(labels));
+    }
+
+    [TestCase("r", true, "known")]
+    [TestCase("r", false, "known new")]
+    [TestCase("other", true, "known new")]
+    public void A_repeated_write_explains_stale_reads_only_of_its_key(string key, bool withEffects, string labels)
+    {
+        var row = new Finding("value-twice", "") { Key = key, Capture = CaptureLabel.Final };
+        var twice = new FindingsExplanation { Signature = ["write-twice"], WithEffects = withEffects };
+
+        var verdict = Explaining.Explain(ReadStale("pause", 8).Run, new("K-1", "K-1", [twice]), new DiskChecker(row));
+
+        Assert.That(verdict.Labels(), Is.EqualTo(labels));
+    }
+
+    private static ImmutableArray<IssueExplanation> Draft(params RunSketch[] runs) => ExplanationDraft.Create(
+        [.. runs.Select(run => new CauseOccurrence(run.Explain().Causes.Single(), run.Run.Timeline))],
+        _ => DraftBounds.Narrow);
+
+    private static RunSketch ReadStale(string fault, double time)
+    {
+        var sketch = new RunSketch().Fault(10, 14, fault, "n1");
+        sketch.Call(2, "n1", "write", "r", value: "1");
+        sketch.Call(4, "n1", "write", "r", value: "2");
+        sketch.Call(time, "n1", "read", "r", value: "1");
+        return sketch;
+    }
+
+    private sealed class DiskChecker(Finding finding) : IChecker
+    {
+        public string Name => "envelopes";
+
+        public CheckResult Check(RunRecord run, CancellationToken cancellationToken) =>
+            new(Name, Verdict.Invalid, [finding], ImmutableSortedDictionary<string, long>.Empty);
+    }
+}
