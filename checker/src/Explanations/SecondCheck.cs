@@ -35,6 +35,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         };
         var contexts = issues.Select(issue => new ExplanationContext(evidence, issue)).ToList();
         var results = verdict.Results.ToArray();
+        verdict = verdict with { Counts = FindingCounts.Of(results) };
         foreach (var stage in Enum.GetValues<ExplanationStage>())
         {
             foreach (var context in contexts)
@@ -65,6 +66,9 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
                where outcome.Showed || context.Issue.IsProvoked || (isInvalid && !outcome.Declined.IsEmpty)
                select outcome with
                {
+                   Triggers = context.Issue is { IsProvoked: true, Try: { } real }
+                       ? real.Count(context.Evidence)
+                       : outcome.Triggers,
                    Excused = outcome.Showed ? outcome.Excused : [],
                    Declined = isInvalid ? outcome.Declined : [],
                    Quarantined = QuarantinedChecks.FindCheckers(results, outcome.Id),

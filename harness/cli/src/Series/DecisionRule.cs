@@ -16,7 +16,6 @@ internal static class DecisionRule
     /// <summary>The share of the error rate for each of the two tests of a cause that both builds show.</summary>
     private const double SharedShare = 0.25;
 
-    private const int FrequencyFactor = 2;
     private const int DamageFactor = 3;
 
     /// <param name="first">The run that was selected for showing it. It raises a suspicion, but proves none.</param>
@@ -45,13 +44,16 @@ internal static class DecisionRule
                 && cause.MeasureDamage(suspects)[0] > cause.MeasureDamage(baseRuns)[^1];
             if (seemsWorse && Statistics.Separation(ours.Shown, theirs.Shown) <= significance * SharedShare)
                 return CauseStatus.MoreDamage;
-            var seemsFrequent = seen.Shown * theirs.Runs >= FrequencyFactor * theirs.Shown * seen.Runs;
 
-            // The pairs would not suffice to prove anything of a cause that shows less often.
-            var isCommon = seen.Shown * 2 >= suspects.Count;
-            return isCommon && (seemsWorse || seemsFrequent) ? CauseStatus.Undecided : CauseStatus.Shared;
+            // The pairs would not suffice to prove a smaller difference, or the damage of a rare cause.
+            var isSuspect = IsFarMoreFrequent(seen, theirs) || (seemsWorse && seen.Shown * 2 >= suspects.Count);
+            return isSuspect ? CauseStatus.Undecided : CauseStatus.Shared;
         }
     }
+
+    /// <summary>Whether the candidate's rate is at least 50 percentage points above the base's.</summary>
+    public static bool IsFarMoreFrequent(Tally ours, Tally theirs) =>
+        ours.Shown > 0 && 2 * ((ours.Shown * theirs.Runs) - (theirs.Shown * ours.Runs)) >= ours.Runs * theirs.Runs;
 
     /// <summary>Whether the candidate has failed to show a cause again in about two runs of three.</summary>
     public static bool IsRare(int shown, int runs, bool isAccepted) => runs >= (3 * shown) + (isAccepted ? 2 : 3);

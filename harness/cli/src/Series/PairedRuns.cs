@@ -47,8 +47,9 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     public bool IsWorse => _questions.Exists(question => question.Answer.Verdict == Verdict.Invalid);
 
-    /// <summary>Whether an open question is about something that every run of the candidate shows.</summary>
-    public bool SeemsWorse => Open.Any(question => _candidate.TrueForAll(question.Cause.IsShownBy));
+    /// <summary>Whether an open question is about something that the candidate keeps showing.</summary>
+    public bool SeemsWorse => Open.Any(question => _candidate.TrueForAll(question.Cause.IsShownBy)
+        || DecisionRule.IsFarMoreFrequent(question.Answer.Candidate, question.Answer.Base));
 
     public bool IsDone => Interruption is not null || (_base.Count >= repeat
         && (IsLast || IsWorse || fix?.Count(_candidate).Shown > 0 || (Open.All(IsOutOfReach) && !NeedsTestedRun)));

@@ -24,7 +24,7 @@ internal sealed class KnownIssuesExampleTests
     [Test]
     public void Every_bug_that_a_run_can_meet_is_shipped()
     {
-        var bugs = KnownIssueFile.ReadShipped().RemoveAll(issue => issue.Id.StartsWith("C-", StringComparison.Ordinal));
+        var bugs = KnownIssueFile.ReadShipped().RemoveAll(issue => issue.Id[0] != 'U');
 
         // No run decodes a snapshot, sends FLUSHLEGACY, or has a table whose name begins with another's.
         var numbers = Enumerable.Range(1, 54).Concat([59, 61]).Except([28, 29, 31, 48]);
@@ -38,7 +38,9 @@ internal sealed class KnownIssuesExampleTests
 
     [Test]
     public void No_shipped_issue_is_accepted_by_its_symptom() => Assert.That(
-        KnownIssueFile.ReadShipped().Where(issue => issue.Explanations.IsEmpty && issue.Quarantine is null), Is.Empty);
+        KnownIssueFile.ReadShipped()
+            .Where(issue => issue is { Explanations.IsEmpty: true, Quarantine: null, Lacks.IsEmpty: true }),
+        Is.Empty);
 
     [Test]
     public void No_shipped_issue_depends_on_the_wording_of_a_finding()

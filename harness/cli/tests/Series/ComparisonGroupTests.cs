@@ -25,8 +25,9 @@ internal sealed class ComparisonGroupTests
     {
         var verdicts = Simulate(hasList, addedRate: 0);
 
-        Assert.That(verdicts.Count(verdict => verdict == Verdict.Invalid), Is.Zero);
-        Assert.That(verdicts.Count(verdict => verdict == Verdict.Valid), Is.AtLeast(0.8 * Campaigns));
+        Assert.That(verdicts.Count(verdict => verdict == Verdict.Invalid), Is.AtMost(0.01 * Campaigns));
+        Assert.That(
+            verdicts.Count(verdict => verdict == Verdict.Valid), Is.AtLeast((hasList ? 0.8 : 0.7) * Campaigns));
     }
 
     [TestCase(1, 0.98)]

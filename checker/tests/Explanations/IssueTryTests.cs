@@ -1,0 +1,39 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Tests.Causes;
+
+namespace Elastickv.Jepsen.Checker.Tests.Explanations;
+
+public sealed class IssueTryTests
+{
+    [TestCase("^ok write ", ExpectedResult = 10)]
+    [TestCase("^ok read ", ExpectedResult = 0)]
+    public int Only_matching_operations_are_tries(string pattern) => Count(
+        new RunSketch().Calls(1, 2, "n1", "write").Calls(2, 3, "n1", "read", "ERR unknown command"),
+        new IssueTry { Operation = pattern });
+
+    [TestCase(1, ExpectedResult = 1)]
+    [TestCase(6, ExpectedResult = 0)]
+    [TestCase(11, ExpectedResult = 1)]
+    public int A_write_between_the_two_events_spoils_a_try(int second)
+    {
+        var sketch = new RunSketch()
+            .Event(5, RunEventKind.NodeStart, StartReason.Newcomer, "n1", new NodeStarted(StartResult.Ready))
+            .Event(10, RunEventKind.NodeStart, StartReason.Restart, "n1", new NodeStarted(StartResult.Ready))
+            .Calls(second, second + 1, "n1", "write");
+        return Count(sketch, new IssueTry
+        {
+            When = new IssueTrigger(TriggerEvent.Start) { Name = [StartReason.Restart] },
+            NoWriteSince = new IssueTrigger(TriggerEvent.Start) { Name = [StartReason.Newcomer] },
+        });
+    }
+
+    [Test]
+    public void An_empty_try_is_refused() =>
+        Assert.That(() => new IssueTry().Validate(_ => []), Throws.TypeOf<FormatException>());
+
+    private static int Count(RunSketch sketch, IssueTry what) => Explaining
+        .Explain(sketch.Run, new ExplainedIssue("K-1", "K-1 link", []) { IsProvoked = true, Try = what })
+        .Issues.Single().Triggers;
+}
