@@ -23,6 +23,7 @@ internal sealed class PreventedChecks(IEnumerable<Cause> causes)
         // The plan did not go on.
         "step-not-done", "fault-not-reached", "fault-dropped", "refusal-not-reached", "no-control", "overlap-missed",
         "plan-ended", "probe-not-reached", PlanStuck.Name, WaitExpired.Name, QuietPeriodSkipped.Name,
+        "too-few-checkpoints", "collector-not-reached",
 
         // Clients were not served.
         "not-reached", "setup-failed", "not-read", "no-final-reads", "not-drained", "not-tried", "not-restored",
