@@ -104,6 +104,12 @@ gate: build ## Run the release gate: every scenario, workload and fault; unknown
 pull-request: build ## Run the campaign for a pull request, which takes at most 10 minutes
 	@$(JEPSEN) campaign pull-request $(campaign)
 
+.PHONY: coverage
+coverage: build ## List the reference node's branches that CAMPAIGNS="gate nightly" do not execute; BUDGET=30m for the nightly, ADD=1 adds to the last result
+	@CONFIGURATION=$(CONFIGURATION) BUDGET=$(call text,BUDGET) .ci/coverage $(call switch,--add,ADD) \
+	  $(foreach name,$(or $(value CAMPAIGNS),gate nightly),$(call quote,$(name))) -- \
+	  $(call option,--jobs,JOBS) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP)
+
 DEFECTS := stale-read ack-before-commit storage-envelope-skipped
 SEEDS ?= 1 2 3 4 5 6 7 8 9 10
 

@@ -96,6 +96,7 @@ public static class CommandLine
             ScenariosCommand.Create(),
             CampaignCommand.Create(faults, signals),
             MergeCommand.Create(faults),
+            CoverageCommand.Create(signals),
             ShrinkCommand.Create(faults, signals),
             DefectsCommand.Create(),
             SensitivityCommand.Create(faults, signals),

@@ -1,0 +1,12 @@
+<Configuration>
+  <CodeCoverage>
+    <EnableDynamicManagedInstrumentation>False</EnableDynamicManagedInstrumentation>
+    <EnableStaticManagedInstrumentation>True</EnableStaticManagedInstrumentation>
+    <Sources>
+      <Exclude>
+        <Source>.*/obj/.*</Source>
+        <Source>.*/src/Defects/.*</Source>
+      </Exclude>
+    </Sources>
+  </CodeCoverage>
+</Configuration>
