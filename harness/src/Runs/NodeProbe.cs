@@ -33,7 +33,7 @@ public static class NodeProbe
         IClusterControl control,
         TimeProvider time,
         CancellationToken cancellationToken) =>
-        ProbeAsync(cluster, control, requestedTimeout: null, time, cancellationToken);
+        ProbeAsync(cluster, control, new NodeTuning(), earlier: null, time, cancellationToken);
 
     /// <summary>The admin calls that a running node answers with gRPC Unimplemented. A timeout proves nothing.</summary>
     public static async Task<ImmutableSortedSet<string>> FindUnimplementedCallsAsync(
@@ -46,9 +46,11 @@ public static class NodeProbe
         return OptionalCalls.Where((_, index) => !implemented[index]).ToImmutableSortedSet(StringComparer.Ordinal);
     }
 
-    /// <param name="requestedTimeout">The election timeout that the nodes were told, which a build may ignore.</param>
+    /// <param name="tuning">How the nodes were started. A build may ignore its election timeout.</param>
+    /// <param name="earlier">What other runs have measured on this build.</param>
     internal static async Task<NodeProfile> ProbeAsync(
-        ICluster cluster, IClusterControl control, TimeSpan? requestedTimeout, TimeProvider time, CancellationToken cancellationToken)
+        ICluster cluster, IClusterControl control, NodeTuning tuning, ElectionTimes? earlier, TimeProvider time,
+        CancellationToken cancellationToken)
     {
         var start = time.GetTimestamp();
         var leader = await control.FindLeaderAsync(LeaderLimit, cancellationToken);
@@ -61,12 +63,14 @@ public static class NodeProbe
         if (leader is null)
             return profile;
         var latency = await TimeWritesAsync(control, leader, time, cancellationToken);
-        var draw = await TimeElectionTimeoutAsync(cluster, control, time, cancellationToken) ?? firstElection;
-        return profile with
-        {
-            WriteLatency = latency ?? profile.WriteLatency,
-            ElectionTime = EstimateElectionTime(draw, requestedTimeout),
-        };
+        profile = profile with { WriteLatency = latency ?? profile.WriteLatency };
+        if (earlier?.Find(tuning) is { } known)
+            return profile with { ElectionTime = known };
+        var draw = await TimeElectionTimeoutAsync(cluster, control, time, cancellationToken);
+        var election = EstimateElectionTime(draw ?? firstElection, tuning.ElectionTimeout);
+        if (draw is not null)
+            earlier?.Add(tuning, election);
+        return profile with { ElectionTime = election };
     }
 
     /// <summary>A draw that fits the requested timeout shows that the build honours it, and then no estimate is needed.</summary>

@@ -39,4 +39,7 @@ public sealed record RunSetup
 
     /// <summary>The run's folder. If it is given, the run ends once its file system is full, and records that.</summary>
     public string? StoreFolder { get; init; }
+
+    /// <summary>What other runs have measured on the same build; null to measure in any case.</summary>
+    public ElectionTimes? Elections { get; init; }
 }

@@ -167,8 +167,10 @@ public sealed class Runner
     private async Task<NodeProfile> SetUpAsync(CancellationToken stop)
     {
         NodeProfile profile;
+        var tuning = _setup.Plan.Settings.Tuning;
+        var earlier = _setup.Plan.Settings.Upgrades ? null : _setup.Elections;
         using (_timeline.Waits.Begin("a leader, and the measurement of its elections and writes"))
-            profile = await NodeProbe.ProbeAsync(_setup.Cluster, _setup.Control, _setup.Plan.Settings.ElectionTimeout, _setup.Time, stop);
+            profile = await NodeProbe.ProbeAsync(_setup.Cluster, _setup.Control, tuning, earlier, _setup.Time, stop);
         var profiled = new NodeProfiled(profile.ElectionTime.TotalMilliseconds, profile.WriteLatency.TotalMilliseconds)
         {
             UnimplementedCalls = [.. profile.UnimplementedCalls],

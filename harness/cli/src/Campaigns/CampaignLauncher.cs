@@ -22,7 +22,8 @@ internal sealed class CampaignLauncher(string store, IArchive? archive, Immutabl
         end.ThrowIfCancellationRequested();
         var folder = new RunStore(store).Create(name, DateTimeOffset.UtcNow);
         made?.Invoke(folder);
-        return await RolloutRun.RunQuietlyAsync(Request(subject, plan, name, folder), faults, end);
+        var request = Request(subject, plan, name, folder) with { Elections = subject.Elections };
+        return await RolloutRun.RunQuietlyAsync(request, faults, end);
     }
 
     public RolloutRequest Request(CampaignSubject subject, Plan plan, string name, RunFolder? folder) => new()

@@ -36,5 +36,8 @@ internal sealed record CampaignOrder
     /// <summary>The earlier campaign that the reports compare it with; null for none.</summary>
     public Baseline? Baseline { get; init; }
 
+    /// <summary>How long the measurements after its runs take.</summary>
+    public TimeSpan Afterwards { get; init; }
+
     public required string Store { get; init; }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
@@ -13,11 +14,13 @@ internal static class CampaignPreflight
     /// <summary>The subject with what it supports, or as it was if it cannot be started.</summary>
     public static async Task<CampaignSubject> ProbeAsync(CampaignSubject subject, string store, TextWriter output, CancellationToken stop)
     {
-        var plan = NodeSupport.EmptyPlan(subject.SetupFor(scenario: null).ApplyTo(RandomPlans.Defaults));
+        var settings = RandomPlans.Defaults with { ElectionTimeout = ScenarioOptions.Usual.ElectionTimeout };
+        var plan = NodeSupport.EmptyPlan(subject.SetupFor(scenario: null).ApplyTo(settings));
         var request = new CampaignLauncher(store, archive: null, []).Request(subject, plan, NodeSupport.FolderName, folder: null);
         try
         {
-            return subject with { Support = await NodeSupport.ProbeAsync(request, output, stop) };
+            var support = await NodeSupport.ProbeAsync(request, output, stop);
+            return subject with { Support = support, Elections = new() };
         }
         catch (ClusterException exception)
         {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -7,11 +8,15 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
 /// <summary>Prints one whole line when a run begins and one when it ends, so that runs can overlap.</summary>
-/// <param name="recorded">The ids of the runs that had an attempt before the campaign was resumed.</param>
-internal sealed class CampaignProgress(Campaign campaign, IEnumerable<string> recorded, TextWriter output)
+/// <param name="recorded">The attempts before the campaign was resumed.</param>
+internal sealed class CampaignProgress(
+    Campaign campaign, IReadOnlyList<CampaignEntry> recorded, CampaignEstimate estimate, TextWriter output)
     : ICampaignObserver
 {
-    private readonly HashSet<string> _ended = new(recorded, StringComparer.Ordinal);
+    private const int RunsPerEstimate = 10;
+
+    private readonly List<CampaignEntry> _attempts = [.. recorded];
+    private readonly HashSet<string> _ended = new(recorded.Select(entry => entry.Id), StringComparer.Ordinal);
 
     public void Begins(CampaignRun run, int done, TimeSpan expected) => Write(
         _ended.Contains(run.Id) ? "retry" : "start",
@@ -30,7 +35,12 @@ internal sealed class CampaignProgress(Campaign campaign, IEnumerable<string> re
                 var other => VerdictName.Of(other.Verdict),
             },
             string.Create(CultureInfo.InvariantCulture, $"{outcome.Run.Id} ({outcome.Entry.Seconds:0} s){reason}"));
+        _attempts.Add(outcome.Entry);
+        if (!campaign.FillsBudget && _attempts.Count % RunsPerEstimate == 0 && _ended.Count < campaign.Runs.Length)
+            Write("left", string.Create(CultureInfo.InvariantCulture, $"about {estimate.MinutesLeft(_attempts)} min"));
     }
+
+    public void Steers(string reason) => Write("steer", ErrorLine.Of(reason));
 
     private void Write(string status, string text)
     {

@@ -49,13 +49,15 @@ internal static class CampaignSession
         ShardFile.Write(folder, campaign, order.Shard, shared);
         signals.Answer = again => output.WriteLine(again ? "Aborting." : Stopping);
         var launcher = new CampaignLauncher(order.Store, order.Archive, faults);
-        var progress = new CampaignProgress(campaign, journal.Entries.Select(entry => entry.Id), output);
+        var estimate = CampaignEstimate.Create(order, Environment.ProcessorCount);
+        var progress = new CampaignProgress(campaign, journal.Entries, estimate, output);
         var runner = new CampaignRunner(CarryOutAsync, journal, progress, TimeProvider.System) { Jobs = order.Jobs };
         var result = await runner.RunAsync(campaign, order.Budget, signals.Stop);
         if (campaign.FillsBudget)
             ShardFile.Write(folder, result.Campaign, order.Shard, shared);
         await compare(result, folder);
-        result = result.WithComparisons(folder);
+        var coverage = await CampaignCoverage.WriteAsync(order, identity, folder, output, signals.Stop);
+        result = result.WithComparisons(folder) with { CodeCoverage = coverage };
 
         // A campaign that lacks runs which it needs goes on where it ended; any other begins anew.
         if (!signals.Stop.IsCancellationRequested && (result.Left.IsEmpty || !campaign.NeedsEveryRun))
@@ -75,7 +77,7 @@ internal static class CampaignSession
     private static async Task AnnounceAsync(CampaignOrder order, CampaignFolder folder, Journal<CampaignEntry> journal, TextWriter output)
     {
         var runs = order.Campaign.Runs;
-        var minutes = Math.Ceiling(runs.Sum(run => CampaignTimes.Usual(run.Plan).TotalMinutes) / order.Jobs);
+        var minutes = CampaignEstimate.Create(order, Environment.ProcessorCount).MinutesLeft(journal.Entries);
         var jobs = order.Jobs > 1 ? $", {order.Jobs} at a time" : "";
         var budget = order.Budget == Timeout.InfiniteTimeSpan ? "" : string.Create(CultureInfo.InvariantCulture, $"; the budget is {order.Budget.TotalMinutes:0.#} min");
         var count = $"{runs.Length} run{(runs.Length == 1 ? "" : "s")}";

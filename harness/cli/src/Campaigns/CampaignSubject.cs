@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Runs;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
@@ -20,6 +21,9 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
 
     /// <summary>What the node supports; null if it was not probed.</summary>
     public NodeSupport? Support { get; init; }
+
+    /// <summary>Shared by the runs of a long campaign; null where each run measures for itself.</summary>
+    public ElectionTimes? Elections { get; init; }
 
     public string DriverName => Node.Driver;
 

@@ -45,6 +45,7 @@ internal static class CampaignCommand
             var other = against.Read(parsed, [.. order.Subjects.Select(one => one.Driver.Driver)], repeats: false);
             var comparison = new CampaignComparison(order, faults, output, signals);
             var cost = new CampaignCost(parsed.GetRequiredValue(options.Argument), order, other?.Node, output);
+            order = order with { Afterwards = cost.Choose()?.Duration ?? TimeSpan.Zero };
             return await CampaignSession.RunAsync(order, CompareAsync, faults, output, signals);
 
             async Task CompareAsync(CampaignResult result, CampaignFolder folder)

@@ -12,10 +12,10 @@ internal static class GoCoverage
     private static ReadOnlySpan<byte> CounterMagic => "\0cwm"u8;
 
     /// <summary>The user's <c>GOCOVERDIR</c>, or else a folder of the store for this build.</summary>
-    public static string FindTarget(RolloutRequest request, string? digest) =>
-        !request.IsBase && Environment.GetEnvironmentVariable(GoRuntime.CoverVariable) is { Length: > 0 } given
+    public static string FindTarget(string store, string? digest, bool isBase) =>
+        !isBase && Environment.GetEnvironmentVariable(GoRuntime.CoverVariable) is { Length: > 0 } given
             ? given
-            : Path.Combine(request.Store, GoRuntime.CoverFolder, digest?.Split(':')[^1][..DigestLength] ?? "unknown");
+            : Path.Combine(store, GoRuntime.CoverFolder, digest?.Split(':')[^1][..DigestLength] ?? "unknown");
 
     /// <summary>Moves the files of a run, whose cluster is gone, and says so. A failure changes no verdict.</summary>
     public static void Collect(RunFolder run, string target, TextWriter output)

@@ -46,9 +46,9 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
         {
             await using var cluster = await ClusterFactory.CreateAsync(request, folder, _ => { }, stop);
             await cluster.StartAsync(stop);
-            var missing = await NodeProbe.FindUnimplementedCallsAsync(cluster, new ClusterControl(cluster, TimeProvider.System), stop);
+            var profile = await ReadProfileAsync(cluster, request.Plan.Settings, stop);
             ImmutableArray<KeyServiceKind> services = [KeyServiceKind.Vault, KeyServiceKind.Aws];
-            return new NodeSupport(cluster.Abilities, new NodeProfile { UnimplementedCalls = missing })
+            return new NodeSupport(cluster.Abilities, profile)
             {
                 KeyServices = services.RemoveAll(
                     kind => !request.Engines.IsEmpty || KeyServiceHost.FindMissingProgram(kind) is not null),
@@ -68,5 +68,16 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
             return MachineAbilities.OfProcesses with { PowerObstacle = await VolumeProbe.ObstacleAsync() };
         using var engine = await EngineClient.ConnectAsync(EngineAddress.FromEnvironment(), TimeProvider.System, stop);
         return await ContainerMachine.ExamineAsync(engine, stop);
+    }
+
+    /// <summary>Elections are timed only to learn whether the node honours a timeout that it was given.</summary>
+    private static async Task<NodeProfile> ReadProfileAsync(
+        ICluster cluster, PlanSettings settings, CancellationToken stop)
+    {
+        var control = new ClusterControl(cluster, TimeProvider.System);
+        if (settings.ElectionTimeout is not null && cluster.Nodes.All(node => node.State == NodeState.Running))
+            return await NodeProbe.ProbeAsync(cluster, control, TimeProvider.System, stop);
+        var missing = await NodeProbe.FindUnimplementedCallsAsync(cluster, control, stop);
+        return new NodeProfile { UnimplementedCalls = missing, Flags = cluster.Flags };
     }
 }

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Runs;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
 
@@ -72,4 +73,7 @@ internal sealed record RolloutRequest
 
     /// <summary>The folder of the run, where it is made already; null for a new one.</summary>
     public RunFolder? Folder { get; init; }
+
+    /// <summary>What other runs have measured on the same build; null to measure in any case.</summary>
+    public ElectionTimes? Elections { get; init; }
 }

@@ -70,7 +70,7 @@ internal static class RolloutRun
             }
         }
 
-        GoCoverage.Collect(folder, GoCoverage.FindTarget(request, subject.Digest), output);
+        GoCoverage.Collect(folder, GoCoverage.FindTarget(request.Store, subject.Digest, request.IsBase), output);
         verdict ??= await JudgeAsync();
         inUse.Dispose();
         // A campaign removes the disks of a valid run at once.
@@ -107,6 +107,7 @@ internal static class RolloutRun
             Workload = workload,
             Clock = clock,
             StoreFolder = folder.Root,
+            Elections = request.Elections,
             KeepsNodes = request.Keep,
             WriteHistory = history.Append,
             WriteTimeline = Write,

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
@@ -22,6 +23,12 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
 
     /// <summary>The folders that were merged; empty if it was not merged.</summary>
     internal ImmutableArray<(Shard Shard, string Folder)> Sources { get; init; } = [];
+
+    /// <summary>What encryption or the change costs; null if the campaign does not measure that.</summary>
+    internal CostReport? Cost { get; init; }
+
+    /// <summary>How much of the code of a coverage build was executed, as lines of the summaries.</summary>
+    public ImmutableArray<string> CodeCoverage { get; init; } = [];
 
     /// <summary>The causes of the campaign that it is compared with; null if there is none.</summary>
     public Baseline? Baseline { get; init; }
@@ -58,7 +65,7 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     public CampaignResult WithComparisons(CampaignFolder folder)
     {
         var comparisons = ComparisonFile.ReadAll(folder.Root);
-        return new CampaignResult(Campaign, [.. Outcomes.Select(Compare)]);
+        return new CampaignResult(Campaign, [.. Outcomes.Select(Compare)]) { Cost = CostReport.Read(folder.Root) };
 
         CampaignOutcome Compare(CampaignOutcome outcome) =>
             outcome.HasViolations && Final.Any(final => ReferenceEquals(final.Entry, outcome.Entry))

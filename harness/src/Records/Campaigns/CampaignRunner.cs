@@ -24,6 +24,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
     private const double Grace = 0.1;
 
     private readonly CampaignTimes _times = new();
+    private readonly HashSet<string> _announced = new(StringComparer.Ordinal);
 
     /// <summary>How many runs go on at the same time. An undecided run is always repeated alone.</summary>
     public int Jobs { get; init; } = 1;
@@ -121,7 +122,8 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
                 return running.Count == 0 ? repeat : null;
             var spent = outcomes.Select(outcome => (outcome.Run, outcome.Entry.Seconds))
                 .Concat(running.Select(run => (run, _times.Expect(run.Plan).TotalSeconds)));
-            return NightOrder.Next(NightOrder.UntestedFirst(candidates, outcomes, running), spent);
+            return NightOrder.Next(
+                NightOrder.UntestedFirst(candidates, outcomes, running), spent, Steer(campaign, outcomes));
         }
 
         var next = candidates
@@ -143,6 +145,14 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
             attempt.Verdict == Verdict.Valid
                 && attempt.NotTested.Any(item =>
                     item.Reason == UntestedReason.NotReached && missed.Contains(item.Name));
+    }
+
+    private List<FrequentCause> Steer(Campaign campaign, List<CampaignOutcome> outcomes)
+    {
+        var frequent = FrequentCause.FindAll(outcomes, campaign.Runs);
+        foreach (var reason in frequent.Select(cause => cause.Describe()).Where(_announced.Add))
+            observer.Steers(reason);
+        return frequent;
     }
 
     /// <summary>Null if it was cut off: then there is nothing to record.</summary>

@@ -9,4 +9,9 @@ public interface ICampaignObserver
     void Begins(CampaignRun run, int done, TimeSpan expected);
 
     void Ended(CampaignOutcome outcome);
+
+    /// <summary>The order of the remaining runs changes, because a cause keeps showing.</summary>
+    void Steers(string reason)
+    {
+    }
 }

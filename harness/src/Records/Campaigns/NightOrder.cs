@@ -9,6 +9,9 @@ public static class NightOrder
     /// <summary>The part of the time that generated plans get. Scenarios have the rest.</summary>
     private const double GeneratedShare = 0.65;
 
+    /// <summary>Their part once a frequent cause threatens all that are left.</summary>
+    private const double ThreatenedShare = 0.25;
+
     /// <summary>What so many runs have missed gets no further preference.</summary>
     private const int MostTries = 4;
 
@@ -59,12 +62,18 @@ public static class NightOrder
     /// <summary>The first candidate of the part that is furthest behind its share; null if there is none.</summary>
     /// <param name="candidates">The runs that could begin now, in order.</param>
     /// <param name="spent">The seconds of every run that has begun.</param>
+    /// <param name="frequent">The plans that these threaten go last.</param>
     internal static CampaignRun? Next(
-        IEnumerable<CampaignRun> candidates, IEnumerable<(CampaignRun Run, double Seconds)> spent)
+        IEnumerable<CampaignRun> candidates,
+        IEnumerable<(CampaignRun Run, double Seconds)> spent,
+        List<FrequentCause> frequent)
     {
         var seconds = spent.ToLookup(item => IsGenerated(item.Run), item => item.Seconds);
-        return candidates.DistinctBy(IsGenerated).MinBy(
-            run => seconds[IsGenerated(run)].Sum() / (IsGenerated(run) ? GeneratedShare : 1 - GeneratedShare));
+        var heads = candidates.OrderBy(CountThreats).DistinctBy(IsGenerated).ToList();
+        var share = heads.Exists(run => CountThreats(run) > 0) ? ThreatenedShare : GeneratedShare;
+        return heads.MinBy(run => seconds[IsGenerated(run)].Sum() / (IsGenerated(run) ? share : 1 - share));
+
+        int CountThreats(CampaignRun run) => frequent.Count(cause => cause.Threatens(run.Plan));
     }
 
     private static bool IsGenerated(CampaignRun run) => run.Plan.Scenario is null;

@@ -12,7 +12,7 @@ internal static class PlanFeatures
         string[] cluster =
         [
             $"nodes {settings.Nodes}", $"key service {settings.KekService}", $"upgrade {settings.Upgrades}",
-            $"value size {settings.ValueSize}", .. settings.NodeEnv.Keys,
+            $"value size {settings.ValueSize}", .. settings.NodeEnv.Keys, .. settings.NodeArgs,
         ];
         var operations = plan.Steps.OfType<RolloutStep>()
             .Select(step => settings.GroupCount > 1 ? $"{step.Action} in groups" : step.Action);

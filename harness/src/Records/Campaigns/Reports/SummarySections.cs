@@ -24,6 +24,7 @@ internal static class SummarySections
             ("Next steps", [.. nextSteps]),
             ("Not run", [.. result.Left.Select(run => run.Id)]),
             ("Not tested", [.. GapText.Lines(result)]),
+            ("Code coverage", [.. result.CodeCoverage]),
             ("Waivers", [.. result.Campaign.Waivers.Names]),
             ("Repeated", [.. OutcomeText.Repeats(result)]),
             ("Known issues that did not reproduce", [.. result.Mended.Select(issue => $"{issue}")]),
