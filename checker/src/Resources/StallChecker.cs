@@ -87,9 +87,13 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
     private static Period? FindStep(WriteGap gap, List<Period> near)
     {
         var inTime = near.FindAll(step => step.Begin < gap.Begin + Margin);
-        return inTime.Find(step => gap.Overlap(step.Begin, step.End!.Value) * 2 > gap.Length)
-            ?? inTime.FindLast(step => step.Begin <= gap.Begin)
-            ?? inTime.FirstOrDefault();
+        var lasting = inTime.Find(step => gap.Overlap(step.Begin, step.End!.Value) * 2 > gap.Length);
+
+        // Writes that resumed only after a fault may have had an outage, which is for other checkers to report.
+        var isCutByFault = gap.End < gap.Tries[^1].Completion.Time;
+        return lasting is not null || isCutByFault
+            ? lasting
+            : inTime.FindLast(step => step.Begin <= gap.Begin) ?? inTime.FirstOrDefault();
     }
 
     /// <summary>Busy processors double the limit at most, and time spent waiting for a disk does not count.</summary>
@@ -117,6 +121,11 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
             CultureInfo.InvariantCulture,
             $"No write was acknowledged for {gap.Length / 1e9:0.0} s at {step.Name}, without a fault or an election. "
             + $"The longest gap in quiet time was {quiet / Millisecond} ms.");
-        return new Finding("writes-stalled", message) { Time = Math.Max(gap.Begin, step.Begin), Variant = step.Name };
+        return new Finding("writes-stalled", message)
+        {
+            Time = Math.Max(gap.Begin, step.Begin),
+            Variant = step.Name,
+            Operations = [gap.Tries[0].Invocation.Index, gap.Tries[^1].Completion.Index],
+        };
     }
 }

@@ -54,8 +54,8 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
         };
     }
 
-    public static Func<int, RespCommand> Set(int bytes) =>
-        client => RespCommand.Of("SET", Key(client)).With(RandomNumberGenerator.GetBytes(bytes));
+    public static Func<int, RespCommand> Set(int bytes, int firstKey = 0) =>
+        client => RespCommand.Of("SET", Key(firstKey + client)).With(RandomNumberGenerator.GetBytes(bytes));
 
     public static RespCommand Get(int client) => RespCommand.Of("GET", Key(client));
 

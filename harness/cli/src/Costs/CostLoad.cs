@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Cli.Costs;
 
-/// <summary>The loads of a round, in their order. The names are those of the Go benchmarks.</summary>
+/// <summary>The loads of a round, in the order of the warm-up. The names are those of the Go benchmarks.</summary>
 internal enum CostLoad
 {
     Write,

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net.Sockets;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Cli.Costs;
 
@@ -21,6 +22,7 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
     private static readonly TimeSpan TurnTime = TimeSpan.FromSeconds(0.2);
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(20);
 
+    private readonly SeededRandom _random = new((ulong)Stopwatch.GetTimestamp());
     private double _rate;
 
     public int FailedRounds { get; private set; }
@@ -65,7 +67,9 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
     {
         var pairs = new List<LoadPair>();
         var (outer, inner) = round % 2 == 0 ? (baseline, candidate) : (candidate, baseline);
-        foreach (var load in Enum.GetValues<CostLoad>())
+
+        // A node's periodic work, such as a flush every so many writes, must not fall into the same load each round.
+        foreach (var load in Enum.GetValues<CostLoad>().OrderBy(_ => round < 0 ? 0 : _random.Next(int.MaxValue)))
         {
             List<LoadTotals> ofBaseline = [], ofCandidate = [];
             foreach (var cluster in (BenchCluster[])[outer, inner, inner, outer])
@@ -83,9 +87,12 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
     private async Task<LoadTotals> TakeTurnAsync(BenchCluster cluster, CostLoad load, CancellationToken stop)
     {
         var leader = await cluster.FindLeaderAsync(stop);
-        var next = load == CostLoad.Read
-            ? BenchCluster.Get
-            : BenchCluster.Set(load == CostLoad.SmallWrite ? SmallValueBytes : request.ValueBytes);
+        var next = load switch
+        {
+            CostLoad.Read => BenchCluster.Get,
+            CostLoad.SmallWrite => BenchCluster.Set(SmallValueBytes, firstKey: request.Clients),
+            _ => BenchCluster.Set(request.ValueBytes),
+        };
         if (load == CostLoad.ScheduledWrite)
         {
             var count = (int)Math.Ceiling(_rate * TurnTime.TotalSeconds);

@@ -15,7 +15,7 @@ internal sealed class FolderGraph
             _typesOfNamespace[group.Key] = [.. group.SelectMany(file => file.Types)];
         foreach (var file in files)
         {
-            foreach (var used in Used(file).Where(folders.ContainsKey))
+            foreach (var used in Used(file).Where(name => name.Length > 0 && folders.ContainsKey(name)))
                 Add(file, file.Folder(level), folders[used], used);
         }
     }

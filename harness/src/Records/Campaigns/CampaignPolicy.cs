@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -12,6 +13,7 @@ internal static class CampaignPolicy
     [
         .. result.Final.Where(outcome => outcome.Verdict == Verdict.Invalid)
             .Select(outcome => new CampaignObjection(Verdict.Invalid, $"{outcome.Run.Id} is invalid")),
+        .. FindExceeded(result.Cost),
         .. FindMissing(result).Select(reason => new CampaignObjection(Verdict.Unknown, reason)),
     ];
 
@@ -33,6 +35,9 @@ internal static class CampaignPolicy
                ?? same.FirstOrDefault(attempt => attempt.Outcome.Reason == OutcomeReason.HungStart)
                ?? same.Last(),
     ];
+
+    private static IEnumerable<CampaignObjection> FindExceeded(CostReport? cost) =>
+        cost is { Status: BudgetStatus.Exceeded } ? [new CampaignObjection(Verdict.Invalid, cost.Describe())] : [];
 
     private static IEnumerable<string> FindMissing(CampaignResult result)
     {

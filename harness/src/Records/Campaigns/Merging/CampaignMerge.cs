@@ -39,6 +39,7 @@ public static class CampaignMerge
         return new CampaignResult(campaign, [.. outcomes])
         {
             Incomplete = [.. missing, .. copies.SelectMany(Unfinished)],
+            Cost = shards.Select(shard => shard.Result.Cost).LastOrDefault(cost => cost is not null),
             Sources = [.. shards.Select(shard => (shard.Origin.Shard, shard.Folder.Root))],
         };
     }

@@ -12,6 +12,7 @@ internal static class PromiseCatalogue
         .. DataPromises.All,
         .. StartPromises.All,
         .. AdminPromises.All,
+        .. CostPromises.All,
     ];
 
     /// <summary>The promises that have no row, each with the reason.</summary>

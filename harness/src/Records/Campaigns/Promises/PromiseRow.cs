@@ -21,6 +21,8 @@ internal sealed record PromiseRow(
 
     private static PromiseRow Create(Promise promise, CampaignResult result)
     {
+        if (promise == CostPromises.Overhead)
+            return CostPromises.CreateOverheadRow(result.Cost);
         var runs = result.Outcomes.Where(run => run.Judgement is not null && IsAbout(promise, run)).ToList();
         var provoked = runs.FindAll(run =>
             promise.After is null || CampaignGap.Tested(run).Contains(promise.After, StringComparer.Ordinal));

@@ -11,6 +11,8 @@ internal static class CampaignHeadline
         var parts = new List<string> { Runs(result) };
         if (Causes(result) is { } causes)
             parts.Insert(0, causes);
+        if (result.Cost is { } cost)
+            parts.Add(cost.FormatBriefly());
         if (result.Gaps is { IsEmpty: false } gaps)
             parts.Add($"{Plural(gaps.Length, "item")} not tested ({gaps.Count(gap => gap.IsWaived)} waived)");
         if (result.Incomplete is [var first, ..])

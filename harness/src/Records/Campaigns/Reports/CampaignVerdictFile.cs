@@ -54,6 +54,7 @@ public static class CampaignVerdictFile
                 outcome.Entry.Folder,
                 outcome.Comparison,
             }),
+            result.Cost,
             result.Situations,
             Promises = PromiseReport.ToJson(result),
             UncheckedPromises = PromiseCatalogue.Unchecked,

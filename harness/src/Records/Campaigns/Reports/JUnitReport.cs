@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Xml;
 using System.Xml.Linq;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
@@ -40,6 +41,7 @@ public static class JUnitReport
             left,
             skipped,
             gaps.Count > 0 ? Suite("not tested", gaps, 0) : null,
+            Cost(result.Cost),
             Completeness(result),
             Changes(result));
         // Not "skipped": some readers, as Jenkins' xUnit, refuse a file that has it here.
@@ -60,6 +62,19 @@ public static class JUnitReport
             reasons.Add($"{CampaignHeadline.Plural(result.Left.Length, "run")} not carried out");
         var problem = new XElement("error", new XAttribute("type", "incomplete"), new XAttribute("message", Legal(string.Join("; ", reasons))));
         return Suite(subject, [Named(subject, "complete", reasons.Count == 0 ? null : problem)], 0);
+    }
+
+    private static XElement? Cost(CostReport? cost)
+    {
+        if (cost is null)
+            return null;
+        var problem = cost.Status switch
+        {
+            BudgetStatus.Exceeded => new XElement("failure", new XAttribute("message", Legal(cost.Describe()))),
+            BudgetStatus.Unresolved => Skip(cost.Describe()),
+            _ => null,
+        };
+        return Suite("cost", [Named("cost", "within-budget", problem)], 0);
     }
 
     /// <summary>A case for each cause, named after its status. None fails: the checkers' cases do that.</summary>

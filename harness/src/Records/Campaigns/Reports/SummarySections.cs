@@ -19,6 +19,7 @@ internal static class SummarySections
         [
             ("Since the baseline", change is null ? [] : [$"{change.Counts} (baseline: {result.Baseline!.Path})", .. change.Lines]),
             ("Against the base", [.. OutcomeText.Comparisons(result, Verdict.Valid)]),
+            ("Cost", result.Cost?.ListLines() ?? []),
             ("Incomplete", [.. result.Incomplete]),
             ("Undecided", [.. result.Undecided.Select(outcome => $"{OutcomeText.Describe(outcome)}; {Replay(outcome)}")]),
             ("Next steps", [.. nextSteps]),

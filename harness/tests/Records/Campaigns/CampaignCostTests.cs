@@ -1,0 +1,65 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Costs;
+
+namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
+
+public sealed class CampaignCostTests
+{
+    [TestCase(0.95, 1.05, Verdict.Valid, "Kept")]
+    [TestCase(0.70, 0.91, Verdict.Valid, "NotTested")]
+    [TestCase(0.70, 0.89, Verdict.Invalid, "Broken")]
+    public void Only_an_exceeded_budget_fails_a_campaign(double low, double high, Verdict verdict, string promise)
+    {
+        var result = Finish(Measured(low, high));
+
+        Assert.That(result.Verdict, Is.EqualTo(verdict));
+        Assert.That(CampaignSummary.Of(result), Does.Contain("write-throughput"));
+        Assert.That(
+            PromiseRow.ListAll(result).Single(row => row.Promise == CostPromises.Overhead).Status.ToString(),
+            Is.EqualTo(promise));
+    }
+
+    [Test]
+    public void A_measurement_that_failed_is_shown_and_fails_nothing()
+    {
+        var result = Finish(Measured(1, 1) with { Ratios = [], Failure = "no leader" });
+
+        Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(CampaignHeadline.Of(result), Does.Contain("not measured"));
+    }
+
+    [Test]
+    public async Task The_archive_returns_the_newest_reports_in_order()
+    {
+        using var folder = new TestFolder();
+        var archive = new SqliteArchive(folder.At("archive.db"));
+        foreach (var day in (int[])[3, 1, 2])
+        {
+            var report = Measured(day, 9) with { Started = DateTimeOffset.UnixEpoch.AddDays(day) };
+            await CostTable.AddAsync(archive, report, default);
+        }
+
+        var reports = await CostTable.ReadAsync(archive, 2, default);
+
+        Assert.That(reports.Select(report => report.Ratios[0].Low), Is.EqualTo([2.0, 3.0]));
+    }
+
+    private static CostReport Measured(double low, double high) => new(CostReport.Clear, "encrypted", default)
+    {
+        Ratios = [new("write-throughput", "ops/s", 2, low + high, low, high) { HigherIsBetter = true, Limit = 0.9 }],
+    };
+
+    private static CampaignResult Finish(CostReport cost)
+    {
+        using var folder = new TestFolder();
+        cost.Write(folder.Path);
+        var run = CampaignSample.Run("random");
+        var campaign = new Campaign("gate", IsComplete: false, [run]);
+        return new CampaignResult(campaign, [CampaignSample.Outcome(run, Verdict.Valid)])
+            .WithComparisons(new CampaignFolder(folder.Path, IsResumed: false));
+    }
+}
