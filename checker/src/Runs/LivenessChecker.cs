@@ -54,7 +54,7 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
         var lostQuorum = few is not null && lost.Count > 0 && healing.Nodes.Union(lost, StringComparer.Ordinal).Count() * 2 > nodes.Length;
         var excused = table
             .Where(call => call.InvokeTime >= healed && call.InvokeTime <= deadline && Service.IsWrite(call))
-            .GroupBy(call => call.Node, StringComparer.Ordinal)
+            .GroupBy(call => viaLeader ? null : call.Node, StringComparer.Ordinal)
             .Where(tries => run.ExcusedFailures.Contains(tries.Last().CompleteIndex))
             .Select(tries => tries.Key)
             .ToList();

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Tests.Causes;
@@ -64,6 +66,23 @@ public sealed class OutageExplanationTests
             .Calls(4, 10, "n3", "write", "barrier is shut").Calls(10, end, "n3", "write", "clock ceiling expired");
 
         Assert.That(sketch.Explain(Barrier).Labels(), isNew ? Does.Contain("new") : Is.EqualTo("known"));
+    }
+
+    [TestCase("barrier is shut", "known")]
+    [TestCase("disk is sad", "new")]
+    public void An_excuse_of_an_earlier_leader_does_not_decide_liveness(string error, string labels)
+    {
+        var clients = new ClientsSetUp(ImmutableSortedDictionary<string, SetupResult>.Empty);
+        var sketch = new RunSketch().Event(4, RunEventKind.Healed, "healed")
+            .Event(1, RunEventKind.Note, "clients", data: clients with { WritesGoToLeader = true })
+            .Calls(4, 5, "n1", "write", "barrier is shut").Calls(5, 7, "n2", "write", error);
+        foreach (var node in sketch.Run.Nodes)
+            sketch.Call(7, node, "read", "k");
+        var issue = new ExplainedIssue("K-1", "K-1", [new FailuresExplanation("barrier is shut")]);
+
+        var verdict = Explaining.Explain(sketch.Run, issue, new LivenessChecker(TimeSpan.FromSeconds(2)));
+
+        Assert.That(verdict.Labels(), Is.EqualTo(labels));
     }
 
     [Test]

@@ -176,6 +176,31 @@ public sealed class AvailabilityCheckerTests
         Assert.That(sketch.Check(new PersistentErrorChecker()).Verdict, Is.EqualTo(verdict));
     }
 
+    [TestCase(0, Verdict.Invalid)]
+    [TestCase(1, Verdict.Valid)]
+    public void A_majority_that_is_only_slow_gets_longer(int latency, Verdict verdict)
+    {
+        var run = Healthy().Fault(20, 40, "kill", "n3").Calls(20, 28, "n2", "write", "BUSY").Run;
+        var history = run.History.Select(operation =>
+            operation.Error is null ? operation : operation with { Time = operation.Time + RunSketch.At(latency) });
+
+        var result = new AvailabilityChecker(ClientRequest.Of)
+            .Check(run with { History = new History([.. history]) }, CancellationToken.None);
+
+        Assert.That(result.Verdict, Is.EqualTo(verdict));
+    }
+
+    [TestCase(3, Verdict.Valid)]
+    [TestCase(8, Verdict.Invalid)]
+    public void A_write_of_a_fresh_key_does_not_hide_that_other_keys_refuse_writes(int failures, Verdict verdict)
+    {
+        var sketch = Healthy().Event(20, RunEventKind.Healed, "healed").Event(40, RunEventKind.FinalReads, "reads");
+        for (var probe = 0; probe <= failures; probe++)
+            sketch.Call(20 + probe, "n1", "write", probe == 0 ? "p1" : "b1", probe == 0 ? null : "txn locked", "1");
+
+        Assert.That(Check(sketch), Is.EqualTo(verdict));
+    }
+
     private static RunSketch Healthy() => new RunSketch().Elect(0.5, "n1").Calls(1, 20, "n2", "read");
 
     private static Verdict Check(RunSketch sketch) => sketch.Check(new AvailabilityChecker(ClientRequest.Of)).Verdict;

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -98,7 +99,8 @@ internal sealed partial class NodeWithoutKeys(
                 when finding.Capture is not null => Lacks(MissedChanges.Raft) && HasItsRows(),
             _ when evidence.MechanismOf(finding).Name == MechanismCatalogue.KeepsFailing =>
                 (isOwn || hasLed) && IsAboutKeys(finding),
-            _ when finding.Kind == MechanismCatalogue.Unavailable => (isOwn || hasLed) && window.Covers(time),
+            _ when finding.Kind == MechanismCatalogue.Unavailable =>
+                window.Covers(time) && (isOwn || hasLed || IsNeededForQuorum(time)),
             _ => ExplainsClientResult(finding),
         };
 
@@ -148,6 +150,10 @@ internal sealed partial class NodeWithoutKeys(
     [GeneratedRegex(
         "unknown key|sidecar|envelope|not bootstrapped|no cipher|\\bKEK\\b|\\bDEK\\b", RegexOptions.None, 60_000)]
     private static partial Regex KeyError();
+
+    private bool IsNeededForQuorum(long time) => evidence.Run.Nodes.Length <= 2 * Absences.Find(evidence.Run, [])
+        .Where(absence => absence.Begin <= time && time < absence.End)
+        .Select(absence => absence.Node).Union([node], StringComparer.Ordinal).Count();
 
     private bool Lacks(MissedChanges changes) => (missed & changes) != MissedChanges.None;
 
