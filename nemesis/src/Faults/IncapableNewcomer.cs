@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
-using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -65,7 +63,7 @@ public sealed record IncapableNewcomer : MembershipFault
         if (await FindAsync(scene, node, cancellationToken) is not { } member || !await scene.Keeper.TakeOutAsync(newcomer, RejoinLimit, cancellationToken))
             return $"{node} could not be removed";
         scene.Sidecars.Forget(newcomer);
-        var id = Way == Colliding ? CollidingWith(scene.Cluster.Nodes.First(other => other.Id != node).Id) : node;
+        var id = Way == Colliding ? CollidingIds.Find(scene.Cluster.Nodes.First(other => other.Id != node).Id) : node;
         if (Way != Silent)
         {
             await newcomer.ChangeStartAsync(new StartChange { Joins = true, Id = id == node ? null : id, Without = Way == Keyless ? EncryptionFlags.OfCapability : [] }, cancellationToken);
@@ -80,13 +78,6 @@ public sealed record IncapableNewcomer : MembershipFault
         await newcomer.WipeAsync(cancellationToken);
         await newcomer.ChangeStartAsync(new StartChange { Joins = true }, cancellationToken);
         return answer;
-    }
-
-    /// <summary>An id whose low 16 bits, which are all that a nonce has of it, are those of another id (spec §5.2).</summary>
-    private static string CollidingWith(string id)
-    {
-        var taken = FullNodeId.Short(FullNodeId.Of(id));
-        return Enumerable.Range(0, int.MaxValue).Select(number => string.Create(CultureInfo.InvariantCulture, $"{id}-{number}")).First(other => FullNodeId.Short(FullNodeId.Of(other)) == taken);
     }
 
     private static async Task<Member?> FindAsync(FaultScene scene, string id, CancellationToken cancellationToken)
