@@ -43,9 +43,10 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
     private static ProbeAnswered Choose(string probe, EventData reply, IEnumerable<EventData> right)
     {
         var (answer, allowed) = (reply.Describe()!, right.Select(one => one.Describe()).ToList());
-        return allowed.Count == 0
+        var expected = allowed.Contains(answer) ? answer : allowed.FirstOrDefault();
+        return expected is null
             ? new(ProbeResult.Inconclusive, "the captured logs lack the entries to compare it with") { Probe = probe }
-            : new(ProbeResult.Accepted, answer) { Probe = probe, Expected = allowed.Contains(answer) ? answer : allowed[0] };
+            : new(ProbeResult.Accepted, answer) { Probe = probe, Expected = expected };
     }
 
     private static KeysReported Apply(KeysReported state, ulong index, EncryptionEntry entry)
@@ -59,7 +60,8 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
                 ActiveStorage = entry.KeyId,
                 ActiveRaft = entry.Registrations.FirstOrDefault(row => row.KeyId != entry.KeyId)?.KeyId ?? 0,
             },
-            EncryptionEntryKind.Rotation when entry.Purpose == KeyPurpose.Raft => state with { ActiveRaft = entry.KeyId },
+            EncryptionEntryKind.Rotation when entry.Purpose == KeyPurpose.Raft =>
+                state with { ActiveRaft = entry.KeyId },
             EncryptionEntryKind.Rotation => state with { ActiveStorage = entry.KeyId },
             EncryptionEntryKind.EnableStorageEnvelope when entry.KeyId == state.ActiveStorage =>
                 state with { StorageEnvelope = true },

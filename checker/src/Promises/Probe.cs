@@ -8,9 +8,12 @@ namespace Elastickv.Jepsen.Checker.Promises;
 /// <param name="Reason">A regular expression for the refusal that is due; null if the probe must succeed.</param>
 public sealed record Probe(string Promise, string Name, string? Reason = null)
 {
-    /// <summary>Whether another guard may rightly refuse first. Its refusal is neither evidence nor a violation.</summary>
+    /// <summary>
+    /// Whether another guard may rightly refuse first. Its refusal is neither evidence nor a violation.
+    /// </summary>
     internal bool MayBePreempted { get; init; }
 
     internal bool IsOwnReason(string refusal) =>
-        Regex.IsMatch(refusal, Reason!, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, TimeSpan.FromMinutes(1));
+        Regex.IsMatch(
+            refusal, Reason!, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, TimeSpan.FromMinutes(1));
 }

@@ -43,7 +43,8 @@ public sealed class ProbeChecker : IChecker
             {
                 var why = $"{probe.Name}: {answer.Answer}";
                 untested.Add(new Untested(UntestedReason.NotReached, probe.Promise, why));
-                findings.Add(new("probe-not-reached", $"Not tested: {why}.") { IsDoubt = true, Subject = probe.Promise });
+                findings.Add(
+                    new("probe-not-reached", $"Not tested: {why}.") { IsDoubt = true, Subject = probe.Promise });
             }
             else if (FindViolation(probe, answer, node) is { } violation)
             {
@@ -55,8 +56,10 @@ public sealed class ProbeChecker : IChecker
             }
         }
 
-        var verdict = findings.Select(one => one.IsDoubt ? Verdict.Unknown : Verdict.Invalid).Append(Verdict.Valid).Max();
-        return new CheckResult(Name, verdict, [.. findings], kept.ToImmutable()) { NotTested = [.. untested.Distinct()] };
+        var verdict =
+            findings.Select(one => one.IsDoubt ? Verdict.Unknown : Verdict.Invalid).Append(Verdict.Valid).Max();
+        return new CheckResult(
+            Name, verdict, [.. findings], kept.ToImmutable()) { NotTested = [.. untested.Distinct()] };
     }
 
     private static bool IsPreempted(Probe probe, ProbeAnswered answer) =>
@@ -107,6 +110,7 @@ public sealed class ProbeChecker : IChecker
     {
         yield return one;
         if (one.Answer.ExitCode is { } code)
-            yield return (one.Entry, new(ProbeResult.Accepted, $"{code}") { Probe = Probes.ExitCode.Name, Expected = "1" });
+            yield return (one.Entry,
+                new(ProbeResult.Accepted, $"{code}") { Probe = Probes.ExitCode.Name, Expected = "1" });
     }
 }

@@ -17,9 +17,11 @@ public static class Probes
 
     public static readonly Probe StorageVoterDown = new(Gate, "a storage cutover with a voter down", GateReason);
     public static readonly Probe RaftVoterDown = new(Gate, "a raft cutover with a voter down", GateReason);
-    public static readonly Probe StorageLearnerPaused = new(Gate, "a storage cutover with a paused learner", GateReason);
+    public static readonly Probe StorageLearnerPaused =
+        new(Gate, "a storage cutover with a paused learner", GateReason);
     public static readonly Probe RaftLearnerPaused = new(Gate, "a raft cutover with a paused learner", GateReason);
-    public static readonly Probe StorageFlagsLost = new(Gate, "a storage cutover after a voter lost its flags", GateReason);
+    public static readonly Probe StorageFlagsLost =
+        new(Gate, "a storage cutover after a voter lost its flags", GateReason);
     public static readonly Probe RaftFlagsLost = new(Gate, "a raft cutover after a voter lost its flags", GateReason);
 
     public static readonly Probe Capability = new("capability-true", "GetCapability without --encryption-enabled");
@@ -54,7 +56,8 @@ public static class Probes
         new("exhausted-epoch-refused", "a start with raft epoch 65535", "0xFFFF");
 
     public static readonly Probe CutoverUnlikeSnapshot =
-        new("cutover-matches-snapshot", "a start with another raft cutover than the snapshot's", "cutover index differs");
+        new("cutover-matches-snapshot",
+            "a start with another raft cutover than the snapshot's", "cutover index differs");
 
     public static readonly Probe CollidingStart = new("colliding-id-refused", "a start with a colliding id", Collision);
 
@@ -80,8 +83,11 @@ public static class Probes
 
     public static readonly Probe MovedEnvelope = new(Rows, "a read of a moved envelope", Integrity);
     public static readonly Probe SwappedVersions = new(Rows, "a read of swapped versions", Integrity);
-    public static readonly Probe CompressionFlag = new(Rows, "a read of a flipped compression flag", Integrity + "|flag");
+    public static readonly Probe CompressionFlag =
+        new(Rows, "a read of a flipped compression flag", Integrity + "|flag");
     public static readonly Probe StateCleared = new(Rows, "a read of cleared state bits", Integrity);
+    public static readonly Probe StateSet =
+        new(Rows, "a read of cleartext marked as encrypted", Integrity + "|envelope");
     public static readonly Probe ReservedBit = new(Rows, "a read of a reserved header bit", "reserved");
     public static readonly Probe TombstoneBit = new(Rows, "a read of a forged tombstone", Integrity);
     public static readonly Probe ChangedExpiry = new(Rows, "a read of a forged expiry", Integrity);

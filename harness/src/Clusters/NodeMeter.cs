@@ -57,6 +57,13 @@ public abstract class NodeMeter
         HeapBytes = (await ReadTextAsync(HeapText, cancellationToken)).Total,
     };
 
+    /// <summary>The text of the node's <c>/metrics</c>; null if it does not answer.</summary>
+    public async Task<string?> ReadMetricsAsync(CancellationToken cancellationToken) =>
+        await TryAsync(FetchMetricsAsync, cancellationToken) is { } page ? Encoding.UTF8.GetString(page) : null;
+
+    private protected virtual Task<byte[]?> FetchMetricsAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<byte[]?>(null);
+
     private protected abstract Task<ResourceUse?> QueryProcessAsync(CancellationToken cancellationToken);
 
     private protected abstract Task<long?> QueryDiskAsync(CancellationToken cancellationToken);
@@ -69,11 +76,11 @@ public abstract class NodeMeter
 
     /// <summary>The connection is closed afterwards, so that the node keeps nothing for it.</summary>
     private protected static async Task<byte[]?> GetAsync(
-        NodeSettings node, string path, CancellationToken cancellationToken)
+        string? address, string? token, string path, CancellationToken cancellationToken)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, $"http://{node.PprofAddress}{path}");
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"http://{address}{path}");
         request.Headers.ConnectionClose = true;
-        request.Headers.Authorization = node.PprofToken is { } token ? new("Bearer", token) : null;
+        request.Headers.Authorization = token is null ? null : new("Bearer", token);
         using var response = await Http.SendAsync(request, cancellationToken);
         return response.IsSuccessStatusCode ? await response.Content.ReadAsByteArrayAsync(cancellationToken) : null;
     }

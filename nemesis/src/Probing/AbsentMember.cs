@@ -15,7 +15,8 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// <summary>Tests the capability gate (spec §8.1).</summary>
 internal sealed record AbsentMember : ProbeFault, IHasWays
 {
-    public const string Flagless = "a voter without its flags", Learner = "a paused learner", Down = "a voter that is down";
+    public const string Flagless = "a voter without its flags", Learner = "a paused learner";
+    public const string Down = "a voter that is down";
 
     private static readonly ImmutableArray<string> Ways = [Flagless, Learner, Down];
 
@@ -56,7 +57,9 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
         else
         {
             await scene.Keeper.TakeDownAsync(target, grace: null, stop);
-            await (Way == Down ? AskAsync(prober, Probes.StorageVoterDown, Probes.RaftVoterDown) : DropFlagsAsync(prober));
+            await (Way == Down
+                ? AskAsync(prober, Probes.StorageVoterDown, Probes.RaftVoterDown)
+                : DropFlagsAsync(prober));
         }
     }
 
@@ -79,7 +82,9 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
         }
     }
 
-    /// <summary>A node that refuses this start is down, and one that does not is incapable. Either blocks a cutover.</summary>
+    /// <summary>
+    /// A node that refuses this start is down, and one that does not is incapable. Either blocks a cutover.
+    /// </summary>
     private static async Task DropFlagsAsync(Prober prober)
     {
         var (scene, _, target, stop) = prober;

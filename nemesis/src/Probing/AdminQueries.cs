@@ -62,7 +62,8 @@ internal sealed record AdminQueries : ProbeFault
     {
         var reply = await new EncryptionAdmin(leader.Admin).ResyncSidecarAsync(writer, prober.Timeout, prober.Stop);
         await CompareKeysAsync(prober, leader, reply.WrappedDeksById);
-        return new KeysReported(Probes.ResyncReply.Name, reply.ActiveStorageId, reply.ActiveRaftId, [.. reply.WrappedDeksById.Keys])
+        return new KeysReported(
+            Probes.ResyncReply.Name, reply.ActiveStorageId, reply.ActiveRaftId, [.. reply.WrappedDeksById.Keys])
         {
             Writer = writer,
             Epochs = reply.WriterRegistryForCaller.ToImmutableSortedDictionary(),
@@ -91,7 +92,9 @@ internal sealed record AdminQueries : ProbeFault
         prober.Record(node, Probes.WrappedKeys, new(ProbeResult.Accepted, answer) { Expected = Same });
     }
 
-    /// <summary>A node without a snapshot needs its whole log, and the rotation itself is under the former key.</summary>
+    /// <summary>
+    /// A node without a snapshot needs its whole log, and the rotation itself is under the former key.
+    /// </summary>
     private static async Task RetireRaftKeyAsync(Prober prober)
     {
         var (scene, _, target, stop) = prober;
@@ -101,8 +104,10 @@ internal sealed record AdminQueries : ProbeFault
             return;
         }
 
-        var former = sidecar.Keys.FirstOrDefault(key => key.Value.Purpose == KeyPurpose.Raft && key.Key != sidecar.ActiveRaft).Key;
+        var former = sidecar.Keys.FirstOrDefault(
+            key => key.Value.Purpose == KeyPurpose.Raft && key.Key != sidecar.ActiveRaft).Key;
         if (former != 0)
-            await prober.CallAsync(Probes.RaftKeyInUse, leader => scene.Control.RetireAsync(leader, former, prober.Timeout, stop));
+            await prober.CallAsync(
+                Probes.RaftKeyInUse, leader => scene.Control.RetireAsync(leader, former, prober.Timeout, stop));
     }
 }

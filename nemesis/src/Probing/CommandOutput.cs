@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>Reads what the operator's commands print: fields of the forms <c>name=value</c> and <c>name: value</c>.</summary>
+/// <summary>
+/// Reads what the operator's commands print: fields of the forms <c>name=value</c> and <c>name: value</c>.
+/// </summary>
 internal static class CommandOutput
 {
     private static readonly string[] Transient = ["not leader", "DeadlineExceeded", "deadline", "Unavailable"];

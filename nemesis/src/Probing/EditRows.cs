@@ -16,7 +16,9 @@ internal sealed record EditRows : SpoiltDiskFault
 {
     private const string Older = "version 1", Newer = "version 2", RowPrefix = "!redis|str|" + RedisProbes.Prefix;
 
-    /// <summary>Each edit has two keys, because a row that spans two blocks of a file cannot be edited in place.</summary>
+    /// <summary>
+    /// Each edit has two keys, because a row that spans two blocks of a file cannot be edited in place.
+    /// </summary>
     private static readonly ImmutableArray<(RowEdit Edit, string Key)> Keys =
         [.. from copy in "ab" from edit in RowEdit.All.Index() select (edit.Item, $"row-{edit.Index}{copy}")];
 
@@ -35,7 +37,8 @@ internal sealed record EditRows : SpoiltDiskFault
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [chance.Follower()] }, TimeSpan.Zero, RejoinTime);
 
-    protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
+    protected override async Task<string?> HurtAsync(
+        FaultScene scene, string node, CancellationToken cancellationToken) =>
         CanSpare(scene, node)
             ? await new Prober(scene, Name, scene.Node(node), cancellationToken)
                 .RunAsync(prober => prober.WithoutClientsAsync(() => ProbeAsync(prober)))
@@ -66,7 +69,8 @@ internal sealed record EditRows : SpoiltDiskFault
             let other = rows.FirstOrDefault(key => key.Key != one.Key)?.First()
             where versions.Count >= 2 && other is not null
             select (one.Edit, one.Key, Row: versions[0],
-                Value: one.Edit.Apply(versions[0].Value.ToArray(), versions[^1].Value.ToArray(), other.Value.ToArray()));
+                Value: one.Edit.Apply(
+                    versions[0].Value.ToArray(), versions[^1].Value.ToArray(), other.Value.ToArray()));
         return [.. edits.Where(edit => edit.Value.Length == edit.Row.Value.Length).DistinctBy(edit => edit.Edit)];
     }
 
@@ -84,7 +88,8 @@ internal sealed record EditRows : SpoiltDiskFault
         try
         {
             var answers = await prober.AsLeaderAsync(() =>
-                Task.WhenAll(edits.Select(edit => edit.Key).Append("intact").Select(key => prober.GetAsync(target, key))));
+                Task.WhenAll(
+                    edits.Select(edit => edit.Key).Append("intact").Select(key => prober.GetAsync(target, key))));
             if (answers[^1].Answer != Newer)
                 throw new TimeoutException($"{target.Id} did not serve an intact row: {answers[^1].Answer}");
             if (answers[edits.FindIndex(edit => edit.Edit.Probe is null)].Answer == Newer)

@@ -14,7 +14,9 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>One call whose entry no replica could apply (H-04, H-05). Nothing can be tested after it gets through.</summary>
+/// <summary>
+/// One call whose entry no replica could apply (H-04, H-05). Nothing can be tested after it gets through.
+/// </summary>
 internal sealed record HaltingCall : ProbeFault, IHasWays
 {
     private static readonly ImmutableArray<Probe> Calls =
@@ -50,7 +52,8 @@ internal sealed record HaltingCall : ProbeFault, IHasWays
         var lastExit = leader.LastExit;
         var answer = await prober.SendAsync(node => SendAsync(prober, probe, node, state), leader);
         if (answer.Result == ProbeResult.Inconclusive
-            && await prober.RepeatAsync(() => Task.FromResult(!ReferenceEquals(lastExit, leader.LastExit)), ended => ended))
+            && await prober.RepeatAsync(
+                () => Task.FromResult(!ReferenceEquals(lastExit, leader.LastExit)), ended => ended))
         {
             answer = new(ProbeResult.Accepted, "the leader exited");
         }
@@ -77,7 +80,8 @@ internal sealed record HaltingCall : ProbeFault, IHasWays
             return prober.SendStepAsync(RolloutAction.Bootstrap, leader);
         if (probe == Probes.OtherBytes)
         {
-            var (storage, raft) = (scene.Cluster.CreateKey(state.ActiveStorageId), scene.Cluster.CreateKey(state.ActiveRaftId));
+            var (storage, raft) =
+                (scene.Cluster.CreateKey(state.ActiveStorageId), scene.Cluster.CreateKey(state.ActiveRaftId));
             return admin.BootstrapAsync(storage, raft, [self], prober.Timeout, stop);
         }
 

@@ -10,7 +10,9 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>These calls come before the bootstrap, where "already bootstrapped" cannot stand in for their guards.</summary>
+/// <summary>
+/// These calls come before the bootstrap, where "already bootstrapped" cannot stand in for their guards.
+/// </summary>
 internal sealed record InvalidBootstrap : ProbeFault
 {
     private const uint Bit16 = 1 << 16;
@@ -44,7 +46,9 @@ internal sealed record InvalidBootstrap : ProbeFault
             scene.Control.BootstrapAsync(leader, storage, raft with { Id = raftId }, writers, prober.Timeout, stop);
     }
 
-    /// <summary>The twin is a learner that never starts, so it uses no nonce. Its address is a client port of a node.</summary>
+    /// <summary>
+    /// The twin is a learner that never starts, so it uses no nonce. Its address is a client port of a node.
+    /// </summary>
     private static async Task CollideAsync(Prober prober)
     {
         var (scene, _, target, stop) = prober;
@@ -53,16 +57,19 @@ internal sealed record InvalidBootstrap : ProbeFault
         var twin = new Member(CollidingIds.Find(target.Id), address, IsLearner: true);
         try
         {
-            var added = await prober.SendAsync(node => scene.Control.AddMemberAsync(node, twin, prober.Timeout, stop), leader);
+            var added =
+                await prober.SendAsync(node => scene.Control.AddMemberAsync(node, twin, prober.Timeout, stop), leader);
             if (added.Result != ProbeResult.Accepted)
             {
-                prober.Record(leader, Probes.CollidingMembers, added);
+                // A build may refuse any newcomer that does not answer. Only the collision as its reason is evidence.
+                prober.Record(leader, Probes.CollidingMembers, added with { Result = ProbeResult.Refused });
                 return;
             }
 
             // A change of members may compact the log, and no follower is to get its keys by snapshot here.
             await prober.CatchUpAsync();
-            await prober.CallAsync(Probes.CollidingMembers, node => prober.SendStepAsync(RolloutAction.Bootstrap, node));
+            await prober.CallAsync(
+                Probes.CollidingMembers, node => prober.SendStepAsync(RolloutAction.Bootstrap, node));
             await prober.CatchUpAsync();
         }
         finally

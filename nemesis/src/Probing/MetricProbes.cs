@@ -2,12 +2,13 @@ using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Promises;
-using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Nemesis.Keys;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>Compares a node's encryption metrics (spec §12.6) with its sidecar, and with reads that have failed.</summary>
+/// <summary>
+/// Compares a node's encryption metrics (spec §12.6) with its sidecar, and with reads that have failed.
+/// </summary>
 internal static class MetricProbes
 {
     private const string Family = "elastickv_encryption_";
@@ -15,10 +16,11 @@ internal static class MetricProbes
     public static async Task RunAsync(Prober prober, bool hasFailedReads)
     {
         var (_, _, target, stop) = prober;
-        if (await FetchAsync(prober) is not { } page
+        if (target.Meter is not { } meter
+            || await meter.ReadMetricsAsync(stop) is not { } page
             || await SidecarKeys.ReadAsync(target, stop) is not { } sidecar)
         {
-            prober.RecordUnsupported(Probes.KeyMetrics, "the suite cannot reach the node's /metrics");
+            prober.RecordUnsupported(Probes.KeyMetrics, "the node did not serve /metrics");
             return;
         }
 
@@ -34,23 +36,6 @@ internal static class MetricProbes
         Compare(page, "active_dek_id", "purpose=\"raft\"", sidecar.ActiveRaft),
         Compare(page, "sidecar_raft_index", "", sidecar.RaftAppliedIndex),
     ];
-
-    /// <summary>A node in a container serves its metrics only inside it.</summary>
-    private static async Task<string?> FetchAsync(Prober prober)
-    {
-        if (prober.Target is not ProcessNode node)
-            return null;
-        using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
-        using var client = new HttpClient(handler) { Timeout = prober.Timeout };
-        try
-        {
-            return await client.GetStringAsync(new Uri($"http://{node.Metrics}/metrics"), prober.Stop);
-        }
-        catch (Exception error) when (error is HttpRequestException or { InnerException: TimeoutException })
-        {
-            return null;
-        }
-    }
 
     /// <summary>Compares the sum of the samples with a label. Without an expected value, it must be above 0.</summary>
     private static ProbeAnswered Compare(string page, string series, string label, ulong? expected)

@@ -27,7 +27,8 @@ internal sealed record OperatorStep : ProbeFault
     public string Action { get; init => field = Variant.Check(value, RolloutAction.InOrder[1..]); } =
         RolloutAction.Bootstrap;
 
-    public static Task<CommandResult> RunAsync(Prober prober, AdminTool tool, INode node, ImmutableArray<string> command) =>
+    public static Task<CommandResult> RunAsync(
+        Prober prober, AdminTool tool, INode node, ImmutableArray<string> command) =>
         tool.RunAsync(
             [.. command, $"--endpoint={node.Admin}", $"--timeout={(int)prober.Timeout.TotalSeconds}s"],
             prober.Scene.Time,
@@ -45,7 +46,8 @@ internal sealed record OperatorStep : ProbeFault
         var change = await KeyChange.PrepareAsync(prober, Action, leader);
         if (prober.Scene.Cluster.Abilities.AdminTool is not { } tool)
         {
-            prober.RecordUnsupported(Probes.ChangeCommand, $"{AdminTool.Name} is not beside the node; pass --admin-binary");
+            prober.RecordUnsupported(
+                Probes.ChangeCommand, $"{AdminTool.Name} is not beside the node; pass --admin-binary");
             Acknowledge(Probes.AppliedIndex, await change.SendAsync());
             return;
         }
@@ -73,7 +75,8 @@ internal sealed record OperatorStep : ProbeFault
         var id = FullNodeId.Of(leader.Id);
         var state = await scene.Control.GetSidecarStateAsync(leader, prober.Timeout, stop);
         var epoch = state.WriterRegistryForCaller.GetValueOrDefault(key);
-        ImmutableArray<string> register = ["register-writer", $"--dek-id={key}", $"--full-node-id={id}", $"--local-epoch={epoch}"];
+        ImmutableArray<string> register =
+            ["register-writer", $"--dek-id={key}", $"--full-node-id={id}", $"--local-epoch={epoch}"];
         var result = await RunAsync(prober, tool, leader, register);
         prober.Record(leader, CommandOutput.FindNumber(result, "applied_index") is { } index
             ? new KeyChangeAcknowledged(Probes.ChangeCommand.Name, EncryptionEntryKind.Registration, key, index)
@@ -84,7 +87,8 @@ internal sealed record OperatorStep : ProbeFault
         var outcome = await prober.FindLeaderAsync() != leader ? ProbeResult.Inconclusive
             : result.ExitCode == 0 ? ProbeResult.Accepted
             : ProbeResult.Refused;
-        prober.Record(follower, Probes.CommandAtFollower, CommandOutput.DescribeFailure(result) with { Result = outcome });
+        prober.Record(
+            follower, Probes.CommandAtFollower, CommandOutput.DescribeFailure(result) with { Result = outcome });
 
         result = await tool.RunAsync(["probe-node-id", $"--full-node-id={id}"], scene.Time, stop);
         prober.Record(leader, Probes.NodeIdCommand, CommandOutput.Find(result, "node_id") is { } printed

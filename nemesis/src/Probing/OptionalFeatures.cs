@@ -41,7 +41,8 @@ internal sealed record OptionalFeatures : ProbeFault
             if (scene.Cluster.Flags.Contains(BudgetFlag))
                 prober.Record(target, Probes.WriteBudget, await SpendBudgetAsync(prober));
             else
-                prober.RecordUnsupported(Probes.WriteBudget, $"the node has no --{BudgetFlag} to bring it within reach");
+                prober.RecordUnsupported(
+                    Probes.WriteBudget, $"the node has no --{BudgetFlag} to bring it within reach");
         }
         finally
         {

@@ -46,7 +46,8 @@ internal sealed record PartialFlags : FlaglessFault
             node => prober.SendStepAsync(RolloutAction.Bootstrap, node),
         ];
         foreach (var call in calls)
-            prober.Record(target, Probes.PartialFlags, await prober.AsLeaderAsync(() => prober.SendAsync(call, target)));
+            prober.Record(
+                target, Probes.PartialFlags, await prober.AsLeaderAsync(() => prober.SendAsync(call, target)));
         var report = await scene.Control.GetCapabilityAsync(target, prober.Timeout, stop);
         var claim = report.EncryptionCapable ? "capable" : "not capable";
         prober.Record(target, Probes.Capability, new(ProbeResult.Accepted, claim) { Expected = "not capable" });

@@ -18,7 +18,8 @@ internal abstract record ProbeFault : NodeFault
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [chance.Follower()] }, TimeSpan.Zero, RebuildTime);
 
-    protected sealed override Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
+    protected sealed override Task<string?> HurtAsync(
+        FaultScene scene, string node, CancellationToken cancellationToken) =>
         new Prober(scene, Name, scene.Node(node), cancellationToken).RunAsync(ProbeAsync);
 
     protected abstract Task ProbeAsync(Prober prober);

@@ -16,22 +16,28 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// <param name="Stop">Gives up.</param>
 internal sealed record Prober(FaultScene Scene, string Fault, INode Target, CancellationToken Stop)
 {
+    private static readonly string[] Undecided = ["leader", "engine is stopped"];
+
     public static Witness Witness { get; } = Witness.Of(WitnessMoment.Injected, trace =>
-        trace.Events.Count(entry => entry.Name == trace.Fault.Name && ProbeChecker.AppliesTo([entry])) is > 0 and var count
+        trace.Events.Count(
+            entry => entry.Name == trace.Fault.Name && ProbeChecker.AppliesTo([entry])) is > 0 and var count
             ? Observation.Seen($"probes: {count}")
             : Observation.Missing("no probe was sent"));
 
     /// <summary>Well above the 5 s for which a leader waits for its members before a cutover.</summary>
     public TimeSpan Timeout => Scene.Profile.ScaleTimeout(TimeSpan.FromSeconds(15));
 
-    /// <summary>A call that halts the leader was accepted. A timeout, or a node that does not lead, decides nothing.</summary>
+    /// <summary>
+    /// A call that halts the leader was accepted. A timeout, or a node that does not lead, decides nothing.
+    /// </summary>
     public static ProbeAnswered Classify(GrpcException? error) => error switch
     {
         null => new(ProbeResult.Accepted, "OK"),
         { Status: GrpcStatus.Unimplemented } => new(ProbeResult.Unsupported, error.Message),
         { Status: GrpcStatus.Unavailable } when error.Message.Contains("halt", StringComparison.Ordinal) =>
             new(ProbeResult.Accepted, error.Message),
-        _ when Refusal.IsSilence(error) || error.Message.Contains("leader", StringComparison.OrdinalIgnoreCase) =>
+        _ when Refusal.IsSilence(error)
+            || Undecided.Any(word => error.Message.Contains(word, StringComparison.OrdinalIgnoreCase)) =>
             new(ProbeResult.Inconclusive, error.Message),
         _ => new(ProbeResult.Refused, error.Message),
     };
@@ -68,7 +74,8 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
 
     public void Record(INode node, EventData answer) => Scene.Evidence.Observed(Fault, node, answer);
 
-    public void Record(INode node, Probe probe, ProbeAnswered answer) => Record(node, answer with { Probe = probe.Name });
+    public void Record(INode node, Probe probe, ProbeAnswered answer) =>
+        Record(node, answer with { Probe = probe.Name });
 
     public void RecordUnsupported(Probe probe, string why) => Record(Target, probe, new(ProbeResult.Unsupported, why));
 
@@ -107,7 +114,9 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
         }
     }
 
-    /// <summary>Makes the target the leader, and asks again if it did not stay so: a follower would ask another node.</summary>
+    /// <summary>
+    /// Makes the target the leader, and asks again if it did not stay so: a follower would ask another node.
+    /// </summary>
     public async Task<T> AsLeaderAsync<T>(Func<Task<T>> ask)
         where T : class
     {

@@ -11,7 +11,9 @@ using Elastickv.Jepsen.Nemesis.Keys;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>The node is cut off during each start and gets its files back afterwards, so a missing guard does no harm.</summary>
+/// <summary>
+/// The node is cut off during each start and gets its files back afterwards, so a missing guard does no harm.
+/// </summary>
 internal sealed record TrialStarts : ProbeFault
 {
     private const string RaftCutover = "raft_envelope_cutover_index", KekVariable = "ELASTICKV_KEK_BASE64";
@@ -103,7 +105,8 @@ internal sealed record TrialStarts : ProbeFault
         private async Task ForgeAsync(Probe probe, Action<JsonNode> edit) =>
             Record(probe, await StartAsync(new StartChange(), edit: edit));
 
-        private async Task<ProbeAnswered> StartAsync(StartChange change, DiskImage? disk = null, Action<JsonNode>? edit = null)
+        private async Task<ProbeAnswered> StartAsync(
+            StartChange change, DiskImage? disk = null, Action<JsonNode>? edit = null)
         {
             var (_, _, target, stop) = prober;
             await target.RestoreAsync(disk ?? backup, stop);

@@ -14,7 +14,7 @@ internal sealed class EditedFiles : ProbeScenario
         "Starts a node with wrong cutovers in its sidecar. Then moves, swaps and relabels rows in another's store, "
         + "reads them, and fetches its metrics.";
 
-    public override ImmutableArray<string> Ids => ["D-11", "D-12", "D-13", "D-15", "D-16", "D-18", "D-19"];
+    public override ImmutableArray<string> Ids => ["D-11", "D-12", "D-13", "D-15", "D-16", "D-17", "D-18", "D-19"];
 
     protected override string Expected => "A node refuses wrong cutovers, and serves no row that was edited.";
 

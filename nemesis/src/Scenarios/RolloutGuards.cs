@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Each absent member has answered the leader's previous poll, so a cached answer would let a cutover pass.</summary>
+/// <summary>
+/// Each absent member has answered the leader's previous poll, so a cached answer would let a cutover pass.
+/// </summary>
 internal sealed class RolloutGuards : ProbeScenario
 {
     public override string Name => "rollout-guards";

@@ -7,10 +7,14 @@ using Elastickv.Jepsen.Checker.Formats.Snapshots;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
-/// <summary>Edits rows and snapshots in an image and renews the checksums, so that only encryption can notice.</summary>
+/// <summary>
+/// Edits rows and snapshots in an image and renews the checksums, so that only encryption can notice.
+/// </summary>
 public static class DiskEdits
 {
-    /// <summary>The encrypted versions in the store whose keys begin with a prefix, and which can be edited in place.</summary>
+    /// <summary>
+    /// The encrypted versions in the store whose keys begin with a prefix, and which can be edited in place.
+    /// </summary>
     public static IEnumerable<StoredRow> FindRows(DiskImage image, byte[] prefix) =>
         from source in RowSources.Of(image)
         where Places.Of(source.File.Path) == Place.Store
@@ -23,7 +27,8 @@ public static class DiskEdits
     /// <summary>Gives rows other raw values of the same length.</summary>
     public static DiskImage ReplaceValues(DiskImage image, IReadOnlyCollection<(StoredRow Row, byte[] Value)> edits)
     {
-        return image with { Files = [.. image.Files.Select(file => Places.Of(file.Path) == Place.Store ? Edit(file) : file)] };
+        var files = image.Files.Select(file => Places.Of(file.Path) == Place.Store ? Edit(file) : file);
+        return image with { Files = [.. files] };
 
         DiskFile Edit(DiskFile file)
         {
@@ -47,7 +52,9 @@ public static class DiskEdits
         var files = image.Files.ToBuilder();
         foreach (var (place, file) in image.Files.Index())
         {
-            if (SnapshotFile.IndexOf(file) is not { } index || Read(file) is var bytes && !bytes.AsSpan().StartsWith("EKVTHLC"u8))
+            var index = SnapshotFile.IndexOf(file);
+            var bytes = index is null ? [] : Read(file);
+            if (!bytes.AsSpan().StartsWith("EKVTHLC"u8))
                 continue;
             bytes["EKVTHLC".Length] = (byte)version;
             var checksum = Crc32C.Update(0, bytes.AsSpan(..^sizeof(uint)));

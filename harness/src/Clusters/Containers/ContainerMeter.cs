@@ -59,14 +59,20 @@ internal sealed class ContainerMeter(
             ? await parts.Deleted.CountOpenAsync(parts.Settings.Id, life.Container, parts.Owner, cancellationToken)
             : null;
 
-    private protected override async Task<byte[]?> FetchAsync(string path, CancellationToken cancellationToken)
+    private protected override Task<byte[]?> FetchAsync(string path, CancellationToken cancellationToken) => IsRemote
+        ? FetchInsideAsync(parts.Settings.PprofAddress!, path, cancellationToken)
+        : GetAsync(parts.Settings.PprofAddress, parts.Settings.PprofToken, path, cancellationToken);
+
+    /// <summary>They are served only on the container's loopback.</summary>
+    private protected override Task<byte[]?> FetchMetricsAsync(CancellationToken cancellationToken) =>
+        FetchInsideAsync(parts.Settings.MetricsAddress, "/metrics", cancellationToken);
+
+    private async Task<byte[]?> FetchInsideAsync(string address, string path, CancellationToken cancellationToken)
     {
-        if (!IsRemote)
-            return await GetAsync(parts.Settings, path, cancellationToken);
         using var received = new MemoryStream();
         var result = await engine.Containers.ExecAsync(
             parts.Toolbox.Id,
-            ["bash", "-c", FetchScript, "fetch", parts.Settings.PprofAddress!, path, parts.Settings.PprofToken!],
+            ["bash", "-c", FetchScript, "fetch", address, path, parts.Settings.PprofToken!],
             user: null,
             stream => stream.CopyToAsync(received, cancellationToken),
             cancellationToken);

@@ -18,5 +18,8 @@ internal sealed class ProcessMeter(ProcessNode node, NodeSettings settings, Node
     }
 
     private protected override Task<byte[]?> FetchAsync(string path, CancellationToken cancellationToken) =>
-        GetAsync(settings, path, cancellationToken);
+        GetAsync(settings.PprofAddress, settings.PprofToken, path, cancellationToken);
+
+    private protected override Task<byte[]?> FetchMetricsAsync(CancellationToken cancellationToken) =>
+        GetAsync(settings.MetricsAddress, token: null, "/metrics", cancellationToken);
 }

@@ -50,6 +50,13 @@ internal sealed class Members(IEnumerable<GroupMember> known, ulong index = 0, I
             Learn(member);
     }
 
+    /// <summary>A removed member that shares its 16-bit id with another would keep this node from starting.</summary>
+    public void ForgetIfColliding(ulong removed)
+    {
+        if (_byNumber.Keys.Any(other => other != removed && (ushort)other == (ushort)removed))
+            ImmutableInterlocked.TryRemove(ref _byNumber, removed, out _);
+    }
+
     /// <summary>The membership changed at an entry.</summary>
     public void ChangedAt(ulong index) => Index = Math.Max(Index, index);
 

@@ -40,6 +40,8 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
         if (MemberContext.Decode(change) is { } member)
             members.LearnFromEntry(member);
         core.ApplyConfChange(entry);
+        if (change.Type == ConfChangeType.Remove)
+            members.ForgetIfColliding(change.NodeId);
         changed(entry.Index);
         if (_underWay is not { } waiting || waiting.Index > entry.Index)
             return;

@@ -101,7 +101,8 @@ public static class PromiseReport
 
     private static IEnumerable<string> ListEvidence(PromiseRow row) => row.Why is { } why
         ? [why]
-        : row.Counts.Select(counter => string.Create(CultureInfo.InvariantCulture, $"{counter.What}: {counter.Count:N0}"));
+        : row.Counts.Select(
+            counter => string.Create(CultureInfo.InvariantCulture, $"{counter.What}: {counter.Count:N0}"));
 
     private static string Name(PromiseStatus status) => status switch
     {
