@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
-/// <summary>Measures cost after the runs of a campaign, when nothing else is running. Shard 1 does it.</summary>
+/// <summary>Measures cost after the runs of a campaign's last shard, when nothing else is running there.</summary>
 /// <param name="name">The campaign as the command line has it.</param>
 internal sealed class CampaignCost(string name, CampaignOrder order, RunSubject? against, TextWriter output)
 {
@@ -24,7 +24,7 @@ internal sealed class CampaignCost(string name, CampaignOrder order, RunSubject?
         var overhead = new CostRequest(subject.Node, Base: null, subject.SetupFor(scenario: null));
         return name switch
         {
-            _ when order.Shard.Number > 1 => null,
+            _ when order.Shard.Number < order.Shard.Count => null,
             CampaignCatalogue.PullRequest when against is not null => overhead with { Base = against },
             _ when overhead.Settings.Unencrypted => null,
             CampaignCatalogue.Gate => overhead,

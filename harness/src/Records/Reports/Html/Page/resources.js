@@ -12,7 +12,7 @@ const Pens = ["accent", "leader", "ink"];
 const Dashes = [[], [6, 3], [2, 2]];
 
 /** @returns {Series[]} */
-const allSeries = () => /** @type {any} */ (app.content).resources ?? [];
+const allSeries = () => /** @type {any} */ (app.content).resources;
 let shown = "";
 
 /** One resource of every node, on the time axis of the faults. */
