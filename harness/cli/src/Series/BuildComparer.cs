@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Series;
@@ -44,7 +46,7 @@ internal sealed class BuildComparer : IDisposable
             foreach (var plan in open.FindAll(plan => plan.Runs.IsDone))
             {
                 open.Remove(plan);
-                yield return (plan.Id, Conclude(plan));
+                yield return (plan.Id, await ConcludeAsync(plan));
             }
 
             await TryRunAsync(plans.First(plan => plan.Runs == next));
@@ -54,16 +56,18 @@ internal sealed class BuildComparer : IDisposable
         {
             if (!plan.Runs.IsDone)
                 plan.Runs.Interruption = "the comparison ended when another plan proved a regression";
-            yield return (plan.Id, Conclude(plan));
+            yield return (plan.Id, await ConcludeAsync(plan));
         }
     }
 
     public void Dispose() => _end.Dispose();
 
-    private BuildComparison Conclude(PlanComparison plan)
+    private async Task<BuildComparison> ConcludeAsync(PlanComparison plan)
     {
         var comparison = plan.Runs.Conclude() with { Base = _against.Node.Node, BaseDigest = _digest };
-        ComparisonFile.Write(new RunFolder(plan.Runs.Candidate[0].Folder!), comparison);
+        ComparisonFile.Write(plan.First.Folder, comparison);
+        if (!_stop.IsCancellationRequested)
+            await UpdateReportsAsync(plan.First, plan.Requests[0]);
 
         // The first run alone was selected for its causes, and measures no rate.
         foreach (var cause in comparison.Causes.Where(cause => cause is { Run: not null, Candidate.Runs: > 1 }))
@@ -73,6 +77,15 @@ internal sealed class BuildComparer : IDisposable
         }
 
         return comparison;
+    }
+
+    private async Task UpdateReportsAsync(JudgedRun run, RolloutRequest request)
+    {
+        var stored = StoredRun.Load(run.Folder.Root, _faults) with { KnownIssues = request.KnownIssues.Issues };
+        if (stored.IsPruned)
+            return;
+        RunJudge.WriteReports(stored, run.Verdict);
+        await ArchiveUpload.SendAsync(request.Archive, stored, run.Verdict, _output, _stop);
     }
 
     private async Task TryRunAsync(PlanComparison plan)

@@ -56,7 +56,7 @@ internal sealed class CampaignComparison(
         runs.IsTestedElsewhere = outcome.IsTestedBy(first.Verdict);
         var request = new CampaignLauncher(order.Store, order.Archive, faults)
             .Request(order.Subjects[0], outcome.Run.Plan, outcome.Run.Name, folder: null);
-        return new PlanComparison(runs, [request], outcome.Policy, outcome.Run.Id);
+        return new PlanComparison(first, runs, [request], outcome.Policy, outcome.Run.Id);
     }
 
     private async Task<ImmutableDictionary<string, BuildComparison>> ReadDecidedAsync(

@@ -83,7 +83,7 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         var group = new ComparisonGroup(shares: 1);
         var runs = group.Begin(RunSample.Of(first, policy), repeat: series.Runs.Count, fix: series.Sought);
         using var comparer = new BuildComparer(against, faults, _output, signals);
-        var (_, comparison) = await comparer.CompareAsync(group, [new PlanComparison(runs, series.Runs, policy)])
+        var (_, comparison) = await comparer.CompareAsync(group, [new PlanComparison(first, runs, series.Runs, policy)])
             .SingleAsync(CancellationToken.None);
         series.RecordRate(runs.Candidate);
 

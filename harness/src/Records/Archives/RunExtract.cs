@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
@@ -22,7 +22,6 @@ public static class RunExtract
     {
         var settings = run.Plan.Settings;
         var subject = RunSubject.In(run.Timeline);
-        var policy = new OutcomePolicy { AcceptsKnown = verdict.AcceptsKnown ?? run.Subject.AcceptsKnown };
         return new RunOutline
         {
             Folder = run.Folder.Label,
@@ -37,7 +36,7 @@ public static class RunExtract
             Nodes = settings.Nodes,
             Verdict = verdict.Verdict,
             Causes = [.. verdict.Causes.Select(CauseOutline.Of)],
-            RecordedOutcome = policy.Decide(verdict).Verdict,
+            RecordedOutcome = StoredOutcome.Decide(run, verdict).Verdict,
         };
     }
 }

@@ -10,14 +10,14 @@ internal static class RunTable
 {
     private const string Newest = "select id from runs order by started desc, id desc limit @most";
 
-    /// <summary>The row of a run that is there with the same judgement is left alone, and gives no id.</summary>
+    /// <summary>The row of a run that is there with the same result is left alone, and gives no id.</summary>
     private const string Upsert =
         """
         insert into runs (fingerprint, judgement, folder, started, seconds, seed, workload, scenario, defect, driver, node_commit, nodes, verdict, outcome)
         values (@fingerprint, @judgement, @folder, @started, @seconds, @seed, @workload, @scenario, @defect, @driver, @commit, @nodes, @verdict, @outcome)
         on conflict (fingerprint) do update set judgement = excluded.judgement, seconds = excluded.seconds, verdict = excluded.verdict,
           outcome = excluded.outcome
-        where runs.judgement <> excluded.judgement
+        where runs.judgement <> excluded.judgement or runs.outcome <> excluded.outcome
         returning id
         """;
 

@@ -22,6 +22,10 @@ public static class StoredOutcome
         new OutcomePolicy { AcceptsKnown = verdict.AcceptsKnown ?? run.ReadSubject()?.AcceptsKnown ?? false }
             .Decide(verdict, ComparisonFile.Read(run)?.Result ?? default);
 
+    /// <exception cref="StoreException">Its comparison is damaged.</exception>
+    internal static RunOutcome Decide(StoredRun run, RunVerdict verdict) =>
+        Decide(run.Folder, verdict with { AcceptsKnown = verdict.AcceptsKnown ?? run.Subject.AcceptsKnown });
+
     /// <summary>The names of the causes in which the run's build is worse than its base.</summary>
     /// <exception cref="StoreException">Its comparison is damaged.</exception>
     public static IReadOnlyCollection<string> ReadBlamed(RunFolder run) =>

@@ -41,8 +41,7 @@ public static class RunJudge
             Write(run.Folder.HistoryOf(run.Plan.Settings.Workload), run.History);
         var verdict = Evaluate(run, workload, record, [.. parts], cancellationToken);
         AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
-        Write(run.Folder.Summary, Summary.Of(run, verdict));
-        AtomicFile.Write(run.Folder.Report, stream => HtmlReport.Write(run, verdict, stream));
+        WriteReports(run, verdict);
         foreach (var result in verdict.Results)
         {
             if (result.Explanation?.Svg is { } picture)
@@ -50,6 +49,13 @@ public static class RunJudge
         }
 
         return verdict;
+    }
+
+    /// <summary>Writes <c>summary.txt</c> and <c>report.html</c>, which a comparison changes.</summary>
+    public static void WriteReports(StoredRun run, RunVerdict verdict)
+    {
+        Write(run.Folder.Summary, Summary.Of(run, verdict));
+        AtomicFile.Write(run.Folder.Report, stream => HtmlReport.Write(run, verdict, stream));
     }
 
     /// <summary>Returns the verdict without writing any file.</summary>

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
@@ -10,6 +12,12 @@ internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
     /// <summary>Uses the options with which the run was checked.</summary>
     public RunOverview(RunVerdict verdict)
         : this(verdict, new OutcomePolicy { AcceptsKnown = verdict.AcceptsKnown == true }.Decide(verdict))
+    {
+    }
+
+    /// <summary>Also uses the run's comparison with a base build.</summary>
+    public RunOverview(StoredRun run, RunVerdict verdict)
+        : this(verdict, StoredOutcome.Decide(run, verdict))
     {
     }
 
@@ -53,6 +61,10 @@ internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
             OutcomeReason.NoViolation => "no violation was found",
             OutcomeReason.OnlyKnownIssues => "only known issues were found, and --accept-known accepts them",
             OutcomeReason.KnownNotAccepted => "only known issues were found; add --accept-known to accept them",
+            OutcomeReason.SameAsBase or OutcomeReason.WorseThanBase => Heading.ToLowerInvariant(),
+            OutcomeReason.ComparisonUndecided => "the comparison with the base build is undecided",
+            OutcomeReason.Inconclusive or OutcomeReason.PreventedByKnownIssue when !outcome.NewCauses.IsEmpty =>
+                $"no worse than the base build, but {checks} inconclusive",
             OutcomeReason.HungStart => "a node hung while it was starting",
             OutcomeReason.Inconclusive or OutcomeReason.PreventedByKnownIssue =>
                 $"{(known > 0 ? "only known issues were" : "no violation was")} found, but {checks} inconclusive",

@@ -1,6 +1,7 @@
 using System.Text;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
@@ -11,11 +12,13 @@ public static class Summary
     public static string Of(StoredRun run, RunVerdict verdict)
     {
         var text = new StringBuilder();
-        var overview = new RunOverview(verdict);
+        var overview = new RunOverview(run, verdict);
         text.AppendLine(Headline(overview));
         text.AppendLine();
         var reasons = overview.Reasons.SelectMany(reason => (string[])[reason.Text, $"  next: {reason.Next}"]);
         Append(text, "Why it is inconclusive", reasons);
+        if (ComparisonFile.Read(run.Folder) is { } compared)
+            Append(text, "Against the base", [compared.Reason, .. compared.Causes.Select(cause => $"{cause}")]);
         Append(
             text, "Causes", CauseSection.Lines(verdict.Verdict == Verdict.Invalid ? verdict.Causes : [.. overview.Hints]));
         Append(text, "Known issues", KnownIssueSection.Lines(run, verdict));

@@ -66,7 +66,7 @@ public static class CampaignConclusion
         var gaps = result.Gaps;
         (string Title, List<string> Names)[] lists =
         [
-            ("Known issues that did not reproduce", [.. result.Mended.Select(issue => issue.Id)]),
+            ("Known issues that did not reproduce and may be fixed", [.. result.Mended.Select(issue => issue.Id)]),
             ("Incomplete", [.. result.Incomplete]),
             ("Not run", [.. result.Left.Select(run => run.Id)]),
             ("Not tested", [.. gaps.OrderBy(gap => gap.IsWaived).Select(GapText.Name), .. result.Campaign.Impossible]),

@@ -28,7 +28,7 @@ internal static class SummarySections
             ("Code coverage", [.. result.CodeCoverage]),
             ("Waivers", [.. result.Campaign.Waivers.Names]),
             ("Repeated", [.. OutcomeText.Repeats(result)]),
-            ("Known issues that did not reproduce", [.. result.Mended.Select(issue => $"{issue}")]),
+            ("Known issues that did not reproduce and may be fixed", [.. result.Mended.Select(issue => $"{issue}")]),
             ("Not possible on this machine", [.. result.Campaign.Impossible]),
             ("Merged from", isPortable ? [] : [.. result.Sources.Select(source => $"shard {source.Shard}: {source.Folder}")]),
         ];

@@ -98,7 +98,8 @@ internal sealed record PageContent
             Expectations = run.Plan.Scenario is { } scenario ? ExpectationOutcome.Of(scenario, verdict).Select(PageStatement.Of) : [],
             NotTested = UntestedSection.InOrder(verdict).Select(PageStatement.Of),
             Workarounds = verdict.Workarounds.Select(count => new PageStatement("used", $"{count}", "")),
-            Outcome = new PageOutcome(new RunOverview(verdict), cause => PageCause.Of(cause, findings, run.KnownIssues)),
+            Outcome = new PageOutcome(
+                new RunOverview(run, verdict), cause => PageCause.Of(cause, findings, run.KnownIssues)),
             Findings =
                 from listed in findings.All
                 let proof = StaleReadProof.Find(run.History, listed.Finding)
