@@ -10,10 +10,9 @@ namespace Elastickv.Jepsen.Checker.Tests.Promises;
 /// <summary>Replies are compared with the log of a real node, whose sidecar says what is right.</summary>
 public sealed class LoggedKeysTests
 {
-    private static readonly LoggedKeys Log =
-        LoggedKeys.Read(TestRun.Of([Captured.Image("rotated")], [], kek: Upstream.Kek));
+    private static readonly LoggedKeys Log = LoggedKeys.Read(new RealCut("aged").Run);
 
-    private static readonly Sidecar Own = SidecarReader.Read(SidecarFile.Of(Captured.Image("rotated"))!, out _)!;
+    private static readonly Sidecar Own = SidecarReader.Read(SidecarFile.Of(Captured.Image("aged"))!, out _)!;
 
     private static readonly KeysReported Right = new("", Own.ActiveStorage, Own.ActiveRaft, [.. Own.Keys.Keys])
     {

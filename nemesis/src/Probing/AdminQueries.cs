@@ -93,13 +93,13 @@ internal sealed record AdminQueries : ProbeFault
     }
 
     /// <summary>
-    /// A node without a snapshot needs its whole log, and the rotation itself is under the former key.
+    /// Without a snapshot since the cutover, a node needs the rotation's entry, which is under the former key.
     /// </summary>
     private static async Task RetireRaftKeyAsync(Prober prober)
     {
         var (scene, _, target, stop) = prober;
         if (await SidecarKeys.ReadAsync(target, stop) is not { RaftCutover: > 0 } sidecar
-            || (await scene.Control.GetPositionAsync(target, prober.Timeout, stop)).Snapshot > 0)
+            || (await scene.Control.GetPositionAsync(target, prober.Timeout, stop)).Snapshot >= sidecar.RaftCutover)
         {
             return;
         }

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Elastickv.Jepsen.Checker.Disks.Audits;
 using Elastickv.Jepsen.Checker.Disks.Replicas;
+using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Checker.Resources;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Harness.Plans;
@@ -39,7 +40,7 @@ internal static class ScenarioNames
         string[] ofRuns =
         [
             "live", ProgressChecker.Title, CompactionChecker.Title, "persistent-errors", "availability",
-            "refusals", "admin", KeyOperationChecker.Title,
+            "refusals", "admin", KeyOperationChecker.Title, ProbeChecker.Title,
             StallChecker.Title, LeakChecker.Title, CollectionChecker.Title,
             ErrorCodeChecker.Title, ShardChecker.Title, CoverageChecker.Title, RolloutChecker.Title,
         ];
