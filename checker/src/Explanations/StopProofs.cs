@@ -45,9 +45,9 @@ internal static partial class StopProofs
         StopProof.SidecarBehindSnapshot => "its sidecar was behind its snapshot",
         StopProof.KeyEntryReplayed => "it had to replay a key change or registration",
         StopProof.NoRegistryRow => "it lacked its row in the writer registry",
-        StopProof.EmptyLog => "its log had no entry",
+        StopProof.EmptyLog => "its log was empty",
         StopProof.ConflictingKeys => "its log has two keys with one id",
-        StopProof.NoEntryAfterSnapshot => "it had acknowledged no entry after its last installed snapshot",
+        StopProof.NoEntryAfterSnapshot => "it lost only a snapshot that it had just installed",
         StopProof.SnapshotAboveCommit => "it took a snapshot above its commit index",
         _ => "a fault made writes to that file fail when it logged the error",
     };
