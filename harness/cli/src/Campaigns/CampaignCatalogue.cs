@@ -25,11 +25,17 @@ internal static class CampaignCatalogue
     /// <summary>The faults under which the gate runs a workload that is not in the usual mix.</summary>
     private const string WorkloadFaults = "kill,pause,partition-leader";
 
+    /// <summary>More workloads in such a run would dilute each other's conflicts.</summary>
+    private const int WorkloadsOfAPlan = 2;
+
     /// <summary>The seconds of such a run.</summary>
     private const int WorkloadTimeLimit = 30;
 
     /// <summary>A run that is late may overrun a budget by a tenth, and must then be removed: 10 minutes in all.</summary>
     public static readonly TimeSpan PullRequestBudget = TimeSpan.FromSeconds(510);
+
+    /// <summary>These only leave data on the disks, so a scenario that has them is enough.</summary>
+    private static readonly ImmutableArray<string> UncontendedWorkloads = ["cold-values", "key-parts"];
 
     /// <summary>The swarm plans of the gate.</summary>
     private static readonly ImmutableArray<ulong> GateSwarmSeeds = [1, 2, 3, 4];
@@ -98,21 +104,24 @@ internal static class CampaignCatalogue
 
     /// <summary>
     /// The same every time, and complete: every scenario, the default rollout, swarm plans, random plans that share the remaining
-    /// faults among them, and a short plan for each remaining workload.
+    /// faults among them, and short plans that share the remaining workloads.
     /// </summary>
     public static CampaignDefinition GateOf(CampaignPlanner planner)
     {
         var random = new CampaignPart { Scenarios = [CampaignPart.Random] };
         var usual = planner.Plan(random).Single().Plan;
+
+        // The scenario of a known issue may end before its faults.
+        var planned = planner.Plan(new CampaignPart()).Where(run => !planner.ShowsKnownIssue(run.Name))
+            .Select(run => run.Plan).Append(usual).ToList();
         var faults = planner.Faults.Except(
-            usual.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name), StringComparer.Ordinal).ToList();
+            planned.SelectMany(plan => plan.Steps).OfType<FaultBeginStep>().Select(step => step.Fault.Name),
+            StringComparer.Ordinal);
         var workloads = WorkloadCatalogue.All.Select(workload => workload.Name)
             .Except(usual.Settings.Workload.Split(','), StringComparer.Ordinal)
+            .Where(name => !UncontendedWorkloads.Contains(name)
+                || !planned.Exists(plan => plan.Settings.Workload.Split(',').Contains(name, StringComparer.Ordinal)))
             .Order(StringComparer.Ordinal);
-
-        // Dealt in turn, because neighbours in the catalogue are alike and the slow ones stand together.
-        var plans = (faults.Count + FaultsOfAPlan - 1) / FaultsOfAPlan;
-        var shares = faults.Index().GroupBy(fault => fault.Index % plans, fault => fault.Item);
         return new CampaignDefinition(
         [
             new(),
@@ -121,12 +130,23 @@ internal static class CampaignCatalogue
             .. usual.Settings.Groups is null ? [random with { Groups = 3 }] : (CampaignPart[])[],
             .. planner.HasPreviousBuild ? [random with { Upgrades = true }] : (CampaignPart[])[],
             new() { Scenarios = [SwarmGenerator.Name], Seeds = GateSwarmSeeds },
-            .. shares.Select(share =>
-                random with { Seeds = [(ulong)share.Key + 2], Faults = string.Join(',', share), SharesFaults = true }),
-            .. workloads.Select(name => random with { Workloads = [name], Faults = WorkloadFaults, TimeLimit = WorkloadTimeLimit }),
+            .. Deal([.. faults], FaultsOfAPlan).Select((share, index) =>
+                random with { Seeds = [(ulong)index + 2], Faults = share, SharesFaults = true }),
+            .. Deal([.. workloads], WorkloadsOfAPlan).Select((mix, index) => random with
+            {
+                Seeds = [(ulong)index + 1],
+                Mix = mix,
+                Faults = WorkloadFaults,
+                TimeLimit = WorkloadTimeLimit,
+            }),
         ])
         { Complete = true };
     }
+
+    /// <summary>Deals names in turn, because neighbours are alike and the slow ones stand together.</summary>
+    private static IEnumerable<string> Deal(List<string> names, int most) => names.Index()
+        .GroupBy(name => name.Index % ((names.Count + most - 1) / most), name => name.Item)
+        .Select(share => string.Join(',', share));
 
     private static IEnumerable<CampaignPart> OtherVariants(CampaignPlanner planner) =>
         from scenario in ScenarioCatalogue.All

@@ -28,7 +28,7 @@ internal sealed class PrintedCommandTests
         var runs = CampaignCatalogue.GateOf(planner).Parts.Concat(CampaignCatalogue.PullRequestOf(planner).Parts)
             .SelectMany(planner.Plan).DistinctBy(run => run.Command).ToList();
 
-        Assert.That(runs, Has.Count.GreaterThan(20));
+        Assert.That(runs, Has.Count.GreaterThan(15));
         foreach (var run in runs)
         {
             var plan = await ReadPlanAsync(await Checkout.SplitAsync(run.Command));
