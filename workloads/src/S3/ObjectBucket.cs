@@ -61,6 +61,8 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
                 stop);
             return null;
         }, cancellationToken);
+        if (completed.Type == OperationType.Ok)
+            await SendLateRequestsAsync(complete, cancellationToken);
 
         // A conflict leaves open whether that attempt completed the upload, so a later refusal proves nothing.
         return completed.Type == OperationType.Fail && tries > 1 ? completed with { Type = OperationType.Info } : completed;
@@ -108,28 +110,43 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
         foreach (var part in parts)
         {
             var number = complete.PartETags.Count + 1;
-            var answer = await RetryOnConflictAsync(() => SendPartAsync(part, number), cancellationToken);
+            var answer = await RetryOnConflictAsync(
+                () => SendPartAsync(complete, part, number, cancellationToken), cancellationToken);
             complete.PartETags.Add(new PartETag(number, answer.ETag));
         }
 
         return null;
-
-        async Task<UploadPartResponse> SendPartAsync(string part, int number)
-        {
-            using var body = new MemoryStream(Encoding.ASCII.GetBytes(part));
-            return await _client.UploadPartAsync(
-                new UploadPartRequest
-                {
-                    BucketName = Bucket,
-                    Key = complete.Key,
-                    UploadId = upload.UploadId,
-                    PartNumber = number,
-                    InputStream = body,
-                    UseChunkEncoding = false
-                },
-                cancellationToken);
-        }
     }
+
+    private async Task<UploadPartResponse> SendPartAsync(
+        CompleteMultipartUploadRequest upload, string part, int number, CancellationToken cancellationToken)
+    {
+        using var body = new MemoryStream(Encoding.ASCII.GetBytes(part));
+        return await _client.UploadPartAsync(
+            new UploadPartRequest
+            {
+                BucketName = Bucket,
+                Key = upload.Key,
+                UploadId = upload.UploadId,
+                PartNumber = number,
+                InputStream = body,
+                UseChunkEncoding = false
+            },
+            cancellationToken);
+    }
+
+    /// <summary>
+    /// A part or an abort that comes after the completion must not change the object. Later reads check that, so the
+    /// answers do not matter.
+    /// </summary>
+    private Task<ObjectAnswer[]> SendLateRequestsAsync(
+        CompleteMultipartUploadRequest upload, CancellationToken cancellationToken) => Task.WhenAll(
+        AskAsync(isRead: false, async stop => (await SendPartAsync(upload, "late", 1, stop)).ETag, cancellationToken),
+        AskAsync(isRead: false, async stop =>
+        {
+            await _client.AbortMultipartUploadAsync(Bucket, upload.Key, upload.UploadId, stop);
+            return null;
+        }, cancellationToken));
 
     private Task<ObjectAnswer> AskAsync(bool isRead, Func<CancellationToken, Task<string?>> ask, CancellationToken cancellationToken) =>
         AwsCall.AskAsync(limit, async stop => new ObjectAnswer(OperationType.Ok, null, await ask(stop)), error => S3Outcome.Of(error, isRead), cancellationToken);

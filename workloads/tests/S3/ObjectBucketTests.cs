@@ -42,6 +42,18 @@ public class ObjectBucketTests
     }
 
     [Test]
+    public async Task A_completed_upload_gets_late_requests_whose_failure_changes_nothing()
+    {
+        using var node = new CutHttpNode(isReset: false, Begun, "", "", "<CompleteMultipartUploadResult/>");
+        await using var bucket = new ObjectBucket(node.Address, Limit);
+
+        var answer = await bucket.UploadAsync("o1", ["x", "y"], CancellationToken.None);
+
+        Assert.That(answer.Type, Is.EqualTo(OperationType.Ok), answer.Error);
+        Assert.That(node.Requests, Is.GreaterThanOrEqualTo(6));
+    }
+
+    [Test]
     public async Task An_upload_that_breaks_off_before_its_completion_has_failed()
     {
         using var node = new CutHttpNode(isReset: false, Begun, "");
