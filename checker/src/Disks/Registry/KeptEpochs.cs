@@ -1,28 +1,60 @@
+using System.Text;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Registry;
 
 /// <summary>
-/// A sidecar is never behind the writer registry: its node would reuse nonces, or refuse to start. A repair raises the
-/// epochs, so only the timeline shows this of a sidecar that the suite has replaced.
+/// A sidecar is never behind the epoch that its node has used: the node would reuse nonces, or refuse to start. A
+/// repair raises the epochs, so only the timeline shows this of a sidecar that the suite has changed.
 /// </summary>
 internal static class KeptEpochs
 {
-    public static IEnumerable<Finding> Check(IEnumerable<RunEvent> timeline) =>
-        from recorded in timeline
-        where recorded is { Data: EpochsKept { Sidecar: not null, Registered: not null }, Nodes: [_] }
-        let kept = (EpochsKept)recorded.Data!
-        from own in kept.Sidecar
-        where kept.Registered.GetValueOrDefault(own.Key) > own.Value
-        select new Finding(
-            "epoch-behind",
-            $"before the suite replaced it, the sidecar of {recorded.Nodes[0]} had epoch {own.Value} under key "
-            + $"{own.Key}, but epoch {kept.Registered[own.Key]} was registered")
+    public static IEnumerable<Finding> Check(IReadOnlyList<RunEvent> timeline) =>
+        (from recorded in timeline
+         where recorded.Nodes.Length == 1
+         from flaw in FindBelowRegistry(recorded).Concat(FindResetByRotation(recorded, timeline))
+         let node = recorded.Nodes[0]
+         select new Finding("epoch-behind", $"before the suite changed it, the sidecar of {node} {flaw.What}")
+         {
+             Node = node,
+             Time = recorded.Time,
+             Key = $"keys.{flaw.Key}.local_epoch",
+         }).DistinctBy(finding => (finding.Node, finding.Key));
+
+    private static IEnumerable<(uint Key, string What)> FindBelowRegistry(RunEvent recorded)
+    {
+        if (recorded.Data is not EpochsKept { Sidecar: { } own, Registered: { } registered })
+            yield break;
+        foreach (var (key, epoch) in own.Where(each => registered.GetValueOrDefault(each.Key) > each.Value))
+            yield return (key, $"had epoch {epoch} under key {key}, but epoch {registered[key]} was registered");
+    }
+
+    /// <summary>
+    /// A new storage key gets the node's current epoch (spec §4.5). The registry cannot show that it did not, if the
+    /// node stopped before it registered under that key.
+    /// </summary>
+    private static IEnumerable<(uint Key, string What)> FindResetByRotation(
+        RunEvent recorded, IReadOnlyList<RunEvent> timeline)
+    {
+        if (recorded.Data is not SidecarKept kept)
+            yield break;
+        var file = DiskFile.Of(SidecarReader.FileName, Encoding.UTF8.GetBytes(kept.Content));
+        if (SidecarReader.Read(file, out _) is not { ActiveStorage: var active } sidecar
+            || !sidecar.Keys.TryGetValue(active, out var key) || key.LocalEpoch > 0)
         {
-            Node = recorded.Nodes[0],
-            Time = recorded.Time,
-            Key = $"keys.{own.Key}.local_epoch",
-        };
+            yield break;
+        }
+
+        var used = sidecar.Keys.Values.Max(other => other.Purpose == KeyPurpose.Storage ? other.LocalEpoch : 0);
+        var isFromRepair = NotedSidecar.In(timeline, RunNote.SidecarRebuilt).Any(rebuilt =>
+            rebuilt.Happened.Time < recorded.Time && rebuilt.Happened.Nodes.Contains(recorded.Nodes[0])
+            && rebuilt.Epochs.ContainsKey(active));
+        if (used > 0 && !isFromRepair)
+            yield return (active, $"had epoch 0 under the new storage key {active}, after epoch {used} under another");
+    }
 }

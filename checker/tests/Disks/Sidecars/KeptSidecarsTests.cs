@@ -66,6 +66,20 @@ public sealed class KeptSidecarsTests
         return string.Join(' ', findings.Where(finding => !finding.IsDoubt).Select(finding => finding.Kind));
     }
 
+    [TestCase("1", 0, ExpectedResult = "keys.3.local_epoch")]
+    [TestCase("1", 8, ExpectedResult = "")]
+    [TestCase("2", 0, ExpectedResult = "")]
+    public string A_repair_does_not_hide_a_storage_rotation_that_reset_the_epoch(string usedKey, int newEpoch)
+    {
+        using var content = SidecarFile.Of(new ForgedCluster()["n2"].Image("final"))!.Open();
+        var sidecar = JsonNode.Parse(content)!;
+        foreach (var (id, key) in sidecar["keys"]!.AsObject())
+            key!["local_epoch"] = id == usedKey ? 8 : newEpoch;
+        var kept = RunEvent.Of(1, RunEventKind.Note, "", ["n2"], new SidecarKept(sidecar.ToJsonString(), 0));
+
+        return string.Join(' ', KeptEpochs.Check([kept]).Select(finding => finding.Key));
+    }
+
     private RunVerdict Check(ForgedCluster cluster, EventData data) => RunVerdict.Judge(
         cluster.Run() with { Timeline = [RunEvent.Of(1, RunEventKind.Note, "", ["n2"], data), _healed] },
         [new SidecarChecker()],
