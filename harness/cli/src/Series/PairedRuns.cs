@@ -133,7 +133,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         _ when Interruption is not null && (Open.Any() || _base.Count < repeat) => (Verdict.Unknown, Interruption),
         _ when Open.FirstOrDefault(IsOutOfReach) is { } open =>
             (Verdict.Unknown, $"the base does not reach {open.Cause.FindMissing(_base[^1]).First()}"),
-        { Verdict: Verdict.Unknown } => (Verdict.Unknown, $"{_base.Count + _candidate.Count} runs are too few to decide"),
+        { Verdict: Verdict.Unknown } =>
+            (Verdict.Unknown, $"{_base.Count + _candidate.Count} runs are too few to decide"),
         _ when _candidate.Exists(run => run.HasHung) =>
             (Verdict.Unknown, "a node of the candidate hung when it was started"),
         null => (Verdict.Valid, "no violation was found, and no fix is proven"),

@@ -73,6 +73,8 @@ internal sealed record RunSample(
     /// <summary>The verdict, and the causes that are not accepted.</summary>
     public override string ToString()
     {
+        if (Verdict == Verdict.Valid && !Symptoms.IsEmpty)
+            return "only known issues";
         var causes = Symptoms.Where(one => !one.IsAccepted && !one.IsConsequence).Select(one => one.Signature);
         return $"{VerdictName.Of(Verdict)}{(Verdict == Verdict.Invalid ? $": {string.Join("; ", causes)}" : "")}";
     }

@@ -9,7 +9,7 @@ public enum OutcomeReason
     /// <summary>Valid: every violation is an accepted known issue.</summary>
     OnlyKnownIssues,
 
-    /// <summary>Valid: an accepted bug prevented checks that other runs of the campaign or comparison decided.</summary>
+    /// <summary>Valid: an accepted bug prevented checks that other runs decided.</summary>
     DecidedElsewhere,
 
     /// <summary>Valid: the build is no worse than its base.</summary>
