@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Causes.GoRuntime;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Resources;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Containers;
@@ -34,6 +35,7 @@ public sealed class GoNodeTests(string driver)
         await using var cluster = await CreateClusterAsync();
         await cluster.StartAsync(default);
         var (n1, n2) = (cluster.Nodes[0], cluster.Nodes[1]);
+        var checkpoints = await Task.WhenAll(LeakAsync(n1), LeakAsync(n2));
         await FakeCluster.SayAsync(n1.Redis, "renew first");
         await FakeCluster.SayAsync(n2.Redis, "expire first");
         await Task.WhenAll(cluster.Nodes.Select(async node =>
@@ -49,6 +51,7 @@ public sealed class GoNodeTests(string driver)
         {
             History = new History([]),
             Nodes = [n1.Id, n2.Id],
+            Timeline = [.. checkpoints.SelectMany(events => events)],
             Disks =
                 [.. await Task.WhenAll(cluster.Nodes.Select(node => node.CaptureAsync(CaptureLabel.Final, default)))],
         };
@@ -100,11 +103,40 @@ public sealed class GoNodeTests(string driver)
         Assert.That(functions, Does.Match(@"renew\s+100.0%").And.Match(@"deadlock\s+0.0%"));
     }
 
+    [Test]
+    public void Leaks_are_causes_with_the_stacks_that_grew_and_their_profiles_are_kept()
+    {
+        var causes = FindCauses([new LeakChecker().Check(_run, default)]);
+
+        Assert.That(
+            causes.Select(cause => cause.Signature),
+            Is.EqualTo(["memory-leak: main.leak", "goroutine-leak: main.hold", "descriptor-leak"]));
+        Assert.That(causes.Select(cause => cause.Nodes.Length), Is.All.EqualTo(2));
+        Assert.That(causes[1].Stacks[0].Frames[0], Does.StartWith("main.hold (node.go:"));
+        Assert.That(File.ReadAllBytes(_folder.At("run", "profiles/n2/7/heap.pb.gz"))[..2], Is.EqualTo([0x1f, 0x8b]));
+    }
+
+    /// <summary>The second container is read as if it were on another machine.</summary>
+    private static async Task<List<RunEvent>> LeakAsync(INode node)
+    {
+        if (node is { Id: "n2", Meter: ContainerMeter container })
+            container.IsRemote = true;
+        var checkpoints = new List<RunEvent>();
+        for (var cycle = 0; cycle < 7; cycle++)
+        {
+            await FakeCluster.SayAsync(node.Redis, "leak");
+            var measured = await node.Meter!.TakeCheckpointAsync(default);
+            checkpoints.Add(RunEvent.Of(0, RunEventKind.Note, "", [node.Id], measured!));
+        }
+
+        return checkpoints;
+    }
+
     /// <summary>The causes as they are read back from <c>verdict.json</c>.</summary>
     private ImmutableArray<Cause> FindCauses(ImmutableArray<CheckResult> results)
     {
         using var file = new MemoryStream();
-        var causes = GoReports.AddStacks(_run, CauseFinder.Find(_run, results));
+        var causes = LeakChecker.AddStacks(_run, GoReports.AddStacks(_run, CauseFinder.Find(_run, results)));
         VerdictFile.Write(new RunVerdict(results) { Causes = causes }, file);
         file.Position = 0;
         return VerdictFile.Read(file, "verdict.json").Causes;

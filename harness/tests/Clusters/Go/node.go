@@ -10,6 +10,8 @@ import (
 	"os/signal"
 	"regexp"
 	"runtime"
+	"runtime/pprof"
+	"strings"
 	"sync"
 	"syscall"
 )
@@ -54,6 +56,52 @@ var waiting = regexp.MustCompile(`\[(semacquire|sync\.Mutex\.Lock)`)
 
 func (s *store) apply() { s.mutex.Lock() }
 
+// leak leaves behind five goroutines, each with a descriptor and a buffer.
+func leak() {
+	var started sync.WaitGroup
+	for i := 0; i < 5; i++ {
+		started.Add(1)
+		go hold(make([]byte, 2<<20), &started)
+	}
+	started.Wait()
+}
+
+func hold(buffer []byte, started *sync.WaitGroup) {
+	syscall.Dup(2)
+	started.Done()
+	<-make(chan bool)
+	runtime.KeepAlive(buffer)
+}
+
+var profileRequest = regexp.MustCompile(`^GET /debug/pprof/(heap|goroutine)\?`)
+
+// profile serves the runtime's profiles without net/http, which takes long to compile.
+func profile(client net.Conn) {
+	defer client.Close()
+	request := ""
+	for lines := bufio.NewScanner(client); lines.Scan() && lines.Text() != ""; {
+		request += lines.Text() + "\n"
+	}
+	name, token := profileRequest.FindStringSubmatch(request), option("--pprofToken")
+	if name == nil || token != "" && !strings.Contains(request, "Authorization: Bearer "+token+"\n") {
+		return
+	}
+	if strings.Contains(request, "gc=1") {
+		runtime.GC()
+	}
+	fmt.Fprint(client, "HTTP/1.0 200 OK\r\n\r\n")
+	pprof.Lookup(name[1]).WriteTo(client, strings.Count(request, "debug=1"))
+}
+
+func option(name string) string {
+	for i, argument := range os.Args {
+		if argument == name {
+			return os.Args[i+1]
+		}
+	}
+	return ""
+}
+
 func (s *store) answer(client net.Conn) {
 	defer client.Close()
 	line, _, _ := bufio.NewReader(client).ReadLine()
@@ -62,6 +110,8 @@ func (s *store) answer(client net.Conn) {
 		race(s.renew, s.expire)
 	case "expire first":
 		race(s.expire, s.renew)
+	case "leak":
+		leak()
 	case "hang":
 		signal.Ignore(syscall.SIGTERM)
 		s.deadlock()
@@ -69,12 +119,12 @@ func (s *store) answer(client net.Conn) {
 	fmt.Fprintln(client, "done")
 }
 
-func (s *store) serve(address string) {
+func serve(address string, answer func(net.Conn)) {
 	listener, err := net.Listen("tcp", address)
 	for err == nil {
 		var client net.Conn
 		if client, err = listener.Accept(); err == nil {
-			go s.answer(client)
+			go answer(client)
 		}
 	}
 	log.Fatal(err)
@@ -82,16 +132,15 @@ func (s *store) serve(address string) {
 
 func main() {
 	if os.Args[len(os.Args)-1] == "--help" {
+		fmt.Fprintln(os.Stderr, "  -pprofAddress string\n  -pprofToken string")
 		os.Exit(2)
 	}
 	log.Print("starting")
 	stop := make(chan os.Signal, 1)
 	signal.Notify(stop, syscall.SIGTERM)
 	s := new(store)
-	for i, argument := range os.Args {
-		if argument == "--address" || argument == "--redisAddress" {
-			go s.serve(os.Args[i+1])
-		}
-	}
+	go serve(option("--pprofAddress"), profile)
+	go serve(option("--address"), s.answer)
+	go serve(option("--redisAddress"), s.answer)
 	<-stop
 }
