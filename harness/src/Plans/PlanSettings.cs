@@ -8,12 +8,12 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>How large a run is.</summary>
+/// <summary>The cluster, load and options of a run.</summary>
 public sealed record PlanSettings
 {
     public required int Nodes { get; init; }
 
-    /// <summary>How long clients work while things go wrong, in seconds. A run that falls behind may take half as much again; what is then not done is dropped, and that is told.</summary>
+    /// <summary>How long faults are injected. Steps not begun after 2.5 times as long are dropped.</summary>
     public required TimeSpan TimeLimit { get; init; }
 
     /// <summary>Operations per second that all workers together aim at.</summary>
@@ -33,7 +33,7 @@ public sealed record PlanSettings
     /// <summary>The kinds of faults that the plan was asked for.</summary>
     public required ImmutableArray<string> Faults { get; init; }
 
-    /// <summary>Whether a plan that is made from a seed has what belongs there behind every step of the rollout, and not only somewhere; see <see cref="Fault.PlanBehindStep"/>.</summary>
+    /// <summary>Whether each rollout step is followed by the episodes of <see cref="Fault.PlanBehindStep"/>.</summary>
     public bool EveryPhase { get; init; }
 
     /// <summary>
@@ -106,7 +106,7 @@ public sealed record PlanSettings
     /// <summary>The workarounds that known issues ask for, to read their plan constraints.</summary>
     internal IEnumerable<WorkaroundHooks> Workarounds => WorkaroundCatalogue.Create(Avoid);
 
-    /// <summary>The same for those who start nodes.</summary>
+    /// <summary>The settings that a driver turns into flags and variables.</summary>
     [JsonIgnore]
     public NodeTuning Tuning => new()
     {

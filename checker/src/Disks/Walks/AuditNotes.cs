@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Walks;
 /// What one disk checker gathers: violations, doubts and counts. Of each kind of finding on a node only the first are kept;
 /// the rest are counted, so that a disk full of them gives a report that can be read.
 /// </summary>
-/// <param name="checker">Whose result they make; nobody's where another checker tells what there is to tell.</param>
+/// <param name="checker">The name of the result; empty if another checker reports these findings.</param>
 /// <param name="listsAll">Whether to keep every finding, up to <see cref="MostFindings"/> of a kind.</param>
 internal sealed class AuditNotes(string checker = "", bool listsAll = false)
 {
@@ -43,7 +43,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     }
 
     /// <summary>
-    /// A violation that is told once for each key of a node, whatever the number of captures and values that show it: who asks for the cause must see all keys. The rest are counted.
+    /// Keeps one violation for each key of a node, because grouping into causes needs every key. The rest are counted.
     /// </summary>
     public void ViolationOfKey(string kind, string node, string key, Func<Finding> describe)
     {
@@ -66,7 +66,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
             Doubt(describe(kind));
     }
 
-    /// <summary>Things that cannot be opened, for their key cannot be had: told once for each key, for it is the same of all.</summary>
+    /// <summary>Records, once for each key, that data cannot be checked because its key is unavailable.</summary>
     public void KeyNotKnown(DiskImage image, string file, string what, uint keyId)
     {
         if (_keysNotKnown.Add((image, what, keyId)))
@@ -96,7 +96,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     public void Unsupported(string feature, string why) =>
         _notTested.Add(new Untested(UntestedReason.Unsupported, feature, why));
 
-    /// <summary>Looks at something of which it is known only afterwards whether it is damaged: then nothing that was found in it is a violation, but all of it damage.</summary>
+    /// <summary>Checks a file before its checksum is known. If it is damaged, its findings are inconclusive.</summary>
     /// <param name="look">Finds violations and doubts.</param>
     /// <param name="isIntact">Asked only if there were violations.</param>
     public void Provisionally(Action look, Func<bool> isIntact)

@@ -7,8 +7,9 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>
-/// Something that goes wrong and is put right again. One file holds everything about it, and a line in a catalogue makes it known everywhere. What can be set are its parameters: they stand in a plan.
-/// What nodes do about it is evidence and no exception; <see cref="EndAsync"/> must be safe to call even when <see cref="BeginAsync"/> broke off.
+/// A fault that can be injected and healed. Its settable properties are its parameters, and are stored in plans.
+/// How a node reacts is recorded as evidence and never thrown. <see cref="EndAsync"/> must be safe to call even if
+/// <see cref="BeginAsync"/> did not finish.
 /// </summary>
 public abstract record Fault
 {
@@ -18,7 +19,7 @@ public abstract record Fault
     /// <summary>What it is done to, such as <c>nodes</c>: <c>--faults</c> takes a whole group, too.</summary>
     public abstract string Group { get; }
 
-    /// <summary>One line for those who choose.</summary>
+    /// <summary>Its description in the help and the manual.</summary>
     public abstract string Summary { get; }
 
     /// <summary>What it does to a cluster. The flags below follow from it, so a new fault need not set them.</summary>
@@ -89,7 +90,7 @@ public abstract record Fault
     /// <summary>Whether its nodes get back only with the help of a working cluster.</summary>
     internal bool NeedsCluster => WipesNodes || (NeedsEncryption && RestartsNodes);
 
-    /// <summary>Whom it hurts, in symbols; see <see cref="FaultTarget"/>.</summary>
+    /// <summary>The nodes that it targets, by id or role; see <see cref="FaultTarget"/>.</summary>
     [JsonPropertyOrder(-1)]
     public ImmutableArray<string> Targets { get; init; } = [];
 
@@ -122,11 +123,12 @@ public abstract record Fault
     /// <summary>Whether a generated plan with these settings may choose it without being asked by name.</summary>
     public virtual bool IsUsualWith(PlanSettings settings) => true;
 
-    /// <summary>How a random plan has it.</summary>
+    /// <summary>Draws its targets, parameters and duration for a random plan.</summary>
     public abstract Episode PlanEpisode(Chance chance);
 
     /// <summary>
-    /// An episode that it makes with others of the wanted faults and that finds more than either alone; null if there is none. It takes the place of the first usual one, and comes again if there is time.
+    /// A combination with other wanted faults that finds more than each alone; null if there is none. It replaces the
+    /// first ordinary episode, and is repeated if there is time.
     /// </summary>
     public virtual Episode? PlanTogether(Chance chance, ImmutableArray<Fault> wanted) => null;
 
@@ -134,17 +136,17 @@ public abstract record Fault
     public virtual bool InEveryPlan => false;
 
     /// <summary>
-    /// How a random plan has it behind every step of the rollout from <see cref="After"/> on, and not only somewhere: what a step has spoilt shows only then. Null for a fault that the plan
-    /// has wherever there is room.
+    /// The episode that follows every rollout step from <see cref="After"/> on, to expose damage that the step did.
+    /// Null for a fault that may be planned at any time.
     /// </summary>
     public virtual Episode? PlanBehindStep(Chance chance) => null;
 
     /// <summary>What must be observed for it to count as tested: all of these. A fault without any never counts.</summary>
     public virtual ImmutableArray<Witness> Witnesses() => [];
 
-    /// <summary>Does the harm. Returns what is worth telling, or null.</summary>
+    /// <summary>Injects the fault. Returns a note for the timeline, or null.</summary>
     public abstract Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken);
 
-    /// <summary>Undoes it. Returns what is worth telling, or null.</summary>
+    /// <summary>Heals the fault. Returns a note for the timeline, or null.</summary>
     public abstract Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken);
 }

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>A mistake of the database that somebody has reported already: it is told by its name, and nothing else is.</summary>
+/// <summary>An entry for a reported bug: how to recognize it, and how other runs get past it.</summary>
 /// <param name="Id">What people call it.</param>
 /// <param name="Link">Where it is discussed.</param>
 public sealed record KnownIssue(string Id, string Link)
@@ -16,7 +16,7 @@ public sealed record KnownIssue(string Id, string Link)
     /// <summary>What the bug is, for a person.</summary>
     public string? Summary { get; init; }
 
-    /// <summary>The evidence that it explains. If there is any, what its causes look like accepts nothing.</summary>
+    /// <summary>The evidence that it explains. If there is any, a matching symptom is not enough.</summary>
     [JsonPropertyName("explains")]
     public ImmutableArray<IssueExplanation> Explanations { get; init; } = [];
 
@@ -41,7 +41,7 @@ public sealed record KnownIssue(string Id, string Link)
     /// <summary>The <see cref="Cause.Consequences"/> that are accepted with it. Any other keeps a run invalid.</summary>
     public ImmutableArray<string> Consequences { get; init; } = [];
 
-    /// <summary>The scenario that shows it: where that is run and the issue does not show, it may be mended.</summary>
+    /// <summary>The scenario that reproduces it. If it does not show there, it may be fixed.</summary>
     public string? Scenario { get; init; }
 
     /// <summary>The mechanism of its causes, as <c>verdict.json</c> has it; null for any.</summary>
@@ -108,7 +108,7 @@ public sealed record KnownIssue(string Id, string Link)
         return string.Join('\n', subject.Node, subject.Commit, subject.Digest, $"driver {subject.Driver}", subject.IsNamed ? option : null);
     }
 
-    /// <summary>Takes a time that grows with the text only, whatever somebody wrote.</summary>
+    /// <summary>Compiles a user's pattern so that matching takes linear time.</summary>
     /// <exception cref="ArgumentException">It is no regular expression.</exception>
     /// <exception cref="NotSupportedException">It looks ahead or back.</exception>
     internal static Regex Pattern(string pattern) => new(pattern, RegexOptions.NonBacktracking, Timeout.InfiniteTimeSpan);
