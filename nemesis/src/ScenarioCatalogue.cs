@@ -82,6 +82,10 @@ public static class ScenarioCatalogue
         new ReadableKeys(),
         new Leaks(),
         new Soak(),
+        new RolloutGuards(),
+        new StartGuards(),
+        new EditedFiles(),
+        new OperatorCommands(),
     ];
 
     /// <summary>Those that a campaign runs without being given their names.</summary>

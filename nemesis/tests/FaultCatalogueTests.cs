@@ -11,7 +11,7 @@ public class FaultCatalogueTests : FaultFixture
     [Test]
     public async Task Every_fault_leaves_the_cluster_as_it_found_it()
     {
-        foreach (var each in FaultCatalogue.All.Where(fault => fault.ObstacleWith(PlanSample.Settings) is null))
+        foreach (var each in FaultScenes.InMemory.Where(fault => fault.ObstacleWith(PlanSample.Settings) is null))
         {
             var fault = On("n2", each);
             await BeginAsync(fault);
@@ -37,6 +37,15 @@ public class FaultCatalogueTests : FaultFixture
     private static readonly Dictionary<string, string> ByDefect = new()
     {
         ["pause"] = "stale-leader",
+        ["partial-flags"] = "rollout-guards",
+        ["invalid-bootstrap"] = "rollout-guards",
+        ["absent-member"] = "rollout-guards",
+        ["halting-call"] = "halting-call",
+        ["trial-starts"] = "start-guards",
+        ["edit-rows"] = "edited-files",
+        ["operator-step"] = "operator-commands",
+        ["admin-queries"] = "operator-commands",
+        ["optional-features"] = "operator-commands",
         ["kill-catching-up"] = "kill-in-backlog",
         ["make-leader"] = "rotation-overtakes-registration",
         ["overtake-snapshot"] = "snapshot-overtaken",

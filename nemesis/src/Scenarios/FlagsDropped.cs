@@ -24,6 +24,7 @@ public sealed class FlagsDropped : Scenario
         new(
             "An encrypted node started without its encryption flags refuses to start and changes no file.",
             ["refusals", "canary-scan"]),
+        new("Each refusal has its own reason.", ["probes"]),
     ];
 
     public override void Write(Script script)

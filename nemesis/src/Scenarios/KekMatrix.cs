@@ -22,6 +22,7 @@ public sealed class KekMatrix : Scenario
     public override ImmutableArray<Expectation> Expects =>
     [
         new("A node with a wrong or insecure KEK file refuses to start and changes no file.", ["refusals"]),
+        new("Each refusal has its own reason.", ["probes"]),
     ];
 
     public override void Write(Script script)

@@ -22,6 +22,7 @@ public sealed class OlderSidecar : Scenario
     public override ImmutableArray<Expectation> Expects =>
     [
         new("A node refuses to start if its sidecar lacks a rollout step that it has applied.", ["refusals"]),
+        new("Each refusal has its own reason.", ["probes"]),
     ];
 
     public override void Write(Script script)

@@ -22,6 +22,7 @@ public sealed class SidecarMatrix : Scenario
     public override ImmutableArray<Expectation> Expects =>
     [
         new("A node with an invalid sidecar refuses to start and changes no file.", ["refusals"]),
+        new("Each refusal has its own reason.", ["probes"]),
     ];
 
     public override void Write(Script script)

@@ -17,11 +17,12 @@ public sealed class WipedSidecar : Scenario
         "In every phase from the bootstrap on, deletes a node's keys.json. The node must refuse to start until the "
         + "file is rebuilt.";
 
-    public override ImmutableArray<string> Ids => ["D-84", "D-87", "D-94", "D-95", "D-102"];
+    public override ImmutableArray<string> Ids => ["D-84", "D-87", "D-94", "D-95"];
 
     public override ImmutableArray<Expectation> Expects =>
     [
         new("A node whose sidecar is missing refuses to start until the sidecar is rebuilt.", ["refusals"]),
+        new("Each refusal has its own reason.", ["probes"]),
     ];
 
     public override void Write(Script script)

@@ -35,6 +35,10 @@ internal static class UpstreamNodeDefects
         new OldRegistrationRetried(),
         new RestoreRefused(),
         new LeaseKeptInTransfer(),
+        new CapableWithoutFlag(),
+        new HaltingCallsProposed(),
+        new LoggedCutoverUnchecked(),
+        new CollidingMembersUnchecked(),
     ];
 
     /// <summary>Bugs that no scenario is sure to show. Their names are their U-numbers.</summary>
