@@ -92,12 +92,13 @@ internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOpti
         if (against is not null && File.Exists(against) != (driver == Driver.Process))
             throw new BadInputException($"--against {against} must be an image with --image, and else a file.");
         var other = against is null ? null : Subjects.Name(driver, against, against, commit: null);
-        return new CostRequest(Subjects.Name(driver, binary, image, commit: null), other, _setup.Read(parsed))
+        var request = new CostRequest(Subjects.Name(driver, binary, image, commit: null), other, _setup.Read(parsed));
+        return request with
         {
             Duration = parsed.GetValue(_duration) is { } text
                 ? Budget.Parse(text, _duration.Name)
                 : CostRequest.DefaultDuration,
-            Measures = (parsed.GetValue(_budgets) ?? []).Aggregate(CostMeasure.Defaults, SetBudget),
+            Measures = (parsed.GetValue(_budgets) ?? []).Aggregate(request.Measures, SetBudget),
         };
     }
 

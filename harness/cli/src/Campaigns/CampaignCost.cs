@@ -25,7 +25,7 @@ internal sealed class CampaignCost(string name, CampaignOrder order, RunSubject?
         return name switch
         {
             _ when order.Shard.Number < order.Shard.Count => null,
-            CampaignCatalogue.PullRequest when against is not null => overhead with { Base = against },
+            CampaignCatalogue.PullRequest when against is not null => new(subject.Node, against, overhead.Setup),
             _ when overhead.Settings.Unencrypted => null,
             CampaignCatalogue.Gate => overhead,
             CampaignCatalogue.Nightly when order.Budget >= MinNightlyBudget => overhead,

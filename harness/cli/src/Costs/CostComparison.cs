@@ -22,7 +22,7 @@ internal sealed class CostComparison(CostRequest request, TextWriter output)
         await MeasureAsync(stop);
         if (_report.Status == BudgetStatus.Exceeded)
         {
-            await output.WriteLineAsync("A budget seems exceeded. Measuring again on new clusters to confirm it.");
+            await output.WriteLineAsync($"So far, {_report.Describe()}. Confirming that on new clusters.");
             await MeasureAsync(stop);
         }
 

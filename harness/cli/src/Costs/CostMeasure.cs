@@ -10,7 +10,7 @@ internal sealed record CostMeasure(
     private const string Rate = "ops/s";
     private const string Cpu = "cpu-us/op";
 
-    /// <summary>With the budgets of elastickv's encryption design.</summary>
+    /// <summary>With the budgets of elastickv's encryption design, which are all about writes.</summary>
     public static ImmutableArray<CostMeasure> Defaults { get; } =
     [
         new("write-throughput", CostLoad.Write, Rate, PerSecond, 10),
@@ -19,9 +19,13 @@ internal sealed record CostMeasure(
         new("write-cpu", CostLoad.Write, Cpu, CpuPerOperation),
         new("small-write-throughput", CostLoad.SmallWrite, Rate, PerSecond, 5),
         new("small-write-cpu", CostLoad.SmallWrite, Cpu, CpuPerOperation),
-        new("read-throughput", CostLoad.Read, Rate, PerSecond, 10),
+        new("read-throughput", CostLoad.Read, Rate, PerSecond),
         new("read-cpu", CostLoad.Read, Cpu, CpuPerOperation),
     ];
+
+    /// <summary>A change may not slow down reads either.</summary>
+    public static ImmutableArray<CostMeasure> ForChanges { get; } =
+        [.. Defaults.Select(one => one is { Load: CostLoad.Read, Unit: Rate } ? one with { Budget = 10 } : one)];
 
     public bool HigherIsBetter => Unit == Rate;
 

@@ -22,7 +22,8 @@ internal sealed record CostRequest(RunSubject Node, RunSubject? Base, Overrides 
 
     public int ValueBytes { get; init; } = 1024;
 
-    public ImmutableArray<CostMeasure> Measures { get; init; } = CostMeasure.Defaults;
+    public ImmutableArray<CostMeasure> Measures { get; init; } =
+        Base is null ? CostMeasure.Defaults : CostMeasure.ForChanges;
 
     /// <summary>Snapshots are rare, because one cluster would write them during the other's turn.</summary>
     public PlanSettings Settings => Setup.ApplyTo(RandomPlans.Defaults with { SnapshotCount = 200_000 });
