@@ -31,6 +31,7 @@ internal static class RootHelp
             ("known-issue", "Add a bug to your list of known issues"),
             ("judge", "Check a stored run again"),
             ("merge", "Combine the shards of a campaign"),
+            ("coverage", "List the code that no run executed"),
             ("trends", "Show causes, flaky scenarios and speed over time"),
         ]),
         ("Check files without a cluster",
