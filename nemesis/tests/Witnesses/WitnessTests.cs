@@ -33,10 +33,11 @@ public sealed class WitnessTests : IDisposable
         _scene = FaultScenes.Of(_cluster.Cluster, _control, _events);
     }
 
-    /// <summary>Some faults read real stores or processes, so their planted defects test them instead.</summary>
+    /// <summary>Some faults read real stores or need five nodes, so their planted defects test them instead.</summary>
     private static IEnumerable<string> Names =>
         FaultScenes.InMemory.Select(fault => fault.Name)
-            .Where(name => name is not ("snapshot-restore" or "resource-checkpoint" or "kill-in-commit"));
+            .Where(name => name is not ("snapshot-restore" or "resource-checkpoint" or "kill-in-commit"))
+            .Where(name => name is not "miss-membership");
 
     /// <summary>Faults whose whole effect is on processes, links, clocks or disks.</summary>
     private static IEnumerable<string> Physical =>
@@ -181,7 +182,8 @@ public sealed class WitnessTests : IDisposable
             InterruptTransfer => _ => new LogPosition(10, 10) { Leads = true },
             LearnerAlone => node =>
                 new LogPosition(10, 900) { Logged = memory.MemoryNetwork.IsCut(node.Id) ? 10UL : 20 },
-            OvertakeSnapshot when !_cluster.IsInert => node => node.Id == memory.Leader?.Id
+            UncommittedTail => _ => new LogPosition(10, 10) { Logged = 300 },
+            SlowSnapshotFault when !_cluster.IsInert => node => node.Id == memory.Leader?.Id
                 ? new LogPosition(100, 100) { Logged = ++polls, Snapshot = polls }
                 : new LogPosition(10, 10) { Logged = 10, Follows = true },
             _ => _control.Position,

@@ -68,4 +68,13 @@ public enum Effect
 
     /// <summary>A node had rewritten so many values, and had not finished.</summary>
     RewriteUnderWay,
+
+    /// <summary>The connections of a follower were reset after so many bytes of its snapshot.</summary>
+    SnapshotBroken,
+
+    /// <summary>A leader that was cut off had so many uncommitted entries.</summary>
+    UncommittedTail,
+
+    /// <summary>A follower installed a snapshot that covered a membership change which it had missed.</summary>
+    MembershipMissed,
 }

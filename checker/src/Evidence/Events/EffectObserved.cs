@@ -31,6 +31,9 @@ public sealed record EffectObserved(Effect Effect, long Count) : EventData
         Effect.LearnerAhead => $"entries that the learner had, and no quorum: {Count}",
         Effect.KilledInCommit => $"locks of prepared transactions: {Count}",
         Effect.RewriteUnderWay => $"values that an unfinished rewrite had reached: {Count}",
+        Effect.SnapshotBroken => $"the transfer of a snapshot was reset after {Count} bytes",
+        Effect.UncommittedTail => $"uncommitted entries in its log: {Count}",
+        Effect.MembershipMissed => "a follower got a membership change through a snapshot",
         _ => "it was killed after its first snapshot",
     };
 }

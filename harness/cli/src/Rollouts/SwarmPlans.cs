@@ -41,6 +41,7 @@ internal sealed class SwarmPlans
             StandingWorkloads = [ColdValuesWorkload.Kind.Name],
             NeedRightClocks = [.. WorkloadCatalogue.All.Where(kind => kind.NeedsRightClocks).Select(kind => kind.Name)],
             UnimplementedCalls = node.Profile.UnimplementedCalls,
+            Flags = node.Profile.Flags,
             SecondKek = isEverything ? faults.OfType<NewKek>().FirstOrDefault(IsPossible) : null,
             OnlyNextKek = new NewKek { Alone = true },
             MakeLeader = isEverything ? faults.Named("make-leader") : null,

@@ -4,6 +4,8 @@ using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
@@ -39,7 +41,12 @@ internal sealed class SwarmCoverageTests
             Assert.That(
                 FaultCatalogue.All.Where(fault => fault.ObstacleOn(Able) is null).Select(fault => fault.Name)
                     .Except(settings.SelectMany(one => one.Faults)),
-                Is.EquivalentTo(["corrupt", "disk-rollback"]));
+                Is.EquivalentTo(
+                [
+                    "corrupt", "disk-rollback", "resource-checkpoint", "partial-flags", "invalid-bootstrap",
+                    "absent-member", "halting-call", "trial-starts", "edit-rows", "operator-step", "admin-queries",
+                    "optional-features",
+                ]));
             Assert.That(
                 WorkloadCatalogue.All.Select(kind => kind.Name)
                     .Except(settings.SelectMany(one => one.Workload.Split(','))),
@@ -69,6 +76,30 @@ internal sealed class SwarmCoverageTests
     }
 
     [Test]
+    public void Compression_is_asked_for_only_where_the_node_has_the_flag([Values] bool hasFlag)
+    {
+        var node = Support with { Profile = new NodeProfile { Flags = hasFlag ? ["encryption-compress"] : [] } };
+        var swarms = new SwarmPlans(FaultNames.Everything, Driver.Process, Able, node, FaultCatalogue.All);
+
+        var arguments = Enumerable.Range(10_000, 40)
+            .SelectMany(seed => swarms.Generate((ulong)seed, RandomPlans.Defaults).Settings.NodeArgs);
+
+        Assert.That(arguments.Any(), Is.EqualTo(hasFlag));
+    }
+
+    [Test]
+    public void Faults_that_are_drawn_last_leave_the_plans_of_small_seeds_alone([Range(1, 8)] int seed)
+    {
+        var released = FaultCatalogue.All.RemoveAll(fault => fault.Traits.HasFlag(FaultTraits.DrawnLast));
+
+        var plans = new[] { released, FaultCatalogue.All }
+            .Select(faults => new SwarmPlans(FaultNames.Everything, Driver.Process, Able, Support, faults))
+            .Select(swarms => PlanFile.Bytes(swarms.Generate((ulong)seed, RandomPlans.Defaults))).ToList();
+
+        Assert.That(plans[1], Is.EqualTo(plans[0]));
+    }
+
+    [Test]
     public void A_slow_rewrite_meets_a_rotation_and_is_then_finished()
     {
         var swarms = new SwarmPlans(FaultNames.Everything, Driver.Process, Able, Support, FaultCatalogue.All);
@@ -87,6 +118,9 @@ internal sealed class SwarmCoverageTests
     [TestCase("kill-catching-up")]
     [TestCase("kill-in-commit")]
     [TestCase("overtake-snapshot")]
+    [TestCase("break-snapshot")]
+    [TestCase("uncommitted-tail")]
+    [TestCase("miss-membership")]
     [TestCase("snapshot-restore")]
     [TestCase("key-service-outage")]
     public void A_named_fault_gets_a_cluster_that_suits_it(string name)

@@ -46,4 +46,7 @@ public enum FaultTraits
 
     /// <summary>It cuts only some links of its nodes, which can then still disturb the others.</summary>
     CutsSomeLinks = 1 << 13,
+
+    /// <summary>Swarm plans draw it after everything else, so that it changes none of a seed's other faults.</summary>
+    DrawnLast = 1 << 14,
 }

@@ -15,6 +15,9 @@ public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<str
     /// <summary>The admin calls that the node lacks.</summary>
     public ImmutableSortedSet<string> UnimplementedCalls { get; init; } = [];
 
+    /// <summary>The flags that the node has, without dashes.</summary>
+    public ImmutableSortedSet<string> Flags { get; init; } = [];
+
     /// <summary>The fault that gives a node the next KEK beside its own; null if the node knows only one.</summary>
     public Fault? SecondKek { get; init; }
 

@@ -16,6 +16,11 @@ public static class SwarmSettings
     /// <summary>elastickv sends snapshots in chunks of 16 MiB. This load writes more than that in the shortest plan.</summary>
     private const int BulkyRate = 60, BulkySize = 40_000;
 
+    /// <summary>The seeds of nights begin here. Smaller ones, such as the gate's, keep their released plans.</summary>
+    private const ulong FirstExtendedSeed = 10_000;
+
+    private const string CompressFlag = "encryption-compress";
+
     /// <summary>Larger values come at a lower rate, so that snapshots and captures stay small.</summary>
     private static readonly (int Rate, int ValueSize)[] Loads = [(250, 0), (150, 0), (150, 0), (150, 300), (100, 1_000), (40, 5_000)];
 
@@ -44,14 +49,37 @@ public static class SwarmSettings
         var draws = Enumerable.Range(0, MaxDraws)
             .Select(_ => DrawLoad(ClusterShape.Draw(given, offer, random), offer, random));
         var settings = draws.FirstOrDefault(drawn => named.All(fault => Suits(fault, drawn))) ?? draws.First();
-        return settings with
+        var faults = DrawFaults(settings, offer, random).ToList();
+        if (seed >= FirstExtendedSeed && !IsBulky(settings))
         {
-            Faults = [.. DrawFaults(settings, offer, random).Union(given.NamedFaults, StringComparer.Ordinal)],
-        };
+            faults.AddRange(DrawLastFaults(settings, offer, random));
+            settings = Emphasize(settings, offer);
+        }
+
+        return settings with { Faults = [.. faults.Union(given.NamedFaults, StringComparer.Ordinal)] };
     }
 
     /// <summary>Whether its snapshots span several chunks. Such a plan does little else, to keep its disks small.</summary>
     internal static bool IsBulky(PlanSettings settings) => settings.ValueSize >= BulkySize;
+
+    /// <summary>
+    /// Values that can be compressed are, where the node has to be asked. A workload that runs alone with small values
+    /// gets twice the clients and rate, because conflicts grow with the square of the requests in flight.
+    /// </summary>
+    private static PlanSettings Emphasize(PlanSettings drawn, SwarmOffer offer)
+    {
+        if (drawn is { ValueSize: > 0, ValueShape: ValueShape.Text or ValueShape.Compressible }
+                and { Unencrypted: false, Upgrades: false }
+            && offer.Flags.Contains(CompressFlag)
+            && !drawn.Tuning.ExtraArguments.Any(word => word.Contains(CompressFlag, StringComparison.Ordinal)))
+        {
+            return drawn with { NodeArgs = drawn.NodeArgs.Add($"--{CompressFlag}") };
+        }
+
+        return drawn.ValueSize == 0 && drawn.Workload.Split(',').Length == offer.StandingWorkloads.Length + 1
+            ? drawn with { Rate = drawn.Rate * 2, Concurrency = drawn.Concurrency * 2 }
+            : drawn;
+    }
 
     private static bool Suits(Fault fault, PlanSettings settings) =>
         fault.ObstacleWith(settings) is null
@@ -101,6 +129,7 @@ public static class SwarmSettings
         var spareClocks = settings.Workload.Split(',').Any(offer.NeedRightClocks.Contains);
         var possible = offer.Faults
             .Where(fault => moments.Allows(fault) && Suits(fault, settings))
+            .Where(fault => !fault.Traits.HasFlag(FaultTraits.DrawnLast))
             .Where(fault => !(spareClocks && fault.Group == FaultGroup.Clock))
             .ToLookup(fault => fault.RunsAlone);
         if (IsBulky(settings) && possible[true].FirstOrDefault(fault => fault.ForcesSnapshot) is { } install)
@@ -114,6 +143,17 @@ public static class SwarmSettings
         var special = possible[true].Where(fault => fault.ObstacleWith(plain) is not null).ToList();
         return streams.Take(count).SelectMany(stream => Some(stream, MostKindsPerStream, random))
             .Concat(special.Count > 0 ? special : Some(possible[true], MostAlone, random))
+            .Select(fault => fault.Name);
+    }
+
+    /// <summary>Groups and five nodes are rare, so what needs them is always taken.</summary>
+    private static IEnumerable<string> DrawLastFaults(PlanSettings settings, SwarmOffer offer, SeededRandom random)
+    {
+        const int OneIn = 4;
+        var plain = settings with { Groups = null, Nodes = 3 };
+        return offer.Faults
+            .Where(fault => fault.Traits.HasFlag(FaultTraits.DrawnLast) && Suits(fault, settings))
+            .Where(fault => fault.ObstacleWith(plain) is not null || random.Next(OneIn) == 0)
             .Select(fault => fault.Name);
     }
 

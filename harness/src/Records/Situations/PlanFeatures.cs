@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Plans.Swarms;
 
 namespace Elastickv.Jepsen.Harness.Records.Situations;
 
@@ -13,6 +14,7 @@ internal static class PlanFeatures
         [
             $"nodes {settings.Nodes}", $"key service {settings.KekService}", $"upgrade {settings.Upgrades}",
             $"value size {settings.ValueSize}", .. settings.NodeEnv.Keys, .. settings.NodeArgs,
+            SwarmSettings.IsBulky(settings) ? "snapshots of several chunks" : "small snapshots",
         ];
         var operations = plan.Steps.OfType<RolloutStep>()
             .Select(step => settings.GroupCount > 1 ? $"{step.Action} in groups" : step.Action);

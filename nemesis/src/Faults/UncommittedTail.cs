@@ -1,0 +1,68 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Links;
+using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Jepsen.Nemesis.Witnesses;
+
+namespace Elastickv.Jepsen.Nemesis.Faults;
+
+/// <summary>
+/// Each client waits for its reply, so a leader that is cut off logs only a few entries. A burst of writes makes its
+/// log longer than that of its successor, and than one message can repair.
+/// </summary>
+internal sealed record UncommittedTail : LinkFault
+{
+    private const int Writes = 300, LeastTail = 50;
+
+    private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(1);
+
+    public override string Name => "uncommitted-tail";
+
+    public override string Summary =>
+        "Partitions the leader and sends it hundreds of writes at once. After the election it must replace them all "
+        + "by its successor's entries.";
+
+    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone
+        | FaultTraits.Sporadic | FaultTraits.Disables;
+
+    public override ImmutableArray<Witness> Witnesses() =>
+    [
+        EffectWitness.Of(Effect.UncommittedTail, $"it had fewer than {LeastTail} uncommitted entries"),
+        RaftWitness.Outlasted,
+        LinkWitness.Cut,
+    ];
+
+    public override bool IsUsualWith(PlanSettings settings) => settings is { Nodes: > 2, GroupCount: 1 };
+
+    public override Episode PlanEpisode(Chance chance) => new(
+        [new(this with { Targets = [FaultTarget.Leader] }, TimeSpan.Zero, chance.Seconds(4.6, 5.4)) { Entries = 20 }],
+        TimeSpan.FromSeconds(1));
+
+    public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
+    {
+        var node = scene.Node(Nodes[0]);
+        await ChangeLinksAsync(scene, scene.NetworkOf(this).CutAsync, cancellationToken);
+        await Task.WhenAll(Enumerable.Range(0, Writes)
+            .Select(_ => scene.Control.TimeWriteAsync(node, WriteTimeout, cancellationToken)));
+        if (await scene.ReadPositionAsync(node, cancellationToken) is { } log
+            && log.Logged >= log.Committed + LeastTail)
+        {
+            EffectWitness.Record(scene, this, node.Id, Effect.UncommittedTail, (long)(log.Logged - log.Committed));
+        }
+
+        return null;
+    }
+
+    public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
+    {
+        await ChangeLinksAsync(scene, scene.NetworkOf(this).HealAsync, cancellationToken);
+        return null;
+    }
+
+    private Task ChangeLinksAsync(
+        FaultScene scene, Func<string, string, CancellationToken, Task> change, CancellationToken stop) =>
+        Task.WhenAll(scene.Border(Nodes).SelectMany(link =>
+            (Task[])[change(link.Inside, link.Outside, stop), change(link.Outside, link.Inside, stop)]));
+}
