@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Proto;
 using Google.Protobuf;
+using Google.Protobuf.Collections;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
@@ -81,7 +82,7 @@ internal sealed record AdminQueries : ProbeFault
     }
 
     /// <summary>The disk checkers prove the sidecar's keys right by decrypting with them.</summary>
-    private static async Task CompareKeysAsync(Prober prober, INode node, IReadOnlyDictionary<uint, ByteString> reply)
+    private static async Task CompareKeysAsync(Prober prober, INode node, MapField<uint, ByteString> reply)
     {
         const string Same = "the bytes in the sidecar";
         if (await SidecarKeys.ReadAsync(node, prober.Stop) is not { } sidecar)

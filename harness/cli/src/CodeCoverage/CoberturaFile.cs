@@ -41,7 +41,8 @@ internal static partial class CoberturaFile
             or UnauthorizedAccessException)
         {
             throw new BadInputException(
-                $"cannot read {path} ({ErrorLine.Of(e.Message)}): give a Cobertura report or a folder of Go counters.");
+                $"cannot read {path} ({ErrorLine.Of(e.Message)}): give a Cobertura report or a folder of Go counters.",
+                e);
         }
     }
 

@@ -81,9 +81,9 @@ internal static partial class GoCounters
                 RedirectStandardError = true,
             })!;
         }
-        catch (Win32Exception)
+        catch (Win32Exception exception)
         {
-            throw new BadInputException("Go counters are read with go tool covdata: put go on the PATH.");
+            throw new BadInputException("Go counters are read with go tool covdata: put go on the PATH.", exception);
         }
     }
 }

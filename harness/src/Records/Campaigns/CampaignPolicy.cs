@@ -39,7 +39,7 @@ internal static class CampaignPolicy
     private static IEnumerable<CampaignObjection> FindExceeded(CostReport? cost) =>
         cost is { Status: BudgetStatus.Exceeded } ? [new CampaignObjection(Verdict.Invalid, cost.Describe())] : [];
 
-    private static IEnumerable<string> FindMissing(CampaignResult result)
+    private static List<string> FindMissing(CampaignResult result)
     {
         var missing = result.Undecided.Select(outcome => $"{outcome.Run.Id} is undecided").ToList();
         missing.AddRange(result.Incomplete);
