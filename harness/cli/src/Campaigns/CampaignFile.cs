@@ -11,6 +11,13 @@ internal static class CampaignFile
 {
     public const string Example = """{"complete": true, "parts": [{"scenarios": ["all", "-kek-matrix"], "seeds": [1, 2]}, {"scenarios": ["random"], "workloads": ["all"], "seeds": [7], "time-limit": 120, "faults": "kill,pause"}]}""";
 
+    /// <summary>
+    /// Built-in scenarios whose names a released version let a scenario file have. Such a file keeps its name, and
+    /// <c>all</c> then leaves the built-in scenario out.
+    /// </summary>
+    private static readonly string[] FormerlyFreeNames =
+        ["leaks", "soak", "rollout-guards", "start-guards", "edited-files", "operator-commands", "halting-call"];
+
     /// <exception cref="BadInputException">It cannot be read, or is no campaign.</exception>
     public static CampaignDefinition Read(string path)
     {
@@ -43,7 +50,9 @@ internal static class CampaignFile
         var parts = definition.Parts
             .Select(part => part with { Scenarios = [.. part.Scenarios.Select(name => ScenarioFile.IsPath(name) ? Path.GetFullPath(name, folder) : name)] })
             .ToList();
-        var owners = ScenarioCatalogue.All.ToDictionary(scenario => scenario.Name, _ => "a built-in scenario", StringComparer.Ordinal);
+        var free = FormerlyFreeNames.Except(parts.SelectMany(part => part.Scenarios), StringComparer.Ordinal).ToList();
+        var owners = ScenarioCatalogue.All.Where(scenario => !free.Contains(scenario.Name))
+            .ToDictionary(scenario => scenario.Name, _ => "a built-in scenario", StringComparer.Ordinal);
         foreach (var file in parts.SelectMany(part => part.Scenarios).Where(ScenarioFile.IsPath).Distinct(StringComparer.Ordinal))
         {
             var name = ScenarioFile.Read(file).Name;
@@ -51,8 +60,13 @@ internal static class CampaignFile
                 throw new BadInputException($"{file} and {owners[name]} are both called {name}: give the file another \"name\".");
         }
 
-        return definition with { Parts = [.. parts] };
+        return definition with { Parts = [.. parts.Select(part => LeaveOut(part, free.Where(owners.ContainsKey)))] };
     }
+
+    private static CampaignPart LeaveOut(CampaignPart part, IEnumerable<string> builtIn) =>
+        part.Scenarios.Any(name => name is NameChoice.All or ['-', ..])
+            ? part with { Scenarios = [.. part.Scenarios, .. builtIn.Select(name => $"-{name}")] }
+            : part;
 
     private static bool IsWhole(CampaignPart? part) =>
         part is { Scenarios.IsDefaultOrEmpty: false, Seeds.IsDefaultOrEmpty: false, Workloads.IsDefault: false }

@@ -153,6 +153,22 @@ internal sealed class CampaignPlannerTests
     }
 
     [Test]
+    public void A_scenario_file_keeps_a_name_that_a_built_in_scenario_took_later([Values("leaks", "soak")] string name)
+    {
+        var folder = Directory.CreateTempSubdirectory("jepsen-cli-");
+        var campaign = Path.Combine(folder.FullName, "mine.json");
+        File.WriteAllText(
+            Path.Combine(folder.FullName, $"{name}.json"),
+            """{"version": 1, "seed": 42, "steps": [{"rollout-to": "bootstrap"}]}""");
+        File.WriteAllText(campaign, $$"""{"parts": [{"scenarios": ["all"]}, {"scenarios": ["{{name}}.json"]}]}""");
+
+        var runs = Plan(CampaignFile.Read(campaign), out _);
+
+        folder.Delete(recursive: true);
+        Assert.That(runs.Single(run => run.Name == name).Plan.Seed, Is.EqualTo(42));
+    }
+
+    [Test]
     public void Nights_have_plans_of_their_own_and_as_many_as_there_is_time_for()
     {
         var planner = new CampaignPlanner(Subject(Able), FaultCatalogue.All);
