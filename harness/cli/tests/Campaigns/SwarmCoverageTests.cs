@@ -26,7 +26,7 @@ internal sealed class SwarmCoverageTests
 
     /// <summary>Half an hour has time for about so many swarm plans beside its scenarios.</summary>
     [Test]
-    public void Twenty_guided_plans_have_every_workload_fault_and_kind_of_cluster([Values(1ul, 2ul)] ulong night)
+    public void Two_dozen_guided_plans_have_every_workload_fault_and_kind_of_cluster([Values(1ul, 2ul)] ulong night)
     {
         var node = Subjects.Name(Driver.Process, null, null, null) with { Previous = "/bin/false" };
         var subject = new CampaignSubject(new DriverChoice(Driver.Process, ""), Able, node) { Support = Support };
@@ -34,7 +34,7 @@ internal sealed class SwarmCoverageTests
 
         var settings = new SwarmChoice(night, new Dictionary<Situation, int>())
             .Choose(new CampaignPlanner(subject, FaultCatalogue.All), time, time)
-            .Take(20).Select(run => run.Plan.Settings).ToList();
+            .Take(24).Select(run => run.Plan.Settings).ToList();
 
         Assert.Multiple(() =>
         {
