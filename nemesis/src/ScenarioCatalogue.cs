@@ -86,6 +86,7 @@ public static class ScenarioCatalogue
         new StartGuards(),
         new EditedFiles(),
         new OperatorCommands(),
+        new HaltingCalls(),
     ];
 
     /// <summary>Those that a campaign runs without being given their names.</summary>
