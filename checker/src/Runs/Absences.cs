@@ -14,6 +14,9 @@ internal static class Absences
     /// </summary>
     private const double RedialShare = 0.75;
 
+    /// <summary>gRPC's longest wait of 120 s and a fifth, in nanoseconds.</summary>
+    private const long LongestRedial = 144_000_000_000;
+
     public static List<Absence> Find(RunRecord run, List<Attempt> successes)
     {
         var faults = Period.Faults(run.Timeline).RemoveAll(fault => !fault.Does(FaultActions.Disconnects));
@@ -29,13 +32,36 @@ internal static class Absences
                 // The backoff keeps growing if the node leaves again before its peers have reached it.
                 since = begin > rejoined ? begin : since;
                 var answered = answers.Find(answer => answer.Invocation.Time >= end)?.Invocation.Time ?? long.MaxValue;
-                var due = end == long.MaxValue ? end : end + (long)((end - since) * RedialShare);
+                var due = end == long.MaxValue ? end : RedialDeadline(since, end);
                 rejoined = Math.Max(rejoined, Math.Min(answered, due));
                 absences.Add(new Absence(node, begin, end, rejoined));
             }
         }
 
         return absences;
+    }
+
+    /// <summary>
+    /// Until when each node may have waited to be redialled, or for a majority that did, after the absences that began
+    /// before a moment. A node that was still away at that moment has no entry.
+    /// </summary>
+    public static Dictionary<string, long> FindReconnections(RunRecord run, long time)
+    {
+        var successes = Attempt.Pair(run.History, ClientRequest.Of).FindAll(attempt => attempt.IsOk);
+        var absences = Find(run, successes).Where(absence => absence.Begin <= time)
+            .ToLookup(absence => absence.Node, StringComparer.Ordinal);
+        var own = run.Nodes.Where(node => absences[node].All(absence => absence.End <= time)).ToDictionary(
+            node => node, node => absences[node].Select(FindRedial).DefaultIfEmpty().Max(), StringComparer.Ordinal);
+        var majority = own.Values.Order().ElementAtOrDefault(run.Nodes.Length / 2);
+        return own.ToDictionary(node => node.Key, node => Math.Max(node.Value, majority), StringComparer.Ordinal);
+
+        // A peer that restarts begins with the shortest wait again.
+        long FindRedial(Absence absence)
+        {
+            var oldestPeer = run.Nodes.Where(peer => peer != absence.Node).Min(peer => run.Timeline.LastOrDefault(
+                entry => entry.Data is NodeStarted && entry.Time <= time && entry.Nodes.Contains(peer))?.Time);
+            return Math.Min(absence.Rejoined, RedialDeadline(oldestPeer ?? 0, absence.End));
+        }
     }
 
     /// <summary>
@@ -52,6 +78,9 @@ internal static class Absences
     public static bool HasCaughtUp(RunEvent entry, string? node) => entry.Nodes.Contains(node ?? "")
         && (entry.Data is SnapshotInstalled or RaftObserved { Change: RaftChange.SnapshotInstalled }
             || (entry.Data is ReplicaObserved replica && replica.Applied >= replica.Committed));
+
+    private static long RedialDeadline(long left, long returned) =>
+        returned + Math.Clamp((long)((returned - left) * RedialShare), 0, LongestRedial);
 
     private static IEnumerable<(long Begin, long End)> FindDowntimes(RunRecord run, string node, List<Attempt> answers)
     {

@@ -17,6 +17,9 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
 {
     private const long NanosecondsPerTick = 100;
 
+    /// <summary>A node that was redialled late still gets this share of the limit.</summary>
+    private const double ShareAfterRedial = 0.25;
+
     public string Name => "live";
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken) => SuiteStalls.Check(run, Check);
@@ -58,12 +61,15 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
             .Where(tries => run.ExcusedFailures.Contains(tries.Last().CompleteIndex))
             .Select(tries => tries.Key)
             .ToList();
+        var reconnections = services.Exists(service => service.FirstAcknowledged > deadline)
+            ? Absences.FindReconnections(run, healed)
+            : [];
         var findings = services
-            .Where(service => service.FirstAcknowledged > deadline)
+            .Where(service => service.FirstAcknowledged > Math.Max(deadline, AfterRedial(service)))
             .Select(service => lostQuorum || lost.Contains(service.Node) ? NotOwed(service, lost)
                 : excused.Contains(service.Node) || (viaLeader && excused.Count > 0)
                     ? NotTried(service, $"A known issue kept {service.Node} from acknowledging writes in time.")
-                    : Explain(service, healed, deadline, few ?? FindStillDown(run, service.Node)))
+                    : Explain(service, healed, deadline, AfterRedial(service), few ?? FindStillDown(run, service.Node)))
             .ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("nodes", nodes.Length)
@@ -71,12 +77,15 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
             .Add("slowest-ms", services.Where(service => service.Served).Select(service => (service.FirstAcknowledged - healed) / 1_000_000).DefaultIfEmpty(0).Max());
         var verdict = findings.Any(finding => finding.Kind == "not-live") ? Verdict.Invalid : findings.IsEmpty ? Verdict.Valid : Verdict.Unknown;
         return new CheckResult(Name, verdict, findings, looked);
+
+        long AfterRedial(Service service) => reconnections.GetValueOrDefault(service.Node)
+            + (long)(limit.Ticks * NanosecondsPerTick * ShareAfterRedial);
     }
 
     private static RunEvent? FindStillDown(RunRecord run, string node) => run.Timeline.LastOrDefault(entry =>
         entry is { Kind: RunEventKind.Note, Name: RunNote.StillDown } && entry.Nodes.Contains(node));
 
-    private Finding Explain(Service service, long healed, long deadline, RunEvent? few)
+    private Finding Explain(Service service, long healed, long deadline, long afterRedial, RunEvent? few)
     {
         var seconds = limit.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture);
         if (service.Tries == 0)
@@ -88,6 +97,10 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
             return NotTried(service, $"No write was attempted through {service.Node} within the {seconds} s limit.");
         if (!service.Served && service.LastTry < deadline)
             return NotTried(service, $"Write attempts through {service.Node} ended before the {seconds} s limit.");
+        if (!service.Served && service.LastTry < afterRedial)
+            return NotTried(service,
+                $"Write attempts through {service.Node} ended while the nodes may still have been waiting to "
+                    + "reconnect after a long outage. Shorten the last fault, or wait longer after it.");
         var when = service.Served ? $"the first success came after {(service.FirstAcknowledged - healed) / 1e9:0.0} s" : "none succeeded";
         return NotLive(service,
             $"{service.Node} acknowledged no write within {seconds} s after all faults were healed ({service.Tries} "

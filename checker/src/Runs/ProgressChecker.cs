@@ -19,6 +19,9 @@ public sealed class ProgressChecker : IChecker
     /// <summary>Enough to send and install a snapshot on a busy machine.</summary>
     private const double StalledSeconds = 14;
 
+    /// <summary>The suite waits this long only for a replica that does not hear from its leader.</summary>
+    private const double UnreachedSeconds = 55;
+
     public string Name => Title;
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -30,13 +33,29 @@ public sealed class ProgressChecker : IChecker
                let replica = (ReplicaObserved)happened.Data!
                where replica.Applied < replica.Committed && replica.IdleSeconds >= StalledSeconds
                where !NodeStops.HasSpoiltDisk(run, happened.Nodes[0], happened.Time)
-               select Explain(happened, replica),
+               select CheckRedial(run, happened, replica) ?? Explain(happened, replica),
             .. replicas.GroupBy(happened => PlaceOf((ReplicaObserved)happened.Data!)).SelectMany(CompareMembers),
             .. run.Timeline.Select(CheckQuorum).OfType<Finding>(),
             .. run.Timeline.Select(CheckStepDown).OfType<Finding>(),
         ];
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("replicas", replicas.Count);
-        return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
+        var verdict = findings.IsEmpty ? Verdict.Valid
+            : findings.All(finding => finding.IsDoubt) ? Verdict.Unknown
+            : Verdict.Invalid;
+        return new CheckResult(Name, verdict, findings, looked);
+    }
+
+    /// <summary>Null unless the leader may have redialled the replica too late for it to move.</summary>
+    private static Finding? CheckRedial(RunRecord run, RunEvent entry, ReplicaObserved replica)
+    {
+        var node = entry.Nodes[0];
+        if (replica.IdleSeconds < UnreachedSeconds
+            || !Absences.FindReconnections(run, entry.Time).TryGetValue(node, out var reconnected)
+            || (entry.Time - reconnected) / 1e9 >= StalledSeconds)
+            return null;
+        var message = $"{node} did not catch up{replica.InGroup}, but its leader may still have been waiting to "
+            + "reconnect after a long outage. Shorten that fault, or wait longer after it.";
+        return new Finding("not-caught-up", message) { Node = node, Time = entry.Time, IsDoubt = true };
     }
 
     private static (int? Group, ulong Committed) PlaceOf(ReplicaObserved replica) => (replica.Group, replica.Committed);
