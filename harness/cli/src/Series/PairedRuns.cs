@@ -153,7 +153,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         {
             { Status: not CauseStatus.Undecided } => answer.Status,
             { Base.Shown: > 0 } => IsLast ? CauseStatus.Shared : CauseStatus.Undecided,
-            _ when question.Seen.IsAccepted && (IsRare(question) || IsOutOfReach(question)) => CauseStatus.Accepted,
+            _ when question.Seen.IsAccepted && IsRare(question) => CauseStatus.Accepted,
+            _ when IsListed(question) && IsOutOfReach(question) => CauseStatus.Accepted,
             _ when IsRare(question) && IsShownElsewhere(question) => CauseStatus.SharedElsewhere,
             _ => CauseStatus.Undecided,
         };
@@ -177,6 +178,11 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
             .DistinctBy(symptom => symptom.Signature, StringComparer.Ordinal)
             .Select(symptom => DecisionRule.TestFix(SoughtCause.Of(symptom), _candidate, _base))
             .Where(cause => cause.Status == CauseStatus.Fixed);
+
+    /// <summary>Whether known issues vouch for it. A count may belong to any cause of its run.</summary>
+    private bool IsListed(Question question) => question.Seen.IsCount
+        ? _candidate[question.FirstRun].Symptoms.All(symptom => symptom.IsAccepted)
+        : question.Seen.IsAccepted;
 
     private bool IsShownElsewhere(Question question) => group.IsShownElsewhere(question.Cause, this);
 

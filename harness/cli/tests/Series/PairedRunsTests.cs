@@ -74,6 +74,16 @@ internal sealed class PairedRunsTests
         Assert.That(result.Causes[0].Status, Is.EqualTo(status));
     }
 
+    [TestCase(false, ExpectedResult = Verdict.Unknown)]
+    [TestCase(true, ExpectedResult = Verdict.Valid)]
+    public Verdict A_kind_of_finding_that_the_base_cannot_reach_passes_only_if_it_is_listed(bool isListed)
+    {
+        var cause = Stale with { IsAccepted = isListed };
+        var run = Showing(cause, Count("values", 9)) with { Verdict = isListed ? Verdict.Valid : Verdict.Invalid };
+
+        return Compare(_ => run, _ => run with { Symptoms = [cause], Reached = [] }).Verdict;
+    }
+
     [Test]
     public void A_later_run_does_not_erase_a_hung_start() => Assert.That(
         Compare(run => Showing(Crash) with { HasHung = run == 1, IsConclusive = run > 1 }, _ => Showing(Crash)).Verdict,
