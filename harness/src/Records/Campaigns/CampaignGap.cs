@@ -46,10 +46,10 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
                 && other.NotTested.All(missed => missed.Name != item.Name));
     }
 
-    /// <summary>Such a run has that outcome only if the faults that it lost are waived.</summary>
+    /// <summary>Such a run has these outcomes only if the faults that it lost are waived.</summary>
     private static IEnumerable<CampaignGap> FindLostScenarios(IEnumerable<CampaignOutcome> outcomes) =>
         from outcome in outcomes
-        where outcome.Outcome.Reason == OutcomeReason.NotTested
+        where outcome.Outcome.Reason is OutcomeReason.NotTested or OutcomeReason.DecidedElsewhere
         from finding in outcome.Judgement!.Results.SelectMany(result => result.Findings)
         where finding.Kind == OutcomePolicy.FaultAvoided
         group finding.Subject by outcome.Run.Name into lost

@@ -56,10 +56,6 @@ public static class KnownCauses
     public static Verdict Accept(RunVerdict verdict) =>
         new OutcomePolicy { AcceptsKnown = true }.Decide(verdict).Verdict;
 
-    /// <summary>The results without what known issues explain.</summary>
-    internal static ImmutableArray<CheckResult> RemainingResults(RunVerdict verdict) =>
-        OutcomePolicy.Remaining(verdict);
-
     /// <summary>The issues of a run's nodes that have explanations or a quarantine.</summary>
     internal static ImmutableArray<ExplainedIssue> Explain(
         ImmutableArray<KnownIssue> issues, Plan plan, ImmutableArray<RunEvent> timeline) =>
@@ -89,7 +85,7 @@ public static class KnownCauses
             where PlanBegan.Find(run) is null || issue.UsesOldWording(cause)
             from part in cause.Parts
             select part.Checker).ToList();
-        var results = RemainingResults(verdict).Select(result =>
+        var results = OutcomePolicy.Remaining(verdict).Select(result =>
             checkers.Contains(result.Checker)
                 ? result with { Findings = result.Findings.RemoveAll(finding => finding.IsDoubt) }
                 : result);

@@ -47,6 +47,18 @@ internal sealed class CampaignPolicyTests
         Assert.That(gate.Gaps.Select(gap => gap.Item.Name), Is.EqualTo(["lost", "kill"]));
     }
 
+    [Test]
+    public void A_scenario_that_lost_its_faults_is_also_listed_if_a_known_issue_cut_it_short()
+    {
+        var run = Attempt("lost", "proven node-died", "not-read");
+        var results = run.Judgement!.Results.AddRange(VerdictSample.Of("", "fault-avoided kill").Results);
+
+        var gate = Gate(run with { Judgement = run.Judgement with { Results = results } }, Attempt("clean"));
+
+        Assert.That(gate.Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(gate.Gaps.Select(gap => gap.Item.Name), Does.Contain("lost"));
+    }
+
     [TestCase("rewrap-keys", UntestedReason.Unsupported, true, ExpectedResult = true)]
     [TestCase("rewrap-keys", UntestedReason.Unsupported, false, ExpectedResult = false)]
     [TestCase("rewrap-keys", UntestedReason.Unavailable, true, ExpectedResult = false)]
