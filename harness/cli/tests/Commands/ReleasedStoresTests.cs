@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Cli.Tests.Repository;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
@@ -47,6 +48,22 @@ public sealed class ReleasedStoresTests : IDisposable
 
         Assert.That((merged.Code, judged.Code), Is.EqualTo((0, 0)), merged.Error + judged.Error);
         Assert.That(merged.Output, Does.Contain("2 valid").And.Contain("0 new"));
+    }
+
+    [TestCase("\"folder\":null,\"error\":\"no free port\"", 255)]
+    [TestCase("\"folder\":\"lost/run\",\"error\":null", 2)]
+    public async Task A_merge_without_verdicts_fails_only_if_no_run_was_carried_out(string fields, int code)
+    {
+        await UnpackAsync("store-8ca28e62-campaign");
+        var campaign = CampaignFolder.All(Store).Single();
+        File.Delete(Path.Combine(campaign.Root, "under-way.json"));
+        await File.WriteAllLinesAsync(
+            campaign.Journal,
+            [$$"""{"id":"rollout-quiet registers process seed 1","seconds":1,{{fields}} }"""]);
+
+        var merged = await CommandLineRun.OfAsync("merge", Store, "--out", Path.Combine(_folder, "merged"));
+
+        Assert.That((merged.Code, merged.Error), Is.EqualTo((code, "")), merged.Output);
     }
 
     [TestCase("\"mechanism\": \"cleartext\", \"message\": \"is in clear, though\"", 0)]

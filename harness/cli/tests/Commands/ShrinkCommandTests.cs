@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using System.CommandLine;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Shrinking;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Nemesis;
@@ -41,12 +43,39 @@ public sealed class ShrinkCommandTests : IDisposable
         (await CommandLineRun.OfAsync("shrink", _run.Root, "--save-scenario", _run.Plan)).IsBadInput("the file exists");
     }
 
-    private void Store(Verdict verdict)
+    [Test]
+    public async Task Only_causes_that_share_a_mechanism_get_journals_with_new_names()
+    {
+        var one = new Cause("cleartext", "a value leaks", new Finding("canary-leak", "found"), 1);
+        Store(Verdict.Invalid, one with { Signature = "cleartext: store" }, one with { Signature = "cleartext: log" });
+
+        var (store, log) = (await FindJournalAsync("cleartext: store"), await FindJournalAsync("cleartext: log"));
+
+        Assert.That(store, Is.Not.EqualTo(log));
+        Assert.That(await FindJournalAsync("cleartext"), Is.EqualTo(store));
+        Assert.That(await FindJournalAsync("write-lost"), Is.EqualTo("shrink-write-lost-process.jsonl"));
+    }
+
+    private async Task<string> FindJournalAsync(string cause)
+    {
+        var options = new ShrinkOptions(FaultCatalogue.All);
+        var command = new Command("shrink") { options.Argument };
+        foreach (var option in options.All)
+            command.Add(option);
+        var parsed = command.Parse([_run.Root, "--cause", cause, "--driver", "process"]);
+        return Path.GetFileName((await options.ReadAsync(parsed, CancellationToken.None)).Journal);
+    }
+
+    private void Store(Verdict verdict, params Cause[] others)
     {
         PlanFile.Write(ScenarioCatalogue.All[0].PlanOf(7, ScenarioOptions.Usual), _run.Plan);
         var finding = new Finding("lost-write", "gone");
         using var file = File.Create(_run.Verdict);
         VerdictFile.Write(
-            new RunVerdict([new CheckResult("durable", verdict, [finding], ImmutableSortedDictionary<string, long>.Empty)]) { Causes = [new Cause("write-lost", "a write is lost", finding, 1)] }, file);
+            new RunVerdict([new CheckResult("durable", verdict, [finding], ImmutableSortedDictionary<string, long>.Empty)])
+            {
+                Causes = [new Cause("write-lost", "a write is lost", finding, 1), .. others],
+            },
+            file);
     }
 }
