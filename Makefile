@@ -155,7 +155,7 @@ format-check: ## Fail if the code is not formatted
 lint: ## Run the C# analyzers, and lint the shell scripts, the Go and the JavaScript
 	@CONFIGURATION=$(CONFIGURATION) .ci/lint
 
-docs: build ## Regenerate docs/faults.md, docs/scenarios.md and the JSON Schemas
+docs: build ## Regenerate the reference pages in docs and the JSON Schemas
 	@$(JEPSEN) docs docs
 
 .PHONY: cost

@@ -31,6 +31,11 @@ internal sealed class ManualPage(string name, string text)
         .Where(block => block is not FencedCodeBlock { Info: not (null or "" or "sh" or "bash" or "shell") })
         .Select(block => block.Lines.ToString());
 
+    /// <summary>Each command block that is directly followed by a block with its output.</summary>
+    public IEnumerable<(string Script, string Output)> Examples => _document.Zip(_document.Skip(1))
+        .Where(pair => pair is (CodeBlock, FencedCodeBlock { Info: "text" }))
+        .Select(pair => (((CodeBlock)pair.First).Lines.ToString(), ((CodeBlock)pair.Second).Lines.ToString()));
+
     public IEnumerable<string> InlineCode => _document.Descendants<CodeInline>().Select(code => code.Content);
 
     public IEnumerable<string> Anchors =>
