@@ -12,7 +12,8 @@ public static class OutcomeText
     public static string Reason(CampaignOutcome outcome)
     {
         var decided = outcome.Outcome;
-        var causes = Join(decided.NewCauses.Concat(decided.KnownCauses).Select(cause => cause.What));
+        var causes = Join(decided.NewCauses.Select(cause => cause.What)
+            .Concat(decided.KnownCauses.Select(cause => $"{cause.What} (known)")));
         var checks = string.Join(", ", decided.Undecided.Select(check => check.Checker));
         var open = string.Join(
             ", ", decided.Undecided.SelectMany(outcome.Elsewhere.FindMissing).Distinct(StringComparer.Ordinal));
