@@ -25,7 +25,7 @@ public sealed class RewrapKek : Scenario
         new("A rewrap is rejected while any node lacks the new KEK.", ["admin"]),
         new(
             "After the rewrap, every node starts with only the new KEK and refuses to start with only the old one.",
-            ["refusals", "rollout"]),
+            ["refusals", "rollout", "key-operations"]),
         new(
             "The data keys are unchanged and identical on every node.",
             ["sidecars", "envelopes", "linearizable", "durable"]),

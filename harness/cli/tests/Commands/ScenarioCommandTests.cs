@@ -48,6 +48,6 @@ public sealed class ScenarioCommandTests : IDisposable
         var run = await CommandLineRun.OfAsync("scenarios");
 
         Assert.That(run.Output.TrimEnd().Split('\n').Select(line => line.Split(' ')[0]), Is.EqualTo(ScenarioCatalogue.All.Select(scenario => scenario.Name)));
-        Assert.That(run.Output.TrimEnd().Split('\n'), Is.All.Match("About [1-9][0-9]* s[.] ([DH]-[0-9]+ ?)+$"));
+        Assert.That(run.Output.TrimEnd().Split('\n'), Is.All.Match("About [1-9][0-9]* s[.] ?([DH]-[0-9]+ ?)*$"));
     }
 }

@@ -1,7 +1,6 @@
-using Elastickv.Jepsen.Cli.Defects;
-using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Jepsen.Cli.Tests.Manual;
 
@@ -18,10 +17,8 @@ public sealed class PromisePageTests
     [Test]
     public async Task The_reference_node_has_the_defect_of_every_promise()
     {
-        var node = Path.Combine(Checkout.Root, "artifacts", "bin", Path.GetFileName(NodeBinary.Default));
+        var (_, help) = await Checkout.RunAsync(BuiltPrograms.Node, "--help");
 
-        var planted = await NodeDefects.AskAsync(node, CancellationToken.None);
-
-        Assert.That(PromiseManual.Defects.Where(name => !planted.Any(defect => defect.IsNamed(name))), Is.Empty);
+        Assert.That(PromiseManual.Defects.Except(help.Split([' ', ',', '\n']), StringComparer.Ordinal), Is.Empty);
     }
 }

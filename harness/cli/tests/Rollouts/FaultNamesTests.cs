@@ -30,7 +30,7 @@ public class FaultNamesTests
     public void A_group_of_which_nothing_is_usual_means_all_of_it() =>
         Assert.That(
             FaultNames.Parse("membership", Driver.Process, [.. FaultCatalogue.All.Where(fault => fault.OnlyByName)]),
-            Is.EqualTo(["learner-alone"]));
+            Is.EqualTo(["learner-alone", "miss-membership"]));
 
     [TestCase("-pause")]
     [TestCase("all,-pause")]
