@@ -41,6 +41,11 @@ internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, stri
         var main = parts.MinBy(part => part.Mechanism == MechanismCatalogue.NotLinearizable
             || evidence.MechanismOf(part.First).Scope == MechanismScope.Service)!;
         var kinds = parts.SelectMany(part => part.Consequences.Add(part.Mechanism));
+
+        // The findings alone may not tell an outage of all writes from the failures of one command.
+        if (context.Issue.Explains.Any(explanation => explanation is FailuresExplanation { StopsWrites: true })
+            && parts.Any(part => part.Mechanism is MechanismCatalogue.KeepsFailing or MechanismCatalogue.Unavailable))
+            kinds = kinds.Append(MechanismCatalogue.WritesKeepFailing);
         return main with
         {
             Known = context.Issue.Label,

@@ -45,9 +45,12 @@ internal static class Absences
     /// Until when each node may have waited to be redialled, or for a majority that did, after the absences that began
     /// before a moment. A node that was still away at that moment has no entry.
     /// </summary>
-    public static Dictionary<string, long> FindReconnections(RunRecord run, long time)
+    public static Dictionary<string, long> FindReconnections(RunRecord run, long time) =>
+        FindReconnections(run, time, Attempt.Pair(run.History, ClientRequest.Of).FindAll(attempt => attempt.IsOk));
+
+    /// <summary>The same, where only the given requests show that a node has been reached.</summary>
+    public static Dictionary<string, long> FindReconnections(RunRecord run, long time, List<Attempt> successes)
     {
-        var successes = Attempt.Pair(run.History, ClientRequest.Of).FindAll(attempt => attempt.IsOk);
         var absences = Find(run, successes).Where(absence => absence.Begin <= time)
             .ToLookup(absence => absence.Node, StringComparer.Ordinal);
         var own = run.Nodes.Where(node => absences[node].All(absence => absence.End <= time)).ToDictionary(

@@ -73,7 +73,11 @@ public sealed class CoverageChecker : IChecker
         { Kind: RunEventKind.Note, Name: RunNote.Abandoned } =>
             new Finding("abandoned", string.Create(CultureInfo.InvariantCulture, $"The user aborted the run after {happened.Time / 1e9:0.0} s, so its disks were not captured.")) { IsDoubt = true },
         { Data: PlanStuck stuck } =>
-            new Finding(PlanStuck.Name, $"The rest of the plan was abandoned: {stuck.Describe()}.") { IsDoubt = true },
+            new Finding(PlanStuck.Name, $"The rest of the plan was abandoned: {stuck.Describe()}.")
+            {
+                IsDoubt = true,
+                Time = happened.Time,
+            },
         _ => null,
     };
 

@@ -20,18 +20,16 @@ internal static partial class DecryptionFailures
 
     public static IEnumerable<Finding> Find(RunRecord run, List<Attempt> attempts)
     {
-        // A damaged row can outlive its node's disk, in a snapshot that the node has sent.
-        var damaged = run.Timeline
-            .FirstOrDefault(entry => entry is { Kind: RunEventKind.NodeStart, Name: StartReason.SpoiltDisk });
-        var end = damaged is null ? long.MaxValue : damaged.Time - CauseFinder.LogPrecision;
+        var damaged = DamagedDisk.FindAll(run);
         return
             from attempt in attempts
             let reply = attempt.Completion
-            where reply.Time < end && IsOne(reply.Error) && !run.ExcusedFailures.Contains(reply.Index)
+            where IsOne(reply.Error) && !run.ExcusedFailures.Contains(reply.Index)
+            where !damaged.Exists(disk => disk.MayHaveServed(attempt))
             let error = ImproperErrors.SignatureOf(reply) ?? ErrorSignature.Of(reply.Error!)
             group reply by (reply.Node, Error: error) into same
             let message = $"decryption failed for {same.Count()} of the requests through {same.Key.Node}, although no "
-                + $"disk was damaged, with: {same.First().Error}"
+                + $"damaged disk served them, with: {same.First().Error}"
             select new Finding(MechanismCatalogue.KeepsFailing, message)
             {
                 Node = same.Key.Node,

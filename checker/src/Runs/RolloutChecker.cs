@@ -36,7 +36,7 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
             .ToList();
         var unsupported = open.FindAll(action => ends[action].Any(end => Is(end, RolloutResult.Unsupported)));
         var missing = open.Except(unsupported, StringComparer.Ordinal)
-            .Select(action => Missing(action, LastFailure(ends[action])))
+            .Select(action => Missing(action, LastFailure(ends[action])) with { Time = GaveUpAt(ends[action]) })
             .ToList();
         var violations = IncompleteRewraps(run, ends[Rewrap].FirstOrDefault(end => Is(end, RolloutResult.Done))).ToList();
         violations.AddRange(run.Timeline.Select(FindRefusal).OfType<Finding>());
@@ -65,6 +65,9 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
     private static bool Is(RunEvent end, RolloutResult result) => (end.Data as RolloutEnded)?.Result == result;
 
     private static RunEvent? LastFailure(IEnumerable<RunEvent> ends) => ends.LastOrDefault(end => !Is(end, RolloutResult.Done));
+
+    private static long? GaveUpAt(IEnumerable<RunEvent> ends) =>
+        ends.LastOrDefault() is { } last && !Is(last, RolloutResult.Done) ? last.Time : null;
 
     private static Finding Missing(string action, RunEvent? end) =>
         new("step-not-done", end is null ? $"The step {action} was not reached." : $"The step {action} did not complete: {end.Detail}.")

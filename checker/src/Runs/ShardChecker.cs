@@ -14,6 +14,9 @@ public sealed class ShardChecker : IChecker
 {
     public const string Title = "shards";
 
+    /// <summary>How long a group gets after the last redial that it may need, in nanoseconds.</summary>
+    private const long AfterRedial = 5_000_000_000;
+
     public string Name => Title;
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -28,19 +31,39 @@ public sealed class ShardChecker : IChecker
                 CultureInfo.InvariantCulture,
                 $"Writes to group {string.Join(" and ", probe.Refused)} failed at {happened.Time / 1e9:0.0} s, while every group had a "
                 + $"leader but not the same one. They succeeded once one node led all groups.")
-            select new Finding("needs-one-leader", message) { Time = happened.Time },
+            select CheckRedial(run, happened) ?? new Finding("needs-one-leader", message) { Time = happened.Time },
             .. from happened in run.Timeline
             let outage = happened.Data as GroupsUnavailable
             where outage is not null
-            select Explain(outage) with { Time = happened.Time },
+            select CheckRedial(run, happened) ?? Explain(outage) with { Time = happened.Time },
         ];
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("probes", probes.Count);
-        return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked)
+        var verdict = findings.IsEmpty ? Verdict.Valid
+            : findings.All(finding => finding.IsDoubt) ? Verdict.Unknown
+            : Verdict.Invalid;
+        return new CheckResult(Name, verdict, findings, looked)
         {
             NotTested = probes.Count > 0
                 ? []
                 : [new Untested(UntestedReason.NotApplicable, Name, "the leaders of the groups were not moved apart")],
         };
+    }
+
+    /// <summary>
+    /// Null unless the probe after healing may have ended before a majority, or the leader through which it wrote, was
+    /// redialled. Each group has its own connections, so a node's answers in other groups prove nothing.
+    /// </summary>
+    private static Finding? CheckRedial(RunRecord run, RunEvent probe)
+    {
+        if (!run.Timeline.Any(entry => entry.Kind == RunEventKind.Healed && entry.Time <= probe.Time))
+            return null;
+        var leadership = new Leadership(run.Timeline).InGroup(id: null);
+        if (!Absences.FindReconnections(run, probe.Time, successes: [])
+            .Any(node => node.Value + AfterRedial > probe.Time && leadership.MayLead(node.Key, probe.Time)))
+            return null;
+        const string Message = "Writes to a Raft group failed while its nodes may still have been waiting to "
+            + "reconnect after a long outage. Shorten the last fault, or wait longer after it.";
+        return new Finding("not-tried", Message) { Time = probe.Time, IsDoubt = true };
     }
 
     private static Finding Explain(GroupsUnavailable outage) => new(

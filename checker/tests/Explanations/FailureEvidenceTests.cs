@@ -30,6 +30,13 @@ public sealed class FailureEvidenceTests
         Assert.That(sketch.Explain(Unregistered).Labels(), isNew ? Does.Contain("new") : Is.EqualTo("known"));
     }
 
+    [TestCase(true, ExpectedResult = true)]
+    [TestCase(false, ExpectedResult = false)]
+    public bool A_known_cause_says_whether_all_writes_stopped(bool stopsWrites) =>
+        Logged("n1", "registration failed").Calls(11, 20, "n1", "write", "writer not yet registered")
+            .Explain(Unregistered with { StopsWrites = stopsWrites })
+            .Causes.Single().Consequences.Contains("writes-keep-failing");
+
     [Test]
     public void A_log_line_explains_nothing_after_the_next_commit()
     {

@@ -171,9 +171,27 @@ public sealed class AvailabilityCheckerTests
     public void One_failed_decryption_is_invalid_unless_a_disk_was_damaged(string error, string start, Verdict verdict)
     {
         var sketch = Healthy().Fault(20, 30, "kill", "n3").Start(21, "n3", start);
-        sketch.Call(22, "n2", "read", "k", error);
+        sketch.Call(22, "n3", "read", "k", error);
 
         Assert.That(sketch.Check(new PersistentErrorChecker()).Verdict, Is.EqualTo(verdict));
+    }
+
+    [TestCase("n1", false, "n2", 35, ExpectedResult = Verdict.Invalid)]
+    [TestCase("n1", true, "n2", 35, ExpectedResult = Verdict.Invalid)]
+    [TestCase("n1", false, "n3", 45, ExpectedResult = Verdict.Invalid)]
+    [TestCase("n3", false, "n2", 22, ExpectedResult = Verdict.Invalid)]
+    [TestCase("n3", false, "n2", 35, ExpectedResult = Verdict.Valid)]
+    [TestCase("n3", false, "n2", 45, ExpectedResult = Verdict.Invalid)]
+    [TestCase("n3", true, "n1", 45, ExpectedResult = Verdict.Valid)]
+    public Verdict Only_a_leader_passes_on_its_damage(string leader, bool sendsSnapshot, string failing, int time)
+    {
+        var sketch = Healthy().Start(21, "n3", StartReason.SpoiltDisk).Elect(30, leader);
+        if (sendsSnapshot)
+            sketch.Event(32, RunEventKind.Note, RunNote.SnapshotInstalled, "n2", new SnapshotInstalled(9, 1));
+        sketch.Elect(38, "n2").Start(40, "n3", StartReason.Newcomer);
+        sketch.Call(time, failing, "read", "k", "ERR decrypt value: cipher: message authentication failed");
+
+        return sketch.Check(new PersistentErrorChecker()).Verdict;
     }
 
     [TestCase(0, Verdict.Invalid)]

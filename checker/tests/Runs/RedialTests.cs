@@ -40,6 +40,15 @@ public sealed class RedialTests
             .Event(Healed + observed, RaftObserved.Kind, ReplicaObserved.Name, "n3", new ReplicaObserved(5, 9, 0, idle))
             .Check(new ProgressChecker()).Verdict;
 
+    [TestCase("n2 n3", 40, "n1", ExpectedResult = Verdict.Unknown)]
+    [TestCase("n2 n3", 10, "n1", ExpectedResult = Verdict.Invalid)]
+    [TestCase("n3", 40, "n1", ExpectedResult = Verdict.Invalid)]
+    [TestCase("n3", 40, "n3", ExpectedResult = Verdict.Unknown)]
+    public Verdict A_group_is_not_stuck_while_its_redial_is_due(string killed, int seconds, string leader) =>
+        Probe(Kill(killed, seconds).Elect(Healed, leader), failing: "")
+            .Event(Healed + 22, RunEventKind.Note, "group-probe", data: new GroupsUnavailable([2], Seconds: 20))
+            .Check(new ShardChecker()).Verdict;
+
     private static RunSketch Kill(string nodes, int seconds) => nodes.Split(' ')
         .Aggregate(new RunSketch(), (run, id) => run.Fault(Healed - seconds, Healed, "kill", id).Start(Healed, id))
         .Event(Healed, RunEventKind.Healed, "healed");

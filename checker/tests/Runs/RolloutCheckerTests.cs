@@ -34,6 +34,11 @@ public class RolloutCheckerTests
     }
 
     [Test]
+    public void Only_a_step_that_was_given_up_has_a_time() => Assert.That(
+        Check(End("one", "not done after 9 attempts") with { Time = 7 }).Findings.Select(finding => finding.Time),
+        Is.EqualTo(new long?[] { 7, null }));
+
+    [Test]
     public void A_step_that_was_not_reached_makes_the_run_unknown() =>
         Assert.That(Check(End("one", "done: through n1")).Findings.Single().Message, Does.Contain("step two").And.Contain("not reached"));
 

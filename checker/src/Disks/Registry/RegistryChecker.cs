@@ -104,7 +104,7 @@ public sealed class RegistryChecker : IChecker
             notes.Doubt(
                 new Finding("registry-late",
                     $"{late.Nodes[0]} did not register as a writer while the run waited for it")
-                { Node = late.Nodes[0] });
+                { Node = late.Nodes[0], Time = late.Time });
     }
 
     /// <summary>The registry in a Pebble store, whose files were each read before.</summary>

@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Series;
@@ -25,14 +26,14 @@ internal sealed class CampaignComparison(
     /// <param name="against">Null if nothing is compared, which removes the comparisons of an earlier attempt.</param>
     public async Task RunAsync(BaseBuild? against, CampaignResult result, CampaignFolder folder)
     {
-        var shown = result.Final.RemoveAll(outcome => outcome.Judgement?.Verdict != Verdict.Invalid);
+        var shown = SelectAttempts(result);
         var done = against is null ? [] : await ReadDecidedAsync(against, folder);
 
         // A repeat since then needs a comparison of its own.
         done = done.RemoveRange(
-            shown.Where(one => ComparisonFile.Read(new RunFolder(one.Entry.Folder!)) is null)
-                .Select(one => one.Run.Id));
-        var open = shown.RemoveAll(outcome => done.ContainsKey(outcome.Run.Id));
+            shown.Where(one => ComparisonFile.Read(new RunFolder(one.Attempt.Entry.Folder!)) is null)
+                .Select(one => one.Id));
+        var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
         ComparisonFile.WriteAll(folder.Root, done);
         if (against is null || open.IsEmpty)
             return;
@@ -40,7 +41,8 @@ internal sealed class CampaignComparison(
         var group = new ComparisonGroup(shown.Length * order.Shard.Count);
         using var comparer = new BuildComparer(against, faults, output, signals);
         await output.WriteLineAsync();
-        await foreach (var (id, comparison) in comparer.CompareAsync(group, [.. open.Select(one => Begin(group, one))]))
+        var plans = open.Select(one => Begin(group, one.Id, one.Attempt)).ToList();
+        await foreach (var (id, comparison) in comparer.CompareAsync(group, plans))
         {
             done = done.Add(id, comparison);
             ComparisonFile.WriteAll(folder.Root, done);
@@ -49,14 +51,31 @@ internal sealed class CampaignComparison(
         }
     }
 
-    private PlanComparison Begin(ComparisonGroup group, CampaignOutcome outcome)
+    /// <summary>
+    /// The attempts to compare, with the ids under which <see cref="CampaignResult.WithComparisons"/> finds them.
+    /// A first attempt is among them if it showed a cause that its repeat did not.
+    /// </summary>
+    public static ImmutableArray<(string Id, CampaignOutcome Attempt)> SelectAttempts(CampaignResult result) =>
+    [
+        .. from final in result.Final
+           from attempt in result.Outcomes
+           where attempt.Run.Id == final.Run.Id && attempt.Judgement?.Verdict == Verdict.Invalid
+           let isFinal = ReferenceEquals(attempt.Entry, final.Entry)
+           where isFinal || ListCauses(attempt).Except(ListCauses(final), StringComparer.Ordinal).Any()
+           select (isFinal ? final.Run.Id : $"{final.Run.Id} (first attempt)", attempt),
+    ];
+
+    private static IEnumerable<string> ListCauses(CampaignOutcome attempt) =>
+        (attempt.Judgement?.Causes ?? []).Select(cause => cause.Known ?? CauseIdentity.Of(cause).Name);
+
+    private PlanComparison Begin(ComparisonGroup group, string id, CampaignOutcome outcome)
     {
         var first = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
         var runs = group.Begin(RunSample.Of(first, outcome.Policy), outcome.Entry.Seconds);
-        runs.IsTestedElsewhere = outcome.IsTestedBy(first.Verdict);
+        runs.IsTestedElsewhere = id != outcome.Run.Id || outcome.IsTestedBy(first.Verdict);
         var request = new CampaignLauncher(order.Store, order.Archive, faults)
             .Request(order.Subjects[0], outcome.Run.Plan, outcome.Run.Name, folder: null);
-        return new PlanComparison(first, runs, [request], outcome.Policy, outcome.Run.Id);
+        return new PlanComparison(first, runs, [request], outcome.Policy, id);
     }
 
     private async Task<ImmutableDictionary<string, BuildComparison>> ReadDecidedAsync(

@@ -187,7 +187,9 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     private bool IsShownElsewhere(Question question) => group.IsShownElsewhere(question.Cause, this);
 
     private bool IsRare(Question question) => DecisionRule.IsRare(
-        _candidate.Count(question.Cause.IsShownBy) - 1, _candidate.Count - 1, question.Seen.IsAccepted);
+        _candidate.Count(question.Cause.IsShownBy) - 1,
+        _candidate.Count(question.Cause.Counts) - 1,
+        question.Seen.IsAccepted);
 
     private bool IsOutOfReach(Question question) => _base.Count >= RunsToGiveUp && !_base.Exists(question.Cause.Counts);
 

@@ -1,5 +1,9 @@
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
@@ -35,6 +39,37 @@ public sealed class ReleasedStoresTests : IDisposable
             Assert.That(judged.Code, Is.EqualTo(code), judged.Output + judged.Error);
             Assert.That(trends.Output, Does.StartWith("1 run ").And.Contains(code == 0 ? "1 valid" : "1 invalid"));
         });
+    }
+
+    [Test]
+    public async Task A_released_comparison_opens_whole_and_is_in_the_reports()
+    {
+        await UnpackAsync("store-d875bd25-invalid");
+        var path = Path.Combine(Run.Root, "comparison.json");
+        var stored = await File.ReadAllTextAsync(path);
+        File.Delete(Run.Summary);
+        File.Delete(Run.Report);
+
+        await CommandLineRun.OfAsync("judge", Run.Root);
+        ComparisonFile.Write(Run, ComparisonFile.Read(Run)!);
+
+        Assert.That(FindLostFields(stored, await File.ReadAllTextAsync(path)), Is.Empty);
+        Assert.That(
+            await File.ReadAllTextAsync(Run.Summary), Does.Contain("new, 4 of 4 against 0 of 4: cleartext: store"));
+        Assert.That(ReadReportContent(), Does.Contain("Worse than the base build"));
+    }
+
+    [Test]
+    public async Task Released_results_of_a_base_open_whole()
+    {
+        await UnpackAsync("store-d875bd25-invalid");
+        var path = Directory.GetFiles(Path.Combine(Store, "base-results"), "*.jsonl", SearchOption.AllDirectories)[0];
+        var copy = Path.Combine(_folder, "copy.jsonl");
+
+        CacheFile.Read<RunSample>(path).ForEach(result => CacheFile.Append(copy, result));
+
+        var (stored, copied) = (await File.ReadAllLinesAsync(path), await File.ReadAllLinesAsync(copy));
+        Assert.That(stored.Zip(copied, FindLostFields).ToList(), Has.Count.EqualTo(4).And.All.Empty);
     }
 
     [Test]
@@ -132,6 +167,21 @@ public sealed class ReleasedStoresTests : IDisposable
             Assert.That(archived.Output, Does.Contain("1 archived"), archived.Error);
             Assert.That(trends.Output, Does.Contain("judge it first").And.Not.Contain("no run has a cause"));
         });
+    }
+
+    private static List<string> FindLostFields(string stored, string rewritten) =>
+    [
+        .. from member in JsonNode.Parse(stored)!.AsObject()
+           where !JsonNode.DeepEquals(member.Value, JsonNode.Parse(rewritten)![member.Key])
+           select member.Key,
+    ];
+
+    private string ReadReportContent()
+    {
+        var block = File.ReadAllText(Run.Report).Split("type=\"text/plain\" id=\"content\">")[1].Split('<')[0];
+        using var reader = new StreamReader(
+            new DeflateStream(new MemoryStream(Convert.FromBase64String(block)), CompressionMode.Decompress));
+        return reader.ReadToEnd();
     }
 
     /// <summary>Without the number of bytes that were searched, which depends on where the files have holes.</summary>

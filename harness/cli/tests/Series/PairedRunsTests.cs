@@ -64,6 +64,15 @@ internal sealed class PairedRunsTests
             Clean with { Symptoms = issue.Length == 0 ? [] : [Stale with { IsAccepted = true, Known = issue }] };
     }
 
+    [TestCase(3, ExpectedResult = CauseStatus.New)]
+    [TestCase(99, ExpectedResult = CauseStatus.Undecided)]
+    public CauseStatus Runs_that_miss_the_trigger_do_not_make_a_known_issue_rare(int missed)
+    {
+        var shown = Clean with { Symptoms = [Stale with { IsAccepted = true, Known = "U-1" }] };
+
+        return Compare(run => run == 0 || run > missed ? shown : Unreached, _ => Clean).Causes.Single().Status;
+    }
+
     [TestCase("index keys", 40, CauseStatus.Shared)]
     [TestCase("index keys", 400, CauseStatus.MoreDamage)]
     [TestCase("values", 1, CauseStatus.New)]

@@ -124,6 +124,28 @@ internal sealed class SeriesTests : IDisposable
         Assert.That(CampaignConclusion.Of(merged, ""), Does.Contain("4 of 4 against 1 of 4"));
     }
 
+    [Test]
+    public void A_first_attempt_is_compared_if_its_repeat_lacks_its_cause([Values] Verdict compared)
+    {
+        var run = new CampaignRun("random", "process", Request.Plan, "replay");
+        var known = Judged(Verdict.Invalid);
+        known = known with { Causes = [known.Causes[0] with { Known = "U-1 link" }] };
+        var result = RepeatWith(Judged(Verdict.Valid) with { Causes = [] });
+
+        var id = CampaignComparison.SelectAttempts(result).Single().Id;
+        ComparisonFile.WriteAll(_folder.Path, [new(id, new BuildComparison(compared, "why", []))]);
+
+        var folder = new CampaignFolder(_folder.Path, IsResumed: false);
+        Assert.That(result.WithComparisons(folder).Verdict, Is.EqualTo(compared));
+        Assert.That(CampaignComparison.SelectAttempts(RepeatWith(known)).Single().Id, Is.EqualTo(run.Id));
+
+        CampaignResult RepeatWith(RunVerdict second) =>
+            new(new Campaign("test", IsComplete: false, [run]), [Attempt(known), Attempt(second)]);
+
+        CampaignOutcome Attempt(RunVerdict verdict) =>
+            new(run, new CampaignEntry(run.Id, 1, "folder", Error: null), verdict) { AcceptsKnown = true };
+    }
+
     [TestCase("rollout --against missing", "is not a file")]
     [TestCase("rollout --against-budget 1m", "add --against")]
     [TestCase("rollout --against /bin/true --against-budget soon", "--against-budget soon")]

@@ -52,7 +52,7 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
 
     /// <summary>
     /// Whether another attempt could decide more. It cannot where the node or the machine lacks a feature, where a
-    /// check is quarantined, or where the run is meant to show the bug that cut it short.
+    /// check is quarantined, or where the run is meant to show the bug that cut it short. Nor can it prove a stop.
     /// </summary>
     internal bool IsWorthRepeating
     {
@@ -60,6 +60,8 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
         {
             var lasting = NotTested.Where(item => item.Reason != UntestedReason.NotReached).Select(item => item.Name);
             var outcome = (this with { Waivers = new Waivers(Waivers.Names.Union(lasting)) }).Outcome;
+            if (outcome.HasUnprovenStop)
+                return false;
             return outcome.IsPrevented
                 ? !outcome.KnownCauses.Any(cause => Policy.Provoked.Contains(cause.Known!))
                 : outcome.Reason is OutcomeReason.Inconclusive or OutcomeReason.NotCarriedOut;

@@ -27,12 +27,13 @@ internal static class CampaignPolicy
         return [.. attempts.Select(attempt => attempt.HasViolations ? attempt with { Elsewhere = decided } : attempt)];
     }
 
-    /// <summary>The attempt that counts for each run: the last, unless one had a violation or a hung start.</summary>
+    /// <summary>The attempt that counts for each run: the last, unless one had, or may have had, a new bug.</summary>
     public static ImmutableArray<CampaignOutcome> SelectFinal(ImmutableArray<CampaignOutcome> attempts) =>
     [
         .. from same in attempts.GroupBy(attempt => attempt.Run.Id, StringComparer.Ordinal)
            select same.FirstOrDefault(attempt => attempt.Verdict == Verdict.Invalid)
-               ?? same.FirstOrDefault(attempt => attempt.Outcome.Reason == OutcomeReason.HungStart)
+               ?? same.FirstOrDefault(attempt => attempt.Outcome is { HasUnprovenStop: true }
+                   or { Reason: OutcomeReason.HungStart or OutcomeReason.ComparisonUndecided })
                ?? same.Last(),
     ];
 

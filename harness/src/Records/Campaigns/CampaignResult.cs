@@ -67,10 +67,12 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
         var comparisons = ComparisonFile.ReadAll(folder.Root);
         return new CampaignResult(Campaign, [.. Outcomes.Select(Compare)]) { Cost = CostReport.Read(folder.Root) };
 
-        CampaignOutcome Compare(CampaignOutcome outcome) =>
-            outcome.HasViolations && Final.Any(final => ReferenceEquals(final.Entry, outcome.Entry))
-                ? outcome with { Comparison = comparisons.GetValueOrDefault(outcome.Run.Id) }
-                : outcome;
+        CampaignOutcome Compare(CampaignOutcome outcome)
+        {
+            var isFinal = Final.Any(final => ReferenceEquals(final.Entry, outcome.Entry));
+            var id = isFinal ? outcome.Run.Id : $"{outcome.Run.Id} (first attempt)";
+            return outcome.HasViolations ? outcome with { Comparison = comparisons.GetValueOrDefault(id) } : outcome;
+        }
     }
 
     private bool MayBeFixed(KnownIssue issue)

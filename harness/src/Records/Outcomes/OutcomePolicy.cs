@@ -72,7 +72,7 @@ public sealed record OutcomePolicy
             return OutcomeReason.HungStart;
         var isCompared = comparison != ComparisonResult.NotCompared;
         var open = comparison == ComparisonResult.NoWorse ? [] : found.Undecided;
-        if (verdict.Results.IsDefaultOrEmpty || !open.All(prevented.Contains))
+        if (verdict.Results.IsDefaultOrEmpty || found.HasUnprovenStop || !open.All(prevented.Contains))
             return OutcomeReason.Inconclusive;
         if (open.SelectMany(Elsewhere.FindMissing).Any())
             return OutcomeReason.PreventedByKnownIssue;

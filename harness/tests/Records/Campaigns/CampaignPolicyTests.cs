@@ -33,6 +33,15 @@ internal sealed class CampaignPolicyTests
     public Verdict A_repeat_does_not_erase_a_hung_start(string doubt) =>
         Gate(Attempt("any", doubt: doubt), Attempt("any")).Verdict;
 
+    [Test]
+    public void A_repeat_does_not_erase_a_stop_that_no_capture_proves()
+    {
+        var first = Attempt("any", "proven node-died", "mostly-excused the stop of n1");
+
+        Assert.That(
+            (Gate(first, Attempt("any")).Verdict, first.IsWorthRepeating), Is.EqualTo((Verdict.Unknown, false)));
+    }
+
     [TestCase("own", ExpectedResult = false)]
     [TestCase("any", ExpectedResult = true)]
     public bool A_run_that_a_known_issue_cut_short_is_repeated_unless_it_is_its_scenario(string name) =>

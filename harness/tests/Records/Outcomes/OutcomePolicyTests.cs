@@ -20,6 +20,11 @@ internal sealed class OutcomePolicyTests
     [TestCase("proven node-died", "bytes-unexplained n1", true, OutcomeReason.Inconclusive, 2)]
     [TestCase("proven node-died", "suite-stalled", true, OutcomeReason.Inconclusive, 2)]
     [TestCase("proven node-died", "silent-start", true, OutcomeReason.HungStart, 2)]
+    [TestCase("proven keeps-failing", "not-read", true, OutcomeReason.PreventedByKnownIssue, 2)]
+    [TestCase("proven keeps-failing", "step-not-done bootstrap", true, OutcomeReason.Inconclusive, 2)]
+    [TestCase("proven unavailable", "registry-late n1", true, OutcomeReason.Inconclusive, 2)]
+    [TestCase("proven unavailable", "control-dark n1", true, OutcomeReason.Inconclusive, 2)]
+    [TestCase("proven writes-keep-failing", "step-not-done bootstrap", true, OutcomeReason.PreventedByKnownIssue, 2)]
     public void A_run_has_this_outcome(string cause, string doubt, bool accepts, OutcomeReason reason, int code)
     {
         var outcome = new OutcomePolicy { AcceptsKnown = accepts }.Decide(VerdictSample.Of(cause, doubt));
@@ -33,10 +38,26 @@ internal sealed class OutcomePolicyTests
     [TestCase("new node-died", "unreadable", ComparisonResult.NoWorseButUntested, OutcomeReason.Inconclusive)]
     [TestCase("new node-died", "not-read", ComparisonResult.NoWorseButUntested, OutcomeReason.PreventedByKnownIssue)]
     [TestCase("new node-died", "silent-start", ComparisonResult.NoWorse, OutcomeReason.HungStart)]
+    [TestCase("new node-died", "mostly-excused the stop of n1", ComparisonResult.NoWorse, OutcomeReason.Inconclusive)]
     public void A_compared_run_has_this_outcome(
         string cause, string doubt, ComparisonResult comparison, OutcomeReason reason) => Assert.That(
         new OutcomePolicy { AcceptsKnown = true }.Decide(VerdictSample.Of(cause, doubt), comparison).Reason,
         Is.EqualTo(reason));
+
+    [TestCase("node-died", "step-not-done", 20, ExpectedResult = false)]
+    [TestCase("node-died", "step-not-done", 58, ExpectedResult = true)]
+    [TestCase("node-refused", "registry-late n2", 20, ExpectedResult = false)]
+    [TestCase("node-refused", "registry-late n1", 20, ExpectedResult = true)]
+    [TestCase("replica-stalled", "step-not-done", 20, ExpectedResult = true)]
+    public bool A_bug_does_not_explain_what_certainly_ended_before_it(string mechanism, string doubt, int ended)
+    {
+        const long Second = 1_000_000_000;
+        var run = VerdictSample.Of($"proven {mechanism}", doubt);
+        var check = run.Results[^1];
+
+        return new PreventedChecks([run.Causes[0] with { Time = 60 * Second }])
+            .Contains(check with { Findings = [check.Findings[0] with { Time = ended * Second }] });
+    }
 
     [Test]
     public void Causes_are_ranked_blamed_then_new_then_known()

@@ -9,7 +9,7 @@ internal static class VerdictSample
     /// <param name="doubt">Empty, or the kind of an inconclusive finding, and then its subject or node.</param>
     public static RunVerdict Of(string cause = "", string doubt = "")
     {
-        var words = doubt.Split(' ');
+        var words = doubt.Split(' ', 2);
         var finding = new Finding(words[0], "why")
         {
             IsDoubt = true,

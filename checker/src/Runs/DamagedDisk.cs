@@ -1,0 +1,60 @@
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Runs;
+
+/// <summary>A disk that a fault damaged, from its node's start until the node is replaced.</summary>
+internal sealed class DamagedDisk
+{
+    private readonly string _node;
+    private readonly long _begin;
+    private readonly long _end;
+
+    /// <summary>From when the node may have led, so that followers relayed its errors; null if it never did.</summary>
+    private readonly long? _led;
+
+    /// <summary>Whether it may then have sent a snapshot, in which a damaged row outlives the disk.</summary>
+    private readonly bool _mayHaveSpread;
+
+    private DamagedDisk(RunRecord run, RunEvent start)
+    {
+        (_node, _begin) = (start.Nodes[0], start.Time - CauseFinder.LogPrecision);
+        _end = run.Timeline.FirstOrDefault(entry => entry.Time > start.Time && entry.Nodes.Contains(_node)
+            && entry is { Kind: RunEventKind.NodeStart, Name: StartReason.Newcomer })?.Time ?? long.MaxValue;
+        _led = FindLead(run, start.Time) - CauseFinder.LogPrecision;
+        _mayHaveSpread = run.Timeline.Any(entry => entry.Time >= _led && MayNeedSnapshot(entry));
+    }
+
+    public static List<DamagedDisk> FindAll(RunRecord run) =>
+    [
+        .. from entry in run.Timeline
+           where entry is { Kind: RunEventKind.NodeStart, Name: StartReason.SpoiltDisk, Nodes.IsEmpty: false }
+           select new DamagedDisk(run, entry),
+    ];
+
+    public bool MayHaveServed(Attempt attempt) => attempt.Completion.Time >= (attempt.Node == _node ? _begin : _led)
+        && (_mayHaveSpread || attempt.Invocation.Time < _end);
+
+    /// <summary>Polling can miss a short term that a fault gave it, and any term after the plan.</summary>
+    private long? FindLead(RunRecord run, long started)
+    {
+        var leadership = new Leadership(run.Timeline);
+        return Period.Faults(run.Timeline)
+            .Where(fault => fault.Does(FaultActions.TransfersLeadership) && (fault.End ?? long.MaxValue) > started)
+            .Select(fault => (long?)Math.Max(started, fault.Begin))
+            .Append(leadership.IsKnown ? leadership.FindFirstLead(_node, started, _end) : started)
+            .Append(run.Timeline.LastOrDefault(entry => entry.Kind == RunEventKind.Healed)?.Time)
+            .Where(time => time < _end)
+            .Min();
+    }
+
+    /// <summary>Not every snapshot is observed, so a peer's return from a stop or a fault counts too.</summary>
+    private bool MayNeedSnapshot(RunEvent entry) => entry.Nodes.Any(peer => peer != _node) && entry.Data switch
+    {
+        SnapshotInstalled or RaftObserved { Change: RaftChange.SnapshotDue or RaftChange.SnapshotInstalled } => true,
+        NodeStarted or FaultEnded => entry.Time < _end,
+        _ => false,
+    };
+}
