@@ -13,7 +13,7 @@ public sealed record Pause : NodeFault
     public override string Name => "pause";
 
     public override string Summary =>
-        "Pauses the leader (SIGSTOP) until a new one is elected, then resumes it. It must not serve stale reads.";
+        "Pauses a node (SIGSTOP); a leader at least until another is elected. It must not serve stale reads.";
 
     public override bool RestartsNodes => false;
 

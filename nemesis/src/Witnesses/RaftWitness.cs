@@ -44,7 +44,7 @@ internal static class RaftWitness
         var leader = await Repeat.UntilAsync(
             token => trace.Scene.Control.FindLeaderAsync(AskTimeout, token), WillDo, PollInterval, Timeout(trace), trace.Scene.Time, stop);
         return WillDo(leader)
-            ? Observation.Seen($"{leader!.Id} {(isTarget ? "regained leadership" : "became leader")}")
+            ? Observation.Seen($"{leader!.Id} {(isTarget ? "regained leadership" : "was then the leader")}")
             : Observation.Missing(isTarget ? "it did not regain leadership" : "no other node became leader");
 
         bool WillDo(INode? node) => node is not null && trace.Fault.Nodes.Contains(node.Id) == isTarget;
