@@ -138,7 +138,7 @@ public static class RunDigest
 
     private static IEnumerable<string> FindViolations(StoredRun run, RunVerdict verdict) => run.Plan.Scenario is { } scenario
         ? ExpectationOutcome.Of(scenario, verdict)
-            .Where(outcome => outcome.Status == ExpectationStatus.Violated)
+            .Where(outcome => outcome.Status == ExpectationStatus.Violated && !outcome.Expectation.IsCommon())
             .Select(outcome => outcome.Expectation.Text)
             .Take(1)
         : [];
