@@ -59,7 +59,8 @@ public sealed class ProbeChecker : IChecker
         var verdict =
             findings.Select(one => one.IsDoubt ? Verdict.Unknown : Verdict.Invalid).Append(Verdict.Valid).Max();
         return new CheckResult(
-            Name, verdict, [.. findings], kept.ToImmutable()) { NotTested = [.. untested.Distinct()] };
+            Name, verdict, [.. findings], kept.ToImmutable())
+        { NotTested = [.. untested.Distinct()] };
     }
 
     private static bool IsPreempted(Probe probe, ProbeAnswered answer) =>

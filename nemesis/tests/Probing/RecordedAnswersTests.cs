@@ -136,7 +136,8 @@ public sealed class RecordedAnswersTests
             { Source: "read" } => RedisProbes.Classify(recorded.Text),
             { Source: "start" } =>
                 new(ProbeResult.Refused,
-                    recorded.Text) { ExitCode = int.Parse(recorded.Code, CultureInfo.InvariantCulture) },
+                    recorded.Text)
+                { ExitCode = int.Parse(recorded.Code, CultureInfo.InvariantCulture) },
             { Code: "OK" } => Prober.Classify(null),
             _ => Prober.Classify(new GrpcException(Enum.Parse<GrpcStatus>(recorded.Code), recorded.Text)),
         };
