@@ -37,6 +37,17 @@ public sealed class MissingKeysTests
     public string Only_a_node_that_cannot_open_entries_may_skip_them(string missed, string node) =>
         Explain(hasCutover: true, snapshot: 10, "log-not-applied", node, Store, missed, "entries skipped");
 
+    [TestCase("n2", 6, ExpectedResult = "known")]
+    [TestCase("n3", 6, ExpectedResult = "new")]
+    [TestCase("n2", 10, ExpectedResult = "new")]
+    public string A_step_that_a_fault_took_early_is_missed_only_by_its_node_and_by_snapshot(string away, int snapshot)
+    {
+        var caughtUp = new IssueTrigger(TriggerEvent.Snapshot) { During = new(TriggerEvent.Fault) };
+        var when = new IssueTrigger(TriggerEvent.Step) { During = caughtUp };
+
+        return Explain(hasCutover: true, snapshot, "rotated-key-used", "n2", Store, away: away, when: when);
+    }
+
     private static string Explain(
         bool hasCutover,
         double snapshot,
@@ -44,7 +55,9 @@ public sealed class MissingKeysTests
         string node,
         string? file,
         string missed = "rotate-storage",
-        string? variant = null)
+        string? variant = null,
+        string? away = null,
+        IssueTrigger? when = null)
     {
         var wrapped = Convert.ToBase64String(new byte[60]);
         var sidecar = $$$"""
@@ -55,6 +68,8 @@ public sealed class MissingKeysTests
             """;
         var sketch = new RunSketch().Elect(1, "n1").Event(20, RunEventKind.Capture, CaptureLabel.Final)
             .Event(snapshot, RunEventKind.Note, RunNote.SnapshotInstalled, "n2", new SnapshotInstalled(50, 9));
+        if (away is not null)
+            sketch.Fault(4, 5, "incapable-member", away);
         (int, string, uint?)[] steps =
             [(2, "bootstrap", 1), (3, "enable-storage-envelope", null), (7, missed, 3)];
         foreach (var (time, step, key) in steps)
@@ -67,7 +82,7 @@ public sealed class MissingKeysTests
         var disk = new DiskImage(
             "n2", CaptureLabel.Final, [DiskFile.Of("encryption/keys.json", Encoding.UTF8.GetBytes(sidecar))]);
         var issue =
-            new ExplainedIssue("K-1", "K-1", [new MissingKeysExplanation(new IssueTrigger(TriggerEvent.Snapshot))]);
+            new ExplainedIssue("K-1", "K-1", [new MissingKeysExplanation(when ?? new(TriggerEvent.Snapshot))]);
         var found = new Reporting(
             new Finding(kind, "") { Node = node, File = file, Capture = CaptureLabel.Final, Variant = variant });
         return Explaining.Explain(sketch.Run with { Disks = [disk] }, issue, found).Labels();
