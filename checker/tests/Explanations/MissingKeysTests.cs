@@ -39,7 +39,7 @@ public sealed class MissingKeysTests
 
     [TestCase("n2", 6, ExpectedResult = "known")]
     [TestCase("n3", 6, ExpectedResult = "new")]
-    [TestCase("n2", 10, ExpectedResult = "new")]
+    [TestCase("n2", 15, ExpectedResult = "new")]
     public string A_step_that_a_fault_took_early_is_missed_only_by_its_node_and_by_snapshot(string away, int snapshot)
     {
         var caughtUp = new IssueTrigger(TriggerEvent.Snapshot) { During = new(TriggerEvent.Fault) };
