@@ -24,7 +24,7 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
 
     public const string Quiet = "quiet";
 
-    /// <summary>The count of the kinds of steps that were measured.</summary>
+    /// <summary>The count of the kinds of steps at which a stall would have been reported.</summary>
     public const string Steps = "steps";
 
     private const long Millisecond = 1_000_000;
@@ -59,7 +59,8 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
                 findings.Add(Describe(gap, stalled, usual));
         }
 
-        looked = looked.Add(Steps, looked.Keys.Count(name => name != Quiet + GapSuffix));
+        var checkedSteps = OnlyMeasures || quiet is null ? 0 : looked.Keys.Count(name => name != Quiet + GapSuffix);
+        looked = looked.Add(Steps, checkedSteps);
         return new CheckResult(Name, findings.Count == 0 ? Verdict.Valid : Verdict.Invalid, [.. findings], looked);
     }
 

@@ -30,6 +30,15 @@ public sealed class StallCheckerTests
         Assert.That((result.Looked["cutover-gap-ms"], result.Looked["quiet-gap-ms"]), Is.EqualTo((3_000L, 50L)));
     }
 
+    [TestCase(false, ExpectedResult = 1L)]
+    [TestCase(true, ExpectedResult = 0L)]
+    public long A_step_is_evidence_only_if_its_stall_would_be_reported(bool onlyMeasures)
+    {
+        var checker = new StallChecker(ClientRequest.Of, []) { OnlyMeasures = onlyMeasures };
+
+        return checker.Check(RunOf(_ => 50), default).Looked[StallChecker.Steps];
+    }
+
     [Test]
     public void A_known_issue_that_explains_its_writes_explains_the_stall()
     {
