@@ -40,14 +40,14 @@ internal static class StringCommands
     {
         SetOptions options = SetOptions.Parse(arguments, view.NowMs);
         ReadOnlySpan<byte> key = arguments[1];
-        RedisType type = Keyspace.Open(view, key);
+        RedisType type = Keyspace.Open(view, key, out bool hadTtl);
         if (options.ReturnOld)
             ReplyOld(view, key, type.OrWrongType(RedisType.String), reply);
 
         bool exists = type != RedisType.None;
         bool isHeld = exists ? options.OnlyIfAbsent : options.OnlyIfPresent;
         if (!isHeld)
-            Overwrite(view, key, type, arguments[2], options.ExpiresAt);
+            Overwrite(view, key, type, arguments[2], options.ExpiresAt, hadTtl);
         if (options.ReturnOld)
             return;
         if (isHeld)
@@ -68,7 +68,7 @@ internal static class StringCommands
     {
         RedisType type = Keyspace.Open(view, arguments[1]);
         if (type == RedisType.None)
-            Overwrite(view, arguments[1], type, arguments[2], expiresAt: 0);
+            Overwrite(view, arguments[1], type, arguments[2], expiresAt: 0, hadTtl: false);
         reply.Integer(type == RedisType.None ? 1 : 0);
     }
 
@@ -76,7 +76,7 @@ internal static class StringCommands
     {
         long expiresAt = Expiry.After(view.NowMs, arguments.Integer(2), Expiry.Second, "setex");
         ReadOnlySpan<byte> key = arguments[1];
-        Overwrite(view, key, Keyspace.Open(view, key), arguments[3], expiresAt);
+        Overwrite(view, key, Keyspace.Open(view, key, out bool hadTtl), arguments[3], expiresAt, hadTtl);
         reply.SimpleString("OK"u8);
     }
 
@@ -106,9 +106,9 @@ internal static class StringCommands
         reply.Integer(value + 1);
     }
 
-    private static void Overwrite(WriteView view, ReadOnlySpan<byte> key, RedisType type, ReadOnlySpan<byte> value, long expiresAt)
+    private static void Overwrite(
+        WriteView view, ReadOnlySpan<byte> key, RedisType type, ReadOnlySpan<byte> value, long expiresAt, bool hadTtl)
     {
-        bool hadTtl = type != RedisType.None && Keyspace.ExpiresAt(view.Read, key) != 0;
         if (type is not RedisType.None and not RedisType.String)
             Keyspace.Remove(view, key);
         Strings.Write(view, key, value, expiresAt, hadTtl);

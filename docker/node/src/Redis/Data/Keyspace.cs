@@ -13,10 +13,15 @@ public static class Keyspace
     }
 
     /// <summary>Type of the live value after what is left of an expired one has been removed.</summary>
-    public static RedisType Open(WriteView view, ReadOnlySpan<byte> key)
+    public static RedisType Open(WriteView view, ReadOnlySpan<byte> key) => Open(view, key, out _);
+
+    /// <summary>The same, and whether the live value expires. Asking for that later would decrypt it again.</summary>
+    internal static RedisType Open(WriteView view, ReadOnlySpan<byte> key, out bool hasTtl)
     {
         RedisType stored = StoredType(view.Read, key, out long expiresAt);
-        if (!IsOver(expiresAt, view.NowMs))
+        bool isOver = IsOver(expiresAt, view.NowMs);
+        hasTtl = stored != RedisType.None && expiresAt != 0 && !isOver;
+        if (!isOver)
             return stored;
         Remove(view, key, stored, expiresAt);
         return RedisType.None;

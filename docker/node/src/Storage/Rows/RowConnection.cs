@@ -149,6 +149,7 @@ internal sealed class RowConnection : IDisposable
     {
         // Commits need no flush: the Raft log replays what a power loss takes. NORMAL keeps the file itself consistent through one.
         // Secure delete zeroes what is overwritten, or cleartext that was sealed since would stay in free space.
+        // A checkpoint holds up the Raft loop, so the log is kept short.
         string[] pragmas =
         [
             "PRAGMA busy_timeout = 5000",
@@ -156,7 +157,7 @@ internal sealed class RowConnection : IDisposable
             "PRAGMA cache_size = -8192",
             "PRAGMA temp_store = MEMORY",
             .. writer
-                ? ["PRAGMA journal_mode = WAL", "PRAGMA synchronous = NORMAL", "PRAGMA wal_autocheckpoint = 4000", "PRAGMA secure_delete = ON", Schema]
+                ? ["PRAGMA journal_mode = WAL", "PRAGMA synchronous = NORMAL", "PRAGMA wal_autocheckpoint = 1000", "PRAGMA secure_delete = ON", Schema]
                 : (string[])["PRAGMA query_only = ON"],
         ];
         foreach (var pragma in pragmas)
