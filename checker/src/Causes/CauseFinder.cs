@@ -72,6 +72,7 @@ public static class CauseFinder
            let isTimed = same.All(clue => clue.Time is not null && clue.Finding.Capture is null)
            select new CausePart(same.Key.Signature, same.Key.Checker, same.Count())
            {
+               Violations = same.Sum(clue => clue.Finding.Weight),
                Nodes = same.Any(clue => clue.Finding.Node is null)
                    ? []
                    : [.. same.Select(clue => clue.Finding.Node!).Distinct(StringComparer.Ordinal)],

@@ -17,19 +17,8 @@ internal static class FindingCounts
            select same.Key with { Count = same.Sum() },
     ];
 
-    private static List<(Finding Like, long Count)> Weigh(CheckResult result)
-    {
-        List<(Finding Like, long Count)> all =
-            [.. result.Violations.Where(one => !one.IsRemainder).Select(one => (one, 1L)), .. result.Unlisted];
-
-        // Some checkers count what they do not list under the name of its kind.
-        return
-        [
-            .. all,
-            .. from same in all.GroupBy(item => item.Like.Kind, StringComparer.Ordinal)
-               let more = result.Looked.GetValueOrDefault(same.Key) - same.Sum(item => item.Count)
-               where more > 0 && result.IsSample
-               select (same.Last().Like, more),
-        ];
-    }
+    private static IEnumerable<(Finding Like, long Count)> Weigh(CheckResult result) => result.Violations
+        .Where(finding => finding.Weight > 0 && (!finding.IsRemainder || result.Unlisted.IsEmpty))
+        .Select(finding => (finding, (long)finding.Weight))
+        .Concat(result.Unlisted);
 }

@@ -51,7 +51,7 @@ internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, stri
             Known = context.Issue.Label,
             Explained = $"{context.Issue.Summary} It excused {string.Join(", ", context.Outcome.Excused)}.".TrimStart(),
             Parts = [.. parts.SelectMany(part => part.Parts)],
-            Findings = context.Explained.Count + evidence.Unlisted.GetValueOrDefault(context),
+            Findings = context.Explained.Sum(finding => finding.Weight),
             Nodes = Sort(parts.SelectMany(part => part.Nodes)),
             Keys = Sort(parts.SelectMany(part => part.Keys)),
             Consequences = Sort(kinds.Where(kind => kind != main.Mechanism)),

@@ -62,13 +62,15 @@ public static class ExplanationDraft
         var most = occurrences.Max(occurrence => occurrence.AllParts
             .Where(other => other.Signature == part.Signature && (checker is null || other.Checker == checker))
             .Sum(other => other.Findings));
+        // The limit applies to listed findings, so it would say nothing about a bug of which only a sample is listed.
+        var isSample = seen.Exists(one => one.Part.Violations > one.Part.Findings);
         return new FindingsExplanation
         {
             Signature = [part.Signature],
             Checker = checker,
             When = trigger,
             WithEffects = isAnomaly,
-            AtMost = bounds == DraftBounds.Narrow ? Math.Max(Few, most * Margin) : null,
+            AtMost = bounds == DraftBounds.Narrow && !isSample ? Math.Max(Few, most * Margin) : null,
         };
     }
 

@@ -52,9 +52,6 @@ internal sealed class RunEvidence(
     /// <summary>What could not be checked because too much was excused.</summary>
     public List<Untested> NotTested { get; } = [];
 
-    /// <summary>How many violations each issue excused beyond the sample that it lists.</summary>
-    public Dictionary<ExplanationContext, int> Unlisted { get; } = [];
-
     /// <summary>Computes something once for all issues, such as the replay of the log.</summary>
     public T Share<T>(Func<T> create)
         where T : class =>

@@ -133,9 +133,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         {
             if (excused.Key is not { } issue)
                 continue;
-            var listed = Sample(excused).ToList();
-            issue.Explained.AddRange(listed);
-            evidence.Unlisted[issue] = evidence.Unlisted.GetValueOrDefault(issue) + excused.Count() - listed.Count;
+            issue.Explained.AddRange(Sample(excused));
             issue.Count(excused.Count(), violations.Count, $"findings of {result.Checker}");
         }
 
@@ -148,6 +146,9 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
 
         static IEnumerable<Finding> Sample(IEnumerable<Finding> findings) => findings
             .GroupBy(finding => (finding.Kind, finding.Node, finding.File))
-            .SelectMany(same => same.Key.File is null ? same : same.Take(ListedOfAFile));
+            .SelectMany(same => same.Key.File is null ? same : Shorten([.. same]));
+
+        static IEnumerable<Finding> Shorten(List<Finding> same) => same.Take(ListedOfAFile).Select((finding, place) =>
+            place == ListedOfAFile - 1 ? finding with { Weight = same.Skip(place).Sum(rest => rest.Weight) } : finding);
     }
 }

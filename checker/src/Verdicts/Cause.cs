@@ -21,9 +21,9 @@ public sealed record Cause(string Mechanism, string What, Finding First, int Fin
     /// <summary>Its first finding as a sentence with nodes and times; null if the finding's message must do.</summary>
     public string? Proof { get; init; }
 
-    /// <summary>How many of its findings are proven violations.</summary>
+    /// <summary>How many proven violations it has, listed or not.</summary>
     public int Violations => Explained is null && !Parts.IsEmpty
-        ? Math.Max(1, Parts.Where(part => part.Checker.Length > 0).Sum(part => part.Findings))
+        ? Math.Max(1, Parts.Where(part => part.Checker.Length > 0).Sum(part => part.Violations ?? part.Findings))
         : First.IsDoubt ? 0 : Findings;
 
     /// <summary>What a sound database does instead, as a clause.</summary>

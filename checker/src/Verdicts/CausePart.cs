@@ -9,6 +9,9 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Findings">How many are listed.</param>
 public sealed record CausePart([property: JsonPropertyName("shows")] string Signature, string Checker, int Findings)
 {
+    /// <summary>How many there are, listed or not. Null in old verdicts.</summary>
+    public int? Violations { get; init; }
+
     /// <summary>Their nodes; empty if one of them has none.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 

@@ -22,7 +22,7 @@ public sealed record CheckResult(
     /// <summary>Whether the checker found more violations than it lists.</summary>
     internal bool IsSample { get => field || Findings.Any(finding => finding is { IsRemainder: true, IsDoubt: false }); init; }
 
-    /// <summary>The violations that are only counted, each sort by an example.</summary>
+    /// <summary>What its remainders stand for, each sort by an example; empty if they are not told apart.</summary>
     internal ImmutableArray<(Finding Like, long Count)> Unlisted { get; init; } = [];
 
     /// <summary>The findings that prove something wrong.</summary>

@@ -50,6 +50,11 @@ public sealed record Finding(string Kind, string Message)
     /// <summary>Whether it stands for further findings that its checker did not list. No known issue excuses it.</summary>
     internal bool IsRemainder { get; init; }
 
+    /// <summary>
+    /// How many violations it counts for: itself and those like it that are not listed. 0 if it only repeats a count.
+    /// </summary>
+    internal int Weight { get; init; } = 1;
+
     /// <summary>What a known issue may require of it, in place of words of its message.</summary>
     internal FindingFact? Fact { get; init; }
 

@@ -12,6 +12,7 @@ internal sealed class Observations
 
     private readonly ImmutableArray<Finding>.Builder _violations = ImmutableArray.CreateBuilder<Finding>();
     private readonly SortedDictionary<string, long> _counts = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _lastOfKind = new(StringComparer.Ordinal);
     private Finding? _doubt;
     private Call[] _proof = [];
 
@@ -35,11 +36,14 @@ internal sealed class Observations
         if (_violations.Count == MaxFindings)
         {
             _violations[^1] = _violations[^1] with { IsRemainder = true };
+            var like = _lastOfKind.GetValueOrDefault(kind, MaxFindings - 1);
+            _violations[like] = _violations[like] with { Weight = _violations[like].Weight + 1 };
             return;
         }
 
         if (_violations.Count == 0)
             _proof = calls.ToArray();
+        _lastOfKind[kind] = _violations.Count;
         _violations.Add(new Finding(kind, message)
         {
             Key = calls.IsEmpty ? null : calls[^1].Key,

@@ -62,6 +62,7 @@ public sealed class CanaryScanChecker : IConcurrentChecker
                 Capture = file.Image.Label,
                 File = file.Path,
                 IsRemainder = true,
+                Weight = file.Count - first.Count,
             };
         }
     }

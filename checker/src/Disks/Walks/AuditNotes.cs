@@ -25,7 +25,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     private readonly HashSet<(string Node, string Format)> _unknownFormats = [];
     private readonly List<Untested> _notTested = [];
     private readonly SortedDictionary<string, long> _looked = new(StringComparer.Ordinal);
-    private bool _isSampled;
+    private readonly Dictionary<string, int> _repeatsOfKeys = new(StringComparer.Ordinal);
 
     /// <summary>What is being checked, such as <c>group 3</c>. While it is set, messages begin with it.</summary>
     public string? Scope { get; set; }
@@ -52,7 +52,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
         else if (_keys.Count < KeptKeys && _keys.Add((kind, node, key)))
             _violations.Add(InScope(describe()));
         else
-            _isSampled = true;
+            _repeatsOfKeys[kind] = _repeatsOfKeys.GetValueOrDefault(kind) + 1;
         Count(kind);
     }
 
@@ -144,18 +144,29 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
         return new CheckResult(
             checker,
             verdict,
-            [.. Ordered(_violations), .. Ordered(_doubts)],
+            [.. Ordered(WeighViolations()), .. Ordered(_doubts)],
             _looked.ToImmutableSortedDictionary(StringComparer.Ordinal))
         {
             NotTested = [.. _notTested],
-            IsSample = _isSampled,
-            Unlisted =
-            [
-                .. from same in _violations.GroupBy(finding => (finding.Kind, finding.Node))
-                   where _seen.GetValueOrDefault(same.Key) > KeptOfAKind
-                   select (same.Last(), _seen[same.Key] - KeptOfAKind),
-            ],
+            IsSample = _repeatsOfKeys.Count > 0,
         };
+    }
+
+    /// <summary>The last listed violation of each sort also counts for those that were left out.</summary>
+    private List<Finding> WeighViolations()
+    {
+        var listed = _violations.ToList();
+        foreach (var (sort, seen) in _seen.Where(pair => pair.Value > KeptOfAKind))
+            Add(listed.FindLastIndex(finding => (finding.Kind, finding.Node) == sort), (int)(seen - KeptOfAKind));
+        foreach (var (kind, repeats) in _repeatsOfKeys)
+            Add(listed.FindLastIndex(finding => finding.Kind == kind), repeats);
+        return listed;
+
+        void Add(int place, int more)
+        {
+            if (place >= 0)
+                listed[place] = listed[place] with { Weight = listed[place].Weight + more };
+        }
     }
 
     private string InScope(string text) => Scope is null ? text : $"{Scope}: {text}";
@@ -182,5 +193,5 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
 
     private Finding More((string Kind, string? Node) kind, bool isDoubt) =>
         new(kind.Kind, $"{_seen[kind] - KeptOfAKind} more findings of this kind")
-        { Node = kind.Node, IsDoubt = isDoubt, IsRemainder = true };
+        { Node = kind.Node, IsDoubt = isDoubt, IsRemainder = true, Weight = 0 };
 }

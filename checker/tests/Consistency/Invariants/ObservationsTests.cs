@@ -15,6 +15,7 @@ public sealed class ObservationsTests
         var result = observations.ToResult("test", 2);
 
         Assert.That((result.Looked["wrong"], result.Findings.Length), Is.EqualTo((102L, 100)));
+        Assert.That(result.Findings.Sum(finding => finding.Weight), Is.EqualTo(102));
         Assert.That(result.Explanation!.Text, Does.Contain("write 1"));
     }
 

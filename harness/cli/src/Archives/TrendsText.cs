@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Archives;
@@ -47,6 +48,8 @@ internal static class TrendsText
     {
         var since = cause.Since == 0 ? "" : $"; runs of that kind since: {Text(cause.Since)}";
         yield return TextLayout.Clip($"{Text(cause.Runs),4}  [{cause.Status}] {cause.What}");
+        if (cause.KnownIssueLink is { } link)
+            yield return PrintableText.Of($"        see   {link.ReplaceLineEndings(" ")}");
         if (cause.Runs > 1)
             yield return TextLayout.Clip($"        first {Place(cause.First)}");
         yield return TextLayout.Clip($"        last  {Place(cause.Last)}{since}");

@@ -78,6 +78,24 @@ public sealed class KnownIssueCommandTests : IDisposable
         (await CommandLineRun.OfAsync("judge", latest)).IsBadInput("a campaign");
     }
 
+    [Test]
+    public async Task An_adopted_bug_keeps_its_count_and_reports_lead_to_its_entry()
+    {
+        await Checkout.RunAsync(
+            "tar", "-xzf", "harness/cli/tests/Fixtures/store-8ca28e62-invalid.tar.gz", "-C", _folder);
+        var (store, run) = (Path.Combine(_folder, "store"), Path.Combine(_folder, "store/latest"));
+        var before = await CommandLineRun.OfAsync("judge", run);
+        var draft = (await CommandLineRun.OfAsync("known-issue", run)).Output;
+        var list = Write(draft.Replace("\"link\": \"\"", "\"link\": \"bugs/12.md\"", StringComparison.Ordinal));
+
+        var after = await CommandLineRun.OfAsync("judge", run, "--known-issues", list, "--accept-known");
+        await CommandLineRun.OfAsync("archive", store);
+
+        Assert.That(new[] { before.Output, after.Output }, Has.All.Contain("2550 violations"));
+        Assert.That(draft, Does.Not.Contain("at-most"));
+        Assert.That((await CommandLineRun.OfAsync("trends", "--store", store)).Output, Does.Contain("bugs/12.md"));
+    }
+
     private static KnownIssueChoice Choose(params string[] arguments)
     {
         var (options, command) = (new KnownIssueOptions(), new Command("test"));

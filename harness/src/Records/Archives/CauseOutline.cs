@@ -16,9 +16,17 @@ public sealed record CauseOutline(string Mechanism, string What, int Findings)
     /// <summary>The id of the known issue that covers it, if one does.</summary>
     public string? KnownIssue { get; init; }
 
-    internal static CauseOutline Of(Cause cause) => new(cause.Mechanism, cause.What, cause.Findings)
+    /// <summary>Where that issue is described, if its entry says so.</summary>
+    public string? KnownIssueLink { get; init; }
+
+    internal static CauseOutline Of(Cause cause)
     {
-        Signature = cause.Signature,
-        KnownIssue = CauseIdentity.IsCovered(cause) ? IssueReference.Parse(cause.Known!).Id : null,
-    };
+        var issue = CauseIdentity.IsCovered(cause) ? IssueReference.Parse(cause.Known!) : null;
+        return new(cause.Mechanism, cause.What, cause.Findings)
+        {
+            Signature = cause.Signature,
+            KnownIssue = issue?.Id,
+            KnownIssueLink = issue?.Link is { Length: > 0 } link ? link : null,
+        };
+    }
 }

@@ -17,11 +17,15 @@ internal static class RunParts
         new("results", ["run", "checker", "verdict", "findings"], run.Verdict.Results.Select(result => (object?[])[id, result.Checker, VerdictName.Of(result.Verdict), (long)result.Findings.Length])),
         new(
             "causes",
-            ["run", "place", "mechanism", "what", "findings", "seconds", "preceded_by", "first_evidence", "signature", "known_issue"],
+            [
+                "run", "place", "mechanism", "what", "findings", "seconds", "preceded_by", "first_evidence",
+                "signature", "known_issue", "known_issue_link",
+            ],
             run.Verdict.Causes.Select((cause, place) => (object?[])
             [
                 id, (long)place, cause.Mechanism, cause.What, (long)cause.Findings, cause.Time / 1e9, cause.After,
                 cause.First.Message, cause.Signature, CauseOutline.Of(cause).KnownIssue,
+                CauseOutline.Of(cause).KnownIssueLink,
             ])),
         new(
             "findings",

@@ -30,7 +30,7 @@ public static class ReplayCommand
         _ => ["--node-binary", subject.Node],
     };
 
-    private static string[] KnownIssueOptions(RunSubject subject) => subject.KnownIssues is not { } first ? [] :
+    internal static string[] KnownIssueOptions(RunSubject subject) => subject.KnownIssues is not { } first ? [] :
     [
         .. subject.MoreKnownIssues.Prepend(first).SelectMany(list => (string[])["--known-issues", list]),
         .. subject.DroppedKnownIssues.SelectMany(id => (string[])["--drop-known", id]),

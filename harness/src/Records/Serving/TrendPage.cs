@@ -35,6 +35,7 @@ public sealed record TrendPage(
                    {
                        Signature = cause.Signature,
                        Status = cause.Status,
+                       KnownIssueLink = cause.KnownIssueLink,
                        ShownBy = [.. found.Runs],
                    },
             ],
@@ -60,6 +61,9 @@ public sealed record TrendPage(
 
         /// <inheritdoc cref="CauseTrend.Status"/>
         public string? Status { get; init; }
+
+        /// <inheritdoc cref="CauseTrend.KnownIssueLink"/>
+        public string? KnownIssueLink { get; init; }
 
         /// <summary>The indices of the runs that show it.</summary>
         public ImmutableArray<int> ShownBy { get; init; } = [];

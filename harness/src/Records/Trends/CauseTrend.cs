@@ -18,6 +18,9 @@ public sealed record CauseTrend(string Mechanism, string What, int Runs, RunOutl
     /// <summary>The known issue that last covered it, if one ever did.</summary>
     public string? KnownIssue { get; init; }
 
+    /// <summary>Where that issue is described, if the archive says so.</summary>
+    public string? KnownIssueLink { get; init; }
+
     /// <summary>Of a cause with a known issue: the runs in which no issue covered it.</summary>
     public int Uncovered { get; init; }
 
@@ -58,13 +61,14 @@ public sealed record CauseTrend(string Mechanism, string What, int Runs, RunOutl
     private static CauseTrend Create(IReadOnlyList<RunOutline> runs, List<(int Index, CauseOutline Cause)> shown)
     {
         var (last, cause) = shown[^1];
-        var issue = shown.Select(entry => entry.Cause.KnownIssue).LastOrDefault(id => id is not null);
+        var issue = shown.Select(entry => entry.Cause).LastOrDefault(one => one.KnownIssue is not null);
         var since = runs.Skip(last + 1).Count(later => RunKind.Of(later) == RunKind.Of(runs[last]));
         var count = shown.DistinctBy(entry => entry.Index).Count();
         return new CauseTrend(cause.Mechanism, cause.What, count, runs[shown[0].Index], runs[last], since)
         {
             Signature = cause.Signature,
-            KnownIssue = issue,
+            KnownIssue = issue?.KnownIssue,
+            KnownIssueLink = issue?.KnownIssueLink,
             Uncovered = shown.Count(entry =>
                 issue is not null && entry.Cause.KnownIssue is null && runs[entry.Index].RecordedOutcome is not null),
         };

@@ -40,7 +40,10 @@ internal static class ReproductionChapter
             _ => ["--node-binary", $"./{Path.GetFileName(subject?.Node ?? "elastickv")}"],
         };
         string[] client = subject?.Client is { } name ? ["--client", name] : [];
-        return ShellWords.Join(["elastickv-jepsen", "rollout", "--plan", "plan.json", .. node, .. client]);
+        var known = subject is null ? [] : ReplayCommand.KnownIssueOptions(subject);
+        return PortableCommand.Format(
+            ShellWords.Join(["elastickv-jepsen", "rollout", "--plan", "plan.json", .. node, .. client, .. known]),
+            Environment.CurrentDirectory);
     }
 
     /// <summary>The plan with one line for each step.</summary>

@@ -45,11 +45,16 @@ function causes({ causes, runs }) {
     return element("tr", null,
       element("th", { scope: "row" }, element("button", { type: "button", class: "link", onclick: () => show({ view: "", text: cause.signature ?? cause.mechanism, run: "" }) }, cause.what),
         element("div", { class: "soft" },
-          element("b", { class: isNew && "invalid" }, cause.status), " · ", plural(cause.runs, "run"))),
+          element("b", { class: isNew && "invalid" }, cause.status), " · ", plural(cause.runs, "run"),
+          cause.knownIssueLink && [" · ", issueLink(cause.knownIssueLink)])),
       element("td", { class: "number" }, [...new Set([first, last].map(run => day(run.started)))].join(" – "), element("div", { class: "soft" }, cause.since ? `not seen in the last ${plural(cause.since, "run")}` : "seen in the latest run of its kind")),
       element("td", null, span(shown, runs.length)));
   }));
 }
+
+/** Only a web address can be followed; any other link stays text. */
+const issueLink = (/** @type {string} */ link) =>
+  /^https?:\/\//.test(link) ? element("a", { href: link, rel: "noreferrer" }, "description") : link;
 
 /** Where in the row of all runs a cause showed. */
 function span(shown, count) {
