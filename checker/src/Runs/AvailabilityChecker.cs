@@ -95,10 +95,6 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
     {
         const string When = "in which a majority was connected";
 
-        // Several groups elect their leaders one by one, and the first of them says nothing about the others.
-        if (run.Timeline.Any(entry => entry.Data is GroupLeaderSeen))
-            return [];
-
         // A bare majority is as slow as its slowest member.
         var streaks = new Streaks(run, health.FindMajority()) { TimeoutFactor = 2 };
         return attempts.Where(attempt => !attempt.Request.Writes)

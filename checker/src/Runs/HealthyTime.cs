@@ -99,8 +99,17 @@ internal sealed class HealthyTime
         var disturbances = Period.Faults(_run.Timeline).Where(fault => !fault.Does(FaultActions.SparesOthers))
             .Concat(Period.Steps(_run.Timeline))
             .Select(SpanOf);
-        return new Stretches(
-            [.. _unobserved, .. _elections, .. successions, .. disturbances.Concat(withoutQuorum).Select(Settle)]);
+        List<(long Begin, long End)> gaps = [.. disturbances, .. withoutQuorum];
+        if (!_changes.Exists(change => change.Data is GroupLeaderSeen))
+            return new Stretches([.. _unobserved, .. _elections, .. successions, .. gaps.Select(Settle)]);
+
+        // Several groups elect one by one, and the first leader says nothing about the others: they get all the time.
+        gaps.AddRange(_changes.Select(change => (change.Time, change.Time)));
+        gaps.AddRange(successions.Select(succession => (succession.Begin, succession.Begin)));
+        return new Stretches([.. _unobserved, .. gaps.Select(Extend)]);
+
+        (long, long) Extend((long Begin, long End) gap) =>
+            gap.End == long.MaxValue ? gap : (gap.Begin, gap.End + _timeout);
     }
 
     private static (long Begin, long End) SpanOf(Period period) => (period.Begin, period.End ?? long.MaxValue);

@@ -144,6 +144,16 @@ public sealed class AvailabilityCheckerTests
         Assert.That(Check(sketch), Is.EqualTo(verdict));
     }
 
+    [TestCase(32, Verdict.Valid)]
+    [TestCase(44, Verdict.Invalid)]
+    public void With_several_groups_a_majority_owes_service_once_all_had_time_to_elect(int end, Verdict verdict)
+    {
+        var sketch = Healthy().Fault(20, 45, "kill", "n3").Calls(20, end, "n2", "write", "NOTLEADER leader not found")
+            .Event(22, RaftObserved.Kind, GroupLeaderSeen.Name, "n1", new GroupLeaderSeen(2));
+
+        Assert.That(Check(sketch), Is.EqualTo(verdict));
+    }
+
     [TestCase(1, false, Verdict.Valid)]
     [TestCase(2, false, Verdict.Unknown)]
     [TestCase(5, false, Verdict.Invalid)]
