@@ -76,6 +76,8 @@ public static class FaultCatalogue
         new BreakSnapshot(),
         new UncommittedTail(),
         new MissMembership(),
+        new PauseInCommit(),
+        new SlowGroup(),
         new ResourceCheckpoint(),
         new PartialFlags(),
         new InvalidBootstrap(),

@@ -77,10 +77,11 @@ public class FaultCatalogueTests : FaultFixture
     };
 
     /// <summary>
-    /// No scenario has these. The first two show the unscripted bugs snapshot-failure-unreported and
-    /// snapshot-membership-ignored; no planted bug is known to need the third.
+    /// No scenario has these. The first three show the bugs snapshot-failure-unreported, snapshot-membership-ignored
+    /// and group-ahead-of-keys; no planted bug is known to need the others.
     /// </summary>
-    private static readonly string[] InNightsOnly = ["break-snapshot", "miss-membership", "uncommitted-tail"];
+    private static readonly string[] InNightsOnly =
+        ["break-snapshot", "miss-membership", "slow-group", "uncommitted-tail", "pause-in-commit"];
 
     /// <summary>A new fault must show what it finds: in one of these tests, or in a scenario with a planted defect.</summary>
     [Test]

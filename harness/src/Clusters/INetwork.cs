@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
@@ -14,6 +16,12 @@ public interface INetwork
 
     /// <summary>Delays every byte of the link by <paramref name="delay"/>, and with <paramref name="bytesPerSecond"/> &gt; 0 limits its rate. Only where <see cref="MachineAbilities.Delays"/>.</summary>
     Task SlowAsync(string from, string to, TimeSpan delay, long bytesPerSecond, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Sets the delay of the peers' connections to one port of a node. Returns how many bytes the earlier setting
+    /// delayed. Only without <see cref="MachineAbilities.Packets"/>.
+    /// </summary>
+    long DelayPort(IPEndPoint port, TimeSpan delay) => 0;
 
     /// <summary>Loses packets of the link at random. Only where <see cref="MachineAbilities.Packets"/>.</summary>
     /// <param name="share">Which part of them, above 0 and below 1.</param>

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Disks.Audits;
 using Elastickv.Jepsen.Checker.Evidence.Events;
-using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
@@ -15,9 +13,6 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record KillInCommit : NodeFault
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(5);
-
     public override string Name => "kill-in-commit";
 
     public override string Summary =>
@@ -40,9 +35,7 @@ internal sealed record KillInCommit : NodeFault
         var victim = scene.Node(node);
         try
         {
-            var locks = await Repeat.UntilAsync(
-                stop => PauseIfPreparedAsync(victim, stop), count => count > 0, Interval, Timeout, scene.Time,
-                cancellationToken);
+            var locks = await scene.PauseInCommitAsync(victim, Name, cancellationToken);
             EffectWitness.Record(scene, this, node, Effect.KilledInCommit, locks);
             return null;
         }
@@ -50,16 +43,5 @@ internal sealed record KillInCommit : NodeFault
         {
             await victim.KillAsync(CancellationToken.None);
         }
-    }
-
-    /// <summary>Returns the number of locks. The node stays paused if there is one.</summary>
-    private async Task<int> PauseIfPreparedAsync(INode node, CancellationToken stop)
-    {
-        await node.PauseAsync(stop);
-        var locks = PreparedTransactions.CountLocks(await node.CaptureAsync(Name, stop));
-        await node.DiscardCaptureAsync(Name, CancellationToken.None);
-        if (locks == 0)
-            await node.ResumeAsync(stop);
-        return locks;
     }
 }

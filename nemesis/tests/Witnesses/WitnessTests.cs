@@ -37,7 +37,7 @@ public sealed class WitnessTests : IDisposable
     private static IEnumerable<string> Names =>
         FaultScenes.InMemory.Select(fault => fault.Name)
             .Where(name => name is not ("snapshot-restore" or "resource-checkpoint" or "kill-in-commit"))
-            .Where(name => name is not "miss-membership");
+            .Where(name => name is not ("pause-in-commit" or "slow-group" or "miss-membership"));
 
     /// <summary>Faults whose whole effect is on processes, links, clocks or disks.</summary>
     private static IEnumerable<string> Physical =>

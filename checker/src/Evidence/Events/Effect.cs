@@ -77,4 +77,10 @@ public enum Effect
 
     /// <summary>A follower installed a snapshot that covered a membership change which it had missed.</summary>
     MembershipMissed,
+
+    /// <summary>A node was paused while its stores held so many locks of prepared transactions.</summary>
+    PausedInCommit,
+
+    /// <summary>So many bytes for a node's default group were delayed.</summary>
+    GroupDelayed,
 }

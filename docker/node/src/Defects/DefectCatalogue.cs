@@ -188,7 +188,8 @@ internal static class DefectCatalogue
             .. All.Where(defect => defect.Name == name || IsUpstreamBug(defect, name)),
             .. UpstreamNodeDefects.WithoutScenario.Where(defect =>
                 name == AllOfUpstream || defect.Name.Equals(name, StringComparison.OrdinalIgnoreCase)),
-            .. unscripted.Append<Plantable>(new SlowWrites()).Where(defect => defect.Name == name),
+            .. unscripted.Concat<Plantable>([new SlowWrites(), new GroupAheadOfKeys()])
+                .Where(defect => defect.Name == name),
         ];
         return found.Count > 0 ? found : throw new UsageException(
             $"unknown defect \"{name}\"; expected {AllOfUpstream}, a U-number, or one of "

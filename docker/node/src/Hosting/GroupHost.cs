@@ -99,7 +99,7 @@ internal sealed class GroupHost : IAsyncDisposable
             Engine.Identity,
             (uint)Options.Tuning.ElectionTimeoutMs,
             members.AddressOf,
-            Options.IsDefaultGroup ? Engine.Group : keys.Guard(Engine.Group),
+            Options.IsDefaultGroup ? Engine.Group : node.Seams.GroupMessages(keys, Engine.Group),
             Engine.SnapshotDirectory,
             reception.AcceptAsync,
             Counters)

@@ -146,6 +146,10 @@ internal sealed record NodeSeams
     /// <summary>The storage envelope of one group. All groups share the node's keys and nonces.</summary>
     public Func<NodeOptions, NodeCipher, IValueSealer> GroupValues { get; init; } = (_, cipher) => cipher.Values;
 
+    /// <summary>Passes the peers' messages to a group other than the default one.</summary>
+    public Func<KeyGate, IPeerReceiver, IPeerReceiver> GroupMessages { get; init; } =
+        (keys, group) => keys.Guard(group);
+
     /// <summary>A group as the coordinator of transactions uses it.</summary>
     public Func<IShard, IShard> Shard { get; init; } = shard => shard;
 

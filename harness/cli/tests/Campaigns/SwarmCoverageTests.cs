@@ -119,6 +119,8 @@ internal sealed class SwarmCoverageTests
     [TestCase("kill-in-commit")]
     [TestCase("overtake-snapshot")]
     [TestCase("break-snapshot")]
+    [TestCase("pause-in-commit")]
+    [TestCase("slow-group")]
     [TestCase("uncommitted-tail")]
     [TestCase("miss-membership")]
     [TestCase("snapshot-restore")]

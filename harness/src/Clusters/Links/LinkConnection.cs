@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Links;
 /// One connection that a node opened towards another, spliced in two: what the opener sends obeys the link towards the other node, what the
 /// other answers obeys the link back.
 /// </summary>
-internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forward, Link back) : IDisposable
+internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forward, Link back, Link port) : IDisposable
 {
     /// <summary>Linux's TCP_INFO, whose first byte is the state of a connection.</summary>
     private const int TcpInfo = 11;
@@ -30,8 +30,8 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
             {
                 await accepter.ConnectAsync(target, either.Token);
                 await Task.WhenAll(
-                    PumpAsync(new LinkPump(opener, accepter, forward), either.Token),
-                    PumpAsync(new LinkPump(accepter, opener, back), either.Token));
+                    PumpAsync(new LinkPump(opener, accepter, forward, port), either.Token),
+                    PumpAsync(new LinkPump(accepter, opener, back, port), either.Token));
             }
         }
         catch (SocketException)

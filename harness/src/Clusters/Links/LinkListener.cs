@@ -16,14 +16,16 @@ internal sealed class LinkListener : IAsyncDisposable
     private readonly ConcurrentDictionary<LinkConnection, Task> _connections = new();
     private readonly CancellationTokenSource _end = new();
     private readonly IPEndPoint _target;
+    private readonly Link _port;
     private readonly Func<Socket, Task<(Link Forward, Link Back)?>> _route;
     private readonly Task _accepting;
 
     /// <param name="target">The real port.</param>
+    /// <param name="port">What delays the connections to that port alone.</param>
     /// <param name="route">Finds the links that an accepted connection obeys; null closes it.</param>
-    public LinkListener(IPEndPoint target, Func<Socket, Task<(Link Forward, Link Back)?>> route)
+    public LinkListener(IPEndPoint target, Link port, Func<Socket, Task<(Link Forward, Link Back)?>> route)
     {
-        (_target, _route) = (target, route);
+        (_target, _port, _route) = (target, port, route);
         _socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         _socket.Listen();
         Address = (IPEndPoint)_socket.LocalEndPoint!;
@@ -79,7 +81,7 @@ internal sealed class LinkListener : IAsyncDisposable
         }
 
         opener.NoDelay = true;
-        var connection = new LinkConnection(opener, _target, forward, back);
+        var connection = new LinkConnection(opener, _target, forward, back, _port);
         var start = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _connections[connection] = RunAsync(connection, start.Task);
         start.SetResult();

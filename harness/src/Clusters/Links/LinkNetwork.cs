@@ -13,6 +13,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Links;
 public sealed class LinkNetwork : INetwork, IAsyncDisposable
 {
     private readonly Dictionary<(string From, string To), Link> _links;
+    private readonly Dictionary<IPEndPoint, Link> _ports = [];
     private readonly List<LinkListener> _listeners = [];
     private readonly TimeProvider _time;
 
@@ -62,6 +63,12 @@ public sealed class LinkNetwork : INetwork, IAsyncDisposable
     public Task SlowAsync(string from, string to, TimeSpan delay, long bytesPerSecond, CancellationToken cancellationToken) =>
         ChangeAsync(from, to, state => state with { Delay = delay, BytesPerSecond = bytesPerSecond });
 
+    public long DelayPort(IPEndPoint port, TimeSpan delay)
+    {
+        _ports[port].Change(state => state with { Delay = delay });
+        return _ports[port].TakeDelayed();
+    }
+
     public Task LoseAsync(string from, string to, double share, CancellationToken cancellationToken) =>
         throw new NotSupportedException("the process driver cannot drop packets");
 
@@ -90,7 +97,7 @@ public sealed class LinkNetwork : INetwork, IAsyncDisposable
 
     public Task HealAllAsync(CancellationToken cancellationToken)
     {
-        foreach (var link in _links.Values)
+        foreach (var link in _links.Values.Concat(_ports.Values))
             link.Change(state => state.Heal());
         return Task.CompletedTask;
     }
@@ -103,7 +110,8 @@ public sealed class LinkNetwork : INetwork, IAsyncDisposable
 
     private IPEndPoint Listen(IPEndPoint target, Func<Socket, Task<(Link Forward, Link Back)?>> route)
     {
-        var listener = new LinkListener(target, route);
+        _ports.TryAdd(target, new Link("", "", _time));
+        var listener = new LinkListener(target, _ports[target], route);
         _listeners.Add(listener);
         return listener.Address;
     }

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Links;
 /// One direction of one connection: reads from the sender into a bounded buffer, and passes on what the link lets through. When the buffer is full
 /// it stops reading, and the sender's own socket fills up, as with a network that drops packets.
 /// </summary>
-internal sealed class LinkPump(Socket source, Socket target, Link link)
+internal sealed class LinkPump(Socket source, Socket target, Link link, Link port)
 {
     private const int ChunkSize = 16 * 1024;
     private const int BufferLimit = 256 * 1024;
@@ -45,6 +45,7 @@ internal sealed class LinkPump(Socket source, Socket target, Link link)
                 lock (_arrivals)
                     _arrivals.Enqueue((read, link.Now));
                 link.Arrived(read);
+                port.Arrived(read);
                 _pipe.Writer.Advance(read);
                 if ((await _pipe.Writer.FlushAsync(cancellationToken)).IsCompleted)
                     break;
@@ -97,6 +98,7 @@ internal sealed class LinkPump(Socket source, Socket target, Link link)
         while (!buffer.IsEmpty)
         {
             var (bytes, at) = NextArrival();
+            await port.PassAsync(at, bytes, cancellationToken);
             await link.PassAsync(at, bytes, cancellationToken);
             foreach (var segment in buffer.Slice(0, bytes))
                 await SendAsync(segment, cancellationToken);

@@ -43,7 +43,8 @@ public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<str
     public ImmutableArray<string> GroupWorkloads { get; init; } = [];
 
     /// <summary>The fault that only pauses a node, if it is on offer.</summary>
-    internal Fault? Pause => Faults.FirstOrDefault(fault => fault is { StopsNodes: true, RestartsNodes: false });
+    internal Fault? Pause =>
+        Faults.FirstOrDefault(fault => fault is { StopsNodes: true, RestartsNodes: false, RunsAlone: false });
 
     /// <summary>The fault that only breaks a node's connections, if it is on offer.</summary>
     internal Fault? Reset => Faults.FirstOrDefault(fault => fault.Name == "reset");

@@ -27,6 +27,21 @@ public sealed class LinkNetworkTests
     }
 
     [Test]
+    public async Task A_delayed_port_holds_its_bytes_while_the_link_stays_clear()
+    {
+        var (a, b) = await _pair.ConnectAsync();
+        var forever = TimeSpan.FromDays(1);
+        _pair.Network.DelayPort(_pair.Port, forever);
+        await SendAsync(a, "late");
+        await Eventually.IsTrue(() => _pair.Network.DelayPort(_pair.Port, forever) == 4, "the bytes met the delay");
+        Assert.That((b.Available, _pair.Forward.Delayed), Is.EqualTo((0, 0L)));
+
+        await _pair.Network.HealAllAsync(default);
+
+        Assert.That(await ReceiveAsync(b, 4), Is.EqualTo("late"));
+    }
+
+    [Test]
     public async Task Large_transfers_arrive_whole_and_in_order()
     {
         var (a, b) = await _pair.ConnectAsync();

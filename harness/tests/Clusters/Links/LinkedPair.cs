@@ -24,6 +24,8 @@ internal sealed class LinkedPair : IAsyncDisposable
     /// <summary>The address under which a knows b.</summary>
     public IPEndPoint Link { get; }
 
+    public IPEndPoint Port => (IPEndPoint)_b.LocalEndpoint;
+
     public LinkTraffic Forward => Network.Traffic.Single(link => link.From == "a");
 
     public LinkTraffic Back => Network.Traffic.Single(link => link.From == "b");
