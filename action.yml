@@ -41,6 +41,8 @@ inputs:
     description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
   budget:
     description: How long the campaign may take, such as 30m
+  cost-budgets:
+    description: By how many percent a measure of cost may be worse, one on each line, such as small-write-throughput=15
   shard:
     description: The part of the campaign that this job runs, such as 2/4
   jobs:
@@ -132,6 +134,7 @@ runs:
         INPUT_NODE_ENV: ${{ inputs.node-env }}
         INPUT_NO_ENCRYPTION: ${{ inputs.no-encryption }}
         INPUT_GROUPS: ${{ inputs.groups }}
+        INPUT_COST_BUDGETS: ${{ inputs.cost-budgets }}
         INPUT_ADMIN_BINARY: ${{ inputs.admin-binary }}
         INPUT_KEK_SERVICE: ${{ inputs.kek-service }}
         KEY_SERVICES: ${{ steps.key-services.outputs.environment-path }}

@@ -64,6 +64,10 @@ on:
         description: The number of Raft groups
         type: string
         default: ""
+      cost-budgets:
+        description: By how many percent a measure of cost may be worse, one on each line, such as small-write-throughput=15
+        type: string
+        default: ""
       kek-service:
         description: The key service that holds the KEK, such as vault
         type: string
@@ -179,6 +183,7 @@ jobs:
       no-encryption: ${{ inputs.no-encryption || false }}
       groups: ${{ inputs.groups }}
       kek-service: ${{ inputs.kek-service }}
+      cost-budgets: ${{ inputs.cost-budgets }}
       allow-skip: ${{ inputs.allow-skip }}
       budget: ${{ inputs.budget }}
       shards: ${{ fromJSON(inputs.shards) }}

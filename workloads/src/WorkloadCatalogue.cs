@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Banks;
 using Elastickv.Jepsen.Workloads.Canaries;
@@ -72,7 +73,8 @@ public static class WorkloadCatalogue
             KindsToRun(plan.Settings.Workload),
             plan.Seed,
             node => RedisClients.Create(client, node.Redis, time),
-            new ValueForm(plan.Settings.ValueSize, plan.Settings.ValueShape))
+            new ValueForm(plan.Settings.ValueSize, plan.Settings.ValueShape),
+            keepsKeys: plan.Steps.OfType<FaultBeginStep>().Any(step => step.Fault.Name == "resource-checkpoint"))
         {
             IsRequested = plan.Scenario is not null || plan.Settings.Workload != Usual,
         };

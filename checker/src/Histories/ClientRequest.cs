@@ -8,6 +8,9 @@ namespace Elastickv.Jepsen.Checker.Histories;
 /// <param name="NeedsLeader">Whether a follower may refuse it instead of forwarding it.</param>
 public sealed record ClientRequest(ImmutableArray<string> Commands, bool Writes, bool NeedsLeader)
 {
+    /// <summary>Whether it carries a megabyte or more, which may hold up other writes.</summary>
+    public bool IsLarge { get; init; }
+
     /// <summary>What the history alone says about an invocation.</summary>
     public static ClientRequest Of(Operation invocation) =>
         new([invocation.Function], !ReadingCalls.OnlyReads(invocation.Function, invocation.Value), NeedsLeader: false);

@@ -26,15 +26,17 @@ public sealed class LeakChecker : IChecker
                 if (rule.FindGrowth([.. series.Select(at => rule.Read(at)!.Value)]) is { } growth)
                     findings.Add(Describe(node, rule, series, growth));
             }
-            else if (rule.Profile is not null && series.Count == 0 && ReadSeries(run, node, LeakRule.Threads).Count > 0)
+            else if (rule.Profile is not null && series.Count == 0
+                && ReadSeries(run, node, LeakRule.Threads) is [{ PprofEnabled: false }, ..])
             {
                 const string Why = "the node serves no profiles, so its heap and goroutines were not checked for leaks";
-                untested.Add(new Untested(UntestedReason.Unsupported, "pprof", Why));
+                untested.Add(new Untested(UntestedReason.NotApplicable, "pprof", Why));
             }
             else if (!findings.Exists(finding => finding.IsDoubt))
             {
                 var why = $"{node} has {series.Count} checkpoints of its {rule.Name} since its last start, and "
-                    + $"{LeakRule.MinCheckpoints} are needed";
+                    + $"{LeakRule.MinCheckpoints} are needed"
+                    + (rule.Profile is not null && series.Count == 0 ? "; it served no profile" : "");
                 untested.Add(new Untested(UntestedReason.NotReached, Title, why));
                 findings.Add(new Finding("too-few-checkpoints", $"{why}.") { IsDoubt = true, Subject = Title });
             }

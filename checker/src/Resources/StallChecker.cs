@@ -50,6 +50,7 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
         if (quiet is not null)
             looked = looked.Add(Quiet + GapSuffix, quiet.Value / Millisecond);
         var findings = new List<Finding>();
+        var unproven = new HashSet<string>(StringComparer.Ordinal) { Quiet + GapSuffix };
         foreach (var gap in gaps[true])
         {
             var near = steps.FindAll(step => IsAt(gap, step) && IsHealthy(healthy, step.Begin, gap.End));
@@ -57,9 +58,11 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
                 looked = looked.SetItem(name, Math.Max(looked.GetValueOrDefault(name), gap.Length / Millisecond));
             if (!OnlyMeasures && quiet is { } usual && IsStall(gap, usual) && FindStep(gap, near) is { } stalled)
                 findings.Add(Describe(gap, stalled, usual));
+            else if (gap.Length > MinStall)
+                unproven.UnionWith(near.Select(step => step.Name + GapSuffix));
         }
 
-        var checkedSteps = OnlyMeasures || quiet is null ? 0 : looked.Keys.Count(name => name != Quiet + GapSuffix);
+        var checkedSteps = OnlyMeasures || quiet is null ? 0 : looked.Keys.Count(name => !unproven.Contains(name));
         looked = looked.Add(Steps, checkedSteps);
         return new CheckResult(Name, findings.Count == 0 ? Verdict.Valid : Verdict.Invalid, [.. findings], looked);
     }
@@ -69,12 +72,14 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
     {
         var faults = Period.Faults(run.Timeline).Select(fault => fault.Begin).Append(long.MaxValue).Order().ToList();
         var changes = run.Timeline.Where(Leadership.IsChange).Select(change => change.Time).ToList();
+        var uploads = attempts.FindAll(attempt => attempt.Request is { Writes: true, IsLarge: true });
         return
             from whole in WriteGap.Find(attempts)
             let fault = faults.Find(begin => begin > whole.Begin)
             let gap = whole with { End = Math.Min(whole.End, fault) }
             where IsHealthy(healthy, gap.Begin, gap.End)
             where !changes.Exists(time => time > gap.Begin && time < Math.Min(gap.End + Margin, fault))
+            where !uploads.Exists(upload => gap.Overlap(upload.Invocation.Time, upload.Completion.Time + Margin) > 0)
             where !gap.Tries.Any(attempt => run.ExcusedFailures.Contains(attempt.Completion.Index))
             select gap;
     }

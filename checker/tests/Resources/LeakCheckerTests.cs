@@ -65,6 +65,15 @@ public sealed class LeakCheckerTests
         Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
     }
 
+    [TestCase(false, ExpectedResult = Verdict.Valid)]
+    [TestCase(true, ExpectedResult = Verdict.Unknown)]
+    public Verdict Missing_profiles_are_inconclusive_if_the_suite_enabled_pprof(bool isEnabled)
+    {
+        var checkpoint = new ResourcesMeasured(new() { Threads = 7, Descriptors = 9 }) { PprofEnabled = isEnabled };
+
+        return new LeakChecker().Check(RunOf(Enumerable.Repeat(checkpoint, 7)), default).Verdict;
+    }
+
     [Test]
     public void A_node_without_pprof_is_listed_and_still_checked_for_descriptors()
     {

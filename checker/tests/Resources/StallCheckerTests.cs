@@ -40,6 +40,16 @@ public sealed class StallCheckerTests
     }
 
     [Test]
+    public void A_long_gap_that_load_explains_is_no_evidence() =>
+        Assert.That(Check(RunOf(time => time == Step ? 3_000 : 50), io: 0.9).Looked[StallChecker.Steps], Is.Zero);
+
+    [TestCase(Step, ExpectedResult = Verdict.Valid)]
+    [TestCase(Step - 1_000, ExpectedResult = Verdict.Invalid)]
+    public Verdict A_large_upload_explains_the_gap_that_it_overlaps(int upload) =>
+        new StallChecker(write => ClientRequest.Of(write) with { IsLarge = write.Time == upload * Ms }, [])
+            .Check(RunOf(time => time == Step ? 3_000 : 50), default).Verdict;
+
+    [Test]
     public void A_known_issue_that_explains_its_writes_explains_the_stall()
     {
         var run = RunOf(time => time == Step ? 3_000 : 50);

@@ -142,6 +142,9 @@ public sealed class NodeCommandLine
         .Add("ELASTICKV_REDIS_PER_PEER_CONNECTIONS", "4096")
         .SetItems(tuning.Variables());
 
+    /// <summary>Whether the node is told to serve profiles at the suite's address.</summary>
+    internal bool EnablesPprof(NodeSettings node) => Knows("pprofAddress") && PprofArguments(node)[1].Length > 0;
+
     /// <summary>A user who sets a pprof flag gets neither the suite's address nor its token.</summary>
     private string[] PprofArguments(NodeSettings node)
     {

@@ -24,6 +24,9 @@ public abstract class NodeMeter
 
     private protected NodeMeter(string node, string runDirectory) => (_node, _runDirectory) = (node, runDirectory);
 
+    /// <inheritdoc cref="ResourcesMeasured.PprofEnabled"/>
+    internal bool PprofEnabled { get; init; }
+
     /// <summary>CPU time, resident memory, threads and, where they are cheap to count, descriptors.</summary>
     public Task<ResourceUse?> ReadProcessAsync(CancellationToken cancellationToken) =>
         TryAsync(QueryProcessAsync, cancellationToken);
@@ -42,6 +45,7 @@ public abstract class NodeMeter
         var (allocations, cache) = heap.ReadStacks();
         return new ResourcesMeasured(use with { Goroutines = goroutines.Total, HeapBytes = heap.Total })
         {
+            PprofEnabled = PprofEnabled,
             CacheBytes = cache,
             GoroutineStacks = goroutines.ReadStacks().Stacks,
             HeapStacks = allocations,

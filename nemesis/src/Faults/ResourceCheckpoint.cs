@@ -1,13 +1,14 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Nodes;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Measures what nodes hold while no request is under way.</summary>
 internal sealed record ResourceCheckpoint : Fault
 {
-    /// <summary>Time for the last requests to finish, and for closed connections to be released.</summary>
+    /// <summary>Time for followers to apply the last writes, and for closed connections to be released.</summary>
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(0.3);
 
     public override string Name => "resource-checkpoint";
@@ -32,6 +33,7 @@ internal sealed record ResourceCheckpoint : Fault
     public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         scene.Clients.Hold(Nodes);
+        await scene.DrainAsync(Nodes, cancellationToken);
         await Task.Delay(SettleTime, scene.Time, cancellationToken);
         await Task.WhenAll(Nodes.Select(scene.Node).Select(async node =>
         {

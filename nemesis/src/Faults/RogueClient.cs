@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
@@ -42,6 +43,10 @@ public sealed record RogueClient : NodeFault
         "Sends truncated commands, huge lengths and HTTP to the Redis port, then disconnects. The node must keep "
         + "running.";
 
+    /// <summary>Whether to leave out the subscriber, which crashes some builds of elastickv.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SkipsSubscribe { get; init; }
+
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.RequestsTaken, "none of the requests could be sent to the node")];
 
@@ -49,7 +54,8 @@ public sealed record RogueClient : NodeFault
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
-        var abuses = Array.FindAll(Abuses, abuse => abuse.Command is null || !scene.AvoidedCommands.Contains(abuse.Command));
+        var avoided = SkipsSubscribe ? scene.AvoidedCommands.Add("SUBSCRIBE") : scene.AvoidedCommands;
+        var abuses = Array.FindAll(Abuses, abuse => abuse.Command is null || !avoided.Contains(abuse.Command));
         var sent = await Task.WhenAll(
             abuses.Select(abuse => AbuseAsync(scene.Node(node).Redis, abuse.Bytes, scene.Time, cancellationToken)));
         EffectWitness.Record(scene, this, node, Effect.RequestsTaken, sent.Count(wasTaken => wasTaken));

@@ -38,7 +38,7 @@ internal sealed class Leaks : Scenario
         script.RollOut();
         for (var (cycle, key) = (0, FirstFreeKey); cycle < Cycles; cycle++)
         {
-            script.Grow(10).Do(new RogueClient(), 0, script.Everyone);
+            script.Grow(10).Do(new RogueClient { SkipsSubscribe = true }, 0, script.Everyone);
             foreach (var node in script.Everyone.Concat(script.Everyone))
                 script.Do(new MakeLeader(), 0, node).Grow(10);
             script.Take(RolloutAction.RotateStorage, key++).Take(RolloutAction.RotateRaft, key++);

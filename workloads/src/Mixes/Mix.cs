@@ -41,11 +41,24 @@ public sealed class Mix : IWorkload
     /// <param name="connect">Makes the connection of one process; it connects when it is first used.</param>
     /// <param name="form">How values look; null for nothing but canaries.</param>
     public Mix(ImmutableArray<WorkloadKind> kinds, ulong seed, Func<INode, IRedisClient> connect, ValueForm? form = null)
+        : this(kinds, seed, connect, form, keepsKeys: false)
+    {
+    }
+
+    internal Mix(
+        ImmutableArray<WorkloadKind> kinds, ulong seed, Func<INode, IRedisClient> connect, ValueForm? form, bool keepsKeys)
     {
         ArgumentOutOfRangeException.ThrowIfZero(kinds.Length);
         _codec = new CanaryCodec(seed);
         _random = new SeededRandom(seed);
-        _parts = [.. kinds.Select(kind => new MixPart(kind, kind.Create(new WorkloadTools(kind, _random.Fork(), _codec) { ShortLengths = form?.ShortLengths ?? [] })))];
+        _parts =
+        [
+            .. kinds.Select(kind => new MixPart(kind, kind.Create(new WorkloadTools(kind, _random.Fork(), _codec)
+            {
+                ShortLengths = form?.ShortLengths ?? [],
+                KeepsKeys = keepsKeys,
+            }))),
+        ];
         _spare = new MixPart(
             SpareWorkload.Kind,
             SpareWorkload.Kind.Create(new WorkloadTools(SpareWorkload.Kind, new SeededRandom(seed), _codec)));

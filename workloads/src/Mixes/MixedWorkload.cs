@@ -65,7 +65,14 @@ public abstract class MixedWorkload
         new(commands) { Writes = writes, NeedsLeader = commands[0] is "EVAL" or "EVALSHA" };
 
     internal RequestKind KindOf(Invocation invocation) =>
-        KindOf(CommandsOf(invocation), !OnlyReads(invocation)) with { CarriesCanary = CarriesCanary(invocation) };
+        KindOf(CommandsOf(invocation), !OnlyReads(invocation)) with
+        {
+            CarriesCanary = CarriesCanary(invocation),
+            IsLarge = IsLarge(invocation),
+        };
+
+    /// <inheritdoc cref="RequestKind.IsLarge"/>
+    private protected virtual bool IsLarge(Invocation invocation) => false;
 
     /// <summary>The reply to any other write depends on the key's state, which a repeat changes.</summary>
     private bool CarriesCanary(Invocation invocation) =>

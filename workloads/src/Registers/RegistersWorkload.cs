@@ -19,7 +19,8 @@ public sealed class RegistersWorkload(WorkloadTools tools) : RedisWorkload
         Weight = 3,
     };
 
-    private readonly HotKeys _keys = new(tools.Random.Fork());
+    private readonly HotKeys _keys =
+        tools.KeepsKeys ? new(tools.Random.Fork()) { MaxUses = int.MaxValue } : new(tools.Random.Fork());
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new LinearizabilityChecker(), new DurabilityChecker()];
 

@@ -92,6 +92,8 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
         _ => ["PutObject"],
     };
 
+    private protected override bool IsLarge(Invocation invocation) => _large.Any(large => large.Key == invocation.Key);
+
     public override void Omit(string command)
     {
         if (UploadCommands.Contains(command))

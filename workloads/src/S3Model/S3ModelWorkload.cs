@@ -166,4 +166,6 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
         pages.Body[Paging.PageSize] = 1;
         return ServiceRequest.Invoke(ServiceHistory.Sequence, group, [.. steps, Read(group), pages]);
     }
+
+    private protected override bool IsLarge(Invocation invocation) => invocation.Key == _chunked.Group;
 }

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 public sealed class CollectionChecker : IChecker
 {
     public const string Title = "collection";
-    private const string Collected = "stores-collected";
+    private const string Collected = "stores-collected", OldLiveValues = "old-live-values";
 
     public string Name => Title;
 
@@ -29,7 +29,7 @@ public sealed class CollectionChecker : IChecker
             Compare(states, notes, cancellationToken);
         }
 
-        if (notes.Counted(Collected) > 0)
+        if (notes.Counted(Collected) > 0 && notes.Counted(OldLiveValues) > 0)
             return notes.Result();
         const string Why = "no node has collected old versions; elastickv does so after 30 to 35 minutes";
         notes.Doubt(new Finding("collector-not-reached", $"{Why}.") { Subject = Title });
@@ -59,12 +59,15 @@ public sealed class CollectionChecker : IChecker
 
     private static void RequireLive(ReplicaState store, Dictionary<string, Newest> newest, AuditNotes notes)
     {
-        notes.Count(Collected);
         var held = ReadVersions(store).Where(row => !store.Meta.Retains(row.CommitTimestamp))
-            .Select(row => (KeyOf(row), row.CommitTimestamp)).ToHashSet();
+            .Select(row => (Key: KeyOf(row), row.CommitTimestamp)).ToHashSet();
+
+        // A mark alone deletes nothing. A collector that has finished leaves one version of each key below it.
+        if (held.Count < 2 * held.DistinctBy(version => version.Key, StringComparer.Ordinal).Count())
+            notes.Count(Collected);
         foreach (var (key, live) in newest.Where(one => one.Value.IsLive && !store.Meta.Retains(one.Value.Timestamp)))
         {
-            notes.Count("old-live-values");
+            notes.Count(OldLiveValues);
             if (held.Contains((key, live.Timestamp)))
                 continue;
             var name = PrintableKey.Of(Encoding.Latin1.GetBytes(key));

@@ -6,6 +6,9 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 [EventType("resources-measured")]
 public sealed record ResourcesMeasured(ResourceUse Use) : EventData
 {
+    /// <summary>Whether the suite told the node to serve profiles, so that their absence is a failure.</summary>
+    public bool PprofEnabled { get; init; }
+
     /// <summary>The estimated part of the heap that is Pebble's block cache and memtables.</summary>
     public long CacheBytes { get; init; }
 

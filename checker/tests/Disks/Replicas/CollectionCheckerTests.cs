@@ -19,6 +19,17 @@ public sealed class CollectionCheckerTests
         new CollectionChecker().Check(new RealCut("aged").Run, default).Verdict, Is.EqualTo(Verdict.Unknown));
 
     [Test]
+    public void A_retention_mark_without_deletions_is_inconclusive()
+    {
+        var cut = new RealCut("aged");
+        cut.Disk.Put(Sketch.Meta("min_retained_ts", Rows(cut.Disk.Image).Where(IsString).Max(row => row.CommitTimestamp)));
+
+        Assert.That(
+            new CollectionChecker().Check(cut.Run with { Disks = [cut.Disk.Image] }, default).Verdict,
+            Is.EqualTo(Verdict.Unknown));
+    }
+
+    [Test]
     public void Replicas_may_differ_in_old_versions()
     {
         var run = Collect(_ => false);

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using System.CommandLine;
-using System.Globalization;
-using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Costs;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -12,8 +9,6 @@ namespace Elastickv.Jepsen.Cli.Bench;
 /// <summary>The options with which <c>bench node</c> gives a verdict.</summary>
 internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOption, Option secondsOption)
 {
-    private static readonly string Names = string.Join(", ", CostMeasure.Defaults.Select(measure => measure.Name));
-
     private readonly NodeSetupOptions _setup = new();
 
     private readonly Option<bool> _verdict = new("--verdict")
@@ -30,16 +25,9 @@ internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOpti
 
     private readonly Option<string?> _image = new("--image") { Description = "The image to measure." };
 
-    private readonly Option<string?> _duration = new("--duration")
-    {
-        Description = "How long to measure, such as 90s or 10m. [default: 100s]",
-    };
+    private readonly CostDurationOption _duration = new("--duration");
 
-    private readonly Option<string[]> _budgets = new("--budget")
-    {
-        Description = $"By how much a measure may be worse, or none. Can be repeated. The measures are {Names}.",
-        HelpName = "MEASURE=PERCENT",
-    };
+    private readonly CostBudgetOption _budgets = new("--budget");
 
     private readonly Option<string?> _output = new("--output")
     {
@@ -65,10 +53,6 @@ internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOpti
             throw new BadInputException("--seconds does not apply to a verdict: use --duration.");
         if (request is { Base: null, Settings.Unencrypted: true })
             throw new BadInputException("--no-encryption leaves nothing to compare: add --against, or leave it out.");
-        if (request.Duration > CostRequest.MaxDuration)
-            throw new BadInputException("--duration is too long: give at most 1h.");
-        if (request.Measures.All(measure => measure.Budget is null))
-            throw new BadInputException("--budget leaves nothing to decide: keep at least one budget.");
         if (parsed.GetValue(_image) is { } image)
             await DriverFinder.FindAsync(new DriverRequest(Driver: null, binary, image), stop);
         var (folder, output) = (CreateFolder(parsed), parsed.InvocationConfiguration.Output);
@@ -95,23 +79,9 @@ internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOpti
         var request = new CostRequest(Subjects.Name(driver, binary, image, commit: null), other, _setup.Read(parsed));
         return request with
         {
-            Duration = parsed.GetValue(_duration) is { } text
-                ? Budget.Parse(text, _duration.Name)
-                : CostRequest.DefaultDuration,
-            Measures = (parsed.GetValue(_budgets) ?? []).Aggregate(request.Measures, SetBudget),
+            Duration = _duration.Read(parsed),
+            Measures = _budgets.Read(parsed, request.Measures),
         };
-    }
-
-    private static ImmutableArray<CostMeasure> SetBudget(ImmutableArray<CostMeasure> measures, string text)
-    {
-        if (text.Split('=') is not [var name, var value] || !measures.Any(measure => measure.Name == name))
-            throw new BadInputException($"--budget {text} is not valid: write MEASURE=PERCENT with one of {Names}.");
-        var old = measures.First(measure => measure.Name == name);
-        var isNumber =
-            double.TryParse(value.TrimEnd('%'), NumberStyles.Float, CultureInfo.InvariantCulture, out var percent);
-        return value == "none" || (isNumber && percent is >= 0 and < 100)
-            ? measures.Replace(old, old with { Budget = isNumber ? percent : null })
-            : throw new BadInputException($"--budget {text} is out of range: give a percentage below 100, or none.");
     }
 
     private string CreateFolder(ParseResult parsed)

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Costs;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -17,12 +18,17 @@ internal sealed class CampaignCost(string name, CampaignOrder order, RunSubject?
     /// <summary>A measurement would overrun a shorter budget by too much.</summary>
     private static readonly TimeSpan MinNightlyBudget = TimeSpan.FromMinutes(20);
 
+    /// <summary>Puts the user's budgets in place of the defaults.</summary>
+    public required Func<ImmutableArray<CostMeasure>, ImmutableArray<CostMeasure>> SetBudgets { get; init; }
+
+    public required TimeSpan Duration { get; init; }
+
     /// <summary>What the campaign compares; null for nothing.</summary>
     public CostRequest? Choose()
     {
         var subject = order.Subjects[0];
         var overhead = new CostRequest(subject.Node, Base: null, subject.SetupFor(scenario: null));
-        return name switch
+        var request = name switch
         {
             _ when order.Shard.Number < order.Shard.Count => null,
             CampaignCatalogue.PullRequest when against is not null => new(subject.Node, against, overhead.Setup),
@@ -31,22 +37,30 @@ internal sealed class CampaignCost(string name, CampaignOrder order, RunSubject?
             CampaignCatalogue.Nightly when order.Budget >= MinNightlyBudget => overhead,
             _ => null,
         };
+
+        // A mistyped budget is refused by every shard, whether or not it measures.
+        var measures = SetBudgets(request?.Measures ?? CostMeasure.ForChanges);
+        return request is null ? null : request with { Measures = measures, Duration = Duration };
     }
 
-    /// <summary>A campaign that must be resumed measures when its runs are done.</summary>
+    /// <summary>
+    /// A campaign that must be resumed measures when its runs are done. A change is compared at once, because its
+    /// slowness may be why they did not fit.
+    /// </summary>
     public async Task RunAsync(CampaignResult result, CampaignFolder folder, CancellationToken stop)
     {
         File.Delete(Path.Combine(folder.Root, CostReport.FileName));
         if (Choose() is not { } request || result.IsFailure || stop.IsCancellationRequested
-            || (result.Campaign.NeedsEveryRun && !result.Left.IsEmpty))
+            || (request.Base is null && result.Campaign.NeedsEveryRun && !result.Left.IsEmpty))
         {
             return;
         }
 
+        var comparison = new CostComparison(request, output);
         try
         {
             await output.WriteLineAsync();
-            var report = await new CostComparison(request, output).RunAsync(folder.Root, stop);
+            var report = await comparison.RunAsync(folder.Root, stop);
             var archive = order.Archive as SqlArchive ?? new SqliteArchive(new RunStore(order.Store).Archive);
             if (request.Base is null)
                 await CostTable.AddAsync(archive, report, CancellationToken.None);
@@ -59,7 +73,7 @@ internal sealed class CampaignCost(string name, CampaignOrder order, RunSubject?
             failure is ClusterException or EngineException or IOException or OperationCanceledException)
         {
             var reason = stop.IsCancellationRequested ? "the campaign was interrupted" : ErrorLine.Of(failure.Message);
-            (request.BeginReport() with { Failure = reason }).Write(folder.Root);
+            (request.BeginReport() with { Failure = reason, Suspect = comparison.IsSuspect }).Write(folder.Root);
         }
     }
 }

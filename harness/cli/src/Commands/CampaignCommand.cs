@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Costs;
 using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -37,14 +38,19 @@ internal static class CampaignCommand
         var options = new CampaignOptions(faults);
         var command = new DetailedCommand("campaign", Summary, Details) { options.Argument };
         var against = new AgainstOptions();
-        foreach (var option in options.All.Concat(against.All))
+        var (budgets, duration) = (new CostBudgetOption("--cost-budget"), new CostDurationOption("--cost-duration"));
+        foreach (var option in options.All.Concat(against.All).Append(budgets).Append(duration))
             command.Add(option);
         command.SetAction(async (parsed, stop) =>
         {
             var (order, output) = (await options.ReadAsync(parsed, stop), parsed.InvocationConfiguration.Output);
             var other = against.Read(parsed, [.. order.Subjects.Select(one => one.Driver.Driver)], repeats: false);
             var comparison = new CampaignComparison(order, faults, output, signals);
-            var cost = new CampaignCost(parsed.GetRequiredValue(options.Argument), order, other?.Node, output);
+            var cost = new CampaignCost(parsed.GetRequiredValue(options.Argument), order, other?.Node, output)
+            {
+                SetBudgets = defaults => budgets.Read(parsed, defaults),
+                Duration = duration.Read(parsed),
+            };
             order = order with { Afterwards = cost.Choose()?.Duration ?? TimeSpan.Zero };
             return await CampaignSession.RunAsync(order, CompareAsync, faults, output, signals);
 

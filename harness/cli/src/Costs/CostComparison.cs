@@ -11,6 +11,10 @@ internal sealed class CostComparison(CostRequest request, TextWriter output)
 {
     private readonly List<List<LoadPair>> _series = [];
     private CostReport _report = request.BeginReport();
+    private CostSeries? _latest;
+
+    /// <summary>If the measurement failed: whether what it saw until then speaks against the candidate.</summary>
+    public bool IsSuspect => _report.Status == BudgetStatus.Exceeded || _latest?.HasOnlyCandidateFailed == true;
 
     /// <summary>Prints the table, and writes <c>cost.json</c>, <c>cost.svg</c> and <c>cost.bench</c>.</summary>
     /// <exception cref="ClusterException">A cluster does not start or does not serve.</exception>
@@ -44,7 +48,7 @@ internal sealed class CostComparison(CostRequest request, TextWriter output)
             await baseline.EncryptAsync(stop);
         if (!request.Settings.Unencrypted)
             await candidate.EncryptAsync(stop);
-        var series = new CostSeries(request, baseline, candidate, output);
+        var series = _latest = new CostSeries(request, baseline, candidate, output);
         _series.Add(await series.RunAsync(stop));
         var ratios = request.Measures.Select(measure => CostEstimator.Estimate(measure, _series, request.Duration)
             ?? (measure.Budget is null ? null : throw new ClusterException($"{measure.Name} cannot be read here.")));

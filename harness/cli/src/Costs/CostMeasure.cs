@@ -23,9 +23,19 @@ internal sealed record CostMeasure(
         new("read-cpu", CostLoad.Read, Cpu, CpuPerOperation),
     ];
 
-    /// <summary>A change may not slow down reads either.</summary>
+    /// <summary>
+    /// A change may not slow down reads either. Nor may it burn CPU, which on a shared machine slows both clusters and
+    /// leaves the other ratios alone.
+    /// </summary>
     public static ImmutableArray<CostMeasure> ForChanges { get; } =
-        [.. Defaults.Select(one => one is { Load: CostLoad.Read, Unit: Rate } ? one with { Budget = 10 } : one)];
+    [
+        .. Defaults.Select(measure => measure switch
+        {
+            { Unit: Cpu } => measure with { Budget = 15 },
+            { Load: CostLoad.Read } => measure with { Budget = 10 },
+            _ => measure,
+        }),
+    ];
 
     public bool HigherIsBetter => Unit == Rate;
 

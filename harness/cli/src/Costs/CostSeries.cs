@@ -11,6 +11,7 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
 {
     private const int WarmUpRounds = 2;
     private const int MaxFailedRounds = 3;
+    private const int RoundsPerFailure = 20;
     private const int SmallValueBytes = 64;
 
     /// <summary>Scheduled writes use this share of the slower cluster's throughput, so no queue builds up.</summary>
@@ -23,9 +24,13 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(20);
 
     private readonly SeededRandom _random = new((ulong)Stopwatch.GetTimestamp());
+    private readonly HashSet<BenchCluster> _failed = [];
     private double _rate;
 
     public int FailedRounds { get; private set; }
+
+    /// <summary>Whether requests failed or a node exited in the candidate's cluster, and never in the other.</summary>
+    public bool HasOnlyCandidateFailed => _failed.SetEquals([candidate]);
 
     /// <exception cref="ClusterException">A cluster does not serve.</exception>
     public async Task<List<LoadPair>> RunAsync(CancellationToken stop)
@@ -56,7 +61,7 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
             }
             catch (Exception failure) when (failure is IOException or SocketException or BadInputException)
             {
-                if (++FailedRounds > MaxFailedRounds)
+                if (++FailedRounds > MaxFailedRounds + (round / RoundsPerFailure))
                     throw new ClusterException($"requests failed in {FailedRounds} rounds: {failure.Message}", failure);
                 await Task.Delay(TimeSpan.FromSeconds(1), stop);
             }
@@ -85,6 +90,19 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
     }
 
     private async Task<LoadTotals> TakeTurnAsync(BenchCluster cluster, CostLoad load, CancellationToken stop)
+    {
+        try
+        {
+            return await MeasureAsync(cluster, load, stop);
+        }
+        catch (Exception failure) when (failure is not OperationCanceledException)
+        {
+            _failed.Add(cluster);
+            throw;
+        }
+    }
+
+    private async Task<LoadTotals> MeasureAsync(BenchCluster cluster, CostLoad load, CancellationToken stop)
     {
         var leader = await cluster.FindLeaderAsync(stop);
         var next = load switch

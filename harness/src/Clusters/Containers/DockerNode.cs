@@ -47,7 +47,10 @@ public sealed class DockerNode : INode, IDisposable
         _container = parts.Container;
         _cursor = new LogCursor(engine, _container, _log);
         _sidecar = new ContainerFile(engine, NodePaths.Sidecar, time);
-        Meter = new ContainerMeter(engine, parts, runDirectory, () => Living, _turn);
+        Meter = new ContainerMeter(engine, parts, runDirectory, () => Living, _turn)
+        {
+            PprofEnabled = parts.CommandLine.EnablesPprof(parts.Settings),
+        };
     }
 
     public string Id => _parts.Settings.Id;

@@ -43,7 +43,10 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         Admin = IPEndPoint.Parse(settings.Address);
         Metrics = IPEndPoint.Parse(settings.MetricsAddress);
         _log = new LogFile(folder.Log);
-        Meter = new ProcessMeter(this, settings, folder, _turn);
+        Meter = new ProcessMeter(this, settings, folder, _turn)
+        {
+            PprofEnabled = current.CommandLine.EnablesPprof(settings),
+        };
     }
 
     public string Id => _settings.Id;

@@ -16,4 +16,7 @@ public sealed record RequestKind(ImmutableArray<string> Commands)
 
     /// <summary>Whether a follower may refuse it instead of forwarding it.</summary>
     public bool NeedsLeader { get; init; }
+
+    /// <summary>Whether it carries a megabyte or more, which may hold up other writes.</summary>
+    public bool IsLarge { get; init; }
 }

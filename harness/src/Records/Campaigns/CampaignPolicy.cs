@@ -44,6 +44,8 @@ internal static class CampaignPolicy
     {
         var missing = result.Undecided.Select(outcome => $"{outcome.Run.Id} is undecided").ToList();
         missing.AddRange(result.Incomplete);
+        if (result.Cost is { Suspect: true } cost)
+            missing.Add(cost.Describe());
         if (result.Final.All(outcome => outcome.Outcome.Reason == OutcomeReason.NotTested))
             missing.Add("no run tested its plan");
         if (result.LacksRuns)

@@ -38,6 +38,9 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
     /// <summary>Why nothing was measured; null if something was.</summary>
     public string? Failure { get; init; }
 
+    /// <summary>Whether, before that failure, the candidate exceeded a budget or was the only one to fail.</summary>
+    public bool Suspect { get; init; }
+
     /// <summary>The worst status of any budget.</summary>
     public BudgetStatus Status => Ratios.Max(ratio => ratio.Status) ?? BudgetStatus.Unresolved;
 
@@ -63,6 +66,7 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
     {
         BudgetStatus.Exceeded => Describe(),
         BudgetStatus.Kept => "cost within budget",
+        _ when Suspect => Describe(),
         _ => Failure is null ? "cost unresolved" : "cost not measured",
     };
 

@@ -151,7 +151,7 @@ public static class RunJudge
         try
         {
             var kind = workload.KindOf(new Invocation(invocation.Function, invocation.Key, invocation.Value));
-            return new ClientRequest(kind.Commands, kind.Writes, kind.NeedsLeader);
+            return new ClientRequest(kind.Commands, kind.Writes, kind.NeedsLeader) { IsLarge = kind.IsLarge };
         }
         catch (ArgumentException)
         {

@@ -22,6 +22,9 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
 
+    /// <summary>The entries between two snapshots.</summary>
+    public int SnapshotCount { get; init; }
+
     /// <summary>How long a wait goes on without progress.</summary>
     public TimeSpan Timeout => scene.Profile.ElectionTimeout(LeastTimeout);
 
@@ -84,10 +87,25 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
     public Task<bool> ForStepDownAsync(CancellationToken cancellationToken) =>
         UntilAsync(async stop => !await HasLeaderAsync(stop), cancellationToken);
 
-    /// <summary>Waits until every running node has a snapshot that covers what is committed now.</summary>
-    public async Task<bool> ForSnapshotAsync(CancellationToken cancellationToken) =>
-        await FirstCommittedAsync(cancellationToken) is { } committed
-        && await UntilEveryNodeAsync(position => position.Snapshot >= committed, cancellationToken);
+    /// <summary>
+    /// Waits until every running node has a snapshot that covers what is committed now. A slow node gets more time
+    /// while its log grows towards that snapshot.
+    /// </summary>
+    public async Task<bool> ForSnapshotAsync(CancellationToken cancellationToken)
+    {
+        if (await FirstCommittedAsync(cancellationToken) is not { } first)
+            return false;
+        var mark = first;
+        while (!await UntilEveryNodeAsync(position => position.Snapshot >= first, cancellationToken))
+        {
+            var latest = await CommittedAsync(cancellationToken) ?? 0;
+            if (latest < mark + Progress || latest > first + (2 * (ulong)SnapshotCount))
+                return false;
+            mark = latest;
+        }
+
+        return true;
+    }
 
     public async Task<bool> ForLineAsync(string text, CancellationToken cancellationToken)
     {

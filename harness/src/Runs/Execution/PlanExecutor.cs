@@ -36,7 +36,8 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     private readonly RaftWatch _raft = new(faults.Scene, faults.Timeline, plan.Settings.Tuning.RetainedEntries);
     private readonly Dictionary<string, StepProgress> _progress = plan.Steps.ToDictionary(step => step.Id, _ => new StepProgress(), StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, string> _awaited = new(StringComparer.Ordinal);
-    private readonly ClusterWaits _waits = new(faults.Scene, events, plan.Settings.Rate);
+    private readonly ClusterWaits _waits =
+        new(faults.Scene, events, plan.Settings.Rate) { SnapshotCount = plan.Settings.SnapshotCount };
     private readonly TaskCompletionSource _stuck = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly long _start = time.GetTimestamp();
     private volatile bool _hasStepFailed;

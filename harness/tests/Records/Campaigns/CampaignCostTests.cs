@@ -23,12 +23,13 @@ public sealed class CampaignCostTests
             Is.EqualTo(promise));
     }
 
-    [Test]
-    public void A_measurement_that_failed_is_shown_and_fails_nothing()
+    [TestCase(false, Verdict.Valid)]
+    [TestCase(true, Verdict.Unknown)]
+    public void A_measurement_that_failed_is_shown_and_counts_if_the_candidate_is_suspect(bool suspect, Verdict verdict)
     {
-        var result = Finish(Measured(1, 1) with { Ratios = [], Failure = "no leader" });
+        var result = Finish(Measured(1, 1) with { Ratios = [], Failure = "no leader", Suspect = suspect });
 
-        Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(result.Verdict, Is.EqualTo(verdict));
         Assert.That(CampaignHeadline.Of(result), Does.Contain("not measured"));
     }
 

@@ -9,7 +9,7 @@ internal static class CostPromises
 {
     /// <summary>No run decides this one, but the campaign's measurement.</summary>
     public static Promise Overhead { get; } =
-        new("overhead-within-budget", "§14", "Encryption costs at most 10% of throughput and p99, 5% for small writes.")
+        new("overhead-within-budget", "§14", "Encryption keeps its budgets of write throughput and latency.")
         {
             Defect = "slow-writes",
         };

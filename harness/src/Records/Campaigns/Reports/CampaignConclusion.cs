@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
@@ -20,7 +21,9 @@ public static class CampaignConclusion
     {
         var causes = CampaignCause.Of(result).ToLookup(cause => cause.IsKnown && result.Campaign.AcceptsKnown);
         var known = causes[true]
-            .Select(cause => IssueReference.Parse(cause.Cause.Known!, result.Campaign.KnownIssues).Id);
+            .Select(cause => IssueReference.Parse(cause.Cause.Known!, result.Campaign.KnownIssues))
+            .Distinct()
+            .ToList();
         List<string> rest =
         [
             .. Shorten(
@@ -30,8 +33,11 @@ public static class CampaignConclusion
             .. Shorten([.. result.Undecided.Select(outcome => $"Undecided: {OutcomeText.Describe(outcome)}")], MaxListLines),
             .. result.Undecided.SelectMany(run => UnknownReason.FindAll(run.Outcome)).Take(1)
                 .Select(reason => $"Next: {reason.Next}"),
+            .. result.Cost?.Status == BudgetStatus.Exceeded
+                ? (string[])["To allow this cost, raise its budget with --cost-budget MEASURE=PERCENT."]
+                : [],
             .. Untested(result),
-            .. causes.Contains(true) ? TextLayout.Wrap("Known issues: ", string.Join(", ", known), 2) : [],
+            .. KnownIssues(known),
             .. PromiseReport.FormatLine(result),
             $"Details: {Path.Combine(folder, "summary.txt")} (also summary.md, junit.xml and verdict.json)",
             CampaignHeadline.Of(result),
@@ -56,6 +62,11 @@ public static class CampaignConclusion
 
         return lines;
     }
+
+    /// <summary>A few have room for their links. The summary has them all.</summary>
+    private static IEnumerable<string> KnownIssues(List<IssueReference> issues) => issues.Count <= MaxListLines
+        ? issues.Select(issue => $"Known issue: {issue.Id} {issue.Link}".TrimEnd())
+        : TextLayout.Wrap("Known issues: ", string.Join(", ", issues.Select(issue => issue.Id)), 2);
 
     private static List<string> Changes(CampaignResult result) => BaselineChange.Of(result) is { } change
         ? [$"Since the baseline: {change.Counts}", .. Shorten([.. change.Absent.Select(line => $"   {line}")], MaxListLines)]
