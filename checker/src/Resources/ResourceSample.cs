@@ -10,6 +10,9 @@ public sealed record ResourceSample(long Time)
 
     public ResourceUse? Use { get; init; }
 
+    /// <summary>How long reading <see cref="Use"/> took, which bounds what it cost the suite and the node.</summary>
+    public double? ReadSeconds { get; init; }
+
     /// <summary>For how long, since it booted, any task of the machine has waited for a processor.</summary>
     public double? CpuPressureSeconds { get; init; }
 

@@ -45,7 +45,7 @@ internal sealed class ResourceSampler(ICluster cluster, RunClock clock, string? 
             if (node.State == NodeState.Running && await read(stop) is { } use)
             {
                 (last, before) = (clock.Nanoseconds - start, last);
-                Append(new ResourceSample(clock.Nanoseconds) { Node = node.Id, Use = use });
+                Append(new ResourceSample(clock.Nanoseconds) { Node = node.Id, Use = use, ReadSeconds = last / 1e9 });
             }
         }
     }
