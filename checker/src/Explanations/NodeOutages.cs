@@ -68,13 +68,19 @@ internal sealed class NodeOutages
     private IEnumerable<RunEvent> EventsOf(string? node) =>
         _evidence.Run.Timeline.Where(entry => entry.Nodes.FirstOrDefault() == node);
 
+    /// <summary>A node that the suite removed has no vote, and cannot return once the others lack a quorum.</summary>
+    private bool IsMajorityLost() => _evidence.LostNodes.Count * 2 >= _evidence.Run.Nodes.Count(node =>
+        _evidence.LostNodes.Contains(node)
+        || EventsOf(node).Select(entry => entry.Data).OfType<MembershipChanged>()
+            .LastOrDefault(change => change.Failure is null) is null or { Role: MemberRole.Voter });
+
     private bool Follows(Finding finding) => _outages.Count + _lost.Count > 0 && _evidence.MechanismOf(finding).Scope switch
     {
         MechanismScope.Node => _outages.Exists(outage =>
             (outage.Stop.Node, outage.Stop.Time, outage.Stop.Variant) == (finding.Node, finding.Time, finding.Variant)),
         MechanismScope.Service when finding.Kind == "not-live" =>
             _lost.Contains(finding.Node ?? "")
-            || (_lost.Count > 0 && _evidence.LostNodes.Count * 2 >= _evidence.Run.Nodes.Length),
+            || (_lost.Count > 0 && IsMajorityLost()),
         var scope => (scope == MechanismScope.Service || MechanismCatalogue.IsSidecarLag(finding))
             && _outages.Exists(outage => outage.Down.Covers(finding.Node, _evidence.TimeOf(finding))),
     };

@@ -57,6 +57,21 @@ public sealed class OutageExplanationTests
         Assert.That(verdict.Labels(), Is.EqualTo(labels));
     }
 
+    [TestCase(MemberRole.Removed, false)]
+    [TestCase(MemberRole.Voter, true)]
+    public void A_removed_member_is_no_part_of_the_majority(MemberRole role, bool isNew)
+    {
+        var sketch = new RunSketch().Fault(1, 2, "admin-twice", "n1")
+            .Event(2.5, RunEventKind.Note, MembershipChanged.Note, "n2", new MembershipChanged("n2", role, null))
+            .Exit(3, "n1", "already bootstrapped").Event(4, RunEventKind.Healed, "healed")
+            .Calls(5, 8, "n3", "write", "no answer: timeout");
+
+        var verdict =
+            Explaining.Explain(sketch.Run, new("K-1", "K-1", [Halt]), new LivenessChecker(TimeSpan.FromSeconds(2)));
+
+        Assert.That(verdict.Labels(), isNew ? Does.Contain("new") : Is.EqualTo("known"));
+    }
+
     [TestCase("n1", 20, false)]
     [TestCase("n1", 40, true)]
     [TestCase("n2", 20, true)]

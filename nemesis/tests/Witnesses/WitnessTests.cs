@@ -43,7 +43,8 @@ public sealed class WitnessTests : IDisposable
     private static IEnumerable<string> Physical =>
     [
         "kill", "restart", "pause", "crash-loop", "kill-all", "power-loss", "disk-full", "slow-disk", "torn-write",
-        .. FaultCatalogue.All.Where(fault => fault.Group is "network" or "clock").Select(fault => fault.Name),
+        .. FaultCatalogue.All.Where(fault => fault.Group is "network" or "clock").Select(fault => fault.Name)
+            .Intersect(Names, StringComparer.Ordinal),
     ];
 
     public void Dispose() => _cluster.Dispose();

@@ -171,7 +171,8 @@ internal sealed class MemberReplacement(
         }
     }
 
-    private IEnumerable<SupervisedNode> Absent(SupervisedNode node) => nodes.Where(other => other != node && !other.IsBack);
+    private IEnumerable<SupervisedNode> Absent(SupervisedNode node) =>
+        nodes.Where(other => other != node && (!other.IsBack || other.IsStarting));
 
     /// <summary>Removing a node that is lost anyway costs no quorum, so there a majority will do.</summary>
     private async Task<bool> WaitForOthersAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)

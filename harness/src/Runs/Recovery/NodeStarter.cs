@@ -34,7 +34,7 @@ internal sealed class NodeStarter(
         using var wait = timeline.Waits.Begin($"{node.Node.Id} to start");
         node.RecordExit(timeline);
         await PrepareAsync(node, cancellationToken);
-        var start = await node.Node.StartAsync(StartLimit, cancellationToken);
+        var start = await LaunchAsync(node, cancellationToken);
         if (start.Exit is { } exit)
             node.MarkRecorded(exit);
         if (FlagRejection.Find(node.Node.Id, start.Exit) is { } rejection)
@@ -96,5 +96,18 @@ internal sealed class NodeStarter(
         node.Apply(transition);
         if (node.Status.Health == Health.Lost && IsMajorityLost)
             endRun?.Invoke();
+    }
+
+    private static async Task<NodeStart> LaunchAsync(SupervisedNode node, CancellationToken cancellationToken)
+    {
+        node.IsStarting = true;
+        try
+        {
+            return await node.Node.StartAsync(StartLimit, cancellationToken);
+        }
+        finally
+        {
+            node.IsStarting = false;
+        }
     }
 }

@@ -21,6 +21,9 @@ internal sealed class SupervisedNode(INode node)
 
     public bool IsBack => node.State != NodeState.Stopped && Status.Membership == Membership.Voter;
 
+    /// <summary>Whether its process has yet to serve or exit. No quorum may count on it until then.</summary>
+    public bool IsStarting { get; set; }
+
     /// <summary>Whether a fault has damaged or rolled back its disk, which lasts until it is wiped.</summary>
     public bool HasDamagedDisk { get; set; }
 

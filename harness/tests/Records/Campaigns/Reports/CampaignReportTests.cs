@@ -116,7 +116,9 @@ internal sealed class CampaignReportTests
         Assert.That(
             MarkdownSummary.Of(mixed),
             Does.Match("(?s)INVALID: 1 new cause.*n2 returned A.*<summary>1 known issue.*A forwarded write"));
-        Assert.That(CampaignConclusion.Of(mixed, "store"), Does.Match("(?s)^1. a stale read.*Known issues: U-03\n"));
+        Assert.That(
+            CampaignConclusion.Of(mixed, "store"),
+            Does.Match("(?s)^1. a stale read.*Known issue: U-03 docs/findings.md#u-03\n"));
 
         static CampaignResult Accept(RunVerdict verdict) => new(
             new Campaign("nightly", IsComplete: false, [Bad]) { AcceptsKnown = true },

@@ -1,8 +1,8 @@
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Costs;
 using Elastickv.Jepsen.Cli.Terminal;
 
-namespace Elastickv.Jepsen.Cli.Costs;
+namespace Elastickv.Jepsen.Cli.Campaigns;
 
 /// <summary>The option that sets the length of a cost measurement.</summary>
 internal sealed class CostDurationOption : Option<string?>
