@@ -46,7 +46,8 @@ public sealed class Mix : IWorkload
     }
 
     internal Mix(
-        ImmutableArray<WorkloadKind> kinds, ulong seed, Func<INode, IRedisClient> connect, ValueForm? form, bool keepsKeys)
+        ImmutableArray<WorkloadKind> kinds, ulong seed, Func<INode, IRedisClient> connect, ValueForm? form,
+        bool keepsKeys)
     {
         ArgumentOutOfRangeException.ThrowIfZero(kinds.Length);
         _codec = new CanaryCodec(seed);

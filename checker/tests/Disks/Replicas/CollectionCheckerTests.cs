@@ -22,7 +22,8 @@ public sealed class CollectionCheckerTests
     public void A_retention_mark_without_deletions_is_inconclusive()
     {
         var cut = new RealCut("aged");
-        cut.Disk.Put(Sketch.Meta("min_retained_ts", Rows(cut.Disk.Image).Where(IsString).Max(row => row.CommitTimestamp)));
+        cut.Disk.Put(
+            Sketch.Meta("min_retained_ts", Rows(cut.Disk.Image).Where(IsString).Max(row => row.CommitTimestamp)));
 
         Assert.That(
             new CollectionChecker().Check(cut.Run with { Disks = [cut.Disk.Image] }, default).Verdict,
