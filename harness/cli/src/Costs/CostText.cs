@@ -39,7 +39,7 @@ internal static class CostText
     public static IEnumerable<string> FormatTrend(ImmutableArray<CostReport> reports)
     {
         const int CommitLength = 12;
-        string[] names = [.. CostMeasure.ForChanges.Where(one => one.Budget > 0).Select(one => one.Name), "write-cpu"];
+        string[] names = [.. CostMeasure.Defaults.Where(one => one.Budget > 0).Select(one => one.Name), "write-cpu"];
         var rows = reports.Select(report => (string[])
         [
             report.Started.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture),
