@@ -59,7 +59,7 @@ internal sealed class Link(string from, string to, TimeProvider time)
 
     public void Delivered(int bytes) => Interlocked.Add(ref _forwarded, bytes);
 
-    /// <summary>Returns the number of delayed bytes, and starts it again.</summary>
+    /// <summary>Returns the number of delayed bytes, and resets it to zero.</summary>
     public long TakeDelayed() => Interlocked.Exchange(ref _delayed, 0);
 
     public void WasHeld() => Interlocked.Increment(ref _held);

@@ -157,7 +157,8 @@ internal sealed class RowConnection : IDisposable
             "PRAGMA cache_size = -8192",
             "PRAGMA temp_store = MEMORY",
             .. writer
-                ? ["PRAGMA journal_mode = WAL", "PRAGMA synchronous = NORMAL", "PRAGMA wal_autocheckpoint = 1000", "PRAGMA secure_delete = ON", Schema]
+                ? ["PRAGMA journal_mode = WAL", "PRAGMA synchronous = NORMAL", "PRAGMA wal_autocheckpoint = 1000",
+                    "PRAGMA secure_delete = ON", Schema]
                 : (string[])["PRAGMA query_only = ON"],
         ];
         foreach (var pragma in pragmas)
