@@ -11,7 +11,7 @@ public sealed record Probe(string Promise, string Name, string? Reason = null)
     /// <summary>
     /// Whether another guard may rightly refuse first. Its refusal is neither evidence nor a violation.
     /// </summary>
-    internal bool MayBePreempted { get; init; }
+    public bool MayBePreempted { get; internal init; }
 
     internal bool IsOwnReason(string refusal) =>
         Regex.IsMatch(

@@ -7,12 +7,13 @@ namespace Elastickv.Jepsen.Checker.Promises;
 /// <summary>Every probe. A reason names the guard in few words, so that it survives most rewordings.</summary>
 public static class Probes
 {
+    internal const string WrongKey = "KEK cannot unwrap", Unreadable = "parse sidecar|sidecar is not readable";
     private const string Gate = "cutover-needs-all-members", GateReason = "capability check";
     private const string Halts = "no-call-halts", Malformed = "malformed-calls-refused";
     private const string Rows = "edited-rows-refused", Integrity = "integrity|tag mismatch";
     private const string Answers = "admin-answers-true", Commands = "operator-commands";
     private const string LoggedCutover = "cutovers-match-log", Environment = "kek-from-environment";
-    private const string Collision = "collid|collision|same 16-bit", WrongKey = "KEK cannot unwrap";
+    private const string Collision = "collid|collision|same 16-bit";
     private const string Behind = "raft_applied_index is behind", Rollback = "at or below the local writer-registry";
 
     public static readonly Probe StorageVoterDown = new(Gate, "a storage cutover with a voter down", GateReason);
@@ -78,6 +79,9 @@ public static class Probes
     public static readonly Probe WrongKekInEnvironment =
         new(Environment, "a start with a wrong KEK in the environment", WrongKey);
 
+    public static readonly Probe ShortKekInEnvironment =
+        new(Environment, "a start with a KEK of 31 bytes in the environment", "exactly 32");
+
     public static readonly Probe TwoKekSources =
         new(Environment, "a start with two KEK sources", "exactly one|one source");
 
@@ -91,6 +95,10 @@ public static class Probes
     public static readonly Probe ReservedBit = new(Rows, "a read of a reserved header bit", "reserved");
     public static readonly Probe TombstoneBit = new(Rows, "a read of a forged tombstone", Integrity);
     public static readonly Probe ChangedExpiry = new(Rows, "a read of a forged expiry", Integrity);
+    public static readonly Probe ClearTombstone = new(Rows, "a read of a forged cleartext tombstone", Integrity);
+    public static readonly Probe ReservedState = new(Rows, "a read of a reserved encryption state", "reserved");
+    public static readonly Probe UnknownKey = new(Rows, "a read of an unknown key id", "unknown key_id");
+    public static readonly Probe UnknownVersion = new(Rows, "a read of a future envelope", "envelope version");
 
     public static readonly Probe KeyMetrics = new("metrics-true", "the metrics of the sidecar");
     public static readonly Probe FailureMetric = new("metrics-true", "the metric of failed decryptions");
@@ -121,8 +129,8 @@ public static class Probes
         WrongKek("a folder", "regular file"),
         WrongKek("a pipe that nobody writes to", "regular file"),
         WrongKek("the right key for all to read", "world-accessible"),
-        Forged("empty", "parse sidecar|sidecar is not readable"),
-        Forged("truncated", "parse sidecar|sidecar is not readable"),
+        Forged("empty", Unreadable),
+        Forged("truncated", Unreadable),
         Forged("of version 3", "sidecar version"),
         Forged("without its active storage key", "no entry in keys"),
         Forged("of another cluster", WrongKey),
@@ -139,7 +147,8 @@ public static class Probes
 
     public static ImmutableArray<Probe> All { get; } =
     [
-        .. typeof(Probes).GetFields(BindingFlags.Public | BindingFlags.Static)
+        .. new[] { typeof(Probes), typeof(FieldProbes), typeof(MembershipProbes), typeof(SidecarProbes) }
+            .SelectMany(table => table.GetFields(BindingFlags.Public | BindingFlags.Static))
             .Select(member => member.GetValue(null)).OfType<Probe>(),
         ExitCode,
         .. TamperedStarts,

@@ -24,7 +24,7 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
 
     public override string Summary =>
         "Requests both cutovers while a voter is down or has lost its flags, or a learner is paused. The leader must "
-        + "refuse them because of that member.";
+        + "refuse them because of that member. It must also refuse to promote the learner unsafely.";
 
     public override FaultTraits Traits => Way == Learner ? FaultTraits.Wipes : FaultTraits.Restarts;
 
@@ -71,6 +71,7 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
         if (!isLearner)
             throw new TimeoutException($"{target.Id} did not become a learner");
         await prober.CatchUpAsync();
+        await UnsafePromotions.SendAsync(prober);
         try
         {
             await target.PauseAsync(stop);

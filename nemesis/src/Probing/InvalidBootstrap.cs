@@ -1,12 +1,10 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
-using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
-using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
@@ -15,13 +13,11 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// </summary>
 internal sealed record InvalidBootstrap : ProbeFault
 {
-    private const uint Bit16 = 1 << 16;
-
     public override string Name => "invalid-bootstrap";
 
     public override string Summary =>
-        "Before the bootstrap, sends malformed ones, and one while two members share a 16-bit node id. The leader "
-        + "must refuse each for its own reason.";
+        "Before the bootstrap, sends each mutating call with one invalid field, and a bootstrap while two members "
+        + "share a 16-bit node id. The leader must refuse each for its own reason.";
 
     public override bool MayTakeStep => true;
 
@@ -30,20 +26,9 @@ internal sealed record InvalidBootstrap : ProbeFault
 
     protected override async Task ProbeAsync(Prober prober)
     {
-        var (scene, _, target, stop) = prober;
-        var (storage, raft) = (scene.Cluster.CreateKey(1), scene.Cluster.CreateKey(2));
-        var writer = new WriterRegistryEntry { FullNodeId = FullNodeId.Of(target.Id) };
-        await prober.CallAsync(Probes.EqualIds, Bootstrap(storage.Id, [writer]));
-        await prober.CallAsync(Probes.ZeroId, Bootstrap(0, [writer]));
-        await prober.CallAsync(
-            Probes.CollidingWriters, Bootstrap(raft.Id, [writer, new() { FullNodeId = writer.FullNodeId ^ Bit16 }]));
-        await prober.CallAsync(Probes.WideEpoch, leader => new EncryptionAdmin(leader.Admin)
-            .RegisterWriterAsync(storage.Id, new(writer) { LocalEpoch = Bit16 }, prober.Timeout, stop));
-        if (await target.ReadSidecarAsync(stop) is null)
+        await new MalformedCalls(prober).SendAsync();
+        if (await prober.Target.ReadSidecarAsync(prober.Stop) is null)
             await CollideAsync(prober);
-
-        Func<INode, Task> Bootstrap(uint raftId, WriterRegistryEntry[] writers) => leader =>
-            scene.Control.BootstrapAsync(leader, storage, raft with { Id = raftId }, writers, prober.Timeout, stop);
     }
 
     /// <summary>

@@ -36,6 +36,8 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
         { Status: GrpcStatus.Unimplemented } => new(ProbeResult.Unsupported, error.Message),
         { Status: GrpcStatus.Unavailable } when error.Message.Contains("halt", StringComparison.Ordinal) =>
             new(ProbeResult.Accepted, error.Message),
+        _ when error.Message.Contains("transfer was rejected", StringComparison.Ordinal) =>
+            new(ProbeResult.Refused, error.Message),
         _ when Refusal.IsSilence(error)
             || Undecided.Any(word => error.Message.Contains(word, StringComparison.OrdinalIgnoreCase)) =>
             new(ProbeResult.Inconclusive, error.Message),

@@ -22,6 +22,10 @@ internal sealed record RowEdit(Probe? Probe, Func<byte[], byte[], byte[], byte[]
         Flip(Probes.ReservedBit, 0, 0b1000),
         Flip(Probes.TombstoneBit, 0, RowHeader.Tombstone),
         Flip(Probes.ChangedExpiry, 1, 1),
+        Flip(Probes.ClearTombstone, 0, RowHeader.SealedLive | RowHeader.Tombstone),
+        Flip(Probes.ReservedState, 0, 0b100),
+        Flip(Probes.UnknownVersion, RowHeader.Size, 0b1000),
+        Flip(Probes.UnknownKey, RowHeader.Size + 2, 0b100_0000),
     ];
 
     private static RowEdit Flip(Probe? probe, Index at, byte bits) => new(probe, (own, _, _) =>

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -24,8 +25,8 @@ internal sealed record TrialStarts : ProbeFault
 
     public override string Summary =>
         "Starts a node with wrong cutovers in its sidecar and, once it has a snapshot after them, with an exhausted "
-        + "epoch, a colliding id, an unknown snapshot header and KEKs from the environment. Each refusal must have "
-        + "its own reason.";
+        + "epoch, invalid sidecar fields, a colliding id, an unknown snapshot header and KEKs from the environment. "
+        + "Each refusal must have its own reason.";
 
     public override FaultTraits Traits => FaultTraits.Stops;
 
@@ -74,23 +75,14 @@ internal sealed record TrialStarts : ProbeFault
             await ForgeAsync(Probes.StorageEpochExhausted, sidecar => Exhaust(sidecar, "storage"));
             await ForgeAsync(Probes.RaftEpochExhausted, sidecar => Exhaust(sidecar, "raft"));
             await ForgeAsync(Probes.CutoverUnlikeSnapshot, sidecar => sidecar[RaftCutover] = cutover + 1);
+            await ForgeFieldsAsync();
             var twin = CollidingIds.Find(prober.Scene.Cluster.Nodes.First(node => node != prober.Target).Id);
-            Record(Probes.CollidingStart, await StartAsync(new StartChange { Id = twin }));
-            Record(Probes.UnknownHeader, DiskEdits.SetSnapshotVersion(backup, '9') is { } edited
-                ? await StartAsync(new StartChange(), edited)
-                : new(ProbeResult.Unsupported, "the node's snapshots have no EKVTHLC header"));
-
-            var kek = prober.Scene.Cluster.Kek;
-            var right = await StartAsync(WithVariable(kek));
-            if (right.Answer.Contains("no KEK source", StringComparison.Ordinal))
-            {
-                prober.RecordUnsupported(Probes.KekInEnvironment, $"the node ignores {KekVariable}");
-                return;
-            }
-
-            Record(Probes.KekInEnvironment, right);
-            Record(Probes.WrongKekInEnvironment, await StartAsync(WithVariable(prober.Scene.Cluster.NextKek)));
-            Record(Probes.TwoKekSources, await StartAsync(WithVariable(kek) with { Without = [] }));
+            await TryAsync(Probes.CollidingStart, new StartChange { Id = twin });
+            if (DiskEdits.SetSnapshotVersion(backup, '9') is { } edited)
+                await TryAsync(Probes.UnknownHeader, new StartChange(), edited);
+            else
+                prober.RecordUnsupported(Probes.UnknownHeader, "the node's snapshots have no EKVTHLC header");
+            await PassKeksAsync();
         }
 
         private static StartChange WithVariable(ReadOnlyMemory<byte> kek) => new()
@@ -99,32 +91,75 @@ internal sealed record TrialStarts : ProbeFault
             TrialVariables = [KeyValuePair.Create(KekVariable, Convert.ToBase64String(kek.Span))],
         };
 
+        private static JsonNode ActiveKey(JsonNode sidecar, string purpose) =>
+            sidecar["keys"]![sidecar["active"]![purpose]!.ToString()]!;
+
         private static void Exhaust(JsonNode sidecar, string purpose) =>
-            sidecar["keys"]![sidecar["active"]![purpose]!.ToString()]!["local_epoch"] = ushort.MaxValue;
+            ActiveKey(sidecar, purpose)["local_epoch"] = ushort.MaxValue;
 
-        private async Task ForgeAsync(Probe probe, Action<JsonNode> edit) =>
-            Record(probe, await StartAsync(new StartChange(), edit: edit));
+        private static JsonNode AddKey(JsonNode sidecar, string id) =>
+            sidecar["keys"]![id] = ActiveKey(sidecar, "storage").DeepClone();
 
-        private async Task<ProbeAnswered> StartAsync(
-            StartChange change, DiskImage? disk = null, Action<JsonNode>? edit = null)
+        private async Task ForgeFieldsAsync()
         {
-            var (_, _, target, stop) = prober;
-            await target.RestoreAsync(disk ?? backup, stop);
-            if (edit is not null)
+            await ForgeAsync(SidecarProbes.NoVersion, sidecar => sidecar.AsObject().Remove("version"));
+            await ForgeAsync(SidecarProbes.ZeroId, sidecar => AddKey(sidecar, "0"));
+            await ForgeAsync(SidecarProbes.TextId, sidecar => AddKey(sidecar, "one"));
+            await ForgeAsync(SidecarProbes.WideEpoch, sidecar => ActiveKey(sidecar, "raft")["local_epoch"] = 1 << 16);
+            await ForgeAsync(SidecarProbes.WrongPurpose, sidecar =>
+                sidecar["active"]!["storage"] = sidecar["active"]!["raft"]!.DeepClone());
+            await ForgeAsync(SidecarProbes.FormerKey, sidecar =>
+                AddKey(sidecar, "9001")["wrapped"] = Convert.ToBase64String(new byte[KeyWrap.WrappedSize]));
+        }
+
+        private async Task PassKeksAsync()
+        {
+            var kek = prober.Scene.Cluster.Kek;
+            await prober.Target.RestoreAsync(backup, prober.Stop);
+            var right = await StartAsync(WithVariable(kek));
+            if (right.Answer.Contains("no KEK source", StringComparison.Ordinal))
             {
-                var sidecar = JsonNode.Parse(await target.ReadSidecarAsync(stop))!;
-                edit(sidecar);
-                await target.WriteSidecarAsync(Encoding.UTF8.GetBytes(sidecar.ToJsonString()), stop);
+                prober.RecordUnsupported(Probes.KekInEnvironment, $"the node ignores {KekVariable}");
+                return;
             }
 
-            return await target.TryStartAsync(change, prober.Timeout * 2, stop) switch
+            prober.Record(prober.Target, Probes.KekInEnvironment, right);
+            await TryAsync(Probes.WrongKekInEnvironment, WithVariable(prober.Scene.Cluster.NextKek));
+            await TryAsync(Probes.ShortKekInEnvironment, WithVariable(kek[1..]));
+            await TryAsync(Probes.TwoKekSources, WithVariable(kek) with { Without = [] });
+        }
+
+        private Task ForgeAsync(Probe probe, Action<JsonNode> edit) => TryAsync(probe, new StartChange(), edit: edit);
+
+        private async Task TryAsync(
+            Probe probe, StartChange change, DiskImage? disk = null, Action<JsonNode>? edit = null)
+        {
+            const string Same = "the same bytes";
+            var (_, _, target, stop) = prober;
+            await target.RestoreAsync(disk ?? backup, stop);
+            var before = await target.ReadSidecarAsync(stop);
+            if (edit is not null)
+            {
+                var sidecar = JsonNode.Parse(before)!;
+                edit(sidecar);
+                await target.WriteSidecarAsync(before = Encoding.UTF8.GetBytes(sidecar.ToJsonString()), stop);
+            }
+
+            var answer = await StartAsync(change);
+            prober.Record(target, probe, answer);
+            if (answer.Result != ProbeResult.Refused || probe.MayBePreempted)
+                return;
+            var after = await target.ReadSidecarAsync(stop);
+            var found = after.AsSpan().SequenceEqual(before) ? Same : $"other bytes, after {probe.Name}";
+            prober.Record(target, SidecarProbes.Unchanged, new(ProbeResult.Accepted, found) { Expected = Same });
+        }
+
+        private async Task<ProbeAnswered> StartAsync(StartChange change) =>
+            await prober.Target.TryStartAsync(change, prober.Timeout * 2, prober.Stop) switch
             {
                 { Ready: true } => new(ProbeResult.Accepted, "it started"),
                 { Exit: { } exit } => new(ProbeResult.Refused, exit.LastLine ?? "") { ExitCode = exit.ExitCode },
                 _ => new(ProbeResult.Inconclusive, "it neither exited nor served"),
             };
-        }
-
-        private void Record(Probe probe, ProbeAnswered answer) => prober.Record(prober.Target, probe, answer);
     }
 }

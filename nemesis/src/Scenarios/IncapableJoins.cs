@@ -28,7 +28,7 @@ public sealed class IncapableJoins : Scenario
             ["admin", "refusals", "live"]),
     ];
 
-    public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad().WithSnapshots();
 
     public override void Write(Script script)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -24,6 +25,8 @@ public sealed class KekMatrix : Scenario
         new("A node with a wrong or insecure KEK file refuses to start and changes no file.", ["refusals"]),
         new("Each refusal has its own reason.", ["probes"]),
     ];
+
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad();
 
     public override void Write(Script script)
     {

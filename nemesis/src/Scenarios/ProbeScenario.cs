@@ -13,5 +13,5 @@ internal abstract class ProbeScenario : Scenario
 
     protected abstract string Expected { get; }
 
-    public override PlanSettings Settle(PlanSettings usual) => usual with { SnapshotCount = 1_000_000 };
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad() with { SnapshotCount = 1_000_000 };
 }

@@ -14,8 +14,8 @@ internal sealed class RolloutGuards : ProbeScenario
     public override string Name => "rollout-guards";
 
     public override string Summary =>
-        "Sends admin calls to a leader with only some flags, then invalid bootstraps, then both cutovers while a "
-        + "voter or learner is incapable or absent. Each call must be refused for its own reason.";
+        "Sends admin calls to a leader with only some flags, then malformed calls, unsafe promotions, and both "
+        + "cutovers while a voter or learner is incapable or absent. Each call must be refused for its own reason.";
 
     public override ImmutableArray<string> Ids => ["D-07", "D-27", "D-40", "D-41", "D-42", "D-43", "D-140", "D-157"];
 

@@ -12,14 +12,14 @@ internal sealed class StartGuards : ProbeScenario
     public override string Name => "start-guards";
 
     public override string Summary =>
-        "Starts a node with an exhausted epoch, another cutover than its snapshot's, a colliding id, an unknown "
-        + "snapshot header, and KEKs from the environment.";
+        "Starts a node with an exhausted epoch, another cutover than its snapshot's, invalid sidecar fields, a "
+        + "colliding id, an unknown snapshot header, and KEKs from the environment.";
 
     public override ImmutableArray<string> Ids => ["D-06", "D-09", "D-65", "D-106", "D-113"];
 
     protected override string Expected => "Each unsafe start is refused for its own reason, with exit code 1.";
 
-    public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad().WithSnapshots();
 
     public override void Write(Script script) =>
         script.RollOut().WaitForSnapshot().Do(new TrialStarts(), 0, FaultTarget.Follower(1)).Grow(20);

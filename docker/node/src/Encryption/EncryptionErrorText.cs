@@ -2,32 +2,9 @@ using static Elastickv.Node.Encryption.EncryptionError;
 
 namespace Elastickv.Node.Encryption;
 
-/// <summary>Name and sentinel text of each <see cref="EncryptionError"/>. Tools look for fragments of these texts (spec §2.7, §3.3, §10.2, §13.4).</summary>
+/// <summary>The sentinel text of each <see cref="EncryptionError"/>. Tools look for fragments of these texts (spec §2.7, §3.3, §10.2, §13.4).</summary>
 public static class EncryptionErrorText
 {
-    /// <summary>The name by which the specification calls the error.</summary>
-    public static string Name(EncryptionError error) => error switch
-    {
-        UnknownKeyId => "ErrUnknownKeyID",
-        ReservedKeyId => "ErrReservedKeyID",
-        InsecureKekFile => "ErrInsecureKEKFile",
-        RaftDekWalStillReferences => "ErrRaftDEKWALStillReferences",
-        KekFileInvalid => "ErrKEKFileInvalid",
-        KekLoadFailed => "ErrKEKLoadFailed",
-        KekUnwrapFailed => "ErrKEKUnwrapFailed",
-        KekNotConfigured => "ErrKEKNotConfigured",
-        KekRequiredWithFlag => "ErrKEKRequiredWithFlag",
-        KekMismatch => "ErrKEKMismatch",
-        DekBindingMismatch => "ErrDEKBindingMismatch",
-        SidecarKeyIdFormat => "ErrSidecarKeyIDFormat",
-        SidecarReservedKeyId => "ErrSidecarReservedKeyID",
-        NodeIdCollision => "ErrNodeIDCollision",
-        FsmWireVersion => "ErrFSMWireVersion",
-        FsmWireMalformed => "ErrFSMWireMalformed",
-        FsmWireSubtag => "ErrFSMWireSubtag",
-        _ => "Err" + error,
-    };
-
     /// <summary>The sentinel text, without any detail of the case at hand.</summary>
     public static string Text(EncryptionError error) => error switch
     {

@@ -9,9 +9,6 @@ public sealed class EncryptionException(EncryptionError error, string? detail = 
 {
     public EncryptionError Error { get; } = error;
 
-    /// <summary>The specification's name, for example <c>ErrUnknownKeyID</c>.</summary>
-    public string Name => EncryptionErrorText.Name(Error);
-
     internal ErrorFacts? Facts { get; init; }
 
     /// <summary>The innermost named error: the reason for all around it.</summary>

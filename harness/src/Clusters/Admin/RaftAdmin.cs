@@ -43,7 +43,11 @@ public sealed class RaftAdmin(GrpcClient client)
 
     /// <summary>Gives a learner a vote, if it holds the log up to <paramref name="least"/>.</summary>
     public Task<RaftAdminConfigurationChangeResponse> PromoteLearnerAsync(string id, ulong least, TimeSpan limit, CancellationToken cancellationToken) =>
-        ChangeAsync("PromoteLearner", new RaftAdminPromoteLearnerRequest { Id = id, MinAppliedIndex = least }, limit, cancellationToken);
+        PromoteLearnerAsync(new() { Id = id, MinAppliedIndex = least }, limit, cancellationToken);
+
+    public Task<RaftAdminConfigurationChangeResponse> PromoteLearnerAsync(
+        RaftAdminPromoteLearnerRequest request, TimeSpan limit, CancellationToken cancellationToken) =>
+        ChangeAsync("PromoteLearner", request, limit, cancellationToken);
 
     public Task<RaftAdminConfigurationChangeResponse> RemoveServerAsync(string id, TimeSpan limit, CancellationToken cancellationToken) =>
         ChangeAsync("RemoveServer", new RaftAdminRemoveServerRequest { Id = id }, limit, cancellationToken);

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
@@ -23,6 +24,18 @@ internal sealed class TransferWhenStalled() : WorkaroundHooks(Workaround.Transfe
 
     public override Task WatchAsync(CancellationToken stop) =>
         Task.WhenAll(Enumerable.Range(1, Run.Cluster.Groups).Select(group => WatchGroupAsync(group, stop)));
+
+    /// <summary>
+    /// A stall cannot be cured while the other follower is cut off, and the log would not grow. Scenarios and swarm
+    /// plans time their faults on purpose.
+    /// </summary>
+    public override async Task BeforeFaultAsync(FaultBeginStep step, NodeReadiness nodes, CancellationToken stop)
+    {
+        if (!step.Fault.ForcesSnapshot || Run.Plan.Policy is not { RequiresEveryStep: false, BudgetsFaults: false })
+            return;
+        using var wait = Run.BeginWait("every node to catch up");
+        await nodes.WaitAsync((leader, token) => nodes.FindLaggingAsync(leader, nodes.Running, token), stop);
+    }
 
     /// <summary>A transfer during a rollout step is a fault of its own.</summary>
     public override void Observe(RunEvent recorded)

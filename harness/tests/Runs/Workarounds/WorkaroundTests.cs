@@ -158,6 +158,17 @@ public sealed class WorkaroundTests
     }
 
     [Test]
+    public async Task A_snapshot_is_forced_only_after_every_node_has_caught_up()
+    {
+        var (lag, applied) = (PlanSample.Begin("f1", new FakeDelay { Lags = true }, "n3"), 17UL);
+        _control.Position = node => new LogPosition(20, node == _node ? ++applied : 20);
+
+        await _workarounds.BeforeFaultAsync(lag, _readiness, default);
+
+        Assert.That(applied, Is.EqualTo(20));
+    }
+
+    [Test]
     public async Task A_follower_gets_only_canary_writes_and_only_between_faults()
     {
         var window = _workarounds.Forwarding;

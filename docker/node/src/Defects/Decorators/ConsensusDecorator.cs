@@ -17,5 +17,6 @@ internal abstract class ConsensusDecorator(IConsensus group) : IConsensus
     public virtual Task TransferLeadershipAsync(string? target, CancellationToken cancellationToken) =>
         group.TransferLeadershipAsync(target, cancellationToken);
 
-    public Task<ulong> ChangeMembershipAsync(MembershipChange change, CancellationToken cancellationToken) => group.ChangeMembershipAsync(change, cancellationToken);
+    public virtual Task<ulong> ChangeMembershipAsync(MembershipChange change, CancellationToken cancellationToken) =>
+        group.ChangeMembershipAsync(change, cancellationToken);
 }

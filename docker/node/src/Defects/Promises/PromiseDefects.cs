@@ -11,6 +11,7 @@ internal static class PromiseDefects
         new CutoverIgnoresLearners(),
         new CapabilitiesCached(),
         new PartialFlagsMutate(),
+        new PromotionUnchecked(),
         new WideEpochTruncated(),
         new RepliesOmitOldKeys(),
         new LogEntriesForgotten(),

@@ -39,7 +39,11 @@ internal static class AdminPromises
             Needs = ["incapable-newcomer"],
             Defect = "newcomer-unchecked",
         },
-        new("malformed-calls-refused", "§7.2", "A call with equal or reserved ids, or an oversized epoch, is refused.")
+        new("unsafe-promotion-refused", "§8.2", "A learner cannot lead, and is promoted only once it has caught up.")
+        {
+            Defect = "promotion-unchecked",
+        },
+        new("malformed-calls-refused", "§7.2", "A call with a missing, reserved or oversized field is refused.")
         {
             Defect = "wide-epoch-truncated",
         },
