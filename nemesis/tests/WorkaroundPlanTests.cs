@@ -51,6 +51,18 @@ public sealed class WorkaroundPlanTests
     }
 
     [Test]
+    public void A_plan_leaves_time_for_the_wait_before_each_restart()
+    {
+        var withoutWait = Usual.Avoid.Select(
+            issue => issue with { Workarounds = issue.Workarounds.Remove(Workaround.WriteBeforeRestart) });
+
+        Assert.That(CountRestarts(Usual), Is.LessThan(CountRestarts(Usual with { Avoid = [.. withoutWait] })));
+
+        static int CountRestarts(PlanSettings settings) => Enumerable.Range(1, 20).Sum(seed =>
+            Generate((ulong)seed, settings).Steps.Count(step => step is FaultBeginStep { Fault.RestartsNodes: true }));
+    }
+
+    [Test]
     public void Only_the_avoided_ways_of_a_fault_are_left_out()
     {
         var plan = PlanGenerator.Generate(1, Usual with { Faults = ["dropped-flags"] }, FaultCatalogue.All);

@@ -50,6 +50,9 @@ public static class Probes
     public static readonly Probe RaftKeyInUse =
         new("raft-key-kept-while-needed", "retiring a raft key that the log needs", "referenc|raft log|WAL");
 
+    public static readonly Probe ActiveRaftKey =
+        new("raft-key-kept-while-needed", "retiring the active raft key", "active");
+
     public static readonly Probe StorageEpochExhausted =
         new("exhausted-epoch-refused", "a start with storage epoch 65535", "0xFFFF");
 

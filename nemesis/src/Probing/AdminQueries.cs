@@ -105,10 +105,13 @@ internal sealed record AdminQueries : ProbeFault
             return;
         }
 
+        await RetireAsync(Probes.ActiveRaftKey, sidecar.ActiveRaft);
         var former = sidecar.Keys.FirstOrDefault(
             key => key.Value.Purpose == KeyPurpose.Raft && key.Key != sidecar.ActiveRaft).Key;
         if (former != 0)
-            await prober.CallAsync(
-                Probes.RaftKeyInUse, leader => scene.Control.RetireAsync(leader, former, prober.Timeout, stop));
+            await RetireAsync(Probes.RaftKeyInUse, former);
+
+        Task RetireAsync(Probe probe, uint key) =>
+            prober.CallAsync(probe, leader => scene.Control.RetireAsync(leader, key, prober.Timeout, stop));
     }
 }

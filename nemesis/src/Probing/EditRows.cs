@@ -16,6 +16,9 @@ internal sealed record EditRows : SpoiltDiskFault
 {
     private const string Older = "version 1", Newer = "version 2", RowPrefix = "!redis|str|" + RedisProbes.Prefix;
 
+    /// <summary>No workload has so long a key, and the envelope must be bound to all of it.</summary>
+    private static readonly string Intact = "intact".PadRight(1_500, '.');
+
     /// <summary>
     /// Each edit has two keys, because a row that spans two blocks of a file cannot be edited in place.
     /// </summary>
@@ -53,7 +56,7 @@ internal sealed record EditRows : SpoiltDiskFault
             await prober.SetAsync(leader, key, Newer);
         }
 
-        await prober.SetAsync(leader, "intact", Newer);
+        await prober.SetAsync(leader, Intact, Newer);
         await prober.CatchUpAsync();
     }
 
@@ -89,7 +92,7 @@ internal sealed record EditRows : SpoiltDiskFault
         {
             var answers = await prober.AsLeaderAsync(() =>
                 Task.WhenAll(
-                    edits.Select(edit => edit.Key).Append("intact").Select(key => prober.GetAsync(target, key))));
+                    edits.Select(edit => edit.Key).Append(Intact).Select(key => prober.GetAsync(target, key))));
             if (answers[^1].Answer != Newer)
                 throw new TimeoutException($"{target.Id} did not serve an intact row: {answers[^1].Answer}");
             if (answers[edits.FindIndex(edit => edit.Edit.Probe is null)].Answer == Newer)

@@ -34,7 +34,10 @@ internal static partial class CoberturaFile
         {
             using var stream = File.OpenRead(path);
             using var reader = XmlReader.Create(stream, new XmlReaderSettings { DtdProcessing = DtdProcessing.Ignore });
-            var lines = XDocument.Load(reader).Descendants("class").SelectMany(ReadClass).ToList();
+            var report = XDocument.Load(reader);
+            if (report.Descendants("line").Any(IsContradictory))
+                throw new FormatException("it counts all branches of a line that never ran as executed");
+            var lines = report.Descendants("class").SelectMany(ReadClass).ToList();
             return lines.Count > 0 ? lines : throw new FormatException("it lists no branches");
         }
         catch (Exception e) when (e is XmlException or FormatException or OverflowException or IOException
@@ -45,6 +48,10 @@ internal static partial class CoberturaFile
                 e);
         }
     }
+
+    /// <summary>After a snapshot of its session, dotnet-coverage reports every branch as executed.</summary>
+    private static bool IsContradictory(XElement line) => (string?)line.Attribute("hits") == "0"
+        && line.Attribute("condition-coverage")?.Value.StartsWith("100%", StringComparison.Ordinal) == true;
 
     private static IEnumerable<(string Method, CoveredLine Line)> ReadClass(XElement type) =>
         from method in type.Descendants("method")

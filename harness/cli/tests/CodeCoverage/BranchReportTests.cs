@@ -26,6 +26,16 @@ internal sealed class BranchReportTests
     public void A_file_without_branches_is_refused(string text) => Assert.Throws<BadInputException>(() => Read(text));
 
     [Test]
+    public void A_report_with_executed_branches_on_a_line_that_never_ran_is_refused()
+    {
+        const string Report = """
+            <coverage><class><method><line hits="0" condition-coverage="100% (2/2)"/></method></class></coverage>
+            """;
+
+        Assert.That(() => Read(Report), Throws.TypeOf<BadInputException>().With.Message.Contains("never ran"));
+    }
+
+    [Test]
     public void Neither_planted_defects_nor_the_name_of_the_checkout_count()
     {
         var report = new BranchReport(

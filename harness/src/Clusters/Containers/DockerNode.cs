@@ -16,7 +16,10 @@ public sealed class DockerNode : INode, IDisposable
 {
     private const string LogName = "node.log";
     private const string TrialKek = "trial-kek";
-    private const UnixFileMode SidecarMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+    /// <summary>The Engine's archive call takes twice as long as a command, and the node is down meanwhile.</summary>
+    private const string WriteScript = """rm -f "$2" && umask 077 && printf %s "$1" | base64 -d >"$2" """;
+
     private static readonly TimeSpan ResyncLimit = TimeSpan.FromSeconds(60);
 
     private readonly EngineClient _engine;
@@ -224,15 +227,15 @@ public sealed class DockerNode : INode, IDisposable
     public async Task WriteSidecarAsync(byte[]? content, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
-        await _parts.Toolbox.RunAsync(["rm", "-f", NodePaths.Sidecar], cancellationToken, $"{_parts.Owner}");
+        await _parts.Toolbox.RunAsync(
+            content is null
+                ? ["rm", "-f", NodePaths.Sidecar]
+                : ["sh", "-c", WriteScript, "write", Convert.ToBase64String(content), NodePaths.Sidecar],
+            cancellationToken,
+            $"{_parts.Owner}");
         _sidecar.Forget();
-        if (content is null)
-            return;
-        using var archive = new VolumeArchive(_parts.Owner);
-        archive.File(NodePaths.SidecarName, content, SidecarMode);
-        await _engine.Containers.WriteArchiveAsync(_container, NodePaths.SidecarFolder, archive.Finish(), cancellationToken);
-        _sidecar.Forget();
-        await FlushAsync();
+        if (content is not null)
+            await FlushAsync();
     }
 
     public async Task SetSidecarModeAsync(UnixFileMode mode, CancellationToken cancellationToken)

@@ -15,8 +15,9 @@ internal static class BehindSteps
         [RolloutAction.RotateRaft, RolloutAction.RotateStorage, RolloutAction.Bootstrap, RolloutAction.EnableRaftEnvelope, RolloutAction.EnableStorageEnvelope];
 
     /// <summary>The episodes for as many steps as there is time for.</summary>
-    public static List<Episode> Plan(ImmutableArray<Fault> faults, Chance chance, TimeSpan time, AllowedMoments moments)
+    public static List<Episode> Plan(ImmutableArray<Fault> faults, Chance chance, TimeSpan time, PlanSettings settings)
     {
+        var moments = new AllowedMoments(settings);
         var planned = new List<Episode>();
         foreach (var step in Steps.Where(moments.Steps.Contains))
         {
@@ -24,7 +25,7 @@ internal static class BehindSteps
             [
                 .. faults.Where(fault => MakesSenseBehind(fault, step))
                     .Select(fault => fault.PlanBehindStep(chance)).OfType<Episode>()
-                    .Select(episode => moments.Place(episode with { Behind = step })).OfType<Episode>(),
+                    .Select(episode => moments.Place(AddDelays(episode, settings) with { Behind = step })).OfType<Episode>(),
             ];
             if (EpisodeSelection.Cost(planned.Concat(more)) > time)
                 break;
@@ -33,6 +34,12 @@ internal static class BehindSteps
 
         return planned;
     }
+
+    private static Episode AddDelays(Episode episode, PlanSettings settings) => episode with
+    {
+        Aftermath = settings.Workarounds.Aggregate(
+            episode.Aftermath, (sum, workaround) => sum + workaround.EstimateDelay(episode.Parts[0].Fault)),
+    };
 
     private static bool MakesSenseBehind(Fault fault, string step) => fault.After is null || RolloutAction.InOrder.IndexOf(fault.After) <= RolloutAction.InOrder.IndexOf(step);
 }

@@ -53,7 +53,7 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
     private List<Episode>? SelectForEveryPhase(TimeSpan budget)
     {
         var anywhere = faults.Where(fault => fault.PlanBehindStep(_chance) is null).Select(PlanOnce).ToList();
-        var behind = BehindSteps.Plan(faults, _chance, budget - Cost(anywhere), new AllowedMoments(settings));
+        var behind = BehindSteps.Plan(faults, _chance, budget - Cost(anywhere), settings);
         return behind.Count == 0 ? null : [.. anywhere, .. behind];
     }
 

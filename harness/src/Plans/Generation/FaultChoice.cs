@@ -42,7 +42,7 @@ public static class FaultChoice
         var wanted = waiting.Select(name => faults.Named(name)).ToImmutableArray();
         var together = Together(wanted, new Chance(settings.Nodes, random.Fork()));
         var budget = EpisodeSelection.Budget(settings);
-        var behind = BehindSteps.Plan(wanted, chance, budget * BehindShare, moments);
+        var behind = BehindSteps.Plan(wanted, chance, budget * BehindShare, settings);
         var chosen = behind.SelectMany(episode => episode.Parts).Select(part => part.Fault.Name).ToHashSet(StringComparer.Ordinal);
         var left = (budget - EpisodeSelection.Cost(behind)) * Share;
         // The faults that no run should miss may also use the time that is kept free.

@@ -39,6 +39,9 @@ internal abstract class WorkaroundHooks(string name)
     /// <summary>Plan constraint: whether a swarm plan may draw a fault.</summary>
     public virtual bool Allows(Fault fault) => true;
 
+    /// <summary>Plan constraint: the time that it usually adds to a fault.</summary>
+    public virtual TimeSpan EstimateDelay(Fault fault) => TimeSpan.Zero;
+
     /// <summary>Plan constraint: the settings under which a scenario keeps its faults.</summary>
     public virtual PlanSettings AdaptScenario(PlanSettings settings, PlanSettings usual, ImmutableArray<Step> steps) =>
         settings;

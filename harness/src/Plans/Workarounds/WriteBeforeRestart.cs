@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 
@@ -14,6 +15,9 @@ internal sealed class WriteBeforeRestart() : WorkaroundHooks(Workaround.WriteBef
 {
     private const string Awaited = "every node to register and apply a write";
 
+    /// <summary>A restarted node cannot apply a write until the leader has dialled it again.</summary>
+    private static readonly TimeSpan RedialTime = TimeSpan.FromSeconds(3);
+
     /// <summary>Counts the starts and key changes. Each brings entries that a write must follow.</summary>
     private int _changes;
 
@@ -23,6 +27,8 @@ internal sealed class WriteBeforeRestart() : WorkaroundHooks(Workaround.WriteBef
     public override bool NeedsSyncedStore => true;
 
     private bool IsCovered => _covered == Volatile.Read(ref _changes);
+
+    public override TimeSpan EstimateDelay(Fault fault) => fault.RestartsNodes ? RedialTime : TimeSpan.Zero;
 
     /// <summary>The raft cutover brings no new epoch.</summary>
     public override void Observe(RunEvent recorded)
