@@ -87,6 +87,7 @@ public static class ScenarioCatalogue
         new EditedFiles(),
         new OperatorCommands(),
         new HaltingCalls(),
+        new RaftBeforeStorage(),
     ];
 
     /// <summary>Those that a campaign runs without being given their names.</summary>

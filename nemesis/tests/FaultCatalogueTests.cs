@@ -43,6 +43,7 @@ public class FaultCatalogueTests : FaultFixture
         ["halting-call"] = "halting-call",
         ["trial-starts"] = "start-guards",
         ["edit-rows"] = "edited-files",
+        ["early-raft-cutover"] = "raft-before-storage",
         ["operator-step"] = "operator-commands",
         ["admin-queries"] = "operator-commands",
         ["optional-features"] = "operator-commands",
@@ -81,7 +82,7 @@ public class FaultCatalogueTests : FaultFixture
     /// and group-ahead-of-keys; no planted bug is known to need the others.
     /// </summary>
     private static readonly string[] InNightsOnly =
-        ["break-snapshot", "miss-membership", "slow-group", "uncommitted-tail", "pause-in-commit"];
+        ["break-snapshot", "miss-membership", "slow-group", "uncommitted-tail", "pause-in-commit", "late-transfer"];
 
     /// <summary>A new fault must show what it finds: in one of these tests, or in a scenario with a planted defect.</summary>
     [Test]

@@ -46,6 +46,8 @@ internal sealed class MemoryControl(MemoryCluster cluster) : IClusterControl
     public Task TransferLeadershipAsync(INode leader, Member successor, TimeSpan limit, CancellationToken cancellationToken)
     {
         Calls.Add($"transfer {leader.Id} {successor.Id}");
+        if (cluster.Nodes.Any(node => node.Id == successor.Id && node.State == NodeState.Paused))
+            return Task.FromException(new GrpcException(GrpcStatus.DeadlineExceeded, "no answer"));
         cluster.Successor = successor.Id;
         return Task.CompletedTask;
     }

@@ -183,6 +183,7 @@ public sealed class WitnessTests : IDisposable
             InterruptTransfer => _ => new LogPosition(10, 10) { Leads = true },
             LearnerAlone => node =>
                 new LogPosition(10, 900) { Logged = memory.MemoryNetwork.IsCut(node.Id) ? 10UL : 20 },
+            LateTransfer => _ => new LogPosition(++polls, 10) { Logged = 10 },
             UncommittedTail => _ => new LogPosition(10, 10) { Logged = 300 },
             SlowSnapshotFault when !_cluster.IsInert => node => node.Id == memory.Leader?.Id
                 ? new LogPosition(100, 100) { Logged = ++polls, Snapshot = polls }

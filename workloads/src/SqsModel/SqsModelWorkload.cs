@@ -43,6 +43,9 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     private readonly Dictionary<string, string[]> _receipts = new(StringComparer.Ordinal);
     private readonly Dictionary<string, OperationValue> _lastSend = new(StringComparer.Ordinal);
 
+    /// <summary>A queue's first message is soon deleted, and its deduplication id must outlive it.</summary>
+    private readonly Dictionary<string, OperationValue> _firstSend = new(StringComparer.Ordinal);
+
     /// <summary>
     /// The queue of the last send, and the last receipt with the longest timeout, until a witness uses them.
     /// </summary>
@@ -73,7 +76,8 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         {
             < 3 => Sequence(slot),
             < 15 => ServiceRequest.Invoke(FunctionName.Read, queue, ReadAll(queue)),
-            < 18 when _lastSend.TryGetValue(queue, out var sent) => new Invocation(ServiceHistory.Request, queue, sent),
+            < 20 when (draw < 18 ? _lastSend : _firstSend).TryGetValue(queue, out var sent) =>
+                new Invocation(ServiceHistory.Request, queue, sent),
             < 34 => Request(Send, queue, Message(slot, 0)),
             < 40 => InBatch(Send, queue, Enumerable.Range(0, 2 + tools.Random.Next(2)).Select(i => Message(slot, i))),
             _ when draw < 64 || receipts.Length == 0 =>
@@ -90,8 +94,10 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     public override void Invoked(Invocation invocation, OperationSlot slot)
     {
         base.Invoked(invocation, slot);
-        if (invocation.Value[0][0].Text is Send or Send + Batch)
-            _lastSend[_filled = invocation.Key!] = invocation.Value;
+        if (invocation.Value[0][0].Text is not (Send or Send + Batch))
+            return;
+        _lastSend[_filled = invocation.Key!] = invocation.Value;
+        _firstSend.TryAdd(_filled, invocation.Value);
     }
 
     public override void Completed(Invocation invocation, Completion completion)

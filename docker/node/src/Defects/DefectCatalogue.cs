@@ -51,6 +51,7 @@ internal static class DefectCatalogue
         new NonceCountRestarts(),
         new NonceEpochKept(),
         new RestoreResetsEpoch(),
+        new EpochNeedsStorageEnvelope(),
         new NonceCountPerTerm(),
         new NonceNodeMissing(),
         new NonceFactoryDoubled(),

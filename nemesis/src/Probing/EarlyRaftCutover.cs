@@ -1,0 +1,35 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Witnesses;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>Phase 2 does not require phase 1 (spec §8), but the steps of a plan have a fixed order.</summary>
+internal sealed record EarlyRaftCutover : ProbeFault
+{
+    public override string Name => "early-raft-cutover";
+
+    public override string Summary => "Takes the raft cutover before the storage cutover, which the design allows.";
+
+    public override string? After => RolloutAction.Bootstrap;
+
+    public override bool MayTakeStep => true;
+
+    public override ImmutableArray<Witness> Witnesses() =>
+        [EffectWitness.Of(Effect.CallAnswered, "the cutover was not acknowledged")];
+
+    public override Obstacle? ObstacleWith(PlanSettings settings) =>
+        settings.GroupCount == 1 ? null : new Obstacle("the raft cutover needs one Raft group", "leave out --groups");
+
+    public override Episode PlanEpisode(Chance chance) => base.PlanEpisode(chance) with { Behind = After };
+
+    protected override async Task ProbeAsync(Prober prober)
+    {
+        var leader = await prober.FindLeaderAsync();
+        await prober.SendStepAsync(RolloutAction.EnableRaftEnvelope, leader);
+        EffectWitness.Record(prober.Scene, this, leader.Id, Effect.CallAnswered);
+    }
+}

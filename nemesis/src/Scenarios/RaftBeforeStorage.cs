@@ -1,0 +1,37 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+using Elastickv.Jepsen.Nemesis.Probing;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>In every other plan, code that takes phase 2 to imply phase 1 is right.</summary>
+internal sealed class RaftBeforeStorage : Scenario
+{
+    public override string Name => "raft-before-storage";
+
+    public override string Summary =>
+        "Takes the raft cutover first, restarts the leader and lets it lead again, and then takes the storage cutover.";
+
+    public override ImmutableArray<string> Ids => ["D-05"];
+
+    public override ImmutableArray<Expectation> Expects =>
+    [
+        new("With only the log encrypted, a node restarts and uses new nonces.", ["refusals", "nonces", "envelopes"]),
+    ];
+
+    /// <summary>The log must keep the nonces of both terms.</summary>
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad() with { SnapshotCount = 1_000_000 };
+
+    public override void Write(Script script)
+    {
+        script.RollOut(RolloutAction.Bootstrap).Grow(20).Do(new EarlyRaftCutover(), 0, FaultTarget.Leader);
+        var crash = script.Grow(30).Begin(new Kill(), FaultTarget.Leader);
+        script.End(crash).Grow(60).Do(new MakeLeader(), 0, FaultTarget.SameAs(crash));
+        script.Grow(30).RollOut(RolloutAction.EnableStorageEnvelope).Grow(30).RollOut();
+    }
+}
