@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
-using Elastickv.Jepsen.Nemesis.Admin;
 using Elastickv.Jepsen.Nemesis.Nodes;
 using Elastickv.Jepsen.Nemesis.Witnesses;
 
@@ -17,6 +17,8 @@ internal sealed record LateTransfer : NodeFault
 {
     private const ulong MissedEntries = 10;
     private const double Seconds = 8;
+
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(1);
 
     public override string Name => "late-transfer";
 
@@ -55,42 +57,52 @@ internal sealed record LateTransfer : NodeFault
         return null;
     }
 
-    /// <summary>
-    /// Returns the end of the successor's log, or null if it lacked entries: a leader would then not ask it to take
-    /// over. So clients wait meanwhile.
-    /// </summary>
+    /// <summary>Returns the end of the successor's log if a transfer began and did not end; otherwise null.</summary>
     private static async Task<ulong?> TransferAsync(
         FaultScene scene, INode leader, INode successor, CancellationToken stop)
     {
-        var timeout = TimeSpan.FromSeconds(1);
         ImmutableArray<string> nodes = [.. scene.Cluster.Nodes.Select(node => node.Id)];
         ulong? end = null;
         scene.Clients.Hold(nodes);
         try
         {
             await scene.DrainAsync(nodes, stop);
-            return await Refusal.OfAsync(SendAsync, stop) is null ? null : end;
+            var members = await scene.Control.GetMembersAsync(leader, CallTimeout, stop);
+            if (members.FirstOrDefault(member => member.Id == successor.Id && !member.IsLearner) is not { } voter)
+                return null;
+            end = await PauseCaughtUpAsync(scene, leader, successor, stop);
+            if (end is not null)
+                await scene.Control.TransferLeadershipAsync(leader, voter, CallTimeout, stop);
+            return null;
+        }
+        catch (GrpcException failure)
+        {
+            var hasBegun = failure.Status == GrpcStatus.DeadlineExceeded
+                || failure.Message.Contains("aborted", StringComparison.Ordinal);
+            return hasBegun ? end : null;
         }
         finally
         {
             scene.Clients.Release(nodes);
         }
+    }
 
-        async Task SendAsync(CancellationToken token)
+    /// <summary>A leader asks only a follower that has its whole log, and logs entries even without clients.</summary>
+    private static async Task<ulong?> PauseCaughtUpAsync(
+        FaultScene scene, INode leader, INode successor, CancellationToken stop)
+    {
+        const int Tries = 3;
+        for (var attempt = 0; attempt < Tries; attempt++)
         {
-            var members = await scene.Control.GetMembersAsync(leader, timeout, token);
-            var logged = (await scene.Control.GetPositionAsync(leader, timeout, token)).Logged;
-            if (members.FirstOrDefault(member => member.Id == successor.Id && !member.IsLearner) is not { } voter
-                || !await scene.WaitForPositionAsync(successor, now => now.Applied >= logged, 2, token))
-            {
-                return;
-            }
-
-            await successor.PauseAsync(token);
-            if ((await scene.Control.GetPositionAsync(leader, timeout, token)).Logged != logged)
-                return;
-            end = logged;
-            await scene.Control.TransferLeadershipAsync(leader, voter, timeout, token);
+            var logged = (await scene.Control.GetPositionAsync(leader, CallTimeout, stop)).Logged;
+            if (!await scene.WaitForPositionAsync(successor, now => now.Applied >= logged, 2, stop))
+                break;
+            await successor.PauseAsync(stop);
+            if ((await scene.Control.GetPositionAsync(leader, CallTimeout, stop)).Logged == logged)
+                return logged;
+            await successor.ResumeAsync(stop);
         }
+
+        return null;
     }
 }

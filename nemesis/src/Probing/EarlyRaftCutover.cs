@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
@@ -28,8 +30,16 @@ internal sealed record EarlyRaftCutover : ProbeFault
 
     protected override async Task ProbeAsync(Prober prober)
     {
-        var leader = await prober.FindLeaderAsync();
-        await prober.SendStepAsync(RolloutAction.EnableRaftEnvelope, leader);
-        EffectWitness.Record(prober.Scene, this, leader.Id, Effect.CallAnswered);
+        var sidecar = await SidecarKeys.ReadAsync(await prober.FindLeaderAsync(), prober.Stop);
+        if (sidecar is not { StorageEnvelopeActive: false, RaftCutover: 0 })
+            throw new TimeoutException("it must come between the bootstrap and the first cutover");
+        var answer = await prober.RepeatAsync(
+            async () => await prober.SendAsync(SendAsync, await prober.FindLeaderAsync()),
+            answer => answer.Result == ProbeResult.Accepted);
+        if (answer.Result != ProbeResult.Accepted)
+            throw new TimeoutException(answer.Answer);
+        EffectWitness.Record(prober.Scene, this, prober.Target.Id, Effect.CallAnswered);
+
+        Task SendAsync(INode leader) => prober.SendStepAsync(RolloutAction.EnableRaftEnvelope, leader);
     }
 }

@@ -15,7 +15,7 @@ internal sealed class RaftBeforeStorage : Scenario
     public override string Name => "raft-before-storage";
 
     public override string Summary =>
-        "Takes the raft cutover first, restarts the leader and lets it lead again, and then takes the storage cutover.";
+        "Takes the raft cutover first, restarts a former leader and lets it lead, then takes the storage cutover.";
 
     public override ImmutableArray<string> Ids => ["D-05"];
 
@@ -30,8 +30,11 @@ internal sealed class RaftBeforeStorage : Scenario
     public override void Write(Script script)
     {
         script.RollOut(RolloutAction.Bootstrap).Grow(20).Do(new EarlyRaftCutover(), 0, FaultTarget.Leader);
-        var crash = script.Grow(30).Begin(new Kill(), FaultTarget.Leader);
-        script.End(crash).Grow(60).Do(new MakeLeader(), 0, FaultTarget.SameAs(crash));
+
+        // As a follower it can register its new epoch before it leads again.
+        var transfer = script.Grow(30).Begin(new TransferLeader(), FaultTarget.Leader);
+        var former = FaultTarget.SameAs(transfer);
+        script.End(transfer).Elect().Do(new Kill(), 0, former).Grow(30).Pause(4).Do(new MakeLeader(), 0, former);
         script.Grow(30).RollOut(RolloutAction.EnableStorageEnvelope).Grow(30).RollOut();
     }
 }

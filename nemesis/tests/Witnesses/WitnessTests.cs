@@ -167,7 +167,7 @@ public sealed class WitnessTests : IDisposable
         memory.Apply(sidecar => sidecar with { Storage = 1, Raft = 2 });
         foreach (var node in memory.Nodes)
             ((SidecarArchive)_scene.Sidecars).Add(node.Id, await node.ReadSidecarAsync(default));
-        memory.Apply(sidecar => sidecar with { StorageEnvelope = true });
+        memory.Apply(sidecar => sidecar with { StorageEnvelope = fault.Name != "early-raft-cutover" });
         if (fault is AdminCutShort)
             _control.Trouble.Enqueue((new GrpcException(GrpcStatus.DeadlineExceeded, "no answer"), After: true));
         if (fault is KillCatchingUp)

@@ -94,15 +94,15 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     public override void Invoked(Invocation invocation, OperationSlot slot)
     {
         base.Invoked(invocation, slot);
-        if (invocation.Value[0][0].Text is not (Send or Send + Batch))
-            return;
-        _lastSend[_filled = invocation.Key!] = invocation.Value;
-        _firstSend.TryAdd(_filled, invocation.Value);
+        if (invocation.Value[0][0].Text is Send or Send + Batch)
+            _lastSend[_filled = invocation.Key!] = invocation.Value;
     }
 
     public override void Completed(Invocation invocation, Completion completion)
     {
         base.Completed(invocation, completion);
+        if (completion.Type == OperationType.Ok && invocation.Value[0][0].Text is Send or Send + Batch)
+            _firstSend.TryAdd(invocation.Key!, invocation.Value);
         if (completion.Type != OperationType.Ok || invocation.Value[0][0].Text != Receive)
             return;
         var received = SqsApi.Objects(JsonNode.Parse(completion.Value[0][2].Text!)!["Messages"])

@@ -22,7 +22,7 @@ internal static class FaultsCommand
 
     /// <summary>Why <c>--faults all</c> may lack it.</summary>
     private static string Limits(Fault fault) =>
-        (fault.OnlyByName ? " Injected only when named." : "")
+        (fault.OnlyByName ? " In a classic plan only when named." : "")
         + (
             fault.ObstacleOn(MachineAbilities.OfProcesses) is { } obstacle
                 ? $" Unavailable with --driver process: {obstacle.Reason}."

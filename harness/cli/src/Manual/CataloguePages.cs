@@ -78,7 +78,7 @@ internal static class CataloguePages
     private static IEnumerable<string> ListLimits(Fault fault)
     {
         if (fault.OnlyByName)
-            yield return "Runs only when named.";
+            yield return "In a classic plan only when named.";
         if (fault.After is { } step)
             yield return $"Only after `{step}`.";
         else if (fault.NeedsEncryption)

@@ -39,7 +39,9 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
         random.Shuffle(selected);
         foreach (var together in faults.Select(fault => fault.PlanTogether(_chance, faults)).OfType<Episode>())
             AddIfItFits(selected, together, budget);
-        Fill(selected, budget);
+
+        // Workarounds make a plan overrun as it is, so its quiet times come out of the optional repeats.
+        Fill(selected, settings.UsesWorkarounds ? budget - QuietTimes.Total(settings) : budget);
         return selected;
     }
 

@@ -16,6 +16,8 @@ internal static class QuietTimes
 
     public static bool Fit(PlanSettings settings) => settings.TimeLimit >= LeastTimeLimit;
 
+    public static TimeSpan Total(PlanSettings settings) => settings.EveryPhase && Fit(settings) ? 2 * Length : default;
+
     /// <summary>The positions of the slots that quiet follows: the raft cutover, and the last leader change.</summary>
     public static int[] Place(List<Slot> slots, PlanSettings settings)
     {
