@@ -27,5 +27,5 @@ public sealed class LeaseOutslept : Scenario
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { ElectionTimeout = TimeSpan.FromSeconds(0.6) };
 
-    public override void Write(Script script) => new StaleLeader().Write(script);
+    public override void Write(Script script) => StaleLeader.SleepTwice(script);
 }

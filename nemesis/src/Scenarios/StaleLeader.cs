@@ -18,8 +18,8 @@ public sealed class StaleLeader : Scenario
     public override string Name => "stale-leader";
 
     public override string Summary =>
-        "Twice pauses the leader until a new one is elected, then resumes it while partitioned. It must not serve "
-        + "stale reads or acknowledge writes.";
+        "Three times pauses the leader until a new one is elected, then resumes it while partitioned, the last time "
+        + "briefly and with new requests waiting. It must not serve stale reads or acknowledge writes.";
 
     public override bool NeedsEncryption => false;
 
@@ -33,6 +33,18 @@ public sealed class StaleLeader : Scenario
     ];
 
     public override void Write(Script script)
+    {
+        SleepTwice(script);
+
+        // Requests from before the pause may rightly see old values. These are newer than the successor's writes, and
+        // still wait for a quorum when the news of the new term arrives.
+        var idle = script.Begin(new Idle(), FaultTarget.Leader);
+        var pause = script.Begin(new Pause(), FaultTarget.SameAs(idle));
+        var cut = script.Begin(new PartitionLeader(), FaultTarget.SameAs(idle));
+        script.Elect().Grow(20).End(idle).End(pause, 0.2).End(cut, 0.1).Grow(30);
+    }
+
+    internal static void SleepTwice(Script script)
     {
         script.RollOut(RolloutAction.EnableStorageEnvelope);
         Sleep(script);

@@ -25,7 +25,8 @@ internal static class BehindSteps
             [
                 .. faults.Where(fault => MakesSenseBehind(fault, step))
                     .Select(fault => fault.PlanBehindStep(chance)).OfType<Episode>()
-                    .Select(episode => moments.Place(AddDelays(episode, settings) with { Behind = step })).OfType<Episode>(),
+                    .Select(episode => AddDelays(episode, settings))
+                    .Select(episode => moments.Place(episode with { Behind = step })).OfType<Episode>(),
             ];
             if (EpisodeSelection.Cost(planned.Concat(more)) > time)
                 break;
