@@ -2,7 +2,10 @@ using static Elastickv.Node.Encryption.EncryptionError;
 
 namespace Elastickv.Node.Encryption;
 
-/// <summary>The sentinel text of each <see cref="EncryptionError"/>. Tools look for fragments of these texts (spec §2.7, §3.3, §10.2, §13.4).</summary>
+/// <summary>
+/// The sentinel text of each <see cref="EncryptionError"/>. Tools look for fragments of these texts (spec §2.7, §3.3,
+/// §10.2, §13.4).
+/// </summary>
 public static class EncryptionErrorText
 {
     /// <summary>The sentinel text, without any detail of the case at hand.</summary>

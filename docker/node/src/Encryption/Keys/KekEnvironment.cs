@@ -24,7 +24,8 @@ public static class KekEnvironment
         try
         {
             if (!Convert.TryFromBase64String(text, key, out var length) || length != DataKey.Size)
-                throw new EncryptionException(EncryptionError.KekFileInvalid, $"{VariableName} is not base64 of exactly {DataKey.Size} bytes");
+                throw new EncryptionException(
+                    EncryptionError.KekFileInvalid, $"{VariableName} is not base64 of exactly {DataKey.Size} bytes");
             return new KekWrapper(key[..length], "env:" + VariableName);
         }
         finally
