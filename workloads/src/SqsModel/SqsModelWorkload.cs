@@ -47,7 +47,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     private readonly Dictionary<string, OperationValue> _firstSend = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// The queue of the last send, and the last receipt with the longest timeout, until a witness uses them.
+    /// The queue of the last send, and the last receipt with the longest timeout, until they are used.
     /// </summary>
     private string? _filled;
     private (string Queue, string Receipt)? _held;
@@ -80,8 +80,9 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
                 new Invocation(ServiceHistory.Request, queue, sent),
             < 34 => Request(Send, queue, Message(slot, 0)),
             < 40 => InBatch(Send, queue, Enumerable.Range(0, 2 + tools.Random.Next(2)).Select(i => Message(slot, i))),
-            _ when draw < 64 || receipts.Length == 0 =>
-                Request(Receive, queue, Take(1 + tools.Random.Next(2), tools.Random.Pick(Timeouts))),
+            < 64 => Request(Receive, queue, Take(1 + tools.Random.Next(2), tools.Random.Pick(Timeouts))),
+            // With many clients, most queues retire before they have a receipt.
+            _ when receipts.Length == 0 => Approach(slot, Delete),
             < 78 => Request(Delete, queue, Use(Recent(receipts), Delete)),
             < 84 => InBatch(Delete, queue, receipts.TakeLast(2).Select(receipt => Use(receipt, Delete))),
             < 95 => Request(Change, queue, Use(Recent(receipts), Change)),
@@ -197,7 +198,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         new() { ["MaxNumberOfMessages"] = most, ["VisibilityTimeout"] = timeout, ["WaitTimeSeconds"] = 0 };
 
     /// <summary>
-    /// The next step towards a use of a valid receipt, which drawn requests seldom have at a low rate.
+    /// The next step towards a use of a valid receipt, which a drawn one seldom is.
     /// </summary>
     private Invocation Approach(OperationSlot slot, string operation)
     {

@@ -157,6 +157,16 @@ public class WorkloadRehearsals
         Assert.That(result.Verdict.Verdict, Is.EqualTo(Verdict.Invalid), string.Join('\n', result.Findings));
     }
 
+    /// <summary>Forgetting a deletion with a stale receipt changes nothing, so enough receipts must be valid.</summary>
+    [Test]
+    public async Task A_forgotten_message_deletion_is_found_with_other_seeds([Range(1ul, 6ul)] ulong seed)
+    {
+        var result =
+            await Rehearsal.RunAsync(new WrongRedis("DELETEMESSAGE", Acknowledge), seed, SqsModelWorkload.Kind);
+
+        Assert.That(result.Verdict.Verdict, Is.EqualTo(Verdict.Invalid));
+    }
+
     /// <summary>A new workload must show what it can find.</summary>
     [Test]
     public void Every_workload_has_wrong_stores() =>
