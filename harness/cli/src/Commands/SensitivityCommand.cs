@@ -33,7 +33,8 @@ internal static class SensitivityCommand
         };
         var only = new Option<string?>("--only")
         {
-            Description = "Run only these defects, given by name, id or scenario, for example \"stale-read H-01\".",
+            Description = "Run only these defects, given by name, id or scenario, for example \"stale-read H-01\". "
+                + "The word promises selects the defect of each promise.",
         };
         var report = new Option<string?>("--report")
         {

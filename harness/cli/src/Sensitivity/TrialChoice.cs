@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Cli.Defects;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Sensitivity;
@@ -12,6 +13,9 @@ namespace Elastickv.Jepsen.Cli.Sensitivity;
 /// <param name="Only">Names or ids of defects or names of scenarios, parted by spaces or commas; null for all.</param>
 internal sealed record TrialChoice(string Seeds, string? Shard, string? Only)
 {
+    /// <summary>Selects the defect of every promise.</summary>
+    private const string Promises = "promises";
+
     private static readonly char[] Separators = [' ', ','];
 
     /// <summary>Leaves out the sound node.</summary>
@@ -45,7 +49,9 @@ internal sealed record TrialChoice(string Seeds, string? Shard, string? Only)
                 + "scenarios.");
     }
 
-    private static bool Fits(PlantedDefect defect, string name) => name == defect.Name || name == defect.Id || name == defect.Scenario;
+    private static bool Fits(PlantedDefect defect, string name) => name == Promises
+        ? PromiseManual.Defects.Contains(defect.Name, StringComparer.Ordinal)
+        : name == defect.Name || name == defect.Id || name == defect.Scenario;
 
     private (int Part, int Parts) ReadShard()
     {

@@ -12,9 +12,19 @@ namespace Elastickv.Jepsen.Cli.Sensitivity;
 /// <param name="Build">Version and commit that it was made with.</param>
 internal sealed record TrialRecord(string Row, ulong Seed, string Verdict, ImmutableArray<string> Alarms, double Seconds, string Build)
 {
+    /// <inheritdoc cref="TrialOutcome.MissedPromises"/>
+    public ImmutableArray<string> MissedPromises { get; init => field = value.IsDefault ? [] : value; } = [];
+
     public static TrialRecord Of(TrialOutcome outcome, string build) =>
-        new(outcome.Trial.Row, outcome.Trial.Seed, VerdictName.Of(outcome.Verdict), outcome.Alarms, Math.Round(outcome.Lasted.TotalSeconds, 1), build);
+        new(outcome.Trial.Row, outcome.Trial.Seed, VerdictName.Of(outcome.Verdict), outcome.Alarms, Math.Round(outcome.Lasted.TotalSeconds, 1), build)
+        {
+            MissedPromises = outcome.MissedPromises,
+        };
 
     /// <summary>The outcome that it tells of, judged by what must be found now.</summary>
-    public TrialOutcome OutcomeOf(Trial trial) => new(trial, VerdictName.Parse(Verdict), Alarms, TimeSpan.FromSeconds(Seconds));
+    public TrialOutcome OutcomeOf(Trial trial) =>
+        new(trial, VerdictName.Parse(Verdict), Alarms, TimeSpan.FromSeconds(Seconds))
+        {
+            MissedPromises = MissedPromises,
+        };
 }

@@ -30,6 +30,18 @@ public sealed class TrialRecordTests : IDisposable
         Assert.That(outcome.IsExpected, Is.True);
     }
 
+    [TestCase("", ExpectedResult = "linearizable in 12 s")]
+    [TestCase(""","missedPromises":["a"]""", ExpectedResult = "linearizable in 12 s; missed by the promise a")]
+    public string A_defect_must_also_break_its_promises(string field)
+    {
+        const string Released =
+            """ "row":"stale","seed":7,"verdict":"invalid","alarms":["linearizable"],"seconds":12,"build":"1" """;
+        File.WriteAllText(_file, $"{{{Released}{field}}}\n");
+        using var journal = new Journal<TrialRecord>(_file);
+
+        return $"{journal.Entries.Single().OutcomeOf(new Trial(ScenarioCatalogue.All[0], Defect, 7))}";
+    }
+
     [Test]
     public async Task Nothing_is_run_again_that_is_recorded()
     {

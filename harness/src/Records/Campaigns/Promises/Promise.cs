@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
@@ -29,6 +30,9 @@ internal sealed record Promise(string Id, string Section, string Text)
         .Where(probe => probe.Promise == Id)
         .Select(probe => new PromiseEvidence(ProbeChecker.Title, probe.Name, probe.Name))
         .Concat(Evidence);
+
+    public bool AppliesTo(Plan plan) => After is null
+        || (plan.Scenario is not null && CampaignGap.Planned(plan).Contains(After, StringComparer.Ordinal));
 
     public bool IsBrokenBy(Cause cause) => cause.Parts.Any(part => BrokenBy
         .AddRange($"{ProbeChecker.Broken}: {Id}", $"{ProbeChecker.WrongReason}: {Id}")

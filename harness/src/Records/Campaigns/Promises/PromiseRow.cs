@@ -23,7 +23,7 @@ internal sealed record PromiseRow(
     {
         if (promise == CostPromises.Overhead)
             return CostPromises.CreateOverheadRow(result.Cost);
-        var runs = result.Outcomes.Where(run => run.Judgement is not null && IsAbout(promise, run)).ToList();
+        var runs = result.Outcomes.Where(run => run.Judgement is not null && promise.AppliesTo(run.Run.Plan)).ToList();
         var provoked = runs.FindAll(run =>
             promise.After is null || CampaignGap.Tested(run).Contains(promise.After, StringComparer.Ordinal));
         var evidence = promise.AllEvidence.ToList();
@@ -39,10 +39,6 @@ internal sealed record PromiseRow(
 
         long Total(CampaignOutcome run) => evidence.Sum(counter => Count(run, counter));
     }
-
-    private static bool IsAbout(Promise promise, CampaignOutcome run) => promise.After is null
-        || (run.Run.Plan.Scenario is not null
-            && CampaignGap.Planned(run.Run.Plan).Contains(promise.After, StringComparer.Ordinal));
 
     /// <summary>An inconclusive checker has not checked what it counted.</summary>
     private static long Count(CampaignOutcome run, PromiseEvidence counter) => run.Judgement!.Results

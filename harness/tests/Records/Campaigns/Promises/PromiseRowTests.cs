@@ -64,6 +64,12 @@ public sealed class PromiseRowTests
             PromiseRow.ListAll(Gate(Breaking(null))).Count(row => row.Status == PromiseStatus.Broken), Is.EqualTo(1));
     }
 
+    [TestCase("epoch-wraps", ExpectedResult = "")]
+    [TestCase("stale-read", ExpectedResult = "")]
+    [TestCase("replies-omit-old-keys", ExpectedResult = "admin-answers-true operator-commands")]
+    public string A_defect_misses_its_promises_that_the_run_does_not_break(string defect) =>
+        string.Join(' ', PromiseSensitivity.FindMissed(defect, CampaignSample.Scenario("s").Plan, Breaking(null)));
+
     [Test]
     public void An_absent_feature_is_unsupported_and_leaves_the_gate_valid()
     {

@@ -1,0 +1,17 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+
+/// <summary>Tests the table of promises itself: a promise's planted defect must turn its row red.</summary>
+public static class PromiseSensitivity
+{
+    /// <summary>The ids of the promises that name this defect, but that its run would not report as broken.</summary>
+    public static ImmutableArray<string> FindMissed(string defect, Plan plan, RunVerdict verdict) =>
+    [
+        .. from promise in PromiseCatalogue.All
+           where promise.Defect == defect && !(promise.AppliesTo(plan) && verdict.Causes.Any(promise.IsBrokenBy))
+           select promise.Id,
+    ];
+}
