@@ -16,7 +16,9 @@ internal sealed record TrialRecord(string Row, ulong Seed, string Verdict, Immut
     public ImmutableArray<string> MissedPromises { get; init => field = value.IsDefault ? [] : value; } = [];
 
     public static TrialRecord Of(TrialOutcome outcome, string build) =>
-        new(outcome.Trial.Row, outcome.Trial.Seed, VerdictName.Of(outcome.Verdict), outcome.Alarms, Math.Round(outcome.Lasted.TotalSeconds, 1), build)
+        new(
+            outcome.Trial.Row, outcome.Trial.Seed, VerdictName.Of(outcome.Verdict), outcome.Alarms,
+            Math.Round(outcome.Lasted.TotalSeconds, 1), build)
         {
             MissedPromises = outcome.MissedPromises,
         };
