@@ -1,7 +1,7 @@
+using System.Buffers.Binary;
 using System.ComponentModel;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
-using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Disks.Keys;
@@ -27,7 +27,7 @@ public sealed class KeyRing : IDisposable
         {
             if (unwrap(key.Wrapped) is not { } bytes)
                 continue;
-            var fingerprint = RowDigest.Of(bytes);
+            var fingerprint = BinaryPrimitives.ReadUInt128LittleEndian(SHA256.HashData(bytes));
             if (_keys.TryGetValue(id, out var known) && (known.Fingerprint == fingerprint || _others.Exists(other => other.Id == id && other.Fingerprint == fingerprint)))
                 continue;
             var opened = new KnownKey(id, key.Purpose, fingerprint, new AesGcm(bytes, Envelope.TagSize));

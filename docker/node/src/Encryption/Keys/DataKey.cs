@@ -1,12 +1,10 @@
 using System.Buffers;
 using System.Security.Cryptography;
+using NSec.Cryptography;
 
 namespace Elastickv.Node.Encryption.Keys;
 
-/// <summary>
-/// A 256-bit data key (DEK) with prepared AES-GCM ciphers. Safe to use from many threads: a cipher object is used by one
-/// thread at a time, and waits in a slot in between.
-/// </summary>
+/// <summary>A 256-bit data key (DEK) for AES-GCM. Safe to use from many threads.</summary>
 public sealed class DataKey
 {
     /// <summary>Length of a key in bytes.</summary>
@@ -18,18 +16,26 @@ public sealed class DataKey
     /// <summary>Length of an authentication tag in bytes.</summary>
     public const int TagSize = 16;
 
-    private const int StackLimit = 1024;
-    private const int Slots = 16;
-
     private readonly byte[] _bytes;
-    private readonly AesGcm?[] _ciphers = new AesGcm?[Slots];
+
+    /// <summary>
+    /// OpenSSL's overhead per call alone would use up the budget of small writes. libsodium has little, but needs a
+    /// processor with AES instructions; without them this is null.
+    /// </summary>
+    private readonly Key? _sodium;
 
     /// <exception cref="EncryptionException"><see cref="EncryptionError.BadKeySize"/> unless the key has 32 bytes.</exception>
     public DataKey(ReadOnlySpan<byte> key)
+        : this(key, Aes256Gcm.IsSupported)
+    {
+    }
+
+    internal DataKey(ReadOnlySpan<byte> key, bool usesSodium)
     {
         if (key.Length != Size)
             throw new EncryptionException(EncryptionError.BadKeySize, $"got {key.Length} bytes, want {Size}");
         _bytes = key.ToArray();
+        _sodium = usesSodium ? Key.Import(AeadAlgorithm.Aes256Gcm, key, KeyBlobFormat.RawSymmetricKey) : null;
     }
 
     /// <summary>Compares key material in constant time.</summary>
@@ -40,9 +46,19 @@ public sealed class DataKey
         ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> plaintext, Span<byte> ciphertext, Span<byte> tag, ReadOnlySpan<byte> associatedData)
     {
         RequireNonce(nonce);
-        var cipher = Rent();
-        cipher.Encrypt(nonce, plaintext, ciphertext, tag, associatedData);
-        Return(cipher);
+        if (_sodium is null)
+        {
+            using var cipher = new AesGcm(_bytes, TagSize);
+            cipher.Encrypt(nonce, plaintext, ciphertext, tag, associatedData);
+            return;
+        }
+
+        var rented = ArrayPool<byte>.Shared.Rent(plaintext.Length + TagSize);
+        var joined = rented.AsSpan(0, plaintext.Length + TagSize);
+        AeadAlgorithm.Aes256Gcm.Encrypt(_sodium, nonce, associatedData, plaintext, joined);
+        joined[..^TagSize].CopyTo(ciphertext);
+        joined[^TagSize..].CopyTo(tag);
+        ArrayPool<byte>.Shared.Return(rented);
     }
 
     /// <summary>Decrypts and authenticates.</summary>
@@ -50,42 +66,17 @@ public sealed class DataKey
     public void Open(
         ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> ciphertext, ReadOnlySpan<byte> tag, Span<byte> plaintext, ReadOnlySpan<byte> associatedData)
     {
-        RequireNonce(nonce);
-        var cipher = Rent();
-        try
-        {
-            cipher.Decrypt(nonce, ciphertext, tag, plaintext, associatedData);
-        }
-        catch (AuthenticationTagMismatchException)
-        {
+        if (!TryOpen(nonce, ciphertext, tag, plaintext, associatedData))
             throw new EncryptionException(EncryptionError.Integrity);
-        }
-        finally
-        {
-            Return(cipher);
-        }
     }
 
-    /// <summary>
-    /// Whether the tag fits, without an exception when it does not: for trial opening, where a mismatch is the usual case. GCM is a
-    /// counter mode, so encrypting the ciphertext yields the plaintext, and encrypting that yields the ciphertext with its true tag.
-    /// </summary>
+    /// <summary>Whether the tag fits: for trial decryption, where a mismatch is the usual case.</summary>
     public bool Authenticates(ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> ciphertext, ReadOnlySpan<byte> tag, ReadOnlySpan<byte> associatedData)
     {
-        RequireNonce(nonce);
-        var length = ciphertext.Length;
-        byte[]? rented = null;
-        var scratch = 2 * length <= StackLimit ? stackalloc byte[StackLimit] : (rented = ArrayPool<byte>.Shared.Rent(2 * length));
-        Span<byte> actual = stackalloc byte[TagSize];
-        var plaintext = scratch[..length];
-        var cipher = Rent();
-        cipher.Encrypt(nonce, ciphertext, plaintext, actual, associatedData);
-        cipher.Encrypt(nonce, plaintext, scratch.Slice(length, length), actual, associatedData);
-        Return(cipher);
-        CryptographicOperations.ZeroMemory(plaintext);
-        if (rented is not null)
-            ArrayPool<byte>.Shared.Return(rented);
-        return CryptographicOperations.FixedTimeEquals(actual, tag);
+        var rented = ArrayPool<byte>.Shared.Rent(ciphertext.Length);
+        var fits = TryOpen(nonce, ciphertext, tag, rented.AsSpan(0, ciphertext.Length), associatedData);
+        ArrayPool<byte>.Shared.Return(rented, clearArray: fits);
+        return fits;
     }
 
     private static void RequireNonce(ReadOnlySpan<byte> nonce)
@@ -94,9 +85,31 @@ public sealed class DataKey
             throw new EncryptionException(EncryptionError.BadNonceSize, $"got {nonce.Length} bytes, want {NonceSize}");
     }
 
-    private static int Slot => Environment.CurrentManagedThreadId % Slots;
+    private bool TryOpen(
+        ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> ciphertext, ReadOnlySpan<byte> tag, Span<byte> plaintext,
+        ReadOnlySpan<byte> associatedData)
+    {
+        RequireNonce(nonce);
+        if (_sodium is not null)
+        {
+            var rented = ArrayPool<byte>.Shared.Rent(ciphertext.Length + TagSize);
+            var joined = rented.AsSpan(0, ciphertext.Length + TagSize);
+            ciphertext.CopyTo(joined);
+            tag.CopyTo(joined[^TagSize..]);
+            var fits = AeadAlgorithm.Aes256Gcm.Decrypt(_sodium, nonce, associatedData, joined, plaintext);
+            ArrayPool<byte>.Shared.Return(rented);
+            return fits;
+        }
 
-    private AesGcm Rent() => Interlocked.Exchange(ref _ciphers[Slot], null) ?? new AesGcm(_bytes, TagSize);
-
-    private void Return(AesGcm cipher) => Interlocked.Exchange(ref _ciphers[Slot], cipher)?.Dispose();
+        try
+        {
+            using var cipher = new AesGcm(_bytes, TagSize);
+            cipher.Decrypt(nonce, ciphertext, tag, plaintext, associatedData);
+            return true;
+        }
+        catch (AuthenticationTagMismatchException)
+        {
+            return false;
+        }
+    }
 }

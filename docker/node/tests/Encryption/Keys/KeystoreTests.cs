@@ -82,5 +82,20 @@ public sealed class KeystoreTests
         });
     }
 
+    [Test]
+    public void Both_cipher_libraries_agree([Values(0, 1, 64, 5000)] int length, [Values] bool fallbackSeals)
+    {
+        var (usual, fallback) = (new DataKey(new byte[32]), new DataKey(new byte[32], usesSodium: false));
+        var (writer, reader) = fallbackSeals ? (fallback, usual) : (usual, fallback);
+        var (plaintext, ciphertext, opened, tag) = (new byte[length], new byte[length], new byte[length], new byte[16]);
+        new Random(length).NextBytes(plaintext);
+
+        writer.Seal(new byte[12], plaintext, ciphertext, tag, [1]);
+        reader.Open(new byte[12], ciphertext, tag, opened, [1]);
+
+        Assert.That(opened, Is.EqualTo(plaintext));
+        Assert.That(reader.Authenticates(new byte[12], ciphertext, tag, [2]), Is.False);
+    }
+
     private static void Use(DataKey key, int nonceLength) => key.Seal(new byte[nonceLength], [], [], new byte[16], []);
 }
