@@ -10,6 +10,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 /// </summary>
 internal static class EscapedText
 {
+    public const string Name = "backslash escapes";
+
     private const int LongestRune = 4;
 
     public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)
@@ -38,7 +40,7 @@ internal static class EscapedText
         }
 
         if (decoded)
-            sink.Take(view.AsSpan(0, length), 0, "backslash escapes");
+            sink.Take(view.AsSpan(0, length), 0, Name);
         ArrayPool<byte>.Shared.Return(view);
     }
 

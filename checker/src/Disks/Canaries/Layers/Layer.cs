@@ -11,5 +11,11 @@ internal sealed record Layer(string Name, Layer? Outer)
     /// <summary>Text encodings that are nested deeper than this count against the file's budget.</summary>
     public const int FreeEncodings = 4;
 
+    /// <summary>So many layers of <see cref="HalvesRuns"/> are searched beyond the maximum depth.</summary>
+    public const int FreeHalvings = 32;
+
+    /// <summary>Whether an encoding doubles a character. Any long run of that character looks deeply nested.</summary>
+    public static bool HalvesRuns(string name) => name is EscapedText.Name or QuotedText.Csv or QuotedText.Sql;
+
     public override string ToString() => Outer is null ? Name : $"{Name} inside {Outer}";
 }

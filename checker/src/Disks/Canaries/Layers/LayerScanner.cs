@@ -10,11 +10,14 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 /// </summary>
 internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTally tally, UnpackBudget budget) : IRunVisitor, IViewSink
 {
-    private readonly string[] _names = new string[Layer.MaximumDepth];
-    private readonly List<Match>[] _matches = [.. Enumerable.Range(0, Layer.MaximumDepth + 1).Select(_ => new List<Match>())];
-    private readonly List<(int Offset, Packing Packing)>[] _streams = [.. Enumerable.Range(0, Layer.MaximumDepth + 1).Select(_ => new List<(int Offset, Packing Packing)>())];
-    private readonly UnpackedText?[] _texts = new UnpackedText?[Layer.MaximumDepth + 1];
-    private readonly CutStreams[] _cut = [.. Enumerable.Range(0, Layer.MaximumDepth + 1).Select(_ => new CutStreams())];
+    private const int Levels = Layer.MaximumDepth + Layer.FreeHalvings + 1;
+
+    private readonly string[] _names = new string[Levels];
+    private readonly List<Match>[] _matches = [.. Enumerable.Range(0, Levels).Select(_ => new List<Match>())];
+    private readonly List<(int Offset, Packing Packing)>[] _streams =
+        [.. Enumerable.Range(0, Levels).Select(_ => new List<(int Offset, Packing Packing)>())];
+    private readonly UnpackedText?[] _texts = new UnpackedText?[Levels];
+    private readonly CutStreams[] _cut = [.. Enumerable.Range(0, Levels).Select(_ => new CutStreams())];
     private readonly List<PartMatch> _found = [];
     private readonly HashSet<UInt128> _deepViews = [];
     private readonly int _shortestRun = Math.Min(index.ShortestRun, parts.ShortestRun);
@@ -22,6 +25,9 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     private long _runOffset;
     private int _depth;
     private int _encodings;
+
+    private bool IsAtLimit => _depth >= Layer.MaximumDepth
+        && _depth - Math.Min(Layer.FreeHalvings, _names.Take(_depth).Count(Layer.HalvesRuns)) >= Layer.MaximumDepth;
 
     /// <summary>Searches a piece of a file and what it stands for.</summary>
     /// <param name="text">The piece.</param>
@@ -119,7 +125,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
             budget.Spend(_origin, view.Length);
         }
 
-        if (_depth < Layer.MaximumDepth)
+        if (!IsAtLimit)
             return true;
         ReportDepth();
         return false;
@@ -194,7 +200,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         var streams = _streams[_depth];
         streams.Clear();
         CompressedStreams.Find(text, streams);
-        if (_depth == Layer.MaximumDepth)
+        if (IsAtLimit)
         {
             if (streams.Exists(stream => stream.Packing.IsMarked))
                 ReportDepth();

@@ -10,6 +10,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 /// </summary>
 internal static class QuotedText
 {
+    public const string Csv = "CSV quoting", Sql = "SQL quoting";
+
     /// <summary>How far the text of a needle can reach from a quoted character, also in an inner encoding.</summary>
     private const int Reach = SegmentScanner.Overlap / 4;
 
@@ -20,8 +22,8 @@ internal static class QuotedText
 
     private static readonly Quoting[] Quotings =
     [
-        new("CSV quoting", "\"\""u8.ToArray(), "\""u8.ToArray()),
-        new("SQL quoting", "''"u8.ToArray(), "'"u8.ToArray()),
+        new(Csv, "\"\""u8.ToArray(), "\""u8.ToArray()),
+        new(Sql, "''"u8.ToArray(), "'"u8.ToArray()),
         new("shell quoting", @"'\''"u8.ToArray(), "'"u8.ToArray()),
         new("shell quoting", "'\"'\"'"u8.ToArray(), "'"u8.ToArray()),
         new("XML entities", "&"u8.ToArray(), Plain: null),
