@@ -23,6 +23,10 @@ internal static class SingleKindMechanisms
             "the collector of old versions removed a live value",
             "the newest version of a key is kept, however old it is"),
         Create(
+            "deletion-collected",
+            "the collector of old versions brought a deleted value back",
+            "a deletion is kept for as long as a value that it hides"),
+        Create(
             "needs-one-leader",
             "clients are served only while one node leads every Raft group",
             "any node may lead any group"),

@@ -30,7 +30,7 @@ internal sealed class Soak(TimeSpan length) : Scenario
 
     public override string Summary =>
         "Runs light load with kills, pauses, partitions and rotations for 45 minutes, so that old versions are "
-        + "collected. No live value or registry row may go with them.";
+        + "collected. No live value or registry row may go with them, and no deleted value may come back.";
 
     public override ImmutableArray<string> Ids => ["D-193"];
 
@@ -41,6 +41,7 @@ internal sealed class Soak(TimeSpan length) : Scenario
     public override PlanSettings Settle(PlanSettings usual) => usual with
     {
         TimeLimit = length,
+        Workload = "registers,queues",
         Rate = (int)Math.Clamp(Operations / length.TotalSeconds, 10, 200),
         Concurrency = 6,
         SnapshotCount = 2_000,

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
-/// Asks whether a collector of old versions has run, and has kept every live value. Each node collects on its own,
-/// so replicas may differ in all other versions below their retention marks.
+/// Asks whether a collector of old versions has run, and has kept every live value and deletion. Each node
+/// collects on its own, so replicas may differ in all other versions below their retention marks.
 /// </summary>
 public sealed class CollectionChecker : IChecker
 {
@@ -46,14 +46,17 @@ public sealed class CollectionChecker : IChecker
             cancellationToken.ThrowIfCancellationRequested();
             foreach (var (state, row) in atIndex.SelectMany(ReadVersions, (state, row) => (state, row)))
             {
-                var (key, isLive) = (KeyOf(row), row.Header is { IsTombstone: false, ExpireAt: 0 });
+                var (key, isLive) = (KeyOf(row), IsLive(row));
                 oldest = Math.Min(oldest, row.CommitTimestamp);
                 if (row.CommitTimestamp > (newest.GetValueOrDefault(key)?.Timestamp ?? 0))
                     newest[key] = new Newest(row.CommitTimestamp, isLive, state);
             }
 
             foreach (var store in atIndex.Where(state => !state.IsSnapshot && !state.Meta.Retains(oldest)))
+            {
                 RequireLive(store, newest, notes);
+                RequireHidden(store, newest, notes);
+            }
         }
     }
 
@@ -70,19 +73,42 @@ public sealed class CollectionChecker : IChecker
             notes.Count(OldLiveValues);
             if (held.Contains((key, live.Timestamp)))
                 continue;
-            var name = PrintableKey.Of(Encoding.Latin1.GetBytes(key));
-            var message = $"{store.Node} lacks version {live.Timestamp} of {name}, which is below its retention mark "
-                + $"but still the newest; {live.Holder.File} of {live.Holder.Node} has it";
-            notes.Violation("live-value-collected", store.Node, kind => new Finding(kind, message)
-            {
-                Node = store.Node,
-                Capture = store.Label,
-                File = store.File,
-                Key = name,
-                Version = live.Timestamp,
-            });
+            Report("live-value-collected", store, key, live, "but still the newest", notes);
         }
     }
+
+    /// <summary>A deletion or an expiring value may go only together with the value beneath it.</summary>
+    private static void RequireHidden(ReplicaState store, Dictionary<string, Newest> newest, AuditNotes notes)
+    {
+        var visible = ReadVersions(store)
+            .GroupBy(KeyOf, row => (row.CommitTimestamp, IsLive: IsLive(row)), StringComparer.Ordinal);
+        foreach (var versions in visible)
+        {
+            var (top, due) = (versions.Max(), newest.GetValueOrDefault(versions.Key));
+            if (due is not { IsLive: false } || store.Meta.Retains(due.Timestamp))
+                continue;
+            notes.Count("old-deletions");
+            if (top.IsLive && top.CommitTimestamp < due.Timestamp)
+                Report("deletion-collected", store, versions.Key, due, "but hid a value that remains", notes);
+        }
+    }
+
+    private static void Report(string kind, ReplicaState store, string key, Newest lost, string but, AuditNotes notes)
+    {
+        var name = PrintableKey.Of(Encoding.Latin1.GetBytes(key));
+        var message = $"{store.Node} lacks version {lost.Timestamp} of {name}, which is below its retention mark "
+            + $"{but}; {lost.Holder.File} of {lost.Holder.Node} has it";
+        notes.Violation(kind, store.Node, named => new Finding(named, message)
+        {
+            Node = store.Node,
+            Capture = store.Label,
+            File = store.File,
+            Key = name,
+            Version = lost.Timestamp,
+        });
+    }
+
+    private static bool IsLive(StoredRow row) => row.Header is { IsTombstone: false, ExpireAt: 0 };
 
     private static IEnumerable<StoredRow> ReadVersions(ReplicaState state) =>
         state.Read().Where(row => row is { Kind: RowKind.Version, IsRouteCatalog: false });

@@ -54,6 +54,16 @@ public sealed class CollectionCheckerTests
         Is.Empty);
 
     [Test]
+    public void A_collected_deletion_above_a_remaining_value_is_a_violation()
+    {
+        var run = Collect(row => IsString(row) && row.Header.IsTombstone, keepsOld: true);
+
+        var found = new CollectionChecker().Check(run, default).Violations;
+
+        Assert.That(found.Select(one => (one.Kind, one.Node)).Distinct(), Is.EqualTo([("deletion-collected", "n1")]));
+    }
+
+    [Test]
     public void A_collected_registry_row_is_a_violation() => Assert.That(
         new ReplicaChecker().Check(Collect(row => row.Kind == RowKind.Registry), default).Violations,
         Has.Some.Property(nameof(Finding.Kind)).EqualTo("replica-differs"));
@@ -65,7 +75,7 @@ public sealed class CollectionCheckerTests
         ReplicaStates.Of(disk, new AuditNotes()).Single(state => !state.IsSnapshot).Read();
 
     /// <summary>n1 keeps only the newest version of each key, and its copy n2 has not collected yet.</summary>
-    private static RunRecord Collect(Func<StoredRow, bool> alsoRemoves)
+    private static RunRecord Collect(Func<StoredRow, bool> alsoRemoves, bool keepsOld = false)
     {
         var cut = new RealCut("aged");
         var before = cut.Disk.Image with { Node = "n2" };
@@ -80,7 +90,8 @@ public sealed class CollectionCheckerTests
         return cut.Run with { Disks = [before, cut.Disk.Image] };
 
         bool IsRemoved(StoredRow row) => alsoRemoves(row)
-            || (row.Kind == RowKind.Version && newest[KeyOf(row)].Any(other => other > row.CommitTimestamp));
+            || (!keepsOld && row.Kind == RowKind.Version
+                && newest[KeyOf(row)].Any(other => other > row.CommitTimestamp));
 
         static string KeyOf(StoredRow row) => Convert.ToHexString(row.UserKey.Span);
     }
