@@ -41,13 +41,23 @@ public sealed class WorkaroundPlanTests
     }
 
     [Test]
-    public void Quiet_follows_the_raft_cutover_and_a_leader_change([Range(1, 10)] int seed)
+    public void Quiet_follows_the_raft_cutover_and_a_lag_follows_the_last_leader_change([Range(1, 10)] int seed)
     {
-        var waits = Generate((ulong)seed, Usual).Steps.OfType<WaitStep>().Select(step => step.When).ToList();
+        var steps = Generate((ulong)seed, Usual).Steps;
+        var quiet = steps.OfType<WaitStep>().Single().When;
+        var names = steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name).ToList();
 
-        Assert.That(waits.Select(when => when.Delay.TotalSeconds), Is.EqualTo([8, 8]));
-        Assert.That(waits[0].After, Does.Contain(RolloutAction.EnableRaftEnvelope));
-        Assert.That(waits[1].Leader, Is.True);
+        Assert.That(quiet.Delay.TotalSeconds, Is.EqualTo(8));
+        Assert.That(quiet.After, Does.Contain(RolloutAction.EnableRaftEnvelope));
+        Assert.That(names[names.LastIndexOf("snapshot-lag") - 1], Is.AnyOf("kill", "pause", "partition-leader"));
+    }
+
+    [Test]
+    public void Without_a_lag_quiet_follows_the_leader_change([Range(1, 3)] int seed)
+    {
+        var plan = Generate((ulong)seed, Usual with { Faults = Usual.Faults.Remove("snapshot-lag") });
+
+        Assert.That(plan.Steps.OfType<WaitStep>().Select(step => step.When.Leader), Is.EqualTo([false, true]));
     }
 
     [Test]

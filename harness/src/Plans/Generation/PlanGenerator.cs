@@ -35,6 +35,7 @@ public static class PlanGenerator
         ClusterEpisodes.AimAtGroups(episodes, settings, new SeededRandom(~seed).Fork());
         ClusterEpisodes.AddUpgrades(episodes, settings, faults.Where(moments.Allows), new SeededRandom(seed + 1));
         var order = EpisodeOrder.Arrange([.. episodes.Select(moments.Place).OfType<Episode>()], moments);
+        QuietTimes.MoveLagAfterLeaderChange(order, settings);
         var plan = new Plan
         {
             Version = Plan.CurrentVersion,

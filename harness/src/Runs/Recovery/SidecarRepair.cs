@@ -163,8 +163,9 @@ internal sealed class SidecarRepair(
         }
         finally
         {
-            await cluster.Network.SetIsolatedAsync(node.Id, isIsolated: false, CancellationToken.None);
-            await node.RestoreAsync(backup, CancellationToken.None);
+            await Task.WhenAll(
+                cluster.Network.SetIsolatedAsync(node.Id, isIsolated: false, CancellationToken.None),
+                node.RestoreAsync(backup, CancellationToken.None));
             await node.DiscardCaptureAsync(label, CancellationToken.None);
         }
     }
