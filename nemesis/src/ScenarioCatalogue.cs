@@ -88,6 +88,7 @@ public static class ScenarioCatalogue
         new OperatorCommands(),
         new HaltingCalls(),
         new RaftBeforeStorage(),
+        new PromotionMissed(),
     ];
 
     /// <summary>Those that a campaign runs without being given their names.</summary>

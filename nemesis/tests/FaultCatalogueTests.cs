@@ -44,6 +44,7 @@ public class FaultCatalogueTests : FaultFixture
         ["trial-starts"] = "start-guards",
         ["edit-rows"] = "edited-files",
         ["early-raft-cutover"] = "raft-before-storage",
+        ["miss-promotion"] = "promotion-missed",
         ["operator-step"] = "operator-commands",
         ["admin-queries"] = "operator-commands",
         ["optional-features"] = "operator-commands",
@@ -78,11 +79,14 @@ public class FaultCatalogueTests : FaultFixture
     };
 
     /// <summary>
-    /// No scenario has these. The first three show the bugs snapshot-failure-unreported, snapshot-membership-ignored
-    /// and group-ahead-of-keys; no planted bug is known to need the others.
+    /// No scenario has these. The first four show the bugs snapshot-failure-unreported, snapshot-membership-ignored,
+    /// group-ahead-of-keys and unknown-commit-aborted; no planted bug is known to need the others.
     /// </summary>
     private static readonly string[] InNightsOnly =
-        ["break-snapshot", "miss-membership", "slow-group", "uncommitted-tail", "pause-in-commit", "late-transfer"];
+    [
+        "break-snapshot", "miss-membership", "slow-group", "lose-replies", "uncommitted-tail", "pause-in-commit",
+        "late-transfer",
+    ];
 
     /// <summary>A new fault must show what it finds: in one of these tests, or in a scenario with a planted defect.</summary>
     [Test]

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Promises;
 
-/// <summary>Calls of RaftAdmin that the leader must refuse (spec §8.2).</summary>
+/// <summary>Calls of RaftAdmin that the leader must refuse, and the effect of a promotion (spec §8.2).</summary>
 public static class MembershipProbes
 {
     private const string Promise = "unsafe-promotion-refused", Stranger = "not a member|peer is not configured";
@@ -18,4 +18,7 @@ public static class MembershipProbes
 
     public static readonly Probe StaleConfiguration =
         new(Promise, "a promotion based on an old configuration", "previous_index|configuration index");
+
+    public static readonly Probe PromotionMissed =
+        new("promoted-member-votes", "an election that needs a member which missed its promotion");
 }

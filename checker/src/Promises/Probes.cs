@@ -14,7 +14,7 @@ public static class Probes
     private const string Answers = "admin-answers-true", Commands = "operator-commands";
     private const string LoggedCutover = "cutovers-match-log", Environment = "kek-from-environment";
     private const string Collision = "collid|collision|same 16-bit";
-    private const string Behind = "raft_applied_index is behind", Rollback = "at or below the local writer-registry";
+    internal const string Behind = "raft_applied_index is behind", Rollback = "at or below the local writer-registry";
 
     public static readonly Probe StorageVoterDown = new(Gate, "a storage cutover with a voter down", GateReason);
     public static readonly Probe RaftVoterDown = new(Gate, "a raft cutover with a voter down", GateReason);
@@ -114,6 +114,7 @@ public static class Probes
     public static readonly Probe WrappedKeys = new(Answers, "the wrapped keys in a reply");
     public static readonly Probe AppliedIndex = new(Answers, "the index in the reply to a key change");
 
+    public static readonly Probe RepeatedCutover = new(Answers, "the index in the reply to a repeated cutover");
     public static readonly Probe ChangeCommand = new(Commands, "a command that changes keys");
     public static readonly Probe StatusCommand = new(Commands, "the status command");
     public static readonly Probe NodeIdCommand = new(Commands, "the probe-node-id command");

@@ -14,5 +14,12 @@ public static class SidecarProbes
     public static readonly Probe WrongPurpose =
         new(Promise, "a start with the raft key as the active storage key", "mismatched purpose");
 
+    /// <summary>The log cannot show that such a gap is harmless, and here it is not (spec §4.6).</summary>
+    public static readonly Probe CompactedGap =
+        new("older-sidecar-refused", "a start with an index before a compacted cutover", $"{Probes.Behind}|compaction")
+        {
+            MayBePreempted = true,
+        };
+
     public static readonly Probe Unchanged = new("refusal-changes-nothing", "the sidecar after a refused trial start");
 }

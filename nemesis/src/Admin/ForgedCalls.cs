@@ -47,7 +47,11 @@ internal sealed class ForgedCalls(IClusterControl control, INode leader, byte[] 
             stop => control.BootstrapAsync(leader, Key(FreshId), Key(FreshId + 1), [proposer], limit, stop)),
         ("a bootstrap with the same id for the storage key and the Raft key",
             stop => control.BootstrapAsync(leader, Key(FreshId), Key(FreshId), [proposer], limit, stop)),
+        ("a storage rotation to the key material of the Raft key",
+            stop => RotateAsync(new DataKey(FreshId + 2, WrappedRaftKey), proposer, stop)),
     ];
+
+    private byte[] WrappedRaftKey => state.WrappedDeksById.GetValueOrDefault(state.ActiveRaftId)?.ToByteArray() ?? [];
 
     private uint OldestId => state.WrappedDeksById.Keys.Append(state.ActiveStorageId).Min();
 

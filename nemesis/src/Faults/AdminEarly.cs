@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Admin;
@@ -54,9 +55,15 @@ public sealed record AdminEarly : Fault
         if (await SidecarKeys.ReadAsync(leader, cancellationToken) is not { Keys.Count: > 0 } sidecar)
             return "the cluster has no keys yet";
         var refusal = await Repeat.UntilAsync(
-            stop => Refusal.OfAsync(call => AskAsync(scene, leader, sidecar.Keys.Keys.First(), call), stop), answer => answer is null, Pause, Patience, scene.Time, cancellationToken);
+            AskLeaderAsync, answer => answer is null, Pause, Patience, scene.Time, cancellationToken);
         scene.Evidence.Forbidden(leader, Way, refusal);
         return null;
+
+        async Task<GrpcException?> AskLeaderAsync(CancellationToken stop)
+        {
+            leader = await scene.Control.FindLeaderAsync(Timeout(scene), stop) ?? leader;
+            return await Refusal.OfAsync(call => AskAsync(scene, leader, sidecar.Keys.Keys.First(), call), stop);
+        }
     }
 
     public override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken) => Task.FromResult<string?>(null);

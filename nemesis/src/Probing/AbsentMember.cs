@@ -65,12 +65,8 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
 
     private static async Task PauseLearnerAsync(Prober prober)
     {
-        var (scene, _, target, stop) = prober;
-        var isLearner = await scene.Keeper.ReplaceAsync(target, asLearner: true, prober.Timeout * 2, stop);
-        scene.Sidecars.Forget(target);
-        if (!isLearner)
-            throw new TimeoutException($"{target.Id} did not become a learner");
-        await prober.CatchUpAsync();
+        var (_, _, target, stop) = prober;
+        await prober.MakeLearnerAsync();
         await UnsafePromotions.SendAsync(prober);
         try
         {

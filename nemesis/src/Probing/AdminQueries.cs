@@ -18,8 +18,8 @@ internal sealed record AdminQueries : ProbeFault
     public override string Name => "admin-queries";
 
     public override string Summary =>
-        "Asks every node for its keys and the leader for a resync, and tries to retire a raft key that the log still "
-        + "needs. The replies must agree with the log, and the retirement must be refused.";
+        "Asks every node for its keys and the leader for a resync, repeats the cutovers, and tries to retire a raft "
+        + "key that the log still needs. The replies must agree with the log, and the retirement must be refused.";
 
     public override string? After => RolloutAction.Bootstrap;
 
@@ -57,6 +57,26 @@ internal sealed record AdminQueries : ProbeFault
         }
 
         await RetireRaftKeyAsync(prober);
+        if (await SidecarKeys.ReadAsync(target, stop) is { StorageCutover: > 0, RaftCutover: > 0 } sidecar)
+        {
+            await RepeatCutoverAsync(prober, RolloutAction.EnableStorageEnvelope, sidecar.StorageCutover);
+            await RepeatCutoverAsync(prober, RolloutAction.EnableRaftEnvelope, sidecar.RaftCutover);
+        }
+    }
+
+    /// <summary>The disk checkers compare the sidecar's index with the log.</summary>
+    private static async Task RepeatCutoverAsync(Prober prober, string action, ulong original)
+    {
+        var (leader, index) = (prober.Target, 0UL);
+        var answer = await prober.RepeatAsync(
+            async () => await prober.SendAsync(SendAsync, leader = await prober.FindLeaderAsync()),
+            reply => reply.Result != ProbeResult.Inconclusive);
+        prober.Record(leader, Probes.RepeatedCutover, answer.Result == ProbeResult.Accepted
+            ? new(ProbeResult.Accepted, $"{action} at {index}") { Expected = $"{action} at {original}" }
+            : answer);
+
+        async Task SendAsync(INode node) =>
+            index = await (await KeyChange.PrepareAsync(prober, action, node)).SendAsync();
     }
 
     private static async Task<EventData> ResyncAsync(Prober prober, INode leader, ulong writer)

@@ -105,11 +105,21 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
     public async Task<INode> FindLeaderAsync() =>
         await Scene.Control.FindLeaderAsync(Timeout, Stop) ?? throw new TimeoutException("there was no leader");
 
-    /// <summary>Waits until every node has applied what the leader has committed now.</summary>
-    public async Task CatchUpAsync()
+    /// <summary>Wipes the target, adds it as a learner and lets it catch up.</summary>
+    public async Task MakeLearnerAsync()
+    {
+        var isLearner = await Scene.Keeper.ReplaceAsync(Target, asLearner: true, Timeout * 2, Stop);
+        Scene.Sidecars.Forget(Target);
+        if (!isLearner)
+            throw new TimeoutException($"{Target.Id} did not become a learner");
+        await CatchUpAsync();
+    }
+
+    /// <summary>Waits until these nodes, or all, have applied what the leader has committed now.</summary>
+    public async Task CatchUpAsync(IEnumerable<INode>? nodes = null)
     {
         var goal = (await Scene.Control.GetPositionAsync(await FindLeaderAsync(), Timeout, Stop)).Committed;
-        foreach (var node in Scene.Cluster.Nodes)
+        foreach (var node in nodes ?? Scene.Cluster.Nodes)
         {
             if (!await Scene.WaitForPositionAsync(node, now => now.Applied >= goal, Timeout.TotalSeconds, Stop))
                 throw new TimeoutException($"{node.Id} did not catch up");

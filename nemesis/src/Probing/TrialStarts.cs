@@ -25,8 +25,8 @@ internal sealed record TrialStarts : ProbeFault
 
     public override string Summary =>
         "Starts a node with wrong cutovers in its sidecar and, once it has a snapshot after them, with an exhausted "
-        + "epoch, invalid sidecar fields, a colliding id, an unknown snapshot header and KEKs from the environment. "
-        + "Each refusal must have its own reason.";
+        + "epoch, invalid sidecar fields, a compacted gap, a colliding id, an unknown snapshot header and KEKs from "
+        + "the environment. Each refusal must have its own reason.";
 
     public override FaultTraits Traits => FaultTraits.Stops;
 
@@ -75,6 +75,7 @@ internal sealed record TrialStarts : ProbeFault
             await ForgeAsync(Probes.StorageEpochExhausted, sidecar => Exhaust(sidecar, "storage"));
             await ForgeAsync(Probes.RaftEpochExhausted, sidecar => Exhaust(sidecar, "raft"));
             await ForgeAsync(Probes.CutoverUnlikeSnapshot, sidecar => sidecar[RaftCutover] = cutover + 1);
+            await ForgeAsync(SidecarProbes.CompactedGap, sidecar => sidecar["raft_applied_index"] = cutover - 1);
             await ForgeFieldsAsync();
             var twin = CollidingIds.Find(prober.Scene.Cluster.Nodes.First(node => node != prober.Target).Id);
             await TryAsync(Probes.CollidingStart, new StartChange { Id = twin });

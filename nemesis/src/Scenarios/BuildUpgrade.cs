@@ -31,7 +31,7 @@ public sealed class BuildUpgrade : Scenario
     ];
 
     public override PlanSettings Settle(PlanSettings usual) =>
-        usual with { Upgrades = true };
+        usual.WithLightLoad() with { Upgrades = true };
 
     public override void Write(Script script)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -26,6 +27,8 @@ public sealed class FlagsDropped : Scenario
             ["refusals", "canary-scan"]),
         new("Each refusal has its own reason.", ["probes"]),
     ];
+
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad();
 
     public override void Write(Script script)
     {

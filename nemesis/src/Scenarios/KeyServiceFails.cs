@@ -31,7 +31,7 @@ public sealed class KeyServiceFails : Scenario
     ];
 
     public override PlanSettings Settle(PlanSettings usual) =>
-        usual with { KekService = usual.KekService ?? KeyServiceKind.Vault };
+        usual.WithLightLoad() with { KekService = usual.KekService ?? KeyServiceKind.Vault };
 
     public override void Write(Script script)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -32,6 +33,8 @@ public sealed class KilledAtEachStep : Scenario
             "A node recovers from a crash at any point and loses no acknowledged write.",
             ["refusals", "durable", "linearizable", "sidecars"]),
     ];
+
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad();
 
     public override void Write(Script script)
     {

@@ -20,7 +20,7 @@ public sealed class RewriteAndRetire : Scenario
 
     public override string Summary =>
         "Under load, re-encrypts old values, retires the first keys and restarts each node. A key must not be retired "
-        + "while it is in use, or while a member is down.";
+        + "while it is in use, or while a voter or learner is down.";
 
     public override ImmutableArray<string> Ids => ["D-30", "D-131", "D-165", "D-166"];
 
@@ -41,8 +41,11 @@ public sealed class RewriteAndRetire : Scenario
         script.Do(new AdminEarly { Way = AdminEarly.Retirement }, 0, FaultTarget.Leader);
 
         // Only the absent member then has snapshots under the old key, and it cannot say so.
-        var absence = script.Take(RolloutAction.RewriteValues).Begin(new Kill(), FaultTarget.Follower(1));
-        script.Grow(400).Do(new AdminEarly { Way = AdminEarly.Retirement }, 0, FaultTarget.Leader).End(absence);
+        var learner = script.Begin(new Learner(), FaultTarget.Follower(1));
+        var absence = script.Grow(20).Take(RolloutAction.RewriteValues).Begin(new Kill(), FaultTarget.SameAs(learner));
+        script.Grow(400).Do(new AdminEarly(), 0, FaultTarget.Leader).End(absence).End(learner);
+        absence = script.Grow(20).Begin(new Kill(), FaultTarget.SameAs(learner));
+        script.Elect().Do(new AdminEarly(), 0, FaultTarget.Leader).End(absence);
         script.Take(RolloutAction.RetireStorage).Take(RolloutAction.RetireRaft);
         foreach (var node in script.Everyone)
             script.Do(new Kill(), 0, node).Grow(20);

@@ -44,7 +44,7 @@ public class AdminFaultTests : FaultFixture
         Assert.Multiple(() =>
         {
             Assert.That(Events.Names(RunEventKind.ForbiddenCall), Is.Unique);
-            Assert.That(Events.Names(RunEventKind.ForbiddenCall).Count(), Is.EqualTo(11));
+            Assert.That(Events.Names(RunEventKind.ForbiddenCall).Count(), Is.EqualTo(12));
             Assert.That(Events.Details(RunEventKind.ForbiddenCall), Is.All.EqualTo(AdminAnswer.Accepted), "this leader takes everything");
         });
     }

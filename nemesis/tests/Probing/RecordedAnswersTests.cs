@@ -36,12 +36,13 @@ public sealed class RecordedAnswersTests
         var refusals = Recordings["start"].Where(one => one.Outcome == "kept").ToList();
         var pairs = from one in refusals
                     from other in refusals
-                    where ReasonOf(one) != ReasonOf(other)
+                    where !ReasonsOf(one).Intersect(ReasonsOf(other), StringComparer.Ordinal).Any()
                     select one with { Text = other.Text };
 
         Assert.That(pairs.Where(swapped => Check(swapped) == "kept"), Is.Empty);
 
-        static string? ReasonOf(Recording recorded) => Probes.All.Single(probe => probe.Name == recorded.Probe).Reason;
+        static string[] ReasonsOf(Recording recorded) =>
+            (Probes.All.Single(probe => probe.Name == recorded.Probe).Reason ?? "").Split('|');
     }
 
     [Test]

@@ -33,11 +33,13 @@ public sealed class WitnessTests : IDisposable
         _scene = FaultScenes.Of(_cluster.Cluster, _control, _events);
     }
 
-    /// <summary>Some faults read real stores or need five nodes, so their planted defects test them instead.</summary>
+    /// <summary>
+    /// Some faults read real stores, or need five nodes or several groups, so their planted defects test them instead.
+    /// </summary>
     private static IEnumerable<string> Names =>
         FaultScenes.InMemory.Select(fault => fault.Name)
             .Where(name => name is not ("snapshot-restore" or "resource-checkpoint" or "kill-in-commit"))
-            .Where(name => name is not ("pause-in-commit" or "slow-group" or "miss-membership"));
+            .Where(name => name is not ("pause-in-commit" or "slow-group" or "lose-replies" or "miss-membership"));
 
     /// <summary>Faults whose whole effect is on processes, links, clocks or disks.</summary>
     private static IEnumerable<string> Physical =>

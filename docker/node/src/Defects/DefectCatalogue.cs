@@ -128,6 +128,7 @@ internal static class DefectCatalogue
         new RewriteDoneEarly(),
         new RewriteIgnoresRotation(),
         new AbsentMemberSkipped(),
+        new AbsentLearnerSkipped(),
         new VoteNotStored(),
         new OlderTermCounted(),
         new LeaseInWrongUnits(),
@@ -189,7 +190,7 @@ internal static class DefectCatalogue
             .. All.Where(defect => defect.Name == name || IsUpstreamBug(defect, name)),
             .. UpstreamNodeDefects.WithoutScenario.Where(defect =>
                 name == AllOfUpstream || defect.Name.Equals(name, StringComparison.OrdinalIgnoreCase)),
-            .. unscripted.Concat<Plantable>([new SlowWrites(), new GroupAheadOfKeys()])
+            .. unscripted.Concat<Plantable>([new SlowWrites(), new GroupAheadOfKeys(), new UnknownCommitAborted()])
                 .Where(defect => defect.Name == name),
         ];
         return found.Count > 0 ? found : throw new UsageException(

@@ -56,7 +56,7 @@ public partial class RaftCore
         CountVote(Id, granted: true);
     }
 
-    private void HandleVoteRequest(Message message)
+    private protected virtual void HandleVoteRequest(Message message)
     {
         var isPreVote = message.Type == MessageType.PreVote;
         var mayVote = _vote == message.From || (_vote == 0 && Leader == 0) || (isPreVote && message.Term > Term);

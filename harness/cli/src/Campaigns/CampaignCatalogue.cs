@@ -37,8 +37,8 @@ internal static class CampaignCatalogue
     /// <summary>These only leave data on the disks, so a scenario that has them is enough.</summary>
     private static readonly ImmutableArray<string> UncontendedWorkloads = ["cold-values", "key-parts"];
 
-    /// <summary>The swarm plans of the gate.</summary>
-    private static readonly ImmutableArray<ulong> GateSwarmSeeds = [1, 2, 3, 4];
+    /// <summary>The swarm plans of the gate: one with three nodes and one with five.</summary>
+    private static readonly ImmutableArray<ulong> GateSwarmSeeds = [3, 4];
 
     /// <summary>The scenarios that catch the most planted defects for their time, and need no root.</summary>
     private static readonly string[] PullRequestScenarios =

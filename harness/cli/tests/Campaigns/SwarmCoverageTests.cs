@@ -45,7 +45,7 @@ internal sealed class SwarmCoverageTests
                 [
                     "corrupt", "disk-rollback", "resource-checkpoint", "partial-flags", "invalid-bootstrap",
                     "absent-member", "halting-call", "trial-starts", "edit-rows", "operator-step", "admin-queries",
-                    "optional-features", "early-raft-cutover",
+                    "optional-features", "early-raft-cutover", "miss-promotion",
                 ]));
             Assert.That(
                 WorkloadCatalogue.All.Select(kind => kind.Name)
@@ -121,6 +121,7 @@ internal sealed class SwarmCoverageTests
     [TestCase("break-snapshot")]
     [TestCase("pause-in-commit")]
     [TestCase("slow-group")]
+    [TestCase("lose-replies")]
     [TestCase("uncommitted-tail")]
     [TestCase("miss-membership")]
     [TestCase("snapshot-restore")]

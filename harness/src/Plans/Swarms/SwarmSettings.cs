@@ -154,6 +154,7 @@ public static class SwarmSettings
         return offer.Faults
             .Where(fault => fault.Traits.HasFlag(FaultTraits.DrawnLast) && Suits(fault, settings))
             .Where(fault => fault.ObstacleWith(plain) is not null || random.Next(OneIn) == 0)
+            .Where(new AllowedMoments(settings).Allows)
             .Select(fault => fault.Name);
     }
 

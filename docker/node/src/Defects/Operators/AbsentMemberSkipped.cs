@@ -9,13 +9,20 @@ namespace Elastickv.Node.Defects.Operators;
 
 internal sealed class AbsentMemberSkipped() : Defect("absent-member-skipped", "D-166")
 {
-    public override string Summary => "A key is retired although a member could not be asked whether it needs it.";
+    public override string Summary => "A key is retired although a voter could not be asked whether it needs it.";
 
     public override Detector FoundBy => new("rewrite-and-retire", "admin");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Admin = seams.Admin with { AskMember = AskAsync } };
+    public override NodeSeams Plant(NodeSeams seams) => seams with
+    {
+        Admin = seams.Admin with
+        {
+            AskMember = (probe, member, stop) =>
+                member.IsLearner ? probe.VerifyAsync(member.Address, stop) : AskAsync(probe, member, stop),
+        },
+    };
 
-    private static async Task<StoreReport> AskAsync(ICapabilityProbe probe, GroupMember member, CancellationToken stop)
+    internal static async Task<StoreReport> AskAsync(ICapabilityProbe probe, GroupMember member, CancellationToken stop)
     {
         try
         {

@@ -43,6 +43,10 @@ internal static class AdminPromises
         {
             Defect = "promotion-unchecked",
         },
+        new("promoted-member-votes", "§8.2", "A promoted learner votes, even before it knows of its promotion.")
+        {
+            Defect = "learner-never-votes",
+        },
         new("malformed-calls-refused", "§7.2", "A call with a missing, reserved or oversized field is refused.")
         {
             Defect = "wide-epoch-truncated",

@@ -1,0 +1,30 @@
+using Elastickv.Node.Consensus;
+using Elastickv.Node.Defects.Decorators;
+using Elastickv.Node.Replicated;
+using Elastickv.Node.Seams;
+using Elastickv.Node.Shards;
+
+namespace Elastickv.Node.Defects.Groups;
+
+/// <summary>
+/// A coordinator that gets no reply from the primary group takes the commit for refused, and rolls back the others.
+/// </summary>
+internal sealed class UnknownCommitAborted() : Plantable("unknown-commit-aborted")
+{
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Shard = shard => new AssumesRefusal(shard) };
+
+    private sealed class AssumesRefusal(IShard shard) : ShardDecorator(shard)
+    {
+        public override async Task<bool> ProposeAsync(ShardStep step, CancellationToken cancellationToken)
+        {
+            try
+            {
+                return await base.ProposeAsync(step, cancellationToken);
+            }
+            catch (NotLeaderException) when (step is { Kind: ShardStep.Types.Kind.Commit, Part.Transaction: not "" })
+            {
+                return false;
+            }
+        }
+    }
+}

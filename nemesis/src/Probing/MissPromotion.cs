@@ -1,0 +1,98 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Faults;
+using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Proto;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>
+/// Only a leader could tell the member of its promotion, and there is none without its vote. This must come before the
+/// bootstrap, after which an unreachable learner is not promoted (spec §8.2).
+/// </summary>
+internal sealed record MissPromotion : ProbeFault
+{
+    /// <summary>A first attempt may be used up by peers that back off before they reconnect.</summary>
+    private const int Attempts = 2;
+
+    public override string Name => "miss-promotion";
+
+    public override string Summary =>
+        "Before the bootstrap, promotes a partitioned learner, then cuts off the leader. The majority that needs the "
+        + "new voter must elect a leader.";
+
+    public override FaultTraits Traits => FaultTraits.Wipes;
+
+    public override Obstacle? ObstacleWith(PlanSettings settings) => settings.Nodes < 3
+        ? new Obstacle("it needs a majority without the leader", "use --nodes 3")
+        : base.ObstacleWith(settings);
+
+    protected override async Task ProbeAsync(Prober prober)
+    {
+        await prober.MakeLearnerAsync();
+        await prober.WithoutClientsAsync(() => PartitionAsync(prober));
+    }
+
+    private static async Task PartitionAsync(Prober prober)
+    {
+        var (scene, _, learner, stop) = prober;
+        await scene.DrainAsync([.. scene.Cluster.Nodes.Select(node => node.Id)], stop);
+        var leader = await prober.FindLeaderAsync();
+        var others = scene.Cluster.Nodes.Where(node => node != learner).ToList();
+        var voters = others.Where(node => node != leader).Take(scene.Cluster.Nodes.Count / 2).ToList();
+        var isolation = new PartitionHalves { Nodes = [learner.Id] };
+        var minority = new PartitionHalves { Nodes = [.. others.Except(voters).Select(node => node.Id)] };
+        try
+        {
+            try
+            {
+                await isolation.BeginAsync(scene, stop);
+                await new RaftAdmin(leader.Admin).PromoteLearnerAsync(
+                    new RaftAdminPromoteLearnerRequest { Id = learner.Id, MinAppliedIndex = 1 }, prober.Timeout, stop);
+                await prober.CatchUpAsync(voters);
+                await minority.BeginAsync(scene, stop);
+                await RequireElectionAsync(prober, voters);
+            }
+            finally
+            {
+                await isolation.EndAsync(scene, CancellationToken.None);
+            }
+
+            prober.Record(learner, MembershipProbes.PromotionMissed, await WaitForElectionAsync(prober, voters));
+        }
+        finally
+        {
+            await minority.EndAsync(scene, CancellationToken.None);
+        }
+    }
+
+    private static async Task RequireElectionAsync(Prober prober, List<INode> voters)
+    {
+        var members = await prober.Scene.Control.GetMembersAsync(prober.Target, prober.Timeout, prober.Stop);
+        if (!members.Any(member => member.Id == prober.Target.Id && member.IsLearner))
+            throw new TimeoutException($"{prober.Target.Id} did not miss its promotion");
+        if (await HasLeaderAsync(prober, voters))
+            throw new TimeoutException("the leader changed before it was cut off");
+    }
+
+    private static async Task<ProbeAnswered> WaitForElectionAsync(Prober prober, List<INode> voters)
+    {
+        for (var attempt = 0; attempt < Attempts; attempt++)
+        {
+            if (await prober.RepeatAsync(() => HasLeaderAsync(prober, [.. voters, prober.Target]), has => has))
+                return new(ProbeResult.Accepted, "a leader was elected");
+        }
+
+        return new(ProbeResult.Refused, $"no leader was elected in {Attempts * prober.Timeout.TotalSeconds:0} s");
+    }
+
+    /// <summary>A node that does not answer ends the probe undecided.</summary>
+    private static async Task<bool> HasLeaderAsync(Prober prober, List<INode> nodes) => Array.Exists(
+        await Task.WhenAll(
+            nodes.Select(node => prober.Scene.Control.GetPositionAsync(node, prober.Timeout, prober.Stop))),
+        position => position.Leads);
+}

@@ -1,0 +1,22 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Probing;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>Members disagree about the configuration, and an election depends on the one that is behind.</summary>
+internal sealed class PromotionMissed : ProbeScenario
+{
+    public override string Name => "promotion-missed";
+
+    public override string Summary =>
+        "Promotes a learner that does not hear of it, and cuts off the leader. Then takes the rollout.";
+
+    public override ImmutableArray<string> Ids => ["D-127"];
+
+    protected override string Expected => "A member votes even if it has missed its promotion.";
+
+    public override void Write(Script script) =>
+        script.Do(new MissPromotion(), 0, FaultTarget.Follower(1)).Grow(20).RollOut().Grow(20);
+}
