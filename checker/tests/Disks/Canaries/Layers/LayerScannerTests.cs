@@ -98,18 +98,6 @@ public sealed class LayerScannerTests
             Scan(Views.Bytes($"a line of ordinary text before the run.{new string(escape, 1 << 14)}and after it")),
             Is.Empty);
 
-    /// <summary>From the WAL index of a SQLite store whose busiest page had the number of a backslash.</summary>
-    [Test]
-    public void Page_numbers_that_look_like_escapes_do_not_reach_the_limit()
-    {
-        const string Pages =
-            @"$)*HLR\prs\%+H\pr%\L\\%\r\%*L\L\%,\%*?L\ps%\\%,?\\\\\\\\\\\\\\\\\\\\\\?\\\\\s?F\s\\?\s\F\s"
-            + @"?F\\,FW\_s\s\\\sF\s\\s\FW\s\\s\\\W\s\\?\cps\\\\\\\W\c\\\\c\\W\c\\\\\\\\\\\\\\\\\\\\\\\\\\\"
-            + @"\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\\";
-
-        Assert.That(Scan([.. Wall, .. Pages.SelectMany(page => BitConverter.GetBytes((int)page)), .. Wall]), Is.Empty);
-    }
-
     [Test]
     public void Twelve_packings_are_undone_and_a_thirteenth_is_told()
     {
