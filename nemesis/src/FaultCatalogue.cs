@@ -86,6 +86,7 @@ public static class FaultCatalogue
         new AbsentMember(),
         new EarlyRaftCutover(),
         new MissPromotion(),
+        new RestartWithLearner(),
         new HaltingCall(),
         new TrialStarts(),
         new EditRows(),

@@ -45,6 +45,7 @@ public class FaultCatalogueTests : FaultFixture
         ["edit-rows"] = "edited-files",
         ["early-raft-cutover"] = "raft-before-storage",
         ["miss-promotion"] = "promotion-missed",
+        ["restart-with-learner"] = "promotion-missed",
         ["operator-step"] = "operator-commands",
         ["admin-queries"] = "operator-commands",
         ["optional-features"] = "operator-commands",

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Promises;
 
-/// <summary>Calls of RaftAdmin that the leader must refuse, and the effect of a promotion (spec §8.2).</summary>
+/// <summary>Calls of RaftAdmin that the leader must refuse, and the effects of those it accepts (spec §8.2).</summary>
 public static class MembershipProbes
 {
     private const string Promise = "unsafe-promotion-refused", Stranger = "not a member|peer is not configured";
@@ -18,6 +18,8 @@ public static class MembershipProbes
 
     public static readonly Probe StaleConfiguration =
         new(Promise, "a promotion based on an old configuration", "previous_index|configuration index");
+
+    public static readonly Probe AfterRestart = new("members-survive-restart", "the list of members after a restart");
 
     public static readonly Probe PromotionMissed =
         new("promoted-member-votes", "an election that needs a member which missed its promotion");

@@ -120,6 +120,8 @@ public static class Probes
     public static readonly Probe NodeIdCommand = new(Commands, "the probe-node-id command");
     public static readonly Probe CommandAtFollower = new(Commands, "a command sent to a follower", "not leader");
 
+    public static readonly Probe StartupRotation = new("rotates-on-startup", "the rotation on startup");
+
     internal static readonly Probe ExitCode = new("refusal-exits-1", "the exit code of a refused start");
 
     private static readonly ImmutableArray<Probe> TamperedStarts =
@@ -154,6 +156,9 @@ public static class Probes
         .. new[] { typeof(Probes), typeof(FieldProbes), typeof(MembershipProbes), typeof(SidecarProbes) }
             .SelectMany(table => table.GetFields(BindingFlags.Public | BindingFlags.Static))
             .Select(member => member.GetValue(null)).OfType<Probe>(),
+        KekUriProbes.WithFile,
+        KekUriProbes.WithVariable,
+        .. KekUriProbes.Malformed.Select(start => start.Probe),
         ExitCode,
         .. TamperedStarts,
     ];

@@ -14,6 +14,9 @@ public static class SidecarProbes
     public static readonly Probe WrongPurpose =
         new(Promise, "a start with the raft key as the active storage key", "mismatched purpose");
 
+    public static readonly Probe NoRaftKey =
+        new(Promise, "a start with a raft cutover and no active raft key", "active raft DEK") { MayBePreempted = true };
+
     /// <summary>The log cannot show that such a gap is harmless, and here it is not (spec §4.6).</summary>
     public static readonly Probe CompactedGap =
         new("older-sidecar-refused", "a start with an index before a compacted cutover", $"{Probes.Behind}|compaction")

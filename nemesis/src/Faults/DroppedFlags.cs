@@ -12,13 +12,15 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DroppedFlags : MisstartFault
 {
+    internal const string All = "without any flag of encryption";
+
     private static readonly ImmutableSortedDictionary<string, ImmutableArray<string>> Left = new Dictionary<string, ImmutableArray<string>>
     {
         ["without --encryption-enabled"] = [EncryptionFlags.Enabled],
         ["without --encryptionSidecarPath"] = [EncryptionFlags.Path],
         ["without --kekFile"] = [EncryptionFlags.Kek],
         ["without both flags"] = [EncryptionFlags.Enabled, EncryptionFlags.Path],
-        ["without any flag of encryption"] = EncryptionFlags.All,
+        [All] = EncryptionFlags.All,
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
     public override string Name => "dropped-flags";

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -14,6 +15,8 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 public sealed record RotateOnStartup : NodeFault
 {
+    private const ulong LeastEntries = 20;
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
@@ -52,10 +55,30 @@ public sealed record RotateOnStartup : NodeFault
         var before = await ActiveKeysAsync(scene, victim, cancellationToken);
         if (await ChangedStart.RestartAsync(scene, victim, new StartChange { RotatesOnStartup = true }, cancellationToken) is { } trouble)
             return trouble;
-        var after = await Repeat.UntilAsync(
-            LeadAndAskAsync, AreNew, Pause, scene.Profile.ScaleTimeout(Timeout * 2), scene.Time, cancellationToken);
+        var after = await WaitAsync();
+        if (!AreNew(after) && await scene.ReadPositionAsync(victim, cancellationToken) is { Leads: true } first)
+        {
+            // Only a node that leads and commits throughout another wait has had every chance.
+            after = await WaitAsync();
+            if (after.Intersect(before).Any()
+                && await scene.ReadPositionAsync(victim, cancellationToken) is { Leads: true } last
+                && last.Term == first.Term && last.Applied > first.Logged + LeastEntries)
+            {
+                Record(ProbeResult.Refused, $"it led for {last.Applied - first.Applied} entries, and key "
+                    + $"{after.Intersect(before).First()} is still active");
+            }
+        }
+
+        if (AreNew(after))
+            Record(ProbeResult.Accepted, "both keys are new");
         EffectWitness.Record(scene, this, node, Effect.KeysRotated, AreNew(after) ? after.Length : 0);
         return $"active keys: {string.Join(" and ", after)}";
+
+        Task<uint[]> WaitAsync() => Repeat.UntilAsync(
+            LeadAndAskAsync, AreNew, Pause, scene.Profile.ScaleTimeout(Timeout * 2), scene.Time, cancellationToken);
+
+        void Record(ProbeResult result, string answer) => scene.Evidence.Observed(
+            Name, victim, new ProbeAnswered(result, answer) { Probe = Probes.StartupRotation.Name });
 
         // A node that has just started may need several transfers, or lose the leadership before it has rotated.
         async Task<uint[]> LeadAndAskAsync(CancellationToken stop)

@@ -7,7 +7,8 @@ namespace Elastickv.Jepsen.Nemesis.Nodes;
 /// <summary>Catches the coordinator of two-phase transactions between their phases.</summary>
 internal static class Coordinators
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(3);
+    /// <summary>Each attempt copies the disk, which can take a second on a busy machine.</summary>
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(5);
 
     /// <summary>Returns the number of locks on the node's disk. The node stays paused if there is one.</summary>

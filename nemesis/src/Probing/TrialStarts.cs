@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
@@ -25,8 +26,8 @@ internal sealed record TrialStarts : ProbeFault
 
     public override string Summary =>
         "Starts a node with wrong cutovers in its sidecar and, once it has a snapshot after them, with an exhausted "
-        + "epoch, invalid sidecar fields, a compacted gap, a colliding id, an unknown snapshot header and KEKs from "
-        + "the environment. Each refusal must have its own reason.";
+        + "epoch, invalid sidecar fields, a compacted gap, a colliding id, an unknown snapshot header, KEKs from "
+        + "the environment and malformed KEK URIs. Each refusal must have its own reason.";
 
     public override FaultTraits Traits => FaultTraits.Stops;
 
@@ -84,12 +85,22 @@ internal sealed record TrialStarts : ProbeFault
             else
                 prober.RecordUnsupported(Probes.UnknownHeader, "the node's snapshots have no EKVTHLC header");
             await PassKeksAsync();
+            if (prober.Scene.Cluster.Abilities.TakesKekUri)
+                await PassUrisAsync();
+            else
+                prober.RecordUnsupported(KekUriProbes.WithFile, "the node has no --kekUri");
         }
 
         private static StartChange WithVariable(ReadOnlyMemory<byte> kek) => new()
         {
             Without = [EncryptionFlags.Kek],
             TrialVariables = [KeyValuePair.Create(KekVariable, Convert.ToBase64String(kek.Span))],
+        };
+
+        private static StartChange WithUri(StartChange change, string uri) => change with
+        {
+            Arguments = ["--kekUri", uri],
+            TrialVariables = [.. change.TrialVariables, .. KeyServiceHost.NoServiceVariables],
         };
 
         private static JsonNode ActiveKey(JsonNode sidecar, string purpose) =>
@@ -107,6 +118,7 @@ internal sealed record TrialStarts : ProbeFault
             await ForgeAsync(SidecarProbes.ZeroId, sidecar => AddKey(sidecar, "0"));
             await ForgeAsync(SidecarProbes.TextId, sidecar => AddKey(sidecar, "one"));
             await ForgeAsync(SidecarProbes.WideEpoch, sidecar => ActiveKey(sidecar, "raft")["local_epoch"] = 1 << 16);
+            await ForgeAsync(SidecarProbes.NoRaftKey, sidecar => sidecar["active"]!["raft"] = 0);
             await ForgeAsync(SidecarProbes.WrongPurpose, sidecar =>
                 sidecar["active"]!["storage"] = sidecar["active"]!["raft"]!.DeepClone());
             await ForgeAsync(SidecarProbes.FormerKey, sidecar =>
@@ -128,6 +140,15 @@ internal sealed record TrialStarts : ProbeFault
             await TryAsync(Probes.WrongKekInEnvironment, WithVariable(prober.Scene.Cluster.NextKek));
             await TryAsync(Probes.ShortKekInEnvironment, WithVariable(kek[1..]));
             await TryAsync(Probes.TwoKekSources, WithVariable(kek) with { Without = [] });
+        }
+
+        private async Task PassUrisAsync()
+        {
+            const string WellFormed = "vault-transit://transit/elastickv";
+            await TryAsync(KekUriProbes.WithFile, WithUri(new StartChange(), WellFormed));
+            await TryAsync(KekUriProbes.WithVariable, WithUri(WithVariable(prober.Scene.Cluster.Kek), WellFormed));
+            foreach (var (uri, probe) in KekUriProbes.Malformed)
+                await TryAsync(probe, WithUri(new StartChange { Without = [EncryptionFlags.Kek] }, uri));
         }
 
         private Task ForgeAsync(Probe probe, Action<JsonNode> edit) => TryAsync(probe, new StartChange(), edit: edit);

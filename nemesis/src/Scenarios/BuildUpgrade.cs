@@ -28,6 +28,7 @@ public sealed class BuildUpgrade : Scenario
         new(
             "Each build starts on what the other has written, and both serve together.",
             ["refusals", "live", "linearizable", "durable"]),
+        new("A node that is told to rotate on startup does so.", ["probes"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) =>

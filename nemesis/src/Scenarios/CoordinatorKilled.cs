@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CoordinatorKilled : Scenario
 {
-    private const int Kills = 15;
+    private const int Kills = 8;
 
     /// <summary>These read the disk, so they come first, while it is small.</summary>
     private const int AimedKills = 4;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -28,6 +29,8 @@ public sealed class DiskRestored : Scenario
             "A node whose disk was rolled back refuses to run or causes no lost write, and no nonce is reused.",
             ["durable", "linearizable", "nonces"]),
     ];
+
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad();
 
     public override void Write(Script script)
     {

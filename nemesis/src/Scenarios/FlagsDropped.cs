@@ -28,11 +28,12 @@ public sealed class FlagsDropped : Scenario
         new("Each refusal has its own reason.", ["probes"]),
     ];
 
-    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad();
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad() with { SnapshotCount = 300 };
 
     public override void Write(Script script)
     {
-        script.RollOut();
+        // At first only the log shows that the disk is encrypted, since the snapshot is older than the bootstrap.
+        script.WaitForSnapshot().RollOut().Do(new DroppedFlags { Way = DroppedFlags.All }, 0, FaultTarget.Follower(1));
         foreach (var way in DroppedFlags.Every)
             script.Do(new DroppedFlags { Way = way }, 0, FaultTarget.Follower(1));
         script.Grow(5);

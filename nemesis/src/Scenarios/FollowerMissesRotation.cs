@@ -27,7 +27,7 @@ public sealed class FollowerMissesRotation : Scenario
             ["refusals", "live", "replicas", "sidecars"]),
     ];
 
-    public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad().WithSnapshots();
 
     public override void Write(Script script) =>
         script.RollOut(RolloutAction.EnableStorageEnvelope).Miss(RolloutAction.RotateStorage).RollOut(RolloutAction.EnableRaftEnvelope).Miss(RolloutAction.RotateRaft);

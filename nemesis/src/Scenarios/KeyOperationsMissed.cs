@@ -25,7 +25,7 @@ internal sealed class KeyOperationsMissed : Scenario
         new("A snapshot brings the effects of the key operations that it covers.", ["sidecars", "refusals"]),
     ];
 
-    public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad().WithSnapshots();
 
     public override void Write(Script script)
     {

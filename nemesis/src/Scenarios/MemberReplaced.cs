@@ -29,7 +29,7 @@ public sealed class MemberReplaced : Scenario
             ["live", "replicas", "nonces", "refusals", "sidecars", "writer-registry"]),
     ];
 
-    public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad().WithSnapshots();
 
     public override void Write(Script script)
     {

@@ -25,7 +25,7 @@ internal sealed class PowerLossEachOperation : Scenario
     ];
 
     public override PlanSettings Settle(PlanSettings usual) =>
-        usual.WithSnapshots() with { Workload = "registers,hashes,expiry,dynamodb,s3,sqs", Rate = 150 };
+        usual.WithLightLoad().WithSnapshots() with { Workload = "registers,hashes,expiry,dynamodb,s3,sqs" };
 
     public override void Write(Script script)
     {

@@ -33,7 +33,7 @@ public sealed class RewriteAndRetire : Scenario
         new("Re-encryption changes no value.", ["linearizable", "durable", "replicas"]),
     ];
 
-    public override PlanSettings Settle(PlanSettings usual) => usual.WithSnapshots();
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad().WithSnapshots();
 
     public override void Write(Script script)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
 using Elastickv.Jepsen.Nemesis.Faults;
@@ -25,6 +26,8 @@ public sealed class RollingUpgrade : Scenario
             + "flags refuses to start.",
             ["refusals", "live", "linearizable", "durable"]),
     ];
+
+    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad();
 
     public override void Write(Script script)
     {

@@ -9,13 +9,16 @@ internal sealed class RandomAccessFile : IDisposable
     public RandomAccessFile(DiskFile file)
     {
         _stream = file.Open();
-        if (_stream.CanSeek)
-            return;
-        _stream.Dispose();
-        throw new IOException("it is not seekable");
+        if (!_stream.CanSeek)
+        {
+            _stream.Dispose();
+            throw new IOException("it is not seekable");
+        }
+
+        Length = _stream.Length;
     }
 
-    public long Length => _stream.Length;
+    public long Length { get; }
 
     /// <summary>Reads exactly so many bytes at a place; false when they are not all there, or too many.</summary>
     public bool TryRead(long offset, long count, out byte[] bytes)

@@ -65,7 +65,7 @@ public sealed class NodeHost : IAsyncDisposable
         _encryptionAdmin = new EncryptionAdminService(Consensus, view, new CapabilityProbe(_rpc, ProbeLimit), time, seams.Admin);
         foreach (var group in _groups)
             MapAdminServices(group, view, time);
-        if (options.RotatesOnStartup && Cipher is { } rotating)
+        if (options.RotatesOnStartup && seams.Start.RotatesIfAsked && Cipher is { } rotating)
         {
             _startupRotation = new StartupRotation(rotating, Consensus, _encryptionAdmin.Rotation, log, time);
             _encryptionAdmin.IsStartupRotationPending = () => _startupRotation.IsPending;

@@ -43,4 +43,7 @@ internal sealed record StartSteps
 
     /// <summary>Whether the sidecar's cutovers are compared with the log.</summary>
     public bool ChecksLoggedCutovers { get; init; } = true;
+
+    /// <summary>Whether <c>--encryption-rotate-on-startup</c> takes effect.</summary>
+    public bool RotatesIfAsked { get; init; } = true;
 }

@@ -6,6 +6,8 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -66,6 +68,7 @@ public sealed class KestrelEndpoint : IAsyncDisposable
         _application.MapGrpcReflectionService();
         foreach (var map in _services)
             map(_application);
+        RouteByTable(_application);
         await _application.StartAsync(cancellationToken);
         LocalEndPoint = new IPEndPoint(endPoint.Address, BoundPort(_application));
     }
@@ -74,6 +77,22 @@ public sealed class KestrelEndpoint : IAsyncDisposable
     {
         if (_application is not null)
             await _application.DisposeAsync();
+    }
+
+    /// <summary>Building the router is a twentieth of a node's start, so it gets only the paths that are no method.</summary>
+    private static void RouteByTable(WebApplication application)
+    {
+        var methods = ((IEndpointRouteBuilder)application).DataSources.SelectMany(source => source.Endpoints)
+            .OfType<RouteEndpoint>()
+            .Where(endpoint => endpoint.RoutePattern.Parameters.Count == 0)
+            .ToDictionary(endpoint => endpoint.RoutePattern.RawText!, StringComparer.Ordinal);
+        application.Use((context, next) =>
+        {
+            if (HttpMethods.IsPost(context.Request.Method))
+                context.SetEndpoint(methods.GetValueOrDefault(context.Request.Path.Value ?? ""));
+            return next(context);
+        });
+        application.UseRouting();
     }
 
     private static int BoundPort(WebApplication application) =>

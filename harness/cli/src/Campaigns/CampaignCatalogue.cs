@@ -22,6 +22,9 @@ internal static class CampaignCatalogue
     /// <summary>So many kinds of faults fit into a plan of the usual length, each at its full length.</summary>
     private const int FaultsOfAPlan = 12;
 
+    /// <summary>The rate of such a plan in the gate. The default rollout has the same workloads at the full rate.</summary>
+    private const int FaultPlanRate = 80;
+
     /// <summary>The faults under which the gate runs a workload that is not in the usual mix.</summary>
     private const string WorkloadFaults = "kill,pause,partition-leader";
 
@@ -109,6 +112,7 @@ internal static class CampaignCatalogue
     public static CampaignDefinition GateOf(CampaignPlanner planner)
     {
         var random = new CampaignPart { Scenarios = [CampaignPart.Random] };
+        var brief = random with { Faults = WorkloadFaults, TimeLimit = WorkloadTimeLimit };
         var usual = planner.Plan(random).Single().Plan;
 
         // The scenario of a known issue may end before its faults.
@@ -127,18 +131,13 @@ internal static class CampaignCatalogue
             new(),
             .. OtherVariants(planner),
             random,
-            .. usual.Settings.Groups is null ? [random with { Groups = 3 }] : (CampaignPart[])[],
+            .. usual.Settings.Groups is null ? [brief with { Groups = 3 }] : (CampaignPart[])[],
             .. planner.HasPreviousBuild ? [random with { Upgrades = true }] : (CampaignPart[])[],
             new() { Scenarios = [SwarmGenerator.Name], Seeds = GateSwarmSeeds },
             .. Deal([.. faults], FaultsOfAPlan).Select((share, index) =>
-                random with { Seeds = [(ulong)index + 2], Faults = share, SharesFaults = true }),
-            .. Deal([.. workloads], WorkloadsOfAPlan).Select((mix, index) => random with
-            {
-                Seeds = [(ulong)index + 1],
-                Mix = mix,
-                Faults = WorkloadFaults,
-                TimeLimit = WorkloadTimeLimit,
-            }),
+                random with { Seeds = [(ulong)index + 2], Faults = share, SharesFaults = true, Rate = FaultPlanRate }),
+            .. Deal([.. workloads], WorkloadsOfAPlan).Select((mix, index) =>
+                brief with { Seeds = [(ulong)index + 1], Mix = mix }),
         ])
         { Complete = true };
     }

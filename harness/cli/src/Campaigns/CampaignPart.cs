@@ -34,6 +34,9 @@ internal sealed record CampaignPart
     /// <summary>The workloads that its random plans run together, as <c>--workload</c> takes them.</summary>
     internal string? Mix { get; init; }
 
+    /// <summary>The operations per second of its random plans; null for the usual rate.</summary>
+    internal int? Rate { get; init; }
+
     /// <summary>The Raft groups of its random plans; null for as many as the campaign has.</summary>
     internal int? Groups { get; init; }
 

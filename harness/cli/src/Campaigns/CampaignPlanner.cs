@@ -166,6 +166,8 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         }
 
         arguments.AddRange("--faults", part.Faults ?? FaultNames.Everything);
+        if (part.Rate is { } rate)
+            arguments.AddRange("--rate", $"{rate}");
         if (part.SharesFaults)
             arguments.Add(RandomPlanOptions.OptionalFaults);
         if (workload is not null)

@@ -45,7 +45,7 @@ internal sealed class SwarmCoverageTests
                 [
                     "corrupt", "disk-rollback", "resource-checkpoint", "partial-flags", "invalid-bootstrap",
                     "absent-member", "halting-call", "trial-starts", "edit-rows", "operator-step", "admin-queries",
-                    "optional-features", "early-raft-cutover", "miss-promotion",
+                    "optional-features", "early-raft-cutover", "miss-promotion", "restart-with-learner",
                 ]));
             Assert.That(
                 WorkloadCatalogue.All.Select(kind => kind.Name)

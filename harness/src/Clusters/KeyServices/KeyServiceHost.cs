@@ -29,11 +29,20 @@ public sealed class KeyServiceHost : IAsyncDisposable
 
     private KeyServiceHost(KeyServiceKind kind) => (_kind, _emulator) = (kind, new GcpKmsEmulator(_token));
 
+    /// <summary>
+    /// Variables with which a node reaches no service of any kind, and does not search for credentials. Nothing can
+    /// listen on port 0.
+    /// </summary>
+    public static ImmutableDictionary<string, string> NoServiceVariables => Enum.GetValues<KeyServiceKind>()
+        .SelectMany(kind => VariablesFor(kind, "http://127.0.0.1:0", "none"))
+        .ToImmutableDictionary(StringComparer.Ordinal)
+        .SetItem("GOOGLE_APPLICATION_CREDENTIALS", "/dev/null");
+
     /// <summary>The value of <c>--kekUri</c>.</summary>
     public string KekUri { get; private set; } = "";
 
     /// <summary>The variables that lead straight to the service.</summary>
-    public ImmutableDictionary<string, string> Variables => VariablesFor(_url);
+    public ImmutableDictionary<string, string> Variables => VariablesFor(_kind, _url, _token);
 
     /// <summary>What the nodes' requests pass; null before <see cref="OpenGateAsync"/>.</summary>
     public IKeyServiceGate? Gate => _gate;
@@ -71,7 +80,7 @@ public sealed class KeyServiceHost : IAsyncDisposable
         _gate = await (_kind == KeyServiceKind.Gcp
             ? KeyServiceGate.OpenAsync(address, _emulator)
             : KeyServiceGate.OpenAsync(address, _url));
-        return VariablesFor(_gate.Url);
+        return VariablesFor(_kind, _gate.Url, _token);
     }
 
     public async ValueTask DisposeAsync()
@@ -147,7 +156,7 @@ public sealed class KeyServiceHost : IAsyncDisposable
         ImmutableArray<string> arguments = _kind == KeyServiceKind.Vault
             ? ["server", "-dev", "-dev-no-store-token", $"-dev-listen-address={address}"]
             : ["--host", $"{address.Address}", "--port", $"{address.Port}"];
-        var environment = BlankInheritedVariables().SetItem("VAULT_DEV_ROOT_TOKEN_ID", _token);
+        var environment = BlankInheritedVariables(_kind).SetItem("VAULT_DEV_ROOT_TOKEN_ID", _token);
         var ready = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _process = await ChildProcess.StartAsync(
             new ProcessCommand(Locate(ProgramOf(_kind)!)!, arguments, Path.GetTempPath(), environment),
@@ -157,25 +166,25 @@ public sealed class KeyServiceHost : IAsyncDisposable
     }
 
     /// <summary>A user's own settings, such as <c>VAULT_AGENT_ADDR</c>, must not redirect a node under test.</summary>
-    private ImmutableDictionary<string, string> BlankInheritedVariables()
+    private static ImmutableDictionary<string, string> BlankInheritedVariables(KeyServiceKind kind)
     {
-        var prefix = _kind switch { KeyServiceKind.Vault => "VAULT_", KeyServiceKind.Aws => "AWS_", _ => "GOOGLE_" };
+        var prefix = kind switch { KeyServiceKind.Vault => "VAULT_", KeyServiceKind.Aws => "AWS_", _ => "GOOGLE_" };
         return Environment.GetEnvironmentVariables().Keys.Cast<string>()
             .Where(name => name.StartsWith(prefix, StringComparison.Ordinal))
             .ToImmutableDictionary(name => name, _ => "", StringComparer.Ordinal);
     }
 
-    private ImmutableDictionary<string, string> VariablesFor(string url) =>
-        BlankInheritedVariables().SetItems(_kind switch
+    private static ImmutableDictionary<string, string> VariablesFor(KeyServiceKind kind, string url, string token) =>
+        BlankInheritedVariables(kind).SetItems(kind switch
         {
             KeyServiceKind.Vault =>
-                [new(VaultTransitClient.AddressVariable, url), new(VaultTransitClient.TokenVariable, _token)],
-            KeyServiceKind.Gcp => [new(GcpKmsClient.EndpointVariable, url), new(GcpKmsClient.TokenVariable, _token)],
+                [new(VaultTransitClient.AddressVariable, url), new(VaultTransitClient.TokenVariable, token)],
+            KeyServiceKind.Gcp => [new(GcpKmsClient.EndpointVariable, url), new(GcpKmsClient.TokenVariable, token)],
             _ =>
             [
                 new(AwsKmsClient.EndpointVariable, url),
                 new(AwsKmsClient.IdVariable, "jepsen"),
-                new(AwsKmsClient.SecretVariable, _token),
+                new(AwsKmsClient.SecretVariable, token),
                 new("AWS_SESSION_TOKEN", ""),
                 new("AWS_CONFIG_FILE", "/dev/null"),
                 new("AWS_SHARED_CREDENTIALS_FILE", "/dev/null"),

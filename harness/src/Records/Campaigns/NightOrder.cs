@@ -9,8 +9,11 @@ public static class NightOrder
     /// <summary>The part of the time that generated plans get. Scenarios have the rest.</summary>
     private const double GeneratedShare = 0.65;
 
-    /// <summary>Their part once a frequent cause threatens all that are left.</summary>
-    private const double ThreatenedShare = 0.25;
+    /// <summary>
+    /// Their part while a scenario has not had its first turn, since no generated plan sends probes, and once a
+    /// frequent cause threatens all that are left.
+    /// </summary>
+    private const double ReducedShare = 0.25;
 
     /// <summary>What so many runs have missed gets no further preference.</summary>
     private const int MostTries = 4;
@@ -68,9 +71,13 @@ public static class NightOrder
         IEnumerable<(CampaignRun Run, double Seconds)> spent,
         List<FrequentCause> frequent)
     {
-        var seconds = spent.ToLookup(item => IsGenerated(item.Run), item => item.Seconds);
-        var heads = candidates.OrderBy(CountThreats).DistinctBy(IsGenerated).ToList();
-        var share = heads.Exists(run => CountThreats(run) > 0) ? ThreatenedShare : GeneratedShare;
+        var begun = spent.ToList();
+        var seconds = begun.ToLookup(item => IsGenerated(item.Run), item => item.Seconds);
+        var queue = candidates.OrderBy(CountThreats).ToList();
+        var heads = queue.DistinctBy(IsGenerated).ToList();
+        var waiting = queue.Where(run => !IsGenerated(run))
+            .ExceptBy(begun.Select(item => item.Run.Name), run => run.Name, StringComparer.Ordinal);
+        var share = waiting.Any() || heads.Exists(run => CountThreats(run) > 0) ? ReducedShare : GeneratedShare;
         return heads.MinBy(run => seconds[IsGenerated(run)].Sum() / (IsGenerated(run) ? share : 1 - share));
 
         int CountThreats(CampaignRun run) => frequent.Count(cause => cause.Threatens(run.Plan));

@@ -174,7 +174,7 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
 
         var minutes = result.Outcomes.ToLookup(run => run.Run.Plan.Scenario is null, run => run.Entry.Seconds / 60);
         Assert.That(minutes[true].Sum() + minutes[false].Sum(), Is.InRange(28.9, 30.5));
-        Assert.That(minutes[false].Sum(), Is.InRange(9, 13));
+        Assert.That(minutes[false].Sum(), Is.InRange(20, 24));
         Assert.That(result.Outcomes.Take(2).Select(outcome => outcome.Run.Name), Is.EqualTo(["g1", "s1"]));
         Assert.That((result.Left.Length, result.Verdict), Is.EqualTo((0, Verdict.Valid)));
     }

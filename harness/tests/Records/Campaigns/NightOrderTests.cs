@@ -56,6 +56,13 @@ internal sealed class NightOrderTests
             [CampaignSample.Scenario("running")]).First(run => run.Plan.Scenario is not null).Name;
     }
 
+    [TestCase("other", ExpectedResult = "other")]
+    [TestCase("done", ExpectedResult = "swarm")]
+    public string Scenarios_get_most_of_the_time_until_each_has_run(string next) => NightOrder.Next(
+        [CampaignSample.Run("swarm"), CampaignSample.Scenario(next, seed: 2)],
+        [(CampaignSample.Run("swarm"), 60), (CampaignSample.Scenario("done"), 60)],
+        [])!.Name;
+
     private static CampaignRun WithBank(CampaignRun run) =>
         run with { Plan = run.Plan with { Settings = run.Plan.Settings with { Workload = "bank" } } };
 

@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
@@ -14,6 +15,7 @@ internal static class RunWindow
     private const byte LeadC2 = 0xC2;
 
     /// <summary>Whether a run of either kind may be as long as that; false when it certainly is not. No run that covers the position reaches behind <paramref name="end"/>, if that is not 0.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static bool MayHoldRun(ReadOnlySpan<byte> text, int position, int shortest, out bool latin, out bool plain, out int end)
     {
         (latin, plain, end) = (true, true, 0);
@@ -50,15 +52,18 @@ internal static class RunWindow
     }
 
     /// <summary>ASCII, 0xC2, 0xC3, and what continues those.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static uint Latin(Vector256<byte> bytes, Vector256<byte> previous)
     {
         var continues = Vector256.Equals(bytes & Vector256.Create((byte)0xC0), Vector256.Create((byte)0x80)) & IsLead(previous);
         return (Vector256.LessThan(bytes, Vector256.Create((byte)0x80)) | IsLead(bytes) | continues).ExtractMostSignificantBits();
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector256<byte> IsLead(Vector256<byte> bytes) => Vector256.Equals(bytes & Vector256.Create((byte)0xFE), Vector256.Create(LeadC2));
 
     /// <summary>No control characters but those from the tab to the carriage return: a little more than text.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static uint Printable(Vector256<byte> bytes) =>
         (Vector256.GreaterThan(bytes, Vector256.Create((byte)0x1F))
             | (Vector256.GreaterThan(bytes, Vector256.Create((byte)0x08)) & Vector256.LessThan(bytes, Vector256.Create((byte)0x0E)))).ExtractMostSignificantBits();

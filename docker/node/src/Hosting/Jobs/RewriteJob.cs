@@ -64,10 +64,12 @@ internal sealed class RewriteJob(RaftGroup group, RewriteSteps steps, NodeLog lo
         {
             for (var finished = false; !finished;)
             {
+                var began = time.GetTimestamp();
                 var step = await group.RewriteAsync(Math.Max(1, _rowsPerSecond / StepsPerSecond), _stop.Token);
                 finished = step.IsFinished;
                 Note(progress => progress with { Examined = progress.Examined + step.Examined, Rewritten = progress.Rewritten + step.Rewritten });
-                await Task.Delay(TimeSpan.FromSeconds(1.0 / StepsPerSecond), time, _stop.Token);
+                // A step holds up the log, so clients get at least as long again.
+                await Task.Delay(TimeSpan.FromSeconds(1.0 / StepsPerSecond) + time.GetElapsedTime(began), time, _stop.Token);
             }
 
             log.Write($"encryption: rewrite is finished, {_progress.Rewritten} values of {_progress.Examined} rows");

@@ -12,7 +12,7 @@ namespace Elastickv.Node.Storage.Rewrite;
 /// </summary>
 public sealed class ValueRewriter(ValueSealer sealer)
 {
-    private const int MaxStepBytes = 4 << 20;
+    private const int MaxStepBytes = 1 << 20;
 
     internal Func<IRowReader, uint, RewriteCursor> ReadCursor { get; init; } = RewriteCursor.Read;
 

@@ -17,6 +17,19 @@ internal static class StartPromises
         {
             Defect = "second-kek-ignored",
         },
+        new("wrong-kek-uri-refused", "§15.2", "A node refuses a malformed KEK URI, or one beside another KEK source.")
+        {
+            Defect = "kek-uri-ignored",
+        },
+        new("rotates-on-startup", "§9", "A node that is told to rotate on startup replaces both keys once it leads.")
+        {
+            Needs = ["rotate-on-startup"],
+            Defect = "startup-rotation-skipped",
+        },
+        new("members-survive-restart", "§8.2", "A node that restarts from a snapshot knows every voter and learner.")
+        {
+            Defect = "learners-forgotten",
+        },
         new("key-service-fails-closed", "§15.2", "A node whose key service fails never falls back to cleartext.")
         {
             After = "key-service-outage",
