@@ -23,6 +23,9 @@ public sealed class ProbeChecker : IChecker
 
     public string Name => Title;
 
+    /// <summary>Whether the refusals of tampered nodes must have their own reasons too.</summary>
+    public bool ChecksTamperedStarts { get; init; } = true;
+
     public static bool AppliesTo(IEnumerable<RunEvent> timeline) =>
         timeline.Any(entry => entry.Data is ProbeAnswered or KeysReported or KeyChangeAcknowledged);
 
@@ -30,7 +33,8 @@ public sealed class ProbeChecker : IChecker
     {
         var (findings, untested) = (new List<Finding>(), new List<Untested>());
         var kept = ImmutableSortedDictionary.CreateBuilder<string, long>(StringComparer.Ordinal);
-        foreach (var (entry, answer) in ListAnswers(run).Concat(ListTamperedStarts(run)).SelectMany(AddExitCode))
+        var starts = ChecksTamperedStarts ? ListTamperedStarts(run) : [];
+        foreach (var (entry, answer) in ListAnswers(run).Concat(starts).SelectMany(AddExitCode))
         {
             if (Probes.Find(answer.Probe) is not { } probe || IsPreempted(probe, answer))
                 continue;

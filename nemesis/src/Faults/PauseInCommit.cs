@@ -29,9 +29,8 @@ internal sealed record PauseInCommit : NodeFault
 
     public override Obstacle? ObstacleWith(PlanSettings settings) => SeveralGroups.Require(settings);
 
-    /// <summary>It lasts until the election in any case. After a long pause, the coordinator's requests have expired.</summary>
     public override Episode PlanEpisode(Chance chance) => new(
-        [new(this with { Targets = [FaultTarget.Leader] }, TimeSpan.Zero, chance.Seconds(0.2, 2)) { Entries = 20 }],
+        [new(this with { Targets = [FaultTarget.Leader] }, TimeSpan.Zero, chance.Seconds(4.6, 5.4)) { Entries = 20 }],
         TimeSpan.FromSeconds(1));
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)

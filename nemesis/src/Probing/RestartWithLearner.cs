@@ -33,6 +33,8 @@ internal sealed record RestartWithLearner : ProbeFault
         // A node keeps some entries before its newest snapshot, and could find the change there.
         await WaitForSnapshotAsync(prober, voter);
         var before = await ListMembersAsync(prober, voter);
+        if (!before.Contains($"{learner.Id} (learner)", StringComparison.Ordinal))
+            throw new TimeoutException($"{voter.Id} did not list {learner.Id} as a learner");
         await prober.WithoutClientsAsync(async () =>
         {
             await scene.Keeper.TakeDownAsync(voter, grace: null, stop);

@@ -130,7 +130,7 @@ public static class RunJudge
         new RefusalChecker(),
         new AdminChecker(),
         .. run.Plan.Scenario?.Expects(ProbeChecker.Title) == true || ProbeChecker.AppliesTo(run.Timeline)
-            ? [new ProbeChecker()]
+            ? [new ProbeChecker { ChecksTamperedStarts = run.Plan.Scenario is not null }]
             : ImmutableArray<IChecker>.Empty,
         .. run.Plan.Settings.GroupCount > 1 ? [new ShardChecker()] : ImmutableArray<IChecker>.Empty,
         .. run.Plan.Scenario?.Expects(ErrorCodeChecker.Title) == true ? [new ErrorCodeChecker()] : ImmutableArray<IChecker>.Empty,
