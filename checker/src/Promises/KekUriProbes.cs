@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
-/// <summary>Trial starts with a <c>--kekUri</c> that the node must refuse before it calls any service (spec §15.2).</summary>
+/// <summary>Trial starts with a <c>--kekUri</c> that must be refused before any call (spec §15.2).</summary>
 public static class KekUriProbes
 {
     private const string Promise = "wrong-kek-uri-refused";
@@ -12,7 +12,7 @@ public static class KekUriProbes
     public static readonly Probe WithVariable =
         new(Promise, "a start with a KEK URI and a KEK in the environment", "exactly one");
 
-    /// <summary>Each breaks one rule. An alias or a relative path could lead to another key than the one named.</summary>
+    /// <summary>Each breaks one rule. An alias or a relative path could lead to another key.</summary>
     private static readonly string[] Uris =
     [
         "transit/elastickv",

@@ -15,7 +15,7 @@ internal sealed record RestartWithLearner : ProbeFault
     public override string Name => "restart-with-learner";
 
     public override string Summary =>
-        "Makes a node a learner, and restarts a voter whose snapshot covers that change. It must list the same members.";
+        "Makes a node a learner, and restarts a voter whose snapshot covers that. It must list the same members.";
 
     public override FaultTraits Traits => FaultTraits.Wipes;
 

@@ -70,6 +70,18 @@ public sealed class RecordedAnswersTests
         Assert.That(accepted, Is.EqualTo(["another key", "the next key, which others have beside the present one"]));
     }
 
+    [TestCase(true, ExpectedResult = Verdict.Invalid)]
+    [TestCase(false, ExpectedResult = Verdict.Valid)]
+    public Verdict The_reason_of_a_tampered_start_is_checked_only_on_request(bool isChecked)
+    {
+        var refusal = new NodeStarted(StartResult.Refused) { ExitCode = 1, Message = "address already in use" };
+        var run = RunOf(
+            RunEvent.Of(1, RunEventKind.Tampered, StartReason.WrongKek, ["n1"], new NodeTampered("another key")),
+            RunEvent.Of(2, RunEventKind.NodeStart, StartReason.WrongKek, ["n1"], refusal));
+
+        return new ProbeChecker { ChecksTamperedStarts = isChecked }.Check(run, CancellationToken.None).Verdict;
+    }
+
     [Test]
     public void A_refused_cutover_names_the_absent_member()
     {

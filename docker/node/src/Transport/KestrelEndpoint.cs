@@ -79,7 +79,7 @@ public sealed class KestrelEndpoint : IAsyncDisposable
             await _application.DisposeAsync();
     }
 
-    /// <summary>Building the router is a twentieth of a node's start, so it gets only the paths that are no method.</summary>
+    /// <summary>Building the router is a twentieth of a node's start, so it gets only unknown paths.</summary>
     private static void RouteByTable(WebApplication application)
     {
         var methods = ((IEndpointRouteBuilder)application).DataSources.SelectMany(source => source.Endpoints)

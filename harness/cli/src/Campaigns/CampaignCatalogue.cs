@@ -22,7 +22,7 @@ internal static class CampaignCatalogue
     /// <summary>So many kinds of faults fit into a plan of the usual length, each at its full length.</summary>
     private const int FaultsOfAPlan = 12;
 
-    /// <summary>The rate of such a plan in the gate. The default rollout has the same workloads at the full rate.</summary>
+    /// <summary>The rate of such a plan in the gate. The default rollout covers the full rate.</summary>
     private const int FaultPlanRate = 80;
 
     /// <summary>The faults under which the gate runs a workload that is not in the usual mix.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Net;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -19,12 +20,22 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan StepLimit = TimeSpan.FromSeconds(20);
 
+    /// <summary>
+    /// The reference node puts off optimizing its code, to start quickly. Here it must do that during the warm-up, and
+    /// not while it is measured. Other nodes ignore these variables.
+    /// </summary>
+    private static readonly ImmutableSortedDictionary<string, string> EarlyOptimization =
+        ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal)
+            .Add("DOTNET_TC_CallCountThreshold", "1E")
+            .Add("DOTNET_TC_CallCountingDelayMs", "0");
+
     private readonly ClusterControl _control = new(cluster, TimeProvider.System);
 
     public static async Task<BenchCluster> StartAsync(
         RunSubject node, NodeTuning tuning, string? defect, string folder, CancellationToken cancellationToken)
     {
         Directory.CreateDirectory(folder);
+        tuning = tuning with { ExtraVariables = EarlyOptimization.SetItems(tuning.ExtraVariables) };
         ICluster cluster = node.Driver == RunSubject.DockerDriver
             ? await DockerCluster.CreateAsync(Containers(), TimeProvider.System, cancellationToken)
             : await ProcessCluster.CreateAsync(Processes(), TimeProvider.System, cancellationToken);

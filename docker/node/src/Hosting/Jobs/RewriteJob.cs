@@ -69,7 +69,8 @@ internal sealed class RewriteJob(RaftGroup group, RewriteSteps steps, NodeLog lo
                 finished = step.IsFinished;
                 Note(progress => progress with { Examined = progress.Examined + step.Examined, Rewritten = progress.Rewritten + step.Rewritten });
                 // A step holds up the log, so clients get at least as long again.
-                await Task.Delay(TimeSpan.FromSeconds(1.0 / StepsPerSecond) + time.GetElapsedTime(began), time, _stop.Token);
+                var pause = TimeSpan.FromSeconds(1.0 / StepsPerSecond) + time.GetElapsedTime(began);
+                await Task.Delay(pause, time, _stop.Token);
             }
 
             log.Write($"encryption: rewrite is finished, {_progress.Rewritten} values of {_progress.Examined} rows");
