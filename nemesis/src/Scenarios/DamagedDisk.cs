@@ -31,7 +31,8 @@ public sealed class DamagedDisk : Scenario
     ];
 
     /// <summary>There are snapshots to damage, and a log so long that nobody is sent one: that would heal the disk before anybody reads from it.</summary>
-    public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad().WithSnapshots() with { CatchUpEntries = 5000 };
+    public override PlanSettings Settle(PlanSettings usual) =>
+        usual.WithLightLoad().WithSnapshots() with { CatchUpEntries = 5000 };
 
     public override void Write(Script script)
     {

@@ -6,7 +6,7 @@ internal static class LightLoad
 {
     private const int Rate = 80;
 
-    /// <summary>For guards, repairs and repeated starts. Their clients only leave data, and more slows every start.</summary>
+    /// <summary>For guards, repairs and repeated starts. Clients only leave data there, and slow the starts.</summary>
     public static PlanSettings WithLightLoad(this PlanSettings usual) =>
         usual with { Rate = Math.Min(usual.Rate, Rate) };
 }

@@ -13,7 +13,8 @@ internal sealed class StartGuards : ProbeScenario
 
     public override string Summary =>
         "Starts a node with an exhausted epoch, another cutover than its snapshot's, invalid sidecar fields, a "
-        + "compacted gap, a colliding id, an unknown snapshot header, KEKs from the environment and malformed KEK URIs.";
+        + "compacted gap, a colliding id, an unknown snapshot header, KEKs from the environment and malformed "
+        + "KEK URIs.";
 
     public override ImmutableArray<string> Ids => ["D-06", "D-09", "D-65", "D-106", "D-113"];
 
