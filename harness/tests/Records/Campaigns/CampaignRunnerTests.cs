@@ -174,7 +174,8 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
 
         var minutes = result.Outcomes.ToLookup(run => run.Run.Plan.Scenario is null, run => run.Entry.Seconds / 60);
         Assert.That(minutes[true].Sum() + minutes[false].Sum(), Is.InRange(28.9, 30.5));
-        Assert.That(minutes[false].Sum(), Is.InRange(20, 24));
+        // The scenarios take 20 minutes at the usual speed, and get at most three quarters of the night.
+        Assert.That(minutes[false].Sum(), Is.EqualTo(Math.Min(20 * slowness, 22.5)).Within(2));
         Assert.That(result.Outcomes.Take(2).Select(outcome => outcome.Run.Name), Is.EqualTo(["g1", "s1"]));
         Assert.That((result.Left.Length, result.Verdict), Is.EqualTo((0, Verdict.Valid)));
     }
