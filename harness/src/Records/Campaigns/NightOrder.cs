@@ -10,7 +10,7 @@ public static class NightOrder
     private const double GeneratedShare = 0.65;
 
     /// <summary>
-    /// Their part while a scenario has not had its first turn, since no generated plan sends probes, and once a
+    /// Their part while a scenario has not had its first turn, since most probes are only in scenarios, and once a
     /// frequent cause threatens all that are left.
     /// </summary>
     private const double ReducedShare = 0.25;
