@@ -10,14 +10,14 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaderFinder(ICluster cluster, TimeProvider time)
 {
-    /// <summary>How long one node may take to answer: a paused or hung node must not hold up the others for long.</summary>
-    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(1);
-
     /// <summary>The pause between two rounds of asking.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>The Raft group, counted from 1.</summary>
     public int Group { get; init; } = 1;
+
+    /// <summary>How long one node may take to answer: a hung node must not hold up the others for long.</summary>
+    internal TimeSpan StatusTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>The leader now; null if no node says that it leads.</summary>
     public async Task<Leader?> FindAsync(CancellationToken cancellationToken)
@@ -36,7 +36,7 @@ public sealed class LeaderFinder(ICluster cluster, TimeProvider time)
         try
         {
             var status = await new RaftAdmin(new GrpcClient(node.GroupAdmins[Group - 1], time))
-                .StatusAsync(AskLimit, cancellationToken);
+                .StatusAsync(StatusTimeout, cancellationToken);
             return status.State == RaftAdminState.Leader ? new Leader(node, status.Term) : null;
         }
         catch (GrpcException)

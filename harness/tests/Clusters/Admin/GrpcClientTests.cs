@@ -53,11 +53,11 @@ public sealed class GrpcClientTests
         await using var server = await FakeGrpcServer.StartAsync(async context =>
         {
             told = context.Request.Headers["grpc-timeout"].ToString();
-            time.Advance(TimeSpan.FromSeconds(5));
+            time.Advance(Long);
             await Task.Delay(Timeout.Infinite, context.RequestAborted).ContinueWith(_ => { });
         });
         var call = new GrpcClient(server.Address, time).CallAsync(
-            "/RaftAdmin/Status", new Empty(), RaftAdminStatusResponse.Parser, TimeSpan.FromSeconds(5), default);
+            "/RaftAdmin/Status", new Empty(), RaftAdminStatusResponse.Parser, Long, default);
         var e = await Assert.ThrowsAsync<GrpcException>(() => call);
         Assert.That(e.Status, Is.EqualTo(GrpcStatus.DeadlineExceeded));
         Assert.That(told, Does.Match(@"^\d{1,8}[HMSmun]$"));

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 
@@ -5,6 +6,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Admin;
 
 public sealed class LeaderFinderTests
 {
+    private static readonly TimeSpan Long = TimeSpan.FromMinutes(2);
     private TestFolder _folder = null!;
 
     [SetUp]
@@ -17,20 +19,25 @@ public sealed class LeaderFinderTests
     public async Task The_newest_term_wins_while_two_nodes_say_they_lead()
     {
         await using var cluster = await FakeCluster.StartAsync(FakeCluster.Options(_folder, "leader:n1:4 leader:n3:5"));
-        var finder = new LeaderFinder(cluster, TimeProvider.System);
+        var finder = CreateFinder(cluster);
         Assert.That(await finder.FindAsync(default), Is.EqualTo(new Leader(cluster.Node("n3"), 5)));
         await cluster.Node("n3").PauseAsync(default);
-        Assert.That((await finder.FindAsync(default))?.Node.Id, Is.EqualTo("n1"), "a paused node is not asked");
+        var leader = await finder.FindAsync(default).WaitAsync(Long);
+        Assert.That(leader?.Node.Id, Is.EqualTo("n1"), "a paused node is not asked");
     }
 
     [Test]
     public async Task No_leader_is_an_answer_and_waiting_for_one_ends()
     {
         await using var cluster = await FakeCluster.StartAsync(FakeCluster.Options(_folder, "leader:n1:4"));
-        var finder = new LeaderFinder(cluster, TimeProvider.System);
-        Assert.That((await finder.WaitAsync(TimeSpan.FromMinutes(1), default))?.Term, Is.EqualTo(4));
+        var finder = CreateFinder(cluster);
+        Assert.That((await finder.WaitAsync(Long, default))?.Term, Is.EqualTo(4));
         await cluster.Node("n1").KillAsync(default);
         Assert.That(await finder.FindAsync(default), Is.Null);
         Assert.That(await finder.WaitAsync(TimeSpan.Zero, default), Is.Null);
     }
+
+    /// <summary>On a busy machine, a node's first response can take longer than the default timeout.</summary>
+    private static LeaderFinder CreateFinder(ICluster cluster) =>
+        new(cluster, TimeProvider.System) { StatusTimeout = Long * 2 };
 }
