@@ -93,6 +93,8 @@ public static class Probes
     public static readonly Probe CompressionFlag =
         new(Rows, "a read of a flipped compression flag", Integrity + "|flag");
     public static readonly Probe StateCleared = new(Rows, "a read of cleared state bits", Integrity);
+    public static readonly Probe StateClearedWithExpiry =
+        new(Rows, "a read of cleared state bits with a forged expiry", Integrity);
     public static readonly Probe StateSet =
         new(Rows, "a read of cleartext marked as encrypted", Integrity + "|envelope");
     public static readonly Probe ReservedBit = new(Rows, "a read of a reserved header bit", "reserved");

@@ -17,6 +17,7 @@ internal sealed record RowEdit(Probe? Probe, Func<byte[], byte[], byte[], byte[]
         new(Probes.SwappedVersions, (_, older, _) => older),
         Flip(Probes.CompressionFlag, RowHeader.Size + 1, 1),
         Flip(Probes.StateCleared, 0, RowHeader.SealedLive),
+        new(Probes.StateClearedWithExpiry, (own, _, _) => [RowHeader.ClearLive, (byte)(own[1] ^ 1), .. own[2..]]),
         new(Probes.StateSet, (own, _, _) =>
             [.. own[..RowHeader.Size], .. own[RowHeader.Size..].Select(_ => (byte)'x')]),
         Flip(Probes.ReservedBit, 0, 0b1000),

@@ -3,6 +3,7 @@ using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
 using Elastickv.Jepsen.Nemesis.Faults;
 
@@ -15,8 +16,8 @@ public sealed class FlagsDropped : Scenario
     public override string Name => "flags-dropped";
 
     public override string Summary =>
-        "After the rollout, starts a node with five combinations of its encryption flags missing. It must refuse each "
-        + "start.";
+        "Starts a node without its encryption flags before the Raft cutover, and with five combinations of them "
+        + "missing after the rollout. It must refuse each start.";
 
     public override ImmutableArray<string> Ids => ["H-09", "D-102", "D-103", "D-104", "D-105"];
 
@@ -32,8 +33,10 @@ public sealed class FlagsDropped : Scenario
 
     public override void Write(Script script)
     {
-        // At first only the log shows that the disk is encrypted, since the snapshot is older than the bootstrap.
-        script.WaitForSnapshot().RollOut().Do(new DroppedFlags { Way = DroppedFlags.All }, 0, FaultTarget.Follower(1));
+        // Only the log shows at first that the disk is encrypted, then only the writer registry in the snapshot.
+        var withoutFlags = new DroppedFlags { Way = DroppedFlags.All };
+        script.WaitForSnapshot().RollOut(RolloutAction.RotateStorage).Do(withoutFlags, 0, FaultTarget.Follower(1));
+        script.WaitForSnapshot().Do(withoutFlags, 0, FaultTarget.Follower(1)).RollOut().WaitForSnapshot();
         foreach (var way in DroppedFlags.Every)
             script.Do(new DroppedFlags { Way = way }, 0, FaultTarget.Follower(1));
         script.Grow(5);

@@ -1,6 +1,8 @@
+using System.Buffers.Binary;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
@@ -15,11 +17,33 @@ internal static class Retirements
     {
         var isFound = KeyRetirement.IsIn(run.Timeline);
         foreach (var image in run.Disks.TakeWhile(_ => !isFound))
-        {
-            DiskWalk.Entries(image, new AuditNotes(), entry =>
-                isFound = isFound || (OpenedEntries.TryPlain(entry, keys, out var plain) && plain.StartsWith(RetireEntry)));
-        }
+            DiskWalk.Entries(image, new AuditNotes(), entry => isFound = isFound || ReadKey(entry, keys) is not null);
 
         return isFound;
     }
+
+    /// <summary>The index at which each key was retired, unless a later entry registers a writer under its id.</summary>
+    public static Dictionary<uint, ulong> FindCommitted(RunRecord run, DiskKeys keys)
+    {
+        var committed = CommittedLog.Of(run);
+        var (retired, used) = (new Dictionary<uint, ulong>(), new Dictionary<uint, ulong>());
+        foreach (var image in run.Disks)
+        {
+            DiskWalk.Entries(image, new AuditNotes(), entry =>
+            {
+                if (ReadKey(entry, keys) is { } key && committed.IsCommitted(entry))
+                    retired[key] = Math.Max(entry.Index, retired.GetValueOrDefault(key));
+                foreach (var writer in OpenedEntries.EncryptionOf(entry, keys)?.Registrations ?? [])
+                    used[writer.KeyId] = Math.Max(entry.Index, used.GetValueOrDefault(writer.KeyId));
+            });
+        }
+
+        return retired.Where(key => used.GetValueOrDefault(key.Key) <= key.Value).ToDictionary();
+    }
+
+    private static uint? ReadKey(WalEntry entry, DiskKeys keys) =>
+        OpenedEntries.TryPlain(entry, keys, out var plain) && plain.StartsWith(RetireEntry)
+        && BinaryPrimitives.TryReadUInt32BigEndian(plain[RetireEntry.Length..], out var key)
+            ? key
+            : null;
 }

@@ -9,6 +9,7 @@ internal sealed class EndedKeys
 {
     private readonly HashSet<(string Node, uint KeyId)> _ended = [];
     private readonly Func<string, uint, bool> _isDropped = (_, _) => false;
+    private readonly Dictionary<uint, ulong> _retiredAt = [];
 
     /// <param name="run">Tells whether any key was to be ended.</param>
     /// <param name="keys">Tell which keys a node still has.</param>
@@ -17,6 +18,7 @@ internal sealed class EndedKeys
     {
         if (!Retirements.AreIn(run, keys))
             return;
+        _retiredAt = Retirements.FindCommitted(run, keys);
         _isDropped = (node, key) => run.Disks.Any(image => image.Node == node && !keys.IsListed(image, key));
         foreach (var node in states.GroupBy(state => state.Image.Node, StringComparer.Ordinal))
         {
@@ -28,6 +30,10 @@ internal sealed class EndedKeys
 
     /// <summary>Whether a node's registry may show rows of a key that is there no more.</summary>
     public bool Contains(string node, uint keyId) => _ended.Contains((node, keyId));
+
+    /// <summary>The index of a key's retirement, if a state includes that entry; otherwise null.</summary>
+    public ulong? FindRetirement(RegistryState state, uint keyId) =>
+        _retiredAt.TryGetValue(keyId, out var index) && index <= state.Index ? index : null;
 
     /// <summary>Whether a state lacks the rows of a key because it was ended. No state from before that need be left.</summary>
     public bool AreGone(RegistryState state, uint keyId) => _isDropped(state.Image.Node, keyId) && !state.Has(keyId);

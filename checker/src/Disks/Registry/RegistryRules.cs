@@ -32,7 +32,9 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
                         + $"{row.FirstSeen}");
             if (row.LastSeen == 0 && AnnouncedKeys.Contains(row.KeyId))
                 continue;
-            if (keys.Ring.Find(row.KeyId) is null && !keys.MayExist(row.KeyId) && !ended.Contains(state.Image.Node, row.KeyId))
+            if (ended.FindRetirement(state, row.KeyId) is { } retired)
+                Found(state, row, "registry-stray", $"still lists {Describe(row)}, which log entry {retired} retired");
+            else if (keys.Ring.Find(row.KeyId) is null && !keys.MayExist(row.KeyId) && !ended.Contains(state.Image.Node, row.KeyId))
                 Found(state, row, "registry-stray", $"lists node {row.FullNode:x16} under key {row.KeyId}, which no sidecar lists");
         }
     }

@@ -72,6 +72,22 @@ public sealed class RegistryRulesTests
         Assert.That(findings[0].Whereabouts(), Is.EqualTo("n1 final data/n1/fsm-snap/0000000000000009.fsm"));
     }
 
+    [TestCase(5UL, 9UL, 1u, ExpectedResult = false, TestName = "A state before a retirement may have the key's rows")]
+    [TestCase(6UL, 9UL, 1u, ExpectedResult = true, TestName = "A state at a retirement must lack the key's rows")]
+    [TestCase(9UL, 9UL, 1u, ExpectedResult = true, TestName = "A state after a retirement must lack the key's rows")]
+    [TestCase(9UL, 5UL, 1u, ExpectedResult = false, TestName = "An uncommitted retirement removes no rows")]
+    [TestCase(9UL, 9UL, 3u, ExpectedResult = false, TestName = "A retirement removes no rows of another key")]
+    public bool A_retirement_removes_rows_although_a_sidecar_lists_the_key(ulong index, ulong committed, uint key) =>
+        HasStray(Sketch.Node("n1", Retire(6, key)).CommittedTo(committed).WithSnapshot(index, Sketch.Writer(1, "n1")));
+
+    [Test]
+    public void A_key_id_that_is_used_again_after_its_retirement_may_have_rows()
+    {
+        var node = Sketch.Node("n1", Retire(6, 1), Sketch.Rotate(7, 1)).CommittedTo(9);
+
+        Assert.That(HasStray(node.WithSnapshot(9, Sketch.Writer(1, "n1"))), Is.False);
+    }
+
     [TestCase(4UL, false)]
     [TestCase(5UL, true)]
     [TestCase(6UL, false)]
@@ -142,6 +158,11 @@ public sealed class RegistryRulesTests
 
         Assert.That(notes.Said(), Is.Empty);
     }
+
+    private static ForgedEntry Retire(ulong index, uint key) =>
+        Sketch.Entry(index, ForgedCluster.Rotation(3, key, 1, [], Sketch.Node("n1")));
+
+    private static bool HasStray(ForgedNode node) => Check(node).Any(finding => finding.Kind == "registry-stray");
 
     private static Finding[] AtRest(RunRecord run) => [.. new RegistryChecker().Check(run with { PhasesReached = [Phase.Bootstrapped] }, CancellationToken.None).Findings];
 

@@ -68,6 +68,7 @@ internal static class DefectCatalogue
         new OldKeyDropped(),
         new RotationForgetsEpoch(),
         new WriterUnregistered(),
+        new RetirementReplaySkipped(),
         new KeysInLog(),
         new ValuesInLog(),
         new SpillFile(),
