@@ -17,7 +17,10 @@ internal static class Retirements
     {
         var isFound = KeyRetirement.IsIn(run.Timeline);
         foreach (var image in run.Disks.TakeWhile(_ => !isFound))
-            DiskWalk.Entries(image, new AuditNotes(), entry => isFound = isFound || ReadKey(entry, keys) is not null);
+        {
+            DiskWalk.Entries(image, new AuditNotes(), entry =>
+                isFound = isFound || (OpenedEntries.TryPlain(entry, keys, out var plain) && plain.StartsWith(RetireEntry)));
+        }
 
         return isFound;
     }

@@ -12,6 +12,8 @@ internal sealed class RetirementReplaySkipped() : Defect("retirement-replay-skip
 
     public override Detector FoundBy => new("power-loss-each-operation", "writer-registry");
 
+    public override IEnumerable<string> Wraps => [nameof(NodeSeams.Payloads)];
+
     public override NodeSeams Plant(NodeSeams seams) =>
         seams with { Payloads = (apply, cipher) => Wrap(seams.Payloads(apply, cipher), cipher) };
 
