@@ -27,6 +27,8 @@ public sealed class ReleasedStoresTests : IDisposable
     [TestCase("store-8ca28e62-invalid", 1)]
     [TestCase("store-d875bd25-valid", 0)]
     [TestCase("store-d875bd25-invalid", 1)]
+    [TestCase("store-8bf067f7-valid", 0)]
+    [TestCase("store-8bf067f7-invalid", 1)]
     public async Task A_released_run_keeps_its_verdict(string name, int code)
     {
         await UnpackAsync(name);
