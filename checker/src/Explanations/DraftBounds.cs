@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>How a drafted explanation is limited, from the narrowest to the widest.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum DraftBounds
 {
     /// <summary>By its trigger, that trigger's nodes, and the number of findings.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text;
 using Elastickv.Jepsen.Checker.Histories;
 
@@ -7,6 +8,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// What gives a bug a real chance to show, where its explanations have no trigger or a wider one. It excuses nothing,
 /// and only counts towards saying that the bug may be fixed.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record IssueTry
 {
     /// <summary>A regular expression for a completed operation: its type, function, value and error.</summary>

@@ -1,9 +1,11 @@
+using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>What a node's captured files must show for its stop to be a known one.</summary>
 [JsonConverter(typeof(KebabCaseEnum<StopProof>))]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum StopProof
 {
     /// <summary>Nothing: the stop leaves no trace on the disk.</summary>

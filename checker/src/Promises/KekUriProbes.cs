@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
 /// <summary>Trial starts with a <c>--kekUri</c> that must be refused before any call (spec §15.2).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class KekUriProbes
 {
     private const string Promise = "wrong-kek-uri-refused";

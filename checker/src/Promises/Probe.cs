@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Checker.Promises;
@@ -6,6 +7,7 @@ namespace Elastickv.Jepsen.Checker.Promises;
 /// <param name="Promise">The id of the promise.</param>
 /// <param name="Name">The situation. Timelines and verdicts store it, so it must not change.</param>
 /// <param name="Reason">A regular expression for the refusal that is due; null if the probe must succeed.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Probe(string Promise, string Name, string? Reason = null)
 {
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -11,6 +12,7 @@ namespace Elastickv.Jepsen.Checker.Promises;
 /// Checks the answer to every probe. It counts the right ones under the probe's name, which is the evidence in the
 /// table of promises. A feature that the build lacks does not affect the verdict.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ProbeChecker : IChecker
 {
     public const string Title = "probes";

@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Reflection;
 using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
 /// <summary>Every probe. A reason names the guard in few words, so that it survives most rewordings.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Probes
 {
     internal const string WrongKey = "KEK cannot unwrap", Unreadable = "parse sidecar|sidecar is not readable";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Causes.GoRuntime;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 namespace Elastickv.Jepsen.Checker.Resources;
 
 /// <summary>A goroutine or heap profile in the text that <c>net/http/pprof</c> serves for <c>debug=1</c>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GoProfile(string text)
 {
     private const int MaxStacks = 12;

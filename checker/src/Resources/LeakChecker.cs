@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Resources;
 
 /// <summary>Asks whether an idle node holds more after each cycle of the same work.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeakChecker : IChecker
 {
     public const string Title = "leaks";

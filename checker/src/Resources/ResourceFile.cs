@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Resources;
 
 /// <summary>The format of <c>resources.jsonl</c>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ResourceFile
 {
     public const string Name = "resources.jsonl";

@@ -1,9 +1,11 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Resources;
 
 /// <summary>A line of <c>resources.jsonl</c>: a sample of one node, or of the machine.</summary>
 /// <param name="Time">Nanoseconds since the start of the run.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ResourceSample(long Time)
 {
     public string? Node { get; init; }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -14,6 +15,7 @@ namespace Elastickv.Jepsen.Checker.Resources;
 /// </summary>
 /// <param name="requestOf">Describes the request of an invocation.</param>
 /// <param name="samples">The run's samples, for the load of the machine.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, ImmutableArray<ResourceSample> samples)
     : IChecker
 {

@@ -1,8 +1,11 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>The program on this machine that has the operator's <c>encryption</c> commands.</summary>
 /// <param name="Program">Its path.</param>
 /// <param name="IsSubcommand">Whether it is a node's binary, in which they follow the word <c>admin</c>.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AdminTool(string Program, bool IsSubcommand)
 {
     public const string Name = "elastickv-admin";

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using System.Text;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Checker.Resources;
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>Reads what a node uses. A reading that fails is null, and never an exception.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class NodeMeter
 {
     private const string GoroutineText = "goroutine?debug=1";

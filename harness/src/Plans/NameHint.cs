@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>Finds the name that a user has misspelt.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class NameHint
 {
     /// <summary>Returns "did you mean NAME?", or null if no known name is within two typing errors.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Runs;
@@ -6,6 +7,7 @@ namespace Elastickv.Jepsen.Harness.Runs;
 /// The election times that runs have measured on one build. A measurement takes up to two election timeouts, which
 /// later runs with the same settings can save.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ElectionTimes
 {
     /// <summary>One measurement may be far off, on a busy machine or by the node's own random timeout.</summary>

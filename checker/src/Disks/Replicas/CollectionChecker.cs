@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.States;
@@ -12,6 +13,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 /// Asks whether a collector of old versions has run, and has kept every live value and deletion. Each node
 /// collects on its own, so replicas may differ in all other versions below their retention marks.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CollectionChecker : IChecker
 {
     public const string Title = "collection";

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
@@ -10,6 +11,7 @@ namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 /// <summary>
 /// Edits rows and snapshots in an image and renews the checksums, so that only encryption can notice.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class DiskEdits
 {
     /// <summary>

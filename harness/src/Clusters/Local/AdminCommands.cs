@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>Runs the operator's commands on this machine, so that they work with every driver.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class AdminCommands
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);

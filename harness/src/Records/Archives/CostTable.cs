@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Records.Costs;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
 /// <summary>The table <c>costs</c>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class CostTable
 {
     /// <exception cref="ArchiveException">The archive cannot be used.</exception>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -5,6 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 
 /// <summary>The outcome of a stored run, with its recorded <c>--accept-known</c> and its comparison.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class StoredOutcome
 {
     /// <summary>Null if the run has no verdict.</summary>

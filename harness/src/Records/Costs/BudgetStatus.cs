@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Harness.Records.Costs;
 
 /// <summary>Where the confidence interval of a ratio lies, from the best case to the worst.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum BudgetStatus
 {
     /// <summary>All of it is within the budget.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -8,6 +9,7 @@ namespace Elastickv.Jepsen.Harness.Records.Costs;
 /// <summary><c>cost.json</c>: what encryption, or a change, costs.</summary>
 /// <param name="Baseline">What the ratios are relative to: <see cref="Clear"/> or <c>base</c>.</param>
 /// <param name="Candidate">What is measured: <c>encrypted</c> or <c>change</c>.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CostReport(string Baseline, string Candidate, DateTimeOffset Started)
 {
     public const string FileName = "cost.json";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Plans;
 
@@ -8,6 +9,7 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 /// An area that a bug breaks throughout: a kind of plan, and the checkers whose violations prove nothing new there.
 /// A run must meet every condition that is given.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Quarantine
 {
     /// <summary>The checkers that are about neither consistency nor availability.</summary>

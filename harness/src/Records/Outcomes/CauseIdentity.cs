@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -5,6 +6,7 @@ namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 /// <summary>Says whether two runs show the same cause, and which cause of a run a command is about.</summary>
 /// <param name="Mechanism">As in <c>verdict.json</c>.</param>
 /// <param name="Signature">Null in old verdicts, where the mechanism must do.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CauseIdentity(string Mechanism, string? Signature)
 {
     /// <summary>Whether a known issue covers it.</summary>

@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
 /// <summary>What a comparison with a base build says about the violations of a run.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ComparisonResult
 {
     NotCompared,

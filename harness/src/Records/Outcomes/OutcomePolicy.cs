@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -7,6 +8,7 @@ namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 /// The one rule that leads from the checkers' results to the exit code of a run. It uses only what
 /// <c>verdict.json</c> holds, so a stored run or campaign gets the same outcome again.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OutcomePolicy
 {
     internal const string FaultAvoided = "fault-avoided";

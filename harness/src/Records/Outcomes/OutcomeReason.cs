@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
 /// <summary>Why a run has its exit code.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum OutcomeReason
 {
     /// <summary>Valid: every check passed.</summary>

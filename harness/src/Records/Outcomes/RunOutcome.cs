@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
 /// <summary>What a run means to its user, as <see cref="OutcomePolicy"/> decides it.</summary>
 /// <param name="Reason">Why. It determines the verdict.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunOutcome(OutcomeReason Reason)
 {
     /// <summary>The violations that no known issue covers.</summary>

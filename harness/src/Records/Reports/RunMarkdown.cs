@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -7,6 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>A run as Markdown for the page of a CI job: what is new first, and known issues folded.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class RunMarkdown
 {
     private const int MaxItems = 10;

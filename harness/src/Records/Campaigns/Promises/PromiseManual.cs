@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 /// <summary>The catalogue of promises as the manual shows it.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PromiseManual
 {
     /// <summary>The part of the page from this line on is generated.</summary>

@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 /// <summary>Tests the table of promises itself: a promise's planted defect must turn its row red.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PromiseSensitivity
 {
     /// <summary>The ids of the promises that name this defect, but that its run would not report as broken.</summary>

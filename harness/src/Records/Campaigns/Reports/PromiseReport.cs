@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using System.Net;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
@@ -8,6 +9,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 /// <summary>A campaign's table of promises as a page, Markdown, JSON and one line.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PromiseReport
 {
     public const string PageName = "promises.html";
