@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
@@ -49,6 +50,19 @@ public sealed record RunSubject(string Driver, string Node) : EventData
 
     /// <summary>The version of the suite; null in old runs.</summary>
     public string? Suite { get; init; }
+
+    /// <summary>Whether Go built the node from a checkout with uncommitted changes.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IsModified { get; init; }
+
+    /// <summary>The build on which a replayed plan was recorded, if it is not this one.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal RunSubject? RecordedOn { get; init; }
+
+    /// <summary>All values of <c>--known-issues</c>.</summary>
+    internal ImmutableArray<string> Lists => KnownIssues is null ? [] : [KnownIssues, .. MoreKnownIssues];
 
     /// <summary>The subject of a run of any version; null if the run did not record one.</summary>
     public static RunSubject? In(IReadOnlyCollection<RunEvent> timeline) =>

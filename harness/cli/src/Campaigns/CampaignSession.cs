@@ -1,12 +1,14 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Cli.Archives;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
@@ -45,6 +47,9 @@ internal static class CampaignSession
         var campaign = await PrepareAsync(order, output);
         if (campaign.FillsBudget)
             campaign = campaign with { Runs = await EarlierNights.SortAsync(order, output, signals.Stop) };
+        campaign = campaign with { Tested = await DescribeAsync(order, folder, signals.Stop) };
+        SubjectFile.Write(folder, campaign.Tested);
+        await output.WriteLineAsync(Subjects.Announce(campaign.Tested));
         var shared = CampaignIdentity.SharedByShards(order, identity);
         ShardFile.Write(folder, campaign, order.Shard, shared);
         signals.Answer = again => output.WriteLine(again ? "Aborting." : Stopping);
@@ -72,6 +77,16 @@ internal static class CampaignSession
             ShardFile.KeepVerdict(folder, judged.Folder);
             return judged;
         }
+    }
+
+    private static async Task<Provenance> DescribeAsync(
+        CampaignOrder order, CampaignFolder folder, CancellationToken stop)
+    {
+        var subjects = await Task.WhenAll(
+            order.Subjects.Select(subject => Subjects.InspectAsync(subject.Recorded, engine: null, stop)));
+        var defect = order.Campaign.Runs.FirstOrDefault()?.Plan.Settings.Defect;
+        return new Provenance(
+            [.. subjects.Select(subject => subject with { Defect = defect })], new RunFolder(folder.Root).TimeInName);
     }
 
     private static async Task AnnounceAsync(CampaignOrder order, CampaignFolder folder, Journal<CampaignEntry> journal, TextWriter output)

@@ -10,28 +10,36 @@ internal static class NodeCommit
     private const int HashLength = 40;
     private const int BufferSize = 1 << 20;
 
-    private static readonly byte[] GoStamp = Encoding.ASCII.GetBytes("vcs.revision=");
-
     /// <summary>Null where it is not known.</summary>
     public static string? OfImage(string image) => image == DockerClusterOptions.DefaultImage ? Own : null;
 
     /// <summary>Null where it is not known.</summary>
-    public static string? OfBinary(string path) => path == NodeBinary.Default ? Own : File.Exists(path) ? Stamp(path) : null;
+    public static string? OfBinary(string path) =>
+        path == NodeBinary.Default ? Own
+        : ReadAfter(path, "vcs.revision="u8, HashLength) is { } text && text.All(char.IsAsciiHexDigitLower) ? text
+        : null;
+
+    public static bool IsModified(string path) => ReadAfter(path, "\tvcs.modified="u8, "true".Length) == "true";
+
+    public static string? OfLabels(IReadOnlyDictionary<string, string> labels) =>
+        labels.GetValueOrDefault("org.opencontainers.image.revision") is { Length: > 0 } commit ? commit : null;
 
     private static string? Own => typeof(NodeCommit).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion.Split('+', 2) is [_, var commit] ? commit : null;
 
-    private static string? Stamp(string path)
+    private static string? ReadAfter(string path, ReadOnlySpan<byte> stamp, int length)
     {
+        if (!File.Exists(path))
+            return null;
         using var file = File.OpenRead(path);
         var (buffer, kept) = (new byte[BufferSize], 0);
         while (file.Read(buffer, kept, buffer.Length - kept) is > 0 and var read)
         {
             var filled = buffer.AsSpan(0, kept + read);
-            var hash = filled.IndexOf(GoStamp) + GoStamp.Length;
-            if (hash >= GoStamp.Length && hash + HashLength <= filled.Length)
-                return Encoding.ASCII.GetString(filled.Slice(hash, HashLength)) is var text && text.All(char.IsAsciiHexDigitLower) ? text : null;
+            var value = filled.IndexOf(stamp) + stamp.Length;
+            if (value >= stamp.Length && value + length <= filled.Length)
+                return Encoding.ASCII.GetString(filled.Slice(value, length));
             // It may stand across two reads.
-            kept = Math.Min(filled.Length, GoStamp.Length + HashLength);
+            kept = Math.Min(filled.Length, stamp.Length + length);
             filled[^kept..].CopyTo(buffer);
         }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -27,6 +28,9 @@ public sealed record Campaign(string Name, bool IsComplete, ImmutableArray<Campa
 
     /// <summary>What may stay untested without making the verdict unknown.</summary>
     public Waivers Waivers { get; init; } = Waivers.None;
+
+    /// <summary>The build, the suite and the date that its reports name.</summary>
+    internal Provenance Tested { get; init; } = Provenance.Unrecorded;
 
     /// <summary>What is known to be wrong with the nodes.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];

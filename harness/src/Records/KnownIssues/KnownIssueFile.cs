@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
@@ -14,7 +15,7 @@ public static class KnownIssueFile
     public const string Name = "known-issues.json";
 
     /// <summary>The name of the list that is shipped with the suite: the bugs of elastickv d9a031d.</summary>
-    public const string Shipped = "elastickv";
+    public const string Shipped = Provenance.ShippedList;
 
     /// <summary>The field that holds the list in a file that is an object, so that it can name its schema.</summary>
     public const string ListField = "issues";

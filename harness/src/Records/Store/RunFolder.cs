@@ -16,10 +16,13 @@ public sealed record RunFolder(string Root)
     public string Label => string.Join('/', Target.Split(Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries).TakeLast(2));
 
     /// <summary>When the run began, to the millisecond: what its folder says, or else the age of its plan.</summary>
-    public DateTimeOffset Started => DateTimeOffset.TryParseExact(
+    public DateTimeOffset Started => TimeInName ?? new DateTimeOffset(File.GetLastWriteTimeUtc(Plan));
+
+    /// <summary>Null if the folder was renamed.</summary>
+    internal DateTimeOffset? TimeInName => DateTimeOffset.TryParseExact(
         Path.GetFileName(Target).Split('-')[0], TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
         ? time
-        : new DateTimeOffset(File.GetLastWriteTimeUtc(Plan));
+        : null;
 
     /// <summary>The folder itself, where <see cref="Root"/> is a link to it.</summary>
     public string Target =>

@@ -29,7 +29,11 @@ public static class CampaignMerge
         }
 
         RequireOneCampaign(shards);
-        var campaign = Combine([.. shards.Select(shard => shard.Result.Campaign)]);
+        var campaign = Combine([.. shards.Select(shard => shard.Result.Campaign)]) with
+        {
+            Tested = shards.Select(shard => SubjectFile.Read(shard.Folder))
+                .MinBy(tested => tested.Started ?? DateTimeOffset.MaxValue)!,
+        };
         var outcomes = shards
             .SelectMany(shard => shard.Result.Outcomes.Select(outcome => outcome with { Shard = shard.Origin.Shard }))
             .GroupBy(Attempt)

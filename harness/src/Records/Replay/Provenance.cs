@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
+namespace Elastickv.Jepsen.Harness.Records.Replay;
+
+/// <summary>What a run or campaign tested, with what, and when. All its text is plain: reports escape it.</summary>
+/// <param name="Subjects">One for each driver; empty if an old result does not say.</param>
+internal sealed record Provenance(ImmutableArray<RunSubject> Subjects, DateTimeOffset? Started)
+{
+    /// <summary>The value of <c>--known-issues</c> for the list that comes with the suite.</summary>
+    public const string ShippedList = "elastickv";
+
+    private const string Missing = "not recorded";
+
+    public static Provenance Unrecorded { get; } = new([], null);
+
+    public bool IsReference => Subjects.Any(subject => !subject.IsNamed);
+
+    /// <summary>The build in a few words, to stand beside the verdict.</summary>
+    public string Build => Join(Name) ?? "an unrecorded build";
+
+    /// <summary>Says that the user has probably tested the wrong node; null if nothing suggests that.</summary>
+    public string? Warning => Subjects.Any(subject => !subject.IsNamed && subject.Lists.Contains(ShippedList))
+        ? "elastickv's known issues were applied to the reference node. Did you forget --node-binary or --image?"
+        : null;
+
+    public IEnumerable<(string Label, string Value)> Facts
+    {
+        get
+        {
+            (string Label, string? Value)[] facts =
+            [
+                ("Binary", Join(subject => subject.Driver == RunSubject.DockerDriver ? null : subject.Node)),
+                ("Image", Join(subject => subject.Driver == RunSubject.DockerDriver ? subject.Node : null)),
+                ("Digest", Join(subject => subject.Digest) ?? Missing),
+                ("Commit", Join(subject => DescribeCommit(subject, int.MaxValue)) ?? Missing),
+                ("Upgraded from", Join(subject => subject.Previous)),
+                ("Planted defects", Join(subject => subject.Defect)),
+                ("Known issues", Join(DescribeLists) ?? Missing),
+                ("Suite", Join(subject => subject.Suite) ?? Missing),
+                ("Date", Started?.UtcDateTime.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture)),
+            ];
+            return facts.Where(fact => fact.Value is not null).Select(fact => (fact.Label, fact.Value!));
+        }
+    }
+
+    public static string Name(RunSubject subject)
+    {
+        if (!subject.IsNamed)
+            return "the reference node (not elastickv)";
+        var name = subject.Driver == RunSubject.DockerDriver ? subject.Node : Path.GetFileName(subject.Node);
+        string?[] details =
+        [
+            DescribeCommit(subject, 8) is { } commit ? $"commit {commit}" : null,
+            subject.Digest is { } digest ? Head(digest, "sha256:".Length + 12) : null,
+        ];
+        var text = string.Join(", ", details.OfType<string>());
+        return $"{(name.Length > 0 ? name : "a build")}{(text.Length > 0 ? $" ({text})" : "")}";
+    }
+
+    private static string? DescribeCommit(RunSubject subject, int digits) => subject.Commit is { } commit
+        ? (commit.All(char.IsAsciiHexDigit) ? Head(commit, digits) : commit)
+            + (subject.IsModified ? " with local changes" : "")
+        : null;
+
+    private static string? DescribeLists(RunSubject subject)
+    {
+        if (subject.Lists.IsEmpty)
+            return subject is { Suite: not null, Node.Length: > 0 } ? "none" : null;
+        var lists = string.Join(", ", subject.Lists.Select(list => list == ShippedList ? "the shipped list" : list));
+        var dropped = string.Join(", ", subject.DroppedKnownIssues);
+        return $"{lists}{(dropped.Length > 0 ? $", without {dropped}" : "")}"
+            + (subject.AcceptsKnown ? " (accepted)" : " (not accepted)");
+    }
+
+    private static string Head(string text, int length) => text[..Math.Min(length, text.Length)];
+
+    private string? Join(Func<RunSubject, string?> describe)
+    {
+        var values = Subjects.Select(describe).Where(text => text is { Length: > 0 }).Distinct(StringComparer.Ordinal);
+        return string.Join("; ", values) is { Length: > 0 } joined ? joined : null;
+    }
+}
