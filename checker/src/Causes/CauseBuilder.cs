@@ -65,7 +65,7 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
     };
 
     private static string[] SplitSignature(Clue clue) =>
-        (IsStop(clue) || clue.Finding.Kind == "step-refused"
+        (IsStop(clue) || clue.Finding.Kind == RunKinds.StepRefused
             ? ErrorSignature.AddPlaceholders(clue.Signature, clue.Finding.Message)
             : clue.Signature).Split(": ", 2);
 

@@ -90,7 +90,7 @@ public static class CauseFinder
             clue.IsViolation && clue.Finding is { File: null, Key: null, Variant: null, Operations.IsEmpty: true }))
         {
             var detail = clues.Find(other =>
-                other.IsViolation && other.Checker == summary.Checker && (summary.Finding.Kind == "not-consistent"
+                other.IsViolation && other.Checker == summary.Checker && (summary.Finding.Kind == HistoryKinds.NotConsistent
                 ? other.Finding.Kind != summary.Finding.Kind
                 : other.Finding.Kind == summary.Finding.Kind && other.Node == summary.Node && other.Finding.File is not null));
             if (detail is not null)

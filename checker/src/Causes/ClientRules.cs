@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Causes;
 
@@ -39,7 +40,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
 
     /// <summary>A write that is repeated, lost or applied against its reply is wrong whichever node is asked.</summary>
     private static bool IsWrongRead(Clue clue) =>
-        MechanismCatalogue.Rank(clue.Mechanism) > MechanismCatalogue.Rank(MechanismCatalogue.Of("lost-write"));
+        MechanismCatalogue.Rank(clue.Mechanism) > MechanismCatalogue.Rank(MechanismCatalogue.Of(HistoryKinds.LostWrite));
 
     /// <summary>Plain registers, which both the register checkers and the disk checks read.</summary>
     private static bool IsOfRegisters(Clue clue) => clue.Checker is "linearizable" or "durable" || clue.Finding.Capture is not null;
@@ -155,7 +156,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         }
 
         // A disk is compared with the last read of its key, so a stale read makes a correct row look outdated.
-        foreach (var clue in Open().Where(clue => clue.Finding.Kind == "stale-value" && clue.Operations.Any(IsDeposedRead)))
+        foreach (var clue in Open().Where(clue => clue.Finding.Kind == ReplicaKinds.StaleValue && clue.Operations.Any(IsDeposedRead)))
             clue.SumUp(proof ?? stale[0].Clue);
 
         bool IsDeposedRead(Operation operation) =>

@@ -185,7 +185,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
 
     /// <summary>A node without keys differs from the others, and as their leader it gives them entries that they cannot open.</summary>
     private static bool SpreadsToOtherNodes(Clue clue) =>
-        clue.Mechanism.Scope == MechanismScope.Replicas || clue.Finding.Kind == "sidecar-differs" || clue.Signature == Signatures.ClearLog
+        clue.Mechanism.Scope == MechanismScope.Replicas || clue.Finding.Kind == KeyStateKinds.SidecarDiffers || clue.Signature == Signatures.ClearLog
         || IsAboutEnvelopes(clue) || (clue.Mechanism.Name == MechanismCatalogue.KeepsFailing && IsAboutMissingKeys(clue.Finding));
 
     /// <summary>

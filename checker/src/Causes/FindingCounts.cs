@@ -12,7 +12,7 @@ internal static class FindingCounts
            where result.Verdict == Verdict.Invalid
            from item in Weigh(result)
            let signature = Signatures.Of(MechanismCatalogue.Of(item.Like.Kind), item.Like)
-           let keys = item.Like.Kind == "canary-leak" ? FindingCount.Generalize(item.Like.Key) : null
+           let keys = item.Like.Kind == ExposureKinds.CanaryLeak ? FindingCount.Generalize(item.Like.Key) : null
            group item.Count by new FindingCount(signature, result.Checker, keys, 0) into same
            select same.Key with { Count = same.Sum() },
     ];

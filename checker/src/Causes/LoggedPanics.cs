@@ -12,8 +12,6 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// </summary>
 internal static class LoggedPanics
 {
-    public const string RecoveredKind = "panic-recovered";
-
     /// <summary>Returns each different panic once for each node, unless a fault allowed it.</summary>
     public static IEnumerable<Finding> Find(RunRecord run, ImmutableArray<NodeStop> stops)
     {
@@ -28,7 +26,7 @@ internal static class LoggedPanics
             where !HadDiskFault(run, node, report.Place.Time ?? 0, error)
             select report.Place with
             {
-                Kind = error.IsRecovered ? RecoveredKind : "died",
+                Kind = error.IsRecovered ? RunKinds.PanicRecovered : RunKinds.Died,
                 Message = $"The log of {node} shows a {(error.IsRecovered ? "recovered panic" : "crash")}: {error.ShortText}",
                 Variant = error.Signature,
                 Frames = error.Frames,

@@ -46,7 +46,7 @@ internal static class LostAppends
         (operation.Value.Items ?? []).Where(step => step.Count == 3);
 
     private static Finding Describe(Operation append, string key, Operation read) =>
-        new("lost-write", $"key {key}: the append acknowledged in #{append.Index} is lost: the last read, #{read.Index}, lacks it.")
+        new(HistoryKinds.LostWrite, $"key {key}: the append acknowledged in #{append.Index} is lost: the last read, #{read.Index}, lacks it.")
         {
             Key = key,
             Variant = FunctionName.Append,

@@ -8,8 +8,6 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// <summary>What the nodes' logs at the end of a run say about crashes, halts and snapshots.</summary>
 internal sealed class NodeLogs(RunRecord run)
 {
-    public const string HaltKind = "halted";
-
     /// <summary>One halt is logged by several layers within this many nanoseconds.</summary>
     private const long Burst = 2_000_000_000;
 
@@ -71,5 +69,5 @@ internal sealed class NodeLogs(RunRecord run)
         where image.Node == node && image.Label is CaptureLabel.Final or CaptureLabel.LeftBehind
         from file in image.Files
         where Places.Of(file.Path) == Place.NodeLog
-        select (new NodeLog(node, file, run.Timeline), new Finding(HaltKind, "") { Node = node, Capture = image.Label, File = file.Path });
+        select (new NodeLog(node, file, run.Timeline), new Finding(RunKinds.Halted, "") { Node = node, Capture = image.Label, File = file.Path });
 }

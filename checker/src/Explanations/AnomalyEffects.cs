@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 

@@ -41,11 +41,12 @@ internal static class ExcusedWorkloads
 
         ImmutableArray<Finding> findings =
         [
-            .. untested.Select(item => new Finding("mostly-excused", $"Not tested: {item.Name}: {item.Why}.")
+            .. untested.Select(item => new Finding(CoverageKinds.MostlyExcused, $"Not tested: {item.Name}: {item.Why}.")
             {
                 IsDoubt = true,
                 Subject = item.Name,
                 Issue = item.Issue,
+                Node = item.StoppedNode,
             }),
         ];
         var result = new CheckResult(Name, Verdict.Unknown, findings, ImmutableSortedDictionary<string, long>.Empty);

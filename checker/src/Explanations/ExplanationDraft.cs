@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -55,7 +54,7 @@ public static class ExplanationDraft
         // Disk checkers list different samples of the same damage, so each may also have what another has listed. But
         // an anomaly on a disk must not excuse those that clients see.
         var isAnomaly = MechanismCatalogue.All.Any(mechanism =>
-            mechanism.Scope == MechanismScope.Key && mechanism.Name == part.Signature.Split(':')[0]);
+            mechanism.Scope == MechanismScope.Key && mechanism.Name == part.Mechanism);
         var checker = (isAnomaly || timed.Count > 0) && seen.TrueForAll(one => one.Part.Checker == part.Checker)
             ? part.Checker
             : null;

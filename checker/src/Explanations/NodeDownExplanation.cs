@@ -62,7 +62,8 @@ public sealed record NodeDownExplanation : IssueExplanation
         if (holds is null)
         {
             var why = $"it looks like {context.Issue.Id}, but no capture shows whether {condition}";
-            context.Evidence.NotTested.Add(new Untested(UntestedReason.NotReached, $"the stop of {node.Node}", why));
+            context.Evidence.NotTested.Add(
+                new Untested(UntestedReason.NotReached, $"the stop of {node.Node}", why) { StoppedNode = node.Node });
         }
 
         return holds != false;

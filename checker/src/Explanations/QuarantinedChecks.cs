@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -18,9 +17,9 @@ internal static class QuarantinedChecks
 
         // A key whose only write was lost leaves no row, which a disk checker can only suspect.
         var id = context.Issue.Id;
-        result = Attribute(result, id, doubt => doubt is { Kind: "part-missing", Key: not null });
+        result = Attribute(result, id, doubt => doubt.Is(EvidenceKinds.PartMissing) && doubt.Key is not null);
         var violations = result.Violations.ToLookup(finding =>
-            CanCover(context.Evidence.MechanismOf(finding))
+            KindCatalogue.Of(finding.Kind).CanBeQuarantined
             && !context.Evidence.OperationsOf(finding).Any(reply => DecryptionFailures.IsOne(reply.Error)));
         var (covered, left) = (violations[true].ToList(), violations[false].ToList());
         if (left.Count > 0)
@@ -31,7 +30,7 @@ internal static class QuarantinedChecks
         context.Explained.AddRange(covered);
         context.Count(covered.Count, covered.Count + left.Count, $"findings of {result.Checker} by quarantine");
         var why = $"it found violations, and known issue {id} spoils it in this kind of plan";
-        var doubt = new Finding("quarantined", $"Not tested: {result.Checker}: {why}.")
+        var doubt = new Finding(CoverageKinds.Quarantined, $"Not tested: {result.Checker}: {why}.")
         {
             IsDoubt = true,
             Subject = result.Checker,
@@ -42,7 +41,8 @@ internal static class QuarantinedChecks
         var gaps = result.NotTested
             .Select(gap => gap.Reason == UntestedReason.NotReached ? gap with { Issue = id } : gap)
             .Append(new Untested(UntestedReason.Quarantined, result.Checker, why) { Issue = id });
-        var doubts = Attribute(result, id, other => other.Kind == "not-reached").Findings.Where(other => other.IsDoubt);
+        var doubts =
+            Attribute(result, id, other => other.Kind == CoverageKinds.NotReached).Findings.Where(other => other.IsDoubt);
         return result with
         {
             Verdict = left.Count > 0 ? Verdict.Invalid : Verdict.Unknown,
@@ -63,14 +63,4 @@ internal static class QuarantinedChecks
     {
         Findings = [.. result.Findings.Select(one => one.IsDoubt && follows(one) ? one with { Issue = issue } : one)],
     };
-
-    /// <summary>
-    /// Lists what may be covered, so that cleartext, nonces, keys, stops and any future kind of finding still decide,
-    /// whichever checker reports them.
-    /// </summary>
-    private static bool CanCover(Mechanism mechanism) =>
-        mechanism.Scope is MechanismScope.Key or MechanismScope.Replicas or MechanismScope.Service
-        || mechanism.Name is MechanismCatalogue.KeepsFailing or "log-not-applied" or "row-not-logged"
-            or "dequeued-twice" or "incompatible-reads" or "not-empty"
-            or "redis-incompatible" or "dynamodb-incompatible" or "s3-incompatible" or "sqs-incompatible";
 }

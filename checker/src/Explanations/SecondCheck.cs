@@ -115,7 +115,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
             context.Explained.AddRange(before.Violations.Where(finding => !left.Contains(Identify(finding))));
             results[place] = after;
 
-            bool IsNewDoubt(Finding finding) => finding.Kind is "checker-failed" or "malformed-history";
+            bool IsNewDoubt(Finding finding) => finding.Is(EvidenceKinds.CheckerFailed, HistoryKinds.MalformedHistory);
         }
     }
 

@@ -50,7 +50,8 @@ public sealed class ProbeChecker : IChecker
                 var why = $"{probe.Name}: {answer.Answer}";
                 untested.Add(new Untested(UntestedReason.NotReached, probe.Promise, why));
                 findings.Add(
-                    new("probe-not-reached", $"Not tested: {why}.") { IsDoubt = true, Subject = probe.Promise });
+                    new(CoverageKinds.ProbeNotReached,
+                        $"Not tested: {why}.") { IsDoubt = true, Subject = probe.Promise });
             }
             else if (FindViolation(probe, answer, node) is { } violation)
             {

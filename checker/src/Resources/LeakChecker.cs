@@ -40,7 +40,8 @@ public sealed class LeakChecker : IChecker
                     + $"{LeakRule.MinCheckpoints} are needed"
                     + (rule.Profile is not null && series.Count == 0 ? "; it served no profile" : "");
                 untested.Add(new Untested(UntestedReason.NotReached, Title, why));
-                findings.Add(new Finding("too-few-checkpoints", $"{why}.") { IsDoubt = true, Subject = Title });
+                findings.Add(new Finding(
+                    ResourceKinds.TooFewCheckpoints, $"{why}.") { IsDoubt = true, Subject = Title });
             }
         }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Resources;
 
@@ -14,21 +15,24 @@ internal sealed record LeakRule(string Kind, string Name, long MinGrowth, Func<R
     public const int MinCheckpoints = 6;
     private const long MiB = 1 << 20;
 
-    public static LeakRule Heap { get; } = new("memory-leak", "live heap", MiB, at => at.Use.HeapBytes - at.CacheBytes)
+    public static LeakRule Heap { get; } = new(
+        ResourceKinds.MemoryLeak, "live heap", MiB, at => at.Use.HeapBytes - at.CacheBytes)
     {
         Profile = "heap",
         Stacks = at => at.HeapStacks,
     };
 
-    public static LeakRule Goroutines { get; } = new("goroutine-leak", "goroutines", 2, at => at.Use.Goroutines)
+    public static LeakRule Goroutines { get; } = new(
+        ResourceKinds.GoroutineLeak, "goroutines", 2, at => at.Use.Goroutines)
     {
         Profile = "goroutine",
         Stacks = at => at.GoroutineStacks,
     };
 
-    public static LeakRule Descriptors { get; } = new("descriptor-leak", "descriptors", 3, at => at.Use.Descriptors);
+    public static LeakRule Descriptors { get; } = new(
+        ResourceKinds.DescriptorLeak, "descriptors", 3, at => at.Use.Descriptors);
 
-    public static LeakRule Threads { get; } = new("thread-leak", "threads", 4, at => at.Use.Threads);
+    public static LeakRule Threads { get; } = new(ResourceKinds.ThreadLeak, "threads", 4, at => at.Use.Threads);
 
     /// <summary>Resident memory and disk use are left out: on a correct node both grow for over 40 minutes.</summary>
     public static ImmutableArray<LeakRule> All { get; } = [Heap, Goroutines, Descriptors, Threads];

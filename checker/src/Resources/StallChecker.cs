@@ -129,7 +129,7 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
             CultureInfo.InvariantCulture,
             $"No write was acknowledged for {gap.Length / 1e9:0.0} s at {step.Name}, without a fault or an election. "
             + $"The longest gap in quiet time was {quiet / Millisecond} ms.");
-        return new Finding("writes-stalled", message)
+        return new Finding(ResourceKinds.WritesStalled, message)
         {
             Time = Math.Max(gap.Begin, step.Begin),
             Variant = step.Name,

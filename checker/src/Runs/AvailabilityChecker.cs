@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -153,7 +152,7 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
             .GroupBy(failure => ErrorSignature.Of(failure.Completion.Error!), StringComparer.Ordinal)
             .MaxBy(same => same.Count())!;
         var first = usual.First().Completion;
-        return new Finding(MechanismCatalogue.Unavailable, $"{FormattableString.Invariant(what)}, with: {first.Error}")
+        return new Finding(RunKinds.Unavailable, $"{FormattableString.Invariant(what)}, with: {first.Error}")
         {
             Node = first.Node,
             Variant = usual.Key,

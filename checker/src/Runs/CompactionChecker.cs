@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
@@ -61,7 +60,7 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
         var newest = replica.Snapshot == 0 ? "it has no snapshot" : $"its newest snapshot is of entry {replica.Snapshot}";
         var message = $"{happened.Nodes[0]} has applied entry {replica.Applied}{replica.InGroup}, but {newest}, "
             + $"although it was told to take one every {snapshotCount} entries.";
-        return new Finding(MechanismCatalogue.LogNotTruncated, message)
+        return new Finding(ResourceKinds.LogNotTruncated, message)
         {
             Node = happened.Nodes[0],
             Time = happened.Time,
@@ -78,7 +77,7 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
         if (obsolete <= SpareSegments)
             return null;
         var message = $"{image.Node} keeps {obsolete} log segments from before its oldest snapshot, which is of entry {oldest}.";
-        return new Finding(MechanismCatalogue.LogNotTruncated, message)
+        return new Finding(ResourceKinds.LogNotTruncated, message)
         {
             Node = image.Node,
             Capture = image.Label,

@@ -64,16 +64,17 @@ public sealed class CoverageChecker : IChecker
         happened.Kind == RunEventKind.Unseen || happened is { Kind: RunEventKind.Note, Name: RunNote.CaptureGivenUp or RunNote.CaptureIncomplete };
 
     private static Finding Doubt(RunEvent unseen) =>
-        new("not-captured", $"Not captured: {unseen.Detail}.") { Node = unseen.Nodes.FirstOrDefault(), IsDoubt = true };
+        new(EvidenceKinds.NotCaptured,
+            $"Not captured: {unseen.Detail}.") { Node = unseen.Nodes.FirstOrDefault(), IsDoubt = true };
 
     private static Finding? Stopped(RunEvent happened) => happened switch
     {
         { Kind: RunEventKind.Note, Name: RunNote.CutShort } =>
-            new Finding("cut-short", string.Create(CultureInfo.InvariantCulture, $"The user stopped the run after {happened.Time / 1e9:0.0} s, before its plan had finished.")) { IsDoubt = true },
+            new Finding(CoverageKinds.CutShort, string.Create(CultureInfo.InvariantCulture, $"The user stopped the run after {happened.Time / 1e9:0.0} s, before its plan had finished.")) { IsDoubt = true },
         { Kind: RunEventKind.Note, Name: RunNote.Abandoned } =>
-            new Finding("abandoned", string.Create(CultureInfo.InvariantCulture, $"The user aborted the run after {happened.Time / 1e9:0.0} s, so its disks were not captured.")) { IsDoubt = true },
+            new Finding(CoverageKinds.Abandoned, string.Create(CultureInfo.InvariantCulture, $"The user aborted the run after {happened.Time / 1e9:0.0} s, so its disks were not captured.")) { IsDoubt = true },
         { Data: PlanStuck stuck } =>
-            new Finding(PlanStuck.Name, $"The rest of the plan was abandoned: {stuck.Describe()}.")
+            new Finding(CoverageKinds.PlanStuck, $"The rest of the plan was abandoned: {stuck.Describe()}.")
             {
                 IsDoubt = true,
                 Time = happened.Time,
@@ -89,13 +90,13 @@ public sealed class CoverageChecker : IChecker
                where capture.Kind == RunEventKind.Capture
                from node in capture.Nodes
                where !there.Contains((node, capture.Name))
-               select new Finding("capture-lost", $"Capture {capture.Name} of {node} is missing from the stored run: restore it, or check a complete run.") { Node = node, IsDoubt = true };
+               select new Finding(EvidenceKinds.CaptureLost, $"Capture {capture.Name} of {node} is missing from the stored run: restore it, or check a complete run.") { Node = node, IsDoubt = true };
     }
 
     /// <summary>What a plan promises and a run does not do, nobody has tested.</summary>
     private static IEnumerable<Finding> Dropped(RunRecord run) => run.Timeline
         .Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.FaultDropped })
-        .Select(note => new Finding("fault-dropped", $"A planned fault was not injected: {note.Detail}.") { Node = note.Nodes.FirstOrDefault(), IsDoubt = true });
+        .Select(note => new Finding(CoverageKinds.FaultDropped, $"A planned fault was not injected: {note.Detail}.") { Node = note.Nodes.FirstOrDefault(), IsDoubt = true });
 
     private static string KindOf(RunEvent note) => (note.Data as FaultSkipped)?.Fault ?? "fault";
 }

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -30,7 +29,7 @@ internal static partial class DecryptionFailures
             group reply by (reply.Node, Error: error) into same
             let message = $"decryption failed for {same.Count()} of the requests through {same.Key.Node}, although no "
                 + $"damaged disk served them, with: {same.First().Error}"
-            select new Finding(MechanismCatalogue.KeepsFailing, message)
+            select new Finding(RunKinds.KeepsFailing, message)
             {
                 Node = same.Key.Node,
                 Variant = same.Key.Error,

@@ -17,7 +17,7 @@ public sealed class DurabilityChecker : IChecker
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         if (FinalReadsBegin(run) is not { } from)
-            return Unknown(new Finding("no-final-reads",
+            return Unknown(new Finding(CoverageKinds.NoFinalReads,
                 "The run did not reach its final reads, so durability was not checked."));
         CallTable table;
         try
@@ -26,7 +26,7 @@ public sealed class DurabilityChecker : IChecker
         }
         catch (MalformedHistoryException e)
         {
-            return Unknown(new Finding("malformed-history", e.Message));
+            return Unknown(new Finding(HistoryKinds.MalformedHistory, e.Message));
         }
 
         return Judge(KeyWrites.Gather(table, from), run.Nodes);
@@ -40,9 +40,9 @@ public sealed class DurabilityChecker : IChecker
         var violations = keys.SelectMany(key => key.FindViolations()).ToImmutableArray();
         var gaps = keys.Select(key => key.FindGap(nodes)).OfType<Finding>().ToImmutableArray();
         if (nodes.IsDefaultOrEmpty)
-            gaps = gaps.Add(new Finding("no-nodes", "The run lists no nodes to read the keys from."));
+            gaps = gaps.Add(new Finding(CoverageKinds.NoNodes, "The run lists no nodes to read the keys from."));
         if (keys.Count == 0)
-            gaps = gaps.Add(new Finding("no-keys", "No key was written, so there was nothing to lose."));
+            gaps = gaps.Add(new Finding(CoverageKinds.NoKeys, "No key was written, so there was nothing to lose."));
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("keys", keys.Count)
             .Add("acknowledged-writes", keys.Sum(key => (long)key.AcknowledgedCount))

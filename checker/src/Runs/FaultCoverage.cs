@@ -27,7 +27,7 @@ internal sealed class FaultCoverage
         foreach (var fault in _faults)
             Add(fault.Key, [.. fault]);
         foreach (var wait in run.Timeline.Select(happened => happened.Data).OfType<WaitExpired>().Take(1))
-            Add(new Untested(UntestedReason.NotReached, WaitExpired.Subject, $"step {wait.Describe()}"), WaitExpired.Name, plan.IsScenario);
+            Add(new Untested(UntestedReason.NotReached, WaitExpired.Subject, $"step {wait.Describe()}"), CoverageKinds.WaitExpired, plan.IsScenario);
         AddQuietPeriods([.. run.Timeline.Select(happened => happened.Data).OfType<QuietPeriodSkipped>()]);
         _notTested.AddRange(plan.Avoided.Select(avoided => new Untested(UntestedReason.Avoided, avoided.Name, avoided.Reason)));
     }
@@ -68,16 +68,18 @@ internal sealed class FaultCoverage
                     _notTested.Add(new Untested(UntestedReason.NotApplicable, name, caveat));
                     break;
                 case FaultOutcome.Avoided:
-                    Add(new Untested(UntestedReason.Avoided, name, why), "fault-avoided", _plan.IsScenario);
+                    Add(new Untested(UntestedReason.Avoided, name, why), CoverageKinds.FaultAvoided, _plan.IsScenario);
                     break;
                 case FaultOutcome.Unsupported:
-                    Add(new Untested(UntestedReason.Unsupported, name, why), "fault-unsupported", isRequired);
+                    Add(new Untested(UntestedReason.Unsupported, name, why), CoverageKinds.FaultUnsupported,
+                        isRequired);
                     break;
                 case FaultOutcome.Unavailable:
-                    Add(new Untested(UntestedReason.Unavailable, name, why), "fault-unavailable", isRequired);
+                    Add(new Untested(UntestedReason.Unavailable, name, why), CoverageKinds.FaultUnavailable,
+                        isRequired);
                     break;
                 case FaultOutcome.NotReached when !(isWitnessed && planned.IsSporadic):
-                    Add(new Untested(UntestedReason.NotReached, name, why), "fault-not-reached", isRequired);
+                    Add(new Untested(UntestedReason.NotReached, name, why), CoverageKinds.FaultNotReached, isRequired);
                     break;
             }
         }
@@ -89,7 +91,7 @@ internal sealed class FaultCoverage
         {
             var why = $"{same.Key} (skipped: {string.Join(", ", same)})";
             var untested = new Untested(UntestedReason.NotReached, QuietPeriodSkipped.Subject, why);
-            Add(untested, QuietPeriodSkipped.Name, _plan.IsScenario);
+            Add(untested, CoverageKinds.QuietPeriodSkipped, _plan.IsScenario);
         }
     }
 

@@ -62,7 +62,7 @@ internal sealed class KeyWrites(string key)
         var missing = nodes.Except(FinalReads.Select(read => read.Node ?? ""), StringComparer.Ordinal).ToList();
         return missing.Count == 0
             ? null
-            : new Finding("not-read", $"key {key} has no final read from {string.Join(", ", missing)}.") { Key = key, Node = missing[0] };
+            : new Finding(CoverageKinds.NotRead, $"key {key} has no final read from {string.Join(", ", missing)}.") { Key = key, Node = missing[0] };
     }
 
     private static KeyWrites Get(Dictionary<string, KeyWrites> keys, string key)
@@ -108,12 +108,12 @@ internal sealed class KeyWrites(string key)
     }
 
     private Finding Lost(in Call write, in Call read, string seen) =>
-        Of("lost-write",
+        Of(HistoryKinds.LostWrite,
             $"key {key}: lost write: {Name(write)} was acknowledged, but the final read {Name(read)} saw {seen}.",
             write, read);
 
     private Finding Garbage(in Call read) =>
-        Of("garbage-read",
+        Of(HistoryKinds.GarbageRead,
             $"key {key}: the final read {Name(read)} saw a value that no write could have produced.", read);
 
     private Finding Of(string kind, string message, params ReadOnlySpan<Call> calls) =>

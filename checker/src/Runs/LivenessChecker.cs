@@ -27,10 +27,10 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
     private CheckResult Check(RunRecord run)
     {
         if (run.Timeline.LastOrDefault(e => e.Kind == RunEventKind.Healed) is not { } healed)
-            return Unknown(new Finding("not-healed",
+            return Unknown(new Finding(CoverageKinds.NotHealed,
                 "The run ended before all faults were healed, so liveness was not checked."));
         if (run.Nodes.IsDefaultOrEmpty)
-            return Unknown(new Finding("no-nodes", "The run lists no nodes that should serve requests."));
+            return Unknown(new Finding(CoverageKinds.NoNodes, "The run lists no nodes that should serve requests."));
         CallTable table;
         try
         {
@@ -38,7 +38,7 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
         }
         catch (MalformedHistoryException e)
         {
-            return Unknown(new Finding("malformed-history", e.Message));
+            return Unknown(new Finding(HistoryKinds.MalformedHistory, e.Message));
         }
 
         return Judge(table, run, healed, run.Timeline.LastOrDefault(e => e is { Kind: RunEventKind.Note, Name: RunNote.NoMajority }));
@@ -75,7 +75,7 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
             .Add("nodes", nodes.Length)
             .Add("tries", services.Sum(service => (long)service.Tries))
             .Add("slowest-ms", services.Where(service => service.Served).Select(service => (service.FirstAcknowledged - healed) / 1_000_000).DefaultIfEmpty(0).Max());
-        var verdict = findings.Any(finding => finding.Kind == "not-live") ? Verdict.Invalid : findings.IsEmpty ? Verdict.Valid : Verdict.Unknown;
+        var verdict = findings.Any(finding => finding.Kind == RunKinds.NotLive) ? Verdict.Invalid : findings.IsEmpty ? Verdict.Valid : Verdict.Unknown;
         return new CheckResult(Name, verdict, findings, looked);
 
         long AfterRedial(Service service) => reconnections.GetValueOrDefault(service.Node)
@@ -119,13 +119,13 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
 
     private static Finding NotOwed(Service service, List<string> lost) =>
         new(
-            "not-restored",
+            CoverageKinds.NotRestored,
             $"{service.Node} did not serve requests, but the suite had failed to recover {string.Join(", ", lost)}.")
         { Node = service.Node, IsDoubt = true };
 
-    private static Finding NotTried(Service service, string message) => new("not-tried", message) { Node = service.Node, IsDoubt = true };
+    private static Finding NotTried(Service service, string message) => new(CoverageKinds.NotTried, message) { Node = service.Node, IsDoubt = true };
 
-    private static Finding NotLive(Service service, string message) => new("not-live", message) { Node = service.Node, Operations = [service.FirstTryIndex] };
+    private static Finding NotLive(Service service, string message) => new(RunKinds.NotLive, message) { Node = service.Node, Operations = [service.FirstTryIndex] };
 
     private CheckResult Unknown(Finding finding) => new(Name, Verdict.Unknown, [finding], ImmutableSortedDictionary<string, long>.Empty);
 }

@@ -112,7 +112,7 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
                     CultureInfo.InvariantCulture,
                     $"{request} through {node.Key} failed {node.Count()} times while no fault was active, with");
             yield return new Finding(
-                isOutage ? MechanismCatalogue.WritesKeepFailing : MechanismCatalogue.KeepsFailing,
+                isOutage ? RunKinds.WritesKeepFailing : RunKinds.KeepsFailing,
                 $"{what}: {first.Operation.Error}")
             {
                 Node = node.Key,

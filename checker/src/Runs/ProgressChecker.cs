@@ -55,7 +55,7 @@ public sealed class ProgressChecker : IChecker
             return null;
         var message = $"{node} did not catch up{replica.InGroup}, but its leader may still have been waiting to "
             + "reconnect after a long outage. Shorten that fault, or wait longer after it.";
-        return new Finding("not-caught-up", message) { Node = node, Time = entry.Time, IsDoubt = true };
+        return new Finding(CoverageKinds.NotCaughtUp, message) { Node = node, Time = entry.Time, IsDoubt = true };
     }
 
     private static (int? Group, ulong Committed) PlaceOf(ReplicaObserved replica) => (replica.Group, replica.Committed);
@@ -71,7 +71,7 @@ public sealed class ProgressChecker : IChecker
                from happened in odd
                let message = $"{happened.Nodes[0]} lists the members {odd.Key}, but {lists[0].First().Nodes[0]} lists {lists[0].Key}, "
                    + $"although both have applied the whole log{((ReplicaObserved)happened.Data!).InGroup}."
-               select new Finding(MechanismCatalogue.MembersDiffer, message) { Node = happened.Nodes[0], Time = happened.Time };
+               select new Finding(RunKinds.MembersDiffer, message) { Node = happened.Nodes[0], Time = happened.Time };
     }
 
     private static Finding Explain(RunEvent happened, ReplicaObserved replica)
@@ -83,7 +83,7 @@ public sealed class ProgressChecker : IChecker
         var isAtSnapshot = replica.Snapshot > 1 && replica.Applied == replica.Snapshot;
         if (isAtSnapshot)
             message += " It has applied nothing since its snapshot.";
-        return new Finding(MechanismCatalogue.ReplicaStalled, message)
+        return new Finding(RunKinds.ReplicaStalled, message)
         {
             Node = happened.Nodes[0],
             Time = happened.Time,
@@ -94,11 +94,12 @@ public sealed class ProgressChecker : IChecker
     private static Finding? CheckQuorum(RunEvent entry) =>
         entry is { Data: QuorumObserved seen, Nodes: [var node] }
         && seen.Logged.Count(logged => logged >= seen.Committed) * 2 <= seen.Logged.Length
-            ? new Finding("committed-without-quorum", $"{node} {seen.Describe()}.") { Node = node, Time = entry.Time }
+            ? new Finding(
+                RunKinds.CommittedWithoutQuorum, $"{node} {seen.Describe()}.") { Node = node, Time = entry.Time }
             : null;
 
     private static Finding? CheckStepDown(RunEvent entry) =>
         entry is { Data: RemovedMemberLeads seen, Nodes: [var node] }
-            ? new Finding("removed-member-leads", $"{node} {seen.Describe()}.") { Node = node, Time = entry.Time }
+            ? new Finding(RunKinds.RemovedMemberLeads, $"{node} {seen.Describe()}.") { Node = node, Time = entry.Time }
             : null;
 }

@@ -59,12 +59,12 @@ public sealed class RefusalChecker : IChecker
         {
             StartResult.Ready when (start.Name, way) is (StartReason.ForgedSidecar, NodeTampered.ReadableSidecar) =>
                 null,
-            StartResult.Ready => About(start, "started-in-spite",
+            StartResult.Ready => About(start, RunKinds.StartedInSpite,
                 $"started with {what} {At(start)}, but should have refused to start."),
             StartResult.Silent =>
                 About(
                     start,
-                    "hung-in-spite",
+                    RunKinds.HungInSpite,
                     $"hung when it was started with {what} {At(start)}: it should have refused to start, but neither "
                         + "exited nor served."),
             _ => null,
@@ -78,7 +78,7 @@ public sealed class RefusalChecker : IChecker
     private static Finding? FindInNote(RunEvent note) => note.Name switch
     {
         RunNote.ChangedByRefusal =>
-            About(note, "changed-by-refusal", $"refused to start {At(note)}, but still modified its sidecar.")
+            About(note, RunKinds.ChangedByRefusal, $"refused to start {At(note)}, but still modified its sidecar.")
                 with
             { Time = note.Time },
         JoinedWithoutKeys.Note =>
@@ -93,12 +93,12 @@ public sealed class RefusalChecker : IChecker
         var how = new NodeExited(stop.ExitCode, stop.Error.Text).Describe();
         var finding = stop.IsRefusal switch
         {
-            true when MustRefuse(stop.Event) => About(stop.Event, "died",
+            true when MustRefuse(stop.Event) => About(stop.Event, RunKinds.Died,
                 $"was started with {DescribeTampering(stop.Event)} {At(stop.Event)}, and did not refuse with an error "
                     + $"and exit code 1: {how}"),
-            true => About(stop.Event, "refused-without-cause",
+            true => About(stop.Event, RunKinds.RefusedWithoutCause,
                 $"refused to start {At(stop.Event)} (start reason: {stop.Event.Name}): {how}"),
-            false => About(stop.Event, "died", $"exited unexpectedly {At(stop.Event)}: {how}"),
+            false => About(stop.Event, RunKinds.Died, $"exited unexpectedly {At(stop.Event)}: {how}"),
         };
         return finding with { Time = stop.Event.Time, Variant = stop.Error.Signature, Frames = stop.Error.Frames };
     }
@@ -106,16 +106,17 @@ public sealed class RefusalChecker : IChecker
     private static IEnumerable<Finding> FindGaps(RunRecord run, List<RunEvent> starts, ImmutableArray<NodeStop> stops)
     {
         if (starts.Count == 0)
-            yield return new Finding("no-starts", "The timeline records no node start.");
+            yield return new Finding(CoverageKinds.NoStarts, "The timeline records no node start.");
         foreach (var start in starts.Where(start => !MustRefuse(start) && ResultOf(start) == StartResult.Silent))
-            yield return About(start, "silent-start", $"neither responded nor exited when it was started {At(start)}.");
+            yield return About(start, CoverageKinds.SilentStart,
+                $"neither responded nor exited when it was started {At(start)}.");
         foreach (var stop in stops.Where(stop => stop.Kind == NodeStopKind.Killed))
             yield return About(
                 stop.Event,
                 "killed",
                 $"was killed {At(stop.Event)}, but not by this suite: check whether the machine ran out of memory.");
         foreach (var stop in stops.Where(stop => stop.Kind == NodeStopKind.WrongFlags))
-            yield return About(stop.Event, "wrong-flags", $"rejected the flags that the suite gave it {At(stop.Event)}: {stop.Error.Text}");
+            yield return About(stop.Event, CoverageKinds.WrongFlags, $"rejected the flags that the suite gave it {At(stop.Event)}: {stop.Error.Text}");
         foreach (var stop in stops.Where(stop => stop.Kind == NodeStopKind.Demanded))
         {
             if (FindOtherReason(starts, stops, stop) is not { } other)
@@ -123,7 +124,7 @@ public sealed class RefusalChecker : IChecker
             var message =
                 $"refused to start with {DescribeTampering(stop.Event)} {At(stop.Event)}, but also refuses without the "
                     + $"tampering, so the check was not tested: {other.Error.Signature}.";
-            yield return About(stop.Event, "refusal-not-reached", message) with { Subject = FindFault(run, stop.Event) };
+            yield return About(stop.Event, CoverageKinds.RefusalNotReached, message) with { Subject = FindFault(run, stop.Event) };
         }
 
         foreach (var tampered in run.Timeline.Where(happened => happened.Kind == RunEventKind.Tampered)
@@ -131,7 +132,7 @@ public sealed class RefusalChecker : IChecker
         {
             if (starts.TrueForAll(start => start.Name != tampered.Name))
                 yield return new Finding(
-                    "no-control",
+                    CoverageKinds.NoControl,
                     $"A node was tampered with ({tampered.Name}), but no later start shows how it reacted.")
                 { Subject = FindFault(run, tampered) };
         }

@@ -70,7 +70,7 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         ends.LastOrDefault() is { } last && !Is(last, RolloutResult.Done) ? last.Time : null;
 
     private static Finding Missing(string action, RunEvent? end) =>
-        new("step-not-done", end is null ? $"The step {action} was not reached." : $"The step {action} did not complete: {end.Detail}.")
+        new(CoverageKinds.StepNotDone, end is null ? $"The step {action} was not reached." : $"The step {action} did not complete: {end.Detail}.")
         {
             IsDoubt = true,
             Subject = action,
@@ -81,7 +81,7 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         ?? "the node replies to its call with gRPC Unimplemented";
 
     private static Finding Unsupported(string action, string why) =>
-        new("step-unsupported", $"Not tested: {action}: {why}.")
+        new(CoverageKinds.StepUnsupported, $"Not tested: {action}: {why}.")
         {
             IsDoubt = true,
             Subject = action,
@@ -96,12 +96,12 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
             var message =
                 $"{node} applied an acknowledged rewrap, but still has data keys that only the old KEK can unwrap: "
                     + $"{string.Join(", ", keys.UnderOldKek)}. It cannot start once that KEK is destroyed.";
-            yield return new Finding("rewrap-incomplete", message) { Node = node, Time = happened.Time };
+            yield return new Finding(KeyStateKinds.RewrapIncomplete, message) { Node = node, Time = happened.Time };
         }
     }
 
     private static Finding? FindRefusal(RunEvent end) => end.Data is RolloutEnded { Refusal: { } reason }
-        ? new Finding("step-refused", $"A healthy cluster kept refusing {end.Name}: {reason}")
+        ? new Finding(RunKinds.StepRefused, $"A healthy cluster kept refusing {end.Name}: {reason}")
         {
             Time = end.Time,
             Variant = Signatures.Join(end.Name, ErrorSignature.Of(reason)),

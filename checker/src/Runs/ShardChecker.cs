@@ -31,7 +31,7 @@ public sealed class ShardChecker : IChecker
                 CultureInfo.InvariantCulture,
                 $"Writes to group {string.Join(" and ", probe.Refused)} failed at {happened.Time / 1e9:0.0} s, while every group had a "
                 + $"leader but not the same one. They succeeded once one node led all groups.")
-            select CheckRedial(run, happened) ?? new Finding("needs-one-leader", message) { Time = happened.Time },
+            select CheckRedial(run, happened) ?? new Finding(RunKinds.NeedsOneLeader, message) { Time = happened.Time },
             .. from happened in run.Timeline
             let outage = happened.Data as GroupsUnavailable
             where outage is not null
@@ -63,11 +63,11 @@ public sealed class ShardChecker : IChecker
             return null;
         const string Message = "Writes to a Raft group failed while its nodes may still have been waiting to "
             + "reconnect after a long outage. Shorten the last fault, or wait longer after it.";
-        return new Finding("not-tried", Message) { Time = probe.Time, IsDoubt = true };
+        return new Finding(CoverageKinds.NotTried, Message) { Time = probe.Time, IsDoubt = true };
     }
 
     private static Finding Explain(GroupsUnavailable outage) => new(
-        "not-live",
+        RunKinds.NotLive,
         string.Create(
             CultureInfo.InvariantCulture,
             $"Group {string.Join(" and ", outage.Groups)} acknowledged no write within {outage.Seconds:0} s after all "

@@ -39,7 +39,9 @@ public sealed class StatsChecker : IChecker
                 (reads, writes) = (reads + read, writes + write);
         }
 
-        var findings = Missing("read", reads, readAttempts).Concat(Missing("write", writes, writeAttempts)).ToImmutableArray();
+        var findings = Missing("read", CoverageKinds.NoReads, CoverageKinds.FewReads, reads, readAttempts)
+            .Concat(Missing("write", CoverageKinds.NoWrites, CoverageKinds.FewWrites, writes, writeAttempts))
+            .ToImmutableArray();
         return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Unknown, findings, counts.ToImmutable())
         {
             NotTested =
@@ -68,11 +70,12 @@ public sealed class StatsChecker : IChecker
     private static void Increment(ImmutableSortedDictionary<string, long>.Builder counts, string name) =>
         counts[name] = counts.GetValueOrDefault(name) + 1;
 
-    private static IEnumerable<Finding> Missing(string what, long count, long attempts)
+    private static IEnumerable<Finding> Missing(
+        string what, FindingKind none, FindingKind few, long count, long attempts)
     {
         if (count == 0)
-            yield return new Finding($"no-{what}s", $"No {what} succeeded in the whole run.");
+            yield return new Finding(none, $"No {what} succeeded in the whole run.");
         else if (count < Enough && count * AttemptsPerSuccess < attempts)
-            yield return new Finding($"few-{what}s", $"Only {count} of {attempts} {what}s succeeded.") { IsDoubt = true };
+            yield return new Finding(few, $"Only {count} of {attempts} {what}s succeeded.") { IsDoubt = true };
     }
 }

@@ -28,7 +28,7 @@ internal static class SuiteStalls
         if (strict.Violations.FirstOrDefault() is not { } first)
             return result;
         var message = "The suite itself stalled; use fewer jobs or a less busy machine. That may explain this: ";
-        var doubt = new Finding(SuiteStalled.Note, message + first.Message) { IsDoubt = true };
+        var doubt = new Finding(CoverageKinds.SuiteStalled, message + first.Message) { IsDoubt = true };
         return result with { Verdict = Verdict.Unknown, Findings = [doubt, .. result.Findings] };
     }
 }

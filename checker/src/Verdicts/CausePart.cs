@@ -27,4 +27,6 @@ public sealed record CausePart([property: JsonPropertyName("shows")] string Sign
 
     /// <summary>Whether the checker found more than it can list.</summary>
     public bool Truncated { get; init; }
+
+    internal string Mechanism => MechanismCatalogue.NameIn(Signature);
 }

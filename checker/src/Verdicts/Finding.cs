@@ -66,4 +66,6 @@ public sealed record Finding(string Kind, string Message)
 
     /// <summary>The checker that found it. Only <see cref="CheckResult.Violations"/> sets this.</summary>
     internal string? Checker { get; init; }
+
+    internal bool Is(params ReadOnlySpan<string> kinds) => kinds.Contains(Kind);
 }

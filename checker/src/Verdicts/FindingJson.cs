@@ -49,7 +49,7 @@ internal static class FindingJson
         Variant = JsonFields.OptionalText(finding, "variant"),
         Frames = JsonFields.Texts(finding, "frames"),
         Key = JsonFields.OptionalText(finding, "key"),
-        Node = JsonFields.OptionalText(finding, "node"),
+        Node = JsonFields.OptionalText(finding, "node") ?? ReadOldStop(finding),
         Capture = JsonFields.OptionalText(finding, "capture"),
         File = JsonFields.OptionalText(finding, "file"),
         Offset = finding.TryGetProperty("offset"u8, out var offset) ? offset.GetInt64() : null,
@@ -57,4 +57,8 @@ internal static class FindingJson
         IsDoubt = finding.TryGetProperty("doubt"u8, out var doubt) && doubt.GetBoolean(),
         Operations = finding.TryGetProperty("operations"u8, out var indices) ? [.. indices.EnumerateArray().Select(index => index.GetInt64())] : [],
     };
+
+    /// <summary>Older verdicts name the node of an unproven stop only in the subject.</summary>
+    private static string? ReadOldStop(JsonElement finding) =>
+        JsonFields.OptionalText(finding, "subject")?.Split(' ') is ["the", "stop", "of", var node] ? node : null;
 }

@@ -74,7 +74,7 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            var finding = new Finding("checker-failed", $"The checker {checker.Name} failed with an internal error: {e.GetType().Name}: {e.Message}") { IsDoubt = true };
+            var finding = new Finding(EvidenceKinds.CheckerFailed, $"The checker {checker.Name} failed with an internal error: {e.GetType().Name}: {e.Message}") { IsDoubt = true };
             return new CheckResult(checker.Name, Verdict.Unknown, [finding], ImmutableSortedDictionary<string, long>.Empty);
         }
     }

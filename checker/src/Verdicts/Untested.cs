@@ -6,6 +6,12 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Why">The evidence or the remedy, for a person.</param>
 public sealed record Untested(UntestedReason Reason, string Name, string Why)
 {
+    /// <summary>The name for all consistency checks of a run.</summary>
+    internal const string Consistency = "consistency";
+
     /// <summary>The id of the known issue that prevented the test, if one did.</summary>
     public string? Issue { get; init; }
+
+    /// <summary>The node whose stop looks like a known issue, if the proof of that is what is missing.</summary>
+    internal string? StoppedNode { get; init; }
 }

@@ -1,5 +1,5 @@
-using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Causes;
 
@@ -9,7 +9,7 @@ public sealed class MechanismCatalogueTests
     [Test]
     public void The_catalogue_is_as_verified() => VerifiedText.Is(
         "mechanisms",
-        string.Concat(MechanismCatalogue.All.Prepend(MechanismCatalogue.NodeBehind).Select(mechanism => $"{mechanism.Name} ({mechanism.Scope}): {mechanism.What}\n  {mechanism.Expected}\n  {string.Join(' ', mechanism.Kinds)}\n")));
+        string.Concat(MechanismCatalogue.All.Prepend(MechanismCatalogue.NodeBehind).Select(mechanism => $"{mechanism.Name} ({mechanism.Scope}): {mechanism.What}\n  {mechanism.Expected}\n  {string.Join(' ', KindsOf(mechanism))}\n")));
 
     [Test]
     public void Every_mechanism_says_what_a_correct_node_does() => Assert.That(
@@ -23,4 +23,7 @@ public sealed class MechanismCatalogueTests
     [TestCase("G0-realtime", "not-atomic")]
     [TestCase("never-heard-of", "never-heard-of")]
     public void Each_finding_has_one(string kind, string mechanism) => Assert.That(MechanismCatalogue.Of(kind).Name, Is.EqualTo(mechanism));
+
+    private static IEnumerable<string> KindsOf(Mechanism mechanism) => KindCatalogue.All
+        .Where(kind => kind.Mechanism == mechanism).Select(kind => kind.Name).Order(StringComparer.Ordinal);
 }

@@ -30,7 +30,7 @@ internal sealed class PartChecker(MixPart part, IChecker checker, bool isRequest
             SetupStatus.Avoided => List(Skipped, UntestedReason.Avoided, Workload, reason),
             SetupStatus.Unsupported when !isRequested => List(Skipped, UntestedReason.Unsupported, Workload, reason),
             SetupStatus.Unsupported => Doubt(Skipped, "unsupported", UntestedReason.Unsupported, $"it is unsupported: {reason}"),
-            SetupStatus.Failed => Doubt(Skipped, "setup-failed", UntestedReason.NotReached, $"its setup failed: {reason}"),
+            SetupStatus.Failed => Doubt(Skipped, CoverageKinds.SetupFailed, UntestedReason.NotReached, $"its setup failed: {reason}"),
             _ =>
                 CheckReady(
                     run,
@@ -72,7 +72,7 @@ internal sealed class PartChecker(MixPart part, IChecker checker, bool isRequest
         var missing = FindMissing([.. expected], history);
         return missing.Count == 0
             ? result
-            : Doubt(result, "not-reached", UntestedReason.NotReached, string.Join("; ", missing.Select(witness => witness.Absence)));
+            : Doubt(result, CoverageKinds.NotReached, UntestedReason.NotReached, string.Join("; ", missing.Select(witness => witness.Absence)));
     }
 
     private List<Witness> FindMissing(List<Witness> missing, History history)

@@ -11,8 +11,6 @@ public static class GoReports
 {
     public const string CheckerName = "races";
 
-    internal const string DataRace = "data-race";
-
     private const int MaxRaces = 200;
 
     /// <summary>
@@ -28,7 +26,7 @@ public static class GoReports
         var races = new Lazy<List<(Finding Finding, RaceReport Report)>>(() => [.. FindRaces(run)]);
         return [.. causes.Select(cause => cause with { Stacks = FindStacks(cause) })];
 
-        ImmutableArray<CallStack> FindStacks(Cause cause) => cause.Mechanism != DataRace
+        ImmutableArray<CallStack> FindStacks(Cause cause) => cause.Mechanism != RunKinds.DataRace
             ? GoroutineDump.Group(FindDumps(run, cause).OfType<GoroutineDump>())
             : [
                 .. from race in races.Value
@@ -76,7 +74,7 @@ public static class GoReports
         where image.Label is CaptureLabel.Final or CaptureLabel.LeftBehind
         from file in image.Files
         where Places.Of(file.Path) == Place.NodeLog
-        select (new Finding(DataRace, "") { Node = image.Node, Capture = image.Label, File = file.Path },
+        select (new Finding(RunKinds.DataRace, "") { Node = image.Node, Capture = image.Label, File = file.Path },
             new NodeLog(image.Node, file, run.Timeline).Read());
 
     private sealed class RaceChecker : IChecker

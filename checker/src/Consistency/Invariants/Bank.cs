@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
@@ -21,7 +22,7 @@ internal sealed class Bank : IInvariant
             if (BankStatement.TryRead(i, call.Value) is { } statement)
                 statements.Add(statement);
             else
-                observations.Violation("no-balance",
+                observations.Violation(HistoryKinds.NoBalance,
                     $"{CallText.Of(call)} does not return an integer balance for every account.", call);
         }
 
@@ -39,16 +40,16 @@ internal sealed class Bank : IInvariant
     private static void Judge(BankStatement statement, in Call call, BankStatement usual, in Call usualCall, Observations observations)
     {
         if (!string.Equals(statement.Accounts, usual.Accounts, StringComparison.Ordinal))
-            observations.Violation("wrong-accounts",
+            observations.Violation(HistoryKinds.WrongAccounts,
                 $"wrong accounts: {CallText.Of(call)} returned the accounts {statement.Accounts} instead of "
                     + $"{usual.Accounts}.",
                 usualCall, call);
         else if (statement.Total != usual.Total)
-            observations.Violation("wrong-total",
+            observations.Violation(HistoryKinds.WrongTotal,
                 $"wrong total: {CallText.Of(call)} returned a total of {statement.Total} instead of {usual.Total}.",
                 usualCall, call);
         else if (statement.Least < 0)
-            observations.Violation("negative-balance",
+            observations.Violation(HistoryKinds.NegativeBalance,
                 $"negative balance: {CallText.Of(call)} returned a balance of {statement.Least}.", call);
     }
 

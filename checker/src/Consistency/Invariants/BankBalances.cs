@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
@@ -71,9 +72,9 @@ internal sealed class BankBalances(long? opening = null) : IInvariant
                     + $"{account.Least.Opening + least} to {account.Most.Opening + most}";
             var witness = balance - least < account.Least.Opening ? account.Least.Read : account.Most.Read;
             if (witness < 0)
-                observations.Violation("wrong-balance", $"{message}.", read);
+                observations.Violation(HistoryKinds.WrongBalance, $"{message}.", read);
             else
-                observations.Violation("wrong-balance", $"{message}, given #{table[witness].Index}.", table[witness], read);
+                observations.Violation(HistoryKinds.WrongBalance, $"{message}, given #{table[witness].Index}.", table[witness], read);
         }
     }
 

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
@@ -24,7 +25,7 @@ internal sealed class CausalRegisters : IInvariant
         var pasts = new CausalPasts(calls, [.. calls.Select(call => SourceOf(call) ?? -1)], _numberOfProcess);
         if (pasts.Cycle is { } cycle)
         {
-            observations.Violation("causal-cycle",
+            observations.Violation(HistoryKinds.CausalCycle,
                 $"causal cycle: {CallText.Of(calls[cycle.Read])} saw the value of {CallText.Of(calls[cycle.Write])}, a "
                     + "write that causally depends on that read.",
                 calls[cycle.Write], calls[cycle.Read]);
@@ -46,7 +47,7 @@ internal sealed class CausalRegisters : IInvariant
         {
             if (call.Function is FunctionName.Write && !_writers.TryAdd((call.Key ?? "", call.Value), calls.Count))
             {
-                observations.Doubt("written-twice",
+                observations.Doubt(HistoryKinds.WrittenTwice,
                     $"{CallText.Of(call)} writes a value that was written before, so reads cannot be traced to one "
                         + "write.");
                 return null;
@@ -60,7 +61,7 @@ internal sealed class CausalRegisters : IInvariant
 
         if ((long)calls.Count * _numberOfProcess.Count <= MostClocks)
             return [.. calls];
-        observations.Doubt("memory-limit",
+        observations.Doubt(EvidenceKinds.MemoryLimit,
             $"{calls.Count} operations of {_numberOfProcess.Count} processes are too many to check: check fewer keys "
                 + "or a shorter period.");
         return null;
@@ -71,7 +72,7 @@ internal sealed class CausalRegisters : IInvariant
         var source = SourceOf(calls[read]);
         if (source is null && !IsInitial(calls[read].Value))
         {
-            observations.Violation("garbage-read",
+            observations.Violation(HistoryKinds.GarbageRead,
                 $"{CallText.Of(calls[read])} saw a value that was never written.", calls[read]);
             return;
         }
@@ -86,9 +87,9 @@ internal sealed class CausalRegisters : IInvariant
                 : $"{CallText.Of(calls[read])} saw an overwritten value: it causally follows "
                     + $"{CallText.Of(calls[write])}, which replaced that value.";
             if (source is { } old)
-                observations.Violation("causality-violation", message, calls[old], calls[write], calls[read]);
+                observations.Violation(HistoryKinds.CausalityViolation, message, calls[old], calls[write], calls[read]);
             else
-                observations.Violation("causality-violation", message, calls[write], calls[read]);
+                observations.Violation(HistoryKinds.CausalityViolation, message, calls[write], calls[read]);
             return;
         }
     }

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 using Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
@@ -34,7 +35,7 @@ internal sealed class CounterInvariant(long initial = 0) : IInvariant
         if (bounds.Explain(call))
             return;
         var (least, most) = bounds.Of(call);
-        observations.Violation("out-of-bounds", $"{CallText.Of(call)} saw an impossible count: the counter can only have been between {least} and {most}.", observations.HasViolations ? [call] : Proof(table, call, least, most));
+        observations.Violation(HistoryKinds.OutOfBounds, $"{CallText.Of(call)} saw an impossible count: the counter can only have been between {least} and {most}.", observations.HasViolations ? [call] : Proof(table, call, least, most));
     }
 
     /// <summary>The fewest certain changes before a read with which it saw too little or too much.</summary>

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
@@ -49,7 +50,7 @@ internal sealed class InsertOrder : IInvariant
             seen.Add(read.Value[i]);
             if (!writes.TryGetValue(read.Value[i], out var write) || write.Start > read.End)
                 observations.Violation(
-                    "garbage-read",
+                    HistoryKinds.GarbageRead,
                     $"{CallText.Of(read)} saw {CallText.InFull(read.Value[i])} before any write of it began.",
                     read);
             else if (latest is null || write.Start > latest.Value.Start)

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
@@ -29,7 +30,7 @@ internal sealed class MonotonicReads : IInvariant
     }
 
     private static void WentBack(Observations observations, in Call before, in Call read) =>
-        observations.Violation("went-back",
+        observations.Violation(HistoryKinds.WentBack,
             $"non-monotonic read: process {read.Process} saw {before.Value} in {CallText.Of(before)}, and then a "
                 + $"smaller value in {CallText.Of(read)}.",
             before, read);
@@ -37,6 +38,6 @@ internal sealed class MonotonicReads : IInvariant
     private static void Foreign(Observations observations, in Call call)
     {
         if (!call.Value.IsNil)
-            observations.Doubt("not-in-model", $"{CallText.Of(call)} is not a read of a number.");
+            observations.Doubt(HistoryKinds.NotInModel, $"{CallText.Of(call)} is not a read of a number.");
     }
 }

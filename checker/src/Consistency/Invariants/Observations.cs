@@ -59,9 +59,9 @@ internal sealed class Observations
     public void NotInModel(in Call call, string message)
     {
         if (call.Outcome == OperationType.Fail)
-            Doubt("not-in-model", message);
+            Doubt(HistoryKinds.NotInModel, message);
         else
-            Unprovable(call.Key, "not-in-model", message);
+            Unprovable(call.Key, HistoryKinds.NotInModel, message);
     }
 
     /// <summary>Something because of which a key can be called neither valid nor invalid.</summary>
@@ -74,7 +74,7 @@ internal sealed class Observations
     public CheckResult ToResult(string name, long operations)
     {
         if (Reads == 0)
-            Doubt("no-reads", "No read completed, so there is nothing to check.");
+            Doubt(CoverageKinds.NoReads, "No read completed, so there is nothing to check.");
         var verdict = _violations.Count > 0 ? Verdict.Invalid : _doubt is null ? Verdict.Valid : Verdict.Unknown;
         _counts["operations"] = operations;
         _counts["reads"] = Reads;

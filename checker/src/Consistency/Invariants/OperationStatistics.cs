@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
@@ -17,7 +18,7 @@ internal sealed class OperationStatistics : IInvariant
         }
 
         foreach (var (function, sample) in samples.Where(entry => !entry.Value.IsOk))
-            observations.Violation("never-succeeded",
+            observations.Violation(HistoryKinds.NeverSucceeded,
                 $"No {function} succeeded; the first attempt was {CallText.Of(sample)}.", sample);
     }
 

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
@@ -53,7 +54,7 @@ internal sealed class SetHistory
             if (!_elements.TryGetValue(element, out var story))
             {
                 observations.Violation(
-                    "garbage-read",
+                    HistoryKinds.GarbageRead,
                     $"{CallText.Of(call)} saw {CallText.InFull(element)}, which no operation could have added.",
                     call);
                 continue;
@@ -62,7 +63,7 @@ internal sealed class SetHistory
             if (call.End < story.PossibleFrom)
             {
                 observations.Violation(
-                    "future-read",
+                    HistoryKinds.FutureRead,
                     $"{CallText.Of(call)} saw {CallText.InFull(element)} before any add of it began.",
                     table[story.FirstAdd],
                     call);
@@ -71,7 +72,7 @@ internal sealed class SetHistory
 
             if (story.SeenBy.Count > 0 && story.SeenBy[^1] == read)
             {
-                observations.Violation("duplicate-element", $"{CallText.Of(call)} saw {CallText.InFull(element)} twice.", call);
+                observations.Violation(HistoryKinds.DuplicateElement, $"{CallText.Of(call)} saw {CallText.InFull(element)} twice.", call);
                 continue;
             }
 
@@ -116,7 +117,7 @@ internal sealed class SetHistory
         var add = table[story.Add];
         var last = story.SeenBy.Count == 0 ? "no read ever saw it" : $"the last read to see it was {CallText.Of(_reads[story.SeenBy[^1]])}, which began at {At(_reads[story.SeenBy[^1]])}";
         observations.Violation(
-            "lost",
+            HistoryKinds.Lost,
             $"{CallText.InFull(element)} is lost: {CallText.Of(add)} added it and it was confirmed at "
                 + $"{InvariantText.Seconds(story.KnownTime)}; {last}; {Name(_reads[missing])}, which began at "
                 + $"{At(_reads[missing])}, did not see it.",
@@ -132,7 +133,7 @@ internal sealed class SetHistory
         if (allowStale)
             observations.Count("stale");
         else
-            observations.Violation("stale", $"{CallText.InFull(element)} was stale for {late}: {CallText.Of(add)} added it, but {Name(read)}, which began at {At(read)}, did not see it yet.", [_reads[story.SeenBy[^1]], .. Proof(story, table, missing)]);
+            observations.Violation(HistoryKinds.Stale, $"{CallText.InFull(element)} was stale for {late}: {CallText.Of(add)} added it, but {Name(read)}, which began at {At(read)}, did not see it yet.", [_reads[story.SeenBy[^1]], .. Proof(story, table, missing)]);
     }
 
     /// <summary>How it is known to be there, and the read that missed it.</summary>

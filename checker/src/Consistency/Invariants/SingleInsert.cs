@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
@@ -23,7 +24,7 @@ internal sealed class SingleInsert : IInvariant
                 continue;
             observations.Reads++;
             if (!first.TryAdd(key, call))
-                observations.Violation("G2",
+                observations.Violation(HistoryKinds.G2,
                     $"{CallText.Of(first[key])} and {CallText.Of(call)} both found no row for key {key} and inserted "
                         + "one.",
                     first[key], call);

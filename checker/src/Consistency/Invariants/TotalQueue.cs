@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
@@ -92,7 +93,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
     {
         if (element.TakenBy.Count > 0 && element.Attempts == 0)
             observations.Violation(
-                "unexpected",
+                HistoryKinds.Unexpected,
                 $"{CallText.Of(table[element.TakenBy[0]])} dequeued {CallText.InFull(value)}, which no operation could "
                     + "have enqueued.",
                 table[element.TakenBy[0]]);
@@ -100,7 +101,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
             Twice(value, element, table, observations);
         else if (TakenTooEarly(element, table) is { } early)
             observations.Violation(
-                "future-read",
+                HistoryKinds.FutureRead,
                 $"{CallText.Of(early)} dequeued {CallText.InFull(value)} before any enqueue of it began.",
                 [.. element.PutBy.Select(number => table[number]), early]);
         else if (element.TakenBy.Count > element.Acknowledged.Count)
@@ -126,7 +127,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         var message =
             $"{CallText.InFull(value)} was enqueued at most {element.Attempts} times, but dequeued "
                 + $"{element.TakenBy.Count} times: {CallText.Of(one)}, {CallText.Of(other)}.";
-        observations.Violation("duplicated", message, [.. element.PutBy.Concat(element.TakenBy.TakeLast(element.Attempts + 1)).Select(number => table[number])]);
+        observations.Violation(HistoryKinds.Duplicated, message, [.. element.PutBy.Concat(element.TakenBy.TakeLast(element.Attempts + 1)).Select(number => table[number])]);
     }
 
     /// <summary>What was acknowledged before the queue was last found empty, and never came out; unless a dequeue of unknown result may have taken it.</summary>
@@ -135,7 +136,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         var missing = _elements.Where(entry => entry.Value.Acknowledged.Count > entry.Value.TakenBy.Count).ToList();
         if (missing.Count > 0 && _lastEmpty < 0)
         {
-            observations.Doubt("not-drained",
+            observations.Doubt(HistoryKinds.NotDrained,
                 $"{missing.Count} elements were not dequeued, but the queue was never seen empty: drain it at the end "
                     + "of the test.");
             return;
@@ -153,14 +154,14 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
                 $"lost elements: {missing.Count} were enqueued and never dequeued, such as "
                     + $"{CallText.InFull(missing[0].Key)}, and dequeues with an unknown outcome account for at most "
                     + $"{_unknownTakes}.";
-            observations.Violation("lost", message, proof);
+            observations.Violation(HistoryKinds.Lost, message, proof);
             return;
         }
 
         foreach (var (value, element) in missing)
         {
             var (put, empty) = (PutBefore(element)[0], table[_lastEmpty]);
-            observations.Violation("lost",
+            observations.Violation(HistoryKinds.Lost,
                 $"{CallText.InFull(value)} is lost: {CallText.Of(put)} enqueued it, it was never dequeued, and "
                     + $"#{empty.Index} found the queue empty.",
                 put, empty);
@@ -183,7 +184,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
                 if (latest is { } before && enqueue.End < before.Start)
                 {
                     observations.Violation(
-                        "out-of-order",
+                        HistoryKinds.OutOfOrder,
                             $"out of order: {CallText.Of(enqueue)} completed before {CallText.Of(before)} began, but "
                                 + $"{CallText.Of(drain)} dequeued the later element first.",
                             enqueue, before, drain);
@@ -213,6 +214,6 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
             $"out of order: {CallText.Of(table[first.Enqueue])} completed before {CallText.Of(table[second.Enqueue])} "
                 + $"began, but {CallText.Of(table[second.Dequeue])} completed before "
                 + $"{CallText.Of(table[first.Dequeue])} began.";
-        observations.Violation("out-of-order", message, table[first.Enqueue], table[second.Enqueue], table[second.Dequeue], table[first.Dequeue]);
+        observations.Violation(HistoryKinds.OutOfOrder, message, table[first.Enqueue], table[second.Enqueue], table[second.Dequeue], table[first.Dequeue]);
     }
 }

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
@@ -20,6 +21,6 @@ internal sealed class UniqueIds : IInvariant
     }
 
     private static void Duplicate(Observations observations, in Call one, in Call other) =>
-        observations.Violation("duplicate-id",
+        observations.Violation(HistoryKinds.DuplicateId,
             $"{CallText.Of(one)} and {CallText.Of(other)} returned the same id.", one, other);
 }

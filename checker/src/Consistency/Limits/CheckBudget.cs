@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+
 namespace Elastickv.Jepsen.Checker.Consistency.Limits;
 
 /// <summary>Keeps the limits of one check.</summary>
@@ -44,7 +46,7 @@ internal sealed class CheckBudget(SearchLimits limits, TimeProvider clock, Cance
     {
         _usedBytes += bytes;
         if (_usedBytes > limits.MemoryBytes)
-            throw new UndecidedException("memory-limit",
+            throw new UndecidedException(EvidenceKinds.MemoryLimit,
                 $"Inconclusive: the check reached {LimitText.OfMemory(limits)}.");
     }
 }

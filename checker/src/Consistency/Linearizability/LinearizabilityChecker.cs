@@ -38,7 +38,7 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
         }
         catch (MalformedHistoryException e)
         {
-            return Unknown(new Finding("malformed-history", e.Message));
+            return Unknown(new Finding(HistoryKinds.MalformedHistory, e.Message));
         }
 
         return CheckAndExplain(table, cancellationToken);
@@ -116,7 +116,8 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
         if (reads == 0)
         {
             verdict = verdict == Verdict.Invalid ? verdict : Verdict.Unknown;
-            findings = findings.Add(new Finding("no-reads", "No read completed, so there is nothing to check."));
+            findings = findings.Add(new Finding(
+                CoverageKinds.NoReads, "No read completed, so there is nothing to check."));
         }
 
         var looked = ImmutableSortedDictionary<string, long>.Empty

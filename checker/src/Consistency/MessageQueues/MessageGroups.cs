@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Consistency.Invariants;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.MessageQueues;
 
@@ -74,7 +75,7 @@ internal sealed class MessageGroups(CallTable calls, Observations observations)
     {
         if (_groups.TryGetValue((call.Key ?? "", message), out var group))
             return group;
-        observations.Violation("garbage-read",
+        observations.Violation(HistoryKinds.GarbageRead,
             $"{CallText.Of(call)} received {CallText.OfValue(message)}, which no operation could have sent.", call);
         return null;
     }

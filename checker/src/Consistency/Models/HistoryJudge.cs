@@ -118,7 +118,7 @@ public sealed class HistoryJudge(IHistoryModel model, SearchLimits limits, TimeP
         if (progress.Check?.Found is { Result.Verdict: Verdict.Invalid } proven)
             return new Judgement(proven, progress.Events, progress.ParseTime, progress.CheckTime);
         var stage = progress.IsParsed ? "while checking" : "while reading";
-        var finding = new Finding("gave-up",
+        var finding = new Finding(EvidenceKinds.GaveUp,
             $"Inconclusive: the check reached {limit} {stage}, after {progress.Events} events.");
         var result = new CheckResult(model.Name, Verdict.Unknown, [finding], ImmutableSortedDictionary<string, long>.Empty);
         return new Judgement(new CheckReport(result), progress.Events, progress.ParseTime, progress.CheckTime);

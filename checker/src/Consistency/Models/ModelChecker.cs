@@ -37,7 +37,7 @@ public sealed class ModelChecker(string name, string model, string? consistency 
         }
         catch (MalformedHistoryException e)
         {
-            return new CheckResult(name, Verdict.Unknown, [new Finding("malformed-history", e.Message)], ImmutableSortedDictionary<string, long>.Empty);
+            return new CheckResult(name, Verdict.Unknown, [new Finding(HistoryKinds.MalformedHistory, e.Message)], ImmutableSortedDictionary<string, long>.Empty);
         }
     }
 }

@@ -55,7 +55,7 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
         if (names.Mixed is var (set, member))
             observations.Unprovable(
                 set.Length == 0 ? null : set,
-                "not-in-model",
+                HistoryKinds.NotInModel,
                 $"the score of {member} in {set} is both set and incremented.");
         var members = new MemberHistory(names, observations);
         foreach (var operation in events)

@@ -69,7 +69,7 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
     {
         var message = $"The {store} model does not cover {what} as used in #{call.Index}, so the keys involved "
             + "were not fully checked.";
-        _uncovered.Add(new Finding("not-in-model", message)
+        _uncovered.Add(new Finding(HistoryKinds.NotInModel, message)
         {
             Key = group,
             Operations = [call.Index],
@@ -78,7 +78,7 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
         });
     }
 
-    private static bool IsProof(Finding finding) => finding.Kind == "not-linearizable";
+    private static bool IsProof(Finding finding) => finding.Kind == HistoryKinds.NotLinearizable;
 
     private LinearizabilityChecker CreateChecker(SpecificationModel<T> model, SearchBudget budget) =>
         new(LinearizableModel.Of(model), budget.ShortenTo(TimeSpan.MaxValue).Limits, request.Clock);
@@ -116,7 +116,8 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
     {
         List<Finding> doubts = [.. _uncovered.DistinctBy(finding => finding.Subject)];
         if (linearizability is null && _compared == 0)
-            doubts.Add(new Finding("no-reads", $"No reply could be compared with {store}.") { IsDoubt = true });
+            doubts.Add(new Finding(
+                CoverageKinds.NoReads, $"No reply could be compared with {store}.") { IsDoubt = true });
         var verdict = _differences.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
         var looked = (linearizability?.Looked ?? ImmutableSortedDictionary<string, long>.Empty)
             .SetItem("operations", _table.Count)

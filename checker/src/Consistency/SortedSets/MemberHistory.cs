@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Elastickv.Jepsen.Checker.Consistency.Invariants;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.SortedSets;
 
@@ -64,7 +65,7 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
             default:
                 observations.Unprovable(
                     invocation.Key,
-                    "not-in-model",
+                    HistoryKinds.NotInModel,
                     $"the sorted set model does not support the operation {invocation.Function} "
                         + $"{CallText.OfValue(value)}.");
                 return [];
@@ -101,7 +102,7 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
         if (!ScoresOf(invocation, call).IsOwedTo(process))
             return;
         var read = CallOf(invocation, completion);
-        observations.Violation("left-out",
+        observations.Violation(HistoryKinds.LeftOut,
             $"{CallText.Of(read)} omits {call.Member}, whose score was in the range {invocation.Value.Text} during the "
                 + "whole read.", read);
     }
@@ -112,10 +113,10 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
         var shown = new ShownMembers(read.Value, invocation.Value);
         var call = CallOf(invocation, read);
         if (shown.Fault is { } fault)
-            observations.Violation("wrong-order",
+            observations.Violation(HistoryKinds.WrongOrder,
                 $"{CallText.Of(call)} is not a valid result for a sorted set: {fault}.", call);
         if (shown.Members.FirstOrDefault(member => !names.Of(read.Key ?? "").Contains(member)) is { } phantom)
-            observations.Violation("garbage-read",
+            observations.Violation(HistoryKinds.GarbageRead,
                 $"{CallText.Of(call)} saw {phantom}, which no operation could have added.", call);
         return shown;
     }

@@ -21,7 +21,7 @@ internal sealed class DeviationSearch<T>(T empty, string kind, SearchBudget budg
             return null;
         const string Message = "A Query or Scan saw its items at different moments. DynamoDB allows that, but "
             + "elastickv reads them from one snapshot.";
-        var doubt = new Finding("not-in-model", Message)
+        var doubt = new Finding(HistoryKinds.NotInModel, Message)
         {
             Key = calls[0].Call.Key,
             IsDoubt = true,

@@ -27,7 +27,7 @@ internal sealed class SequentialRun<T>(T empty, string kind, string? group)
         {
             Report(call, deviation.Variant, $"{deviation.Summary} {step.Describe(State.Likeliest).Message}", operation);
             if (deviation.Standing == Standing.Inconclusive)
-                Findings[^1] = Findings[^1] with { Kind = "not-in-model", IsDoubt = true };
+                Findings[^1] = Findings[^1] with { Kind = HistoryKinds.NotInModel, IsDoubt = true };
         }
 
         State = needs.IsEmpty

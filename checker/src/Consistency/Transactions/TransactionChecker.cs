@@ -59,7 +59,7 @@ public sealed class TransactionChecker(
         }
         catch (MalformedHistoryException e)
         {
-            var finding = new Finding("malformed-history", e.Message);
+            var finding = new Finding(HistoryKinds.MalformedHistory, e.Message);
             return new CheckResult(Name, Verdict.Unknown, [finding], ImmutableSortedDictionary<string, long>.Empty);
         }
     }
@@ -131,13 +131,13 @@ public sealed class TransactionChecker(
         if (gap is not null)
             findings.Add(gap);
         if (reads == 0)
-            findings.Add(new Finding("no-reads", "No read completed, so there is nothing to check."));
+            findings.Add(new Finding(CoverageKinds.NoReads, "No read completed, so there is nothing to check."));
         if (_forbidden.IsEmpty)
-            findings.Add(new Finding("not-decided",
+            findings.Add(new Finding(HistoryKinds.NotDecided,
                 $"{consistency} applies to single objects, so transaction anomalies cannot decide it. Use "
                     + "strict-serializable, or check a linearizable model."));
         if (analysis.IsPartlyDecided)
-            findings.Add(new Finding("partly-decided",
+            findings.Add(new Finding(HistoryKinds.PartlyDecided,
                 $"No anomaly that {Asked} forbids was found, but the search for this model is incomplete; "
                     + "snapshot-isolation is checked completely."));
         var isUndecided = gap is not null || reads == 0 || _forbidden.IsEmpty;
@@ -149,7 +149,8 @@ public sealed class TransactionChecker(
     private static Finding DescribeModels(AnomalyLog log, ImmutableArray<string> names, ImmutableArray<string> weakest)
     {
         var found = names.Select(name => $"{log.Counts[name]} × {name}");
-        return new Finding("not-consistent", $"The history is not {string.Join(", not ", weakest)}, nor anything stronger: {string.Join(", ", found)}.");
+        return new Finding(HistoryKinds.NotConsistent,
+            $"The history is not {string.Join(", not ", weakest)}, nor anything stronger: {string.Join(", ", found)}.");
     }
 
     private ImmutableSortedDictionary<string, long> Looked(TransactionTable table, Analysis analysis, long reads) =>

@@ -62,7 +62,7 @@ public sealed class AccountChecker : IConcurrentChecker
             notes.Count("unexplained", part.Length);
             // A disk that was captured in the midst of a run may show what was just being written.
             if (part.Length >= ShortestPart && part.LooksRandom && isLast)
-                notes.Doubt("bytes-unexplained", image.Node, kind => Unexplained(kind, image, file, part));
+                notes.Doubt(EvidenceKinds.BytesUnexplained, image.Node, kind => Unexplained(kind, image, file, part));
             else if (part.Length >= ShortestPart && part.LooksRandom)
                 notes.NotApplicable(
                     "bytes-in-mid-run",

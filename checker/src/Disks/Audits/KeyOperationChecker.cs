@@ -39,7 +39,8 @@ public sealed class KeyOperationChecker : IChecker
         }
 
         if (notes.Counted("disks") == 0)
-            notes.Doubt(new Finding("no-disk", "no disk was captured after a rewrite, a rewrap or a retirement"));
+            notes.Doubt(new Finding(
+                EvidenceKinds.NoDisk, "no disk was captured after a rewrite, a rewrap or a retirement"));
         var unseen = operations.GroupBy(entry => entry.Name, StringComparer.Ordinal)
             .Where(same => same.All(entry => entry.Nodes.IsEmpty))
             .Select(same => new Untested(UntestedReason.NotReached, same.Key, "no disk could be captured after it"));
@@ -49,8 +50,6 @@ public sealed class KeyOperationChecker : IChecker
     /// <summary>One node's capture.</summary>
     private sealed class Disk(RunRecord run, long time, AuditNotes notes)
     {
-        private const string InUse = "retired-key-needed";
-
         private readonly DiskImage _image = run.Disks[0];
 
         public void Check(KeyOperationCaptured operation)
@@ -69,7 +68,8 @@ public sealed class KeyOperationChecker : IChecker
             }
 
             if (operation.Key is { } retired && sidecar.Keys.ContainsKey(retired))
-                Report("retired-key-kept", null, file.Path, $"still lists key {retired} after its retirement");
+                Report(
+                    KeyStateKinds.RetiredKeyKept, null, file.Path, $"still lists key {retired} after its retirement");
             foreach (var group in new RaftGroups(run).All.Select(group => group.Run.Disks[0]))
             {
                 // Other checkers report damage.
@@ -89,7 +89,7 @@ public sealed class KeyOperationChecker : IChecker
             {
                 notes.Count("keys");
                 if (KeyWrap.Unwrap(run.NextKek.Span, key.Wrapped.Span) is null)
-                    Report("rewrap-incomplete", null, file, $"applied a rewrap, but the new KEK does not open key {id}");
+                    Report(KeyStateKinds.RewrapIncomplete, null, file, $"applied a rewrap, but the new KEK does not open key {id}");
             }
         }
 
@@ -99,7 +99,7 @@ public sealed class KeyOperationChecker : IChecker
             {
                 var how = key is null ? "in cleartext" : $"under key {key}, and not under key {active}";
                 Report(
-                    "rewrite-incomplete",
+                    ExposureKinds.RewriteIncomplete,
                     key is null ? "cleartext" : "older key",
                     store.File,
                     $"finished its rewrite, but a row of {PrintableKey.Of(row.UserKey.Span)} is {how}");
@@ -114,7 +114,7 @@ public sealed class KeyOperationChecker : IChecker
             {
                 var place = state.IsSnapshot ? "snapshot" : "store";
                 if (ListValues(state).Count(value => value.Key == key) is > 0 and var rows)
-                    Report(InUse, place, state.File, $"has {rows} rows under the retired key {key} in its {place}");
+                    Report(KeyStateKinds.RetiredKeyNeeded, place, state.File, $"has {rows} rows under the retired key {key} in its {place}");
             }
 
             // A later record replaces the entries from its index on.
@@ -128,7 +128,7 @@ public sealed class KeyOperationChecker : IChecker
                     needed.Push(entry);
             });
             if (needed.TryPeek(out var newest))
-                Report(InUse, "raft-log", newest.File, $"needs entry {newest.Index}, under the retired key {key}");
+                Report(KeyStateKinds.RetiredKeyNeeded, "raft-log", newest.File, $"needs entry {newest.Index}, under the retired key {key}");
         }
 
         private static uint? FindKey(WalEntry entry, ulong cutover) =>
@@ -159,7 +159,8 @@ public sealed class KeyOperationChecker : IChecker
             });
 
         private void ReportUnread(string part) =>
-            notes.Doubt(new Finding("unreadable", $"the {part} of {_image.Node} in {_image.Label} cannot be read")
+            notes.Doubt(new Finding(
+                EvidenceKinds.Unreadable, $"the {part} of {_image.Node} in {_image.Label} cannot be read")
             {
                 Node = _image.Node,
                 Capture = _image.Label,

@@ -44,7 +44,7 @@ internal sealed class PerClusterChecker(IChecker checker, IChecker? overall = nu
             return result;
 
         // A run ends with the restored cluster, so its source was captured only during the run.
-        var findings = result.Findings.Where(finding => !(isRun && finding.Kind == "not-at-rest"))
+        var findings = result.Findings.Where(finding => !(isRun && finding.Kind == EvidenceKinds.NotAtRest))
             .Select(finding => finding with { Message = $"cluster {name}: {finding.Message}" })
             .ToImmutableArray();
         return result with { Findings = findings, Verdict = findings.IsEmpty ? Verdict.Valid : result.Verdict };

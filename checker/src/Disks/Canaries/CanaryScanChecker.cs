@@ -55,7 +55,7 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         if (file.Count > first.Count)
         {
             var values = first.Count > 0 ? "more values" : "values";
-            yield return new Finding("canary-leak",
+            yield return new Finding(ExposureKinds.CanaryLeak,
                 $"{file.Count - first.Count} {values} are in cleartext in {file.Path} of {file.Image.Node}")
             {
                 Node = file.Image.Node,
@@ -71,7 +71,8 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         from marker in file.All.Select(number => scan.Markers.Markers[number])
             .Except(file.First.Select(sighting => sighting.Marker))
         group marker by FindingCount.Generalize(marker.Canary?.Key) into same
-        let like = new Finding(same.Key is null ? "key-leak" : "canary-leak", "") { Key = same.Key, File = file.Path }
+        let like = new Finding(same.Key is null ? ExposureKinds.KeyLeak : ExposureKinds.CanaryLeak,
+            "") { Key = same.Key, File = file.Path }
         select (like, same.LongCount());
 
     private static Finding Leak(Sighting leak, CanaryScan scan, WrittenValues writers)
@@ -82,10 +83,10 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         var where = $"{Places.Describe(origin.Place)} of {origin.Image.QualifiedNode}" + (leak.Reversed ? ", reversed" : "");
         var part = leak.Part is { } found ? $"{found.Length} of the {leak.Marker.Value.Length} bytes of " : "";
         var (kind, message) = leak.Marker.Canary is { } canary
-            ? ("canary-leak",
+            ? (ExposureKinds.CanaryLeak,
                 $"{part}a value of key {canary.Key}, written in {canary.Phase}, is in cleartext{encoding} in {where}, "
                     + $"{Why(origin, scan)}")
-            : ("key-leak", $"{part}{leak.Marker.Secret} is in cleartext{encoding} in {where}");
+            : (ExposureKinds.KeyLeak, $"{part}{leak.Marker.Secret} is in cleartext{encoding} in {where}");
         return new Finding(kind, message)
         {
             Key = leak.Marker.Canary?.Key,
@@ -104,39 +105,40 @@ public sealed class CanaryScanChecker : IConcurrentChecker
     private static IEnumerable<Finding> Doubts(RunRecord run, CanaryScan scan, WrittenValues writers)
     {
         if (run.Disks.IsEmpty)
-            yield return new Finding("no-disk", "no disk was captured");
+            yield return new Finding(EvidenceKinds.NoDisk, "no disk was captured");
         var moments = new CaptureMoments(run);
         foreach (var image in run.Disks.Where(image => !moments.IsDuringTheRun(image)))
         {
             if (ControlMissing(run, image, scan) is { } missing)
-                yield return new Finding("control-dark", $"positive control not found: the disk of {image.Node} ({image.Label}) shows {missing}, so the search for cleartext proves nothing") { Node = image.Node, Capture = image.Label };
+                yield return new Finding(EvidenceKinds.ControlDark, $"positive control not found: the disk of {image.Node} ({image.Label}) shows {missing}, so the search for cleartext proves nothing") { Node = image.Node, Capture = image.Label };
         }
 
         foreach (var (image, unseen) in run.Disks.SelectMany(image => image.Unseen.Select(unseen => (image, unseen))))
-            yield return new Finding("not-looked-at", $"part of the disk of {image.Node} was not searched: {unseen}") { Node = image.Node, Capture = image.Label };
+            yield return new Finding(EvidenceKinds.NotLookedAt, $"part of the disk of {image.Node} was not searched: {unseen}") { Node = image.Node, Capture = image.Label };
         foreach (var (image, file, reason) in scan.Unreadable.OrderBy(entry => run.Disks.IndexOf(entry.Image)).ThenBy(entry => entry.File, StringComparer.Ordinal).ThenBy(entry => entry.Reason, StringComparer.Ordinal))
-            yield return new Finding("unreadable-file", $"{file} of {image.Node} could not be read: {reason}") { Node = image.Node, Capture = image.Label, File = file };
+            yield return new Finding(EvidenceKinds.UnreadableFile, $"{file} of {image.Node} could not be read: {reason}") { Node = image.Node, Capture = image.Label, File = file };
         foreach (var phase in run.Canaries.Select(canary => canary.Phase).Distinct(StringComparer.Ordinal).Where(phase => scan.Rules.Rank(phase) < 0))
         {
             if (!Phase.All.Contains(phase) || run.Disks.Any(image => scan.Tally.Count(image, phase) > 0))
-                yield return new Finding("unknown-phase", $"values were written in phase {phase}, which the run never reached");
+                yield return new Finding(EvidenceKinds.UnknownPhase, $"values were written in phase {phase}, which the run never reached");
         }
 
         foreach (var sighting in scan.Tally.Unclear.Take(ScanTally.NamedInAFile))
             yield return Leak(sighting, scan, writers) with
             {
-                Kind = "canary-visible",
+                Kind = EvidenceKinds.CanaryVisible,
                 Message =
                 $"a value of key {sighting.Marker.Canary!.Key} appears in {Places.Describe(sighting.Origin.Place)} of "
                     + $"{sighting.Origin.Image.Node}, but the same bytes occur in a key, a file format or an earlier "
                     + "value, so this need not be a leak"
             };
         if (scan.Markers.TooPlain > 0)
-            yield return new Finding("canary-too-plain",
+            yield return new Finding(EvidenceKinds.CanaryTooPlain,
                 $"{scan.Markers.TooPlain} values, such as zeros or one repeated word, occur on any disk and were not "
                     + "searched for");
         if (scan.Markers.TooShort > 0)
-            yield return new Finding("canary-too-short", $"{scan.Markers.TooShort} values are too short to search for");
+            yield return new Finding(
+                EvidenceKinds.CanaryTooShort, $"{scan.Markers.TooShort} values are too short to search for");
     }
 
     /// <summary>

@@ -6,8 +6,6 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 /// </summary>
 internal static class GuessableKey
 {
-    public const string Kind = "key-guessable";
-
     private const int EqualInARow = 8;
 
     /// <summary>Describes the pattern without showing the key; null if it has none.</summary>

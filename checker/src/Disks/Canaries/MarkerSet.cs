@@ -45,7 +45,7 @@ internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, i
         from entry in SidecarReader.Read(file, out _)?.Keys ?? ImmutableSortedDictionary<uint, SidecarKey>.Empty
         let pattern = run.Unwrap(entry.Value.Wrapped.Span) is { } key ? GuessableKey.FindPattern(key) : null
         where pattern is not null
-        select new Finding(GuessableKey.Kind, $"data key {entry.Key} is not random: {pattern}")
+        select new Finding(ExposureKinds.KeyGuessable, $"data key {entry.Key} is not random: {pattern}")
         {
             Node = image.Node,
             Capture = image.Label,

@@ -70,7 +70,8 @@ public sealed class ReadableKeysChecker : IChecker
             let places = Columns.Where(place => scan.Tally.Count(place, part) > 0).Select(Places.Describe).ToList()
             where run.KeysAreInScope && places.Count > 0
             select new Finding(
-                "key-part-readable", $"{part} are in cleartext in {string.Join(" and ", places)} after the cutover"),
+                ExposureKinds.KeyPartReadable,
+                    $"{part} are in cleartext in {string.Join(" and ", places)} after the cutover"),
         ];
         return new CheckResult(
             Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked.ToImmutable());
@@ -79,7 +80,7 @@ public sealed class ReadableKeysChecker : IChecker
     private static CheckResult Inconclusive(string reason) => new(
         Title,
         Verdict.Unknown,
-        [new Finding("control-dark", reason) { IsDoubt = true }],
+        [new Finding(EvidenceKinds.ControlDark, reason) { IsDoubt = true }],
         ImmutableSortedDictionary<string, long>.Empty);
 
     /// <summary>The acknowledged markers. Those whose write began by a moment are the <see cref="Control"/>.</summary>

@@ -42,7 +42,7 @@ internal sealed class BackupChecker : IChecker
             && run.Disks.All(ClusterDisks.IsBackup))
         {
             notes.Doubt(new Finding(
-                "control-dark",
+                EvidenceKinds.ControlDark,
                 "positive control not found: phase 1 was reached, but no snapshot has an encrypted row"));
         }
 
@@ -85,7 +85,8 @@ internal sealed class BackupChecker : IChecker
     {
         var payload = OffloadManifest.ReadPayloadName(manifest);
         if (!image.Files.Any(file => file.Name == payload))
-            notes.Doubt(About(image, manifest.Path, "part-missing", $"the offloaded snapshot {payload} is missing"));
+            notes.Doubt(About(image, manifest.Path, EvidenceKinds.PartMissing,
+                $"the offloaded snapshot {payload} is missing"));
     }
 
     private static void CheckDump(RunRecord run, DiskImage image, LogicalDump dump, AuditNotes notes)
@@ -97,11 +98,12 @@ internal sealed class BackupChecker : IChecker
         if (run.Canaries.IsEmpty)
         {
             const string Remedy = "pass --canaries to find out whether its values are from after the cutover";
-            notes.Doubt(About(image, folder, "cleartext-dump", $"{exposure}: {Remedy}"));
+            notes.Doubt(About(image, folder, EvidenceKinds.CleartextDump, $"{exposure}: {Remedy}"));
         }
 
         foreach (var path in dump.FindDamagedFiles())
-            notes.Doubt(About(image, path, "part-missing", $"{path} is missing, or differs from the dump's checksum"));
+            notes.Doubt(About(image, path, EvidenceKinds.PartMissing,
+                $"{path} is missing, or differs from the dump's checksum"));
     }
 
     private static Finding About(DiskImage image, string file, string kind, string message) =>

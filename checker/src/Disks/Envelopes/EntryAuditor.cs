@@ -36,20 +36,20 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             return;
         if (OpenedEntries.UnknownFraming(entry, keys) is { } format)
         {
-            notes.UnknownFormat("format-version", image, entry.File, entry.Offset, format);
+            notes.UnknownFormat(EvidenceKinds.FormatVersion, image, entry.File, entry.Offset, format);
             return;
         }
 
         if (!RaftPayload.TryParse(entry.Data, out var payload))
         {
-            Found(image, entry, "framing-illegal", "has no valid framing header");
+            Found(image, entry, EnvelopeKinds.FramingIllegal, "has no valid framing header");
             return;
         }
 
         if (payload.Framing != RaftPayload.Proposal)
         {
             // Contexts of reads are never appended, and those of changed configurations stand in entries of another type.
-            Found(image, entry, "framing-illegal",
+            Found(image, entry, EnvelopeKinds.FramingIllegal,
                 $"has framing {payload.Framing}, which is not valid for a log entry");
             return;
         }
@@ -66,9 +66,9 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
     {
         notes.Count("clear-entries");
         if (body.Span[0] is >= FirstReserved and <= LastReserved)
-            Found(image, entry, "opcode-reserved", $"has the reserved opcode {body.Span[0]:x2}");
+            Found(image, entry, EnvelopeKinds.OpcodeReserved, $"has the reserved opcode {body.Span[0]:x2}");
         if (Envelope.Fits(body) && OpensAsRaft(new Envelope(body)))
-            Found(image, entry, "sealed-too-early",
+            Found(image, entry, EnvelopeKinds.SealedTooEarly,
                 $"is encrypted, although it is at or below the raft cutover ({keys.RaftCutover})");
         JudgeFormat(image, entry, body.Span);
     }
@@ -78,7 +78,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         var envelope = new Envelope(body);
         if (Envelope.Fits(entry.Data) && OpensAsRaft(new Envelope(entry.Data)))
         {
-            Found(image, entry, "framing-sealed", "is encrypted together with its framing header");
+            Found(image, entry, EnvelopeKinds.FramingSealed, "is encrypted together with its framing header");
             return;
         }
 
@@ -94,26 +94,27 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             if (keys.MayExist(envelope.KeyId))
                 notes.KeyNotKnown(image, entry.File, "entries in the Raft log", envelope.KeyId);
             else
-                Found(image, entry, "key-unknown",
+                Found(image, entry, EnvelopeKinds.KeyUnknown,
                     $"is encrypted with key {envelope.KeyId}, which no sidecar lists, or is in cleartext");
             return;
         }
 
         if (!keys.IsListed(image, key.Id) && resting.Contains(image))
-            Found(image, entry, "key-missing",
+            Found(image, entry, EnvelopeKinds.KeyMissing,
                 $"is encrypted with key {key.Id}, which the node's own sidecar does not list");
         if (key.Purpose != KeyPurpose.Raft)
-            Found(image, entry, "key-purpose", $"is encrypted with key {key.Id}, which is a {key.Purpose} key");
+            Found(image, entry, EnvelopeKinds.KeyPurpose,
+                $"is encrypted with key {key.Id}, which is a {key.Purpose} key");
         if (!keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out var plain))
         {
             var (why, variant) = EnvelopeDiagnosis.OfRaft(keys.Ring, key, envelope);
-            Found(image, entry, "envelope-broken", $"cannot be decrypted with key {key.Id}: {why}", variant);
+            Found(image, entry, EnvelopeKinds.EnvelopeBroken, $"cannot be decrypted with key {key.Id}: {why}", variant);
             return;
         }
 
         effect.Take(image, log, entry, key, Nonce.Parse(envelope.NonceBytes), plain.ToArray());
         if (rotations.Of(key) is { } rotation && entry.Index <= rotation.Index && committed.IsCommitted(entry))
-            Found(image, entry, "key-too-early",
+            Found(image, entry, EnvelopeKinds.KeyTooEarly,
                 $"is encrypted with key {key.Id}, which was not introduced until index {rotation.Index}");
         JudgePlain(image, entry, envelope, key, plain);
     }
@@ -122,9 +123,10 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
     private void JudgeUnsealed(DiskImage image, WalEntry entry, ReadOnlySpan<byte> body)
     {
         if (body[0] > LastReserved && origins.In(body).Count == 0)
-            Found(image, entry, "entry-corrupt", $"is neither an envelope nor a command: it starts with {body[0]:x2}");
+            Found(image, entry, EnvelopeKinds.EntryCorrupt,
+                $"is neither an envelope nor a command: it starts with {body[0]:x2}");
         else
-            Found(image, entry, "clear-above-cutover",
+            Found(image, entry, ExposureKinds.ClearAboveCutover,
                 $"is in cleartext, although it is above the raft cutover ({keys.RaftCutover})");
     }
 
@@ -133,19 +135,20 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         notes.Count("opened-entries");
         notes.Count(EnvelopeChecker.OpenedEntries(key.Id));
         if (plain.IsEmpty || plain[0] is > LastOpcode and <= LastReserved)
-            Found(image, entry, "opcode-reserved", "has no valid opcode");
+            Found(image, entry, EnvelopeKinds.OpcodeReserved, "has no valid opcode");
         var inner = plain.ToArray();
         JudgeFormat(image, entry, inner);
         if (retired.Judge($"{image.Node} {image.Label}", entry, key, Nonce.Parse(envelope.NonceBytes), origins.In(inner)) is { } why)
-            Found(image, entry, "rotated-key-used", $"is encrypted with key {key.Id}, {why}");
+            Found(image, entry, ExposureKinds.RotatedKeyUsed, $"is encrypted with key {key.Id}, {why}");
         if (Envelope.Fits(inner) && OpensAsRaft(new Envelope(inner)))
-            Found(image, entry, "double-envelope", "is encrypted twice: its envelope contains another envelope");
+            Found(image, entry, EnvelopeKinds.DoubleEnvelope,
+                "is encrypted twice: its envelope contains another envelope");
     }
 
     private void JudgeFormat(DiskImage image, WalEntry entry, ReadOnlySpan<byte> plain)
     {
         if (EntryFormat.Unknown(plain) is { } format)
-            notes.UnknownFormat("format-version", image, entry.File, entry.Offset, format);
+            notes.UnknownFormat(EvidenceKinds.FormatVersion, image, entry.File, entry.Offset, format);
     }
 
     private bool OpensAsRaft(Envelope envelope) =>

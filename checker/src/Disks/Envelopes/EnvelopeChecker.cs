@@ -116,7 +116,7 @@ public sealed class EnvelopeChecker : IChecker
             DiskWalk.Guard(image, notes, "snap", () => snapshots.JudgeTokens(image));
             DiskWalk.Guard(image, notes, "data", () => missing.Judge(image, entries.Judge(image), applied, snapshotted));
             if (notes.Counted("rows") + notes.Counted("wal-entries") == before && !MayBeEmpty(run, resting, image))
-                notes.Doubt(new Finding("nothing-read", $"the disk of {image.Node} has no store rows and no Raft log entries, so nothing was checked on it") { Node = image.Node, Capture = image.Label });
+                notes.Doubt(new Finding(EvidenceKinds.NothingRead, $"the disk of {image.Node} has no store rows and no Raft log entries, so nothing was checked on it") { Node = image.Node, Capture = image.Label });
         }
 
         effect.Close();
@@ -203,20 +203,20 @@ public sealed class EnvelopeChecker : IChecker
     private static void Control(RunRecord run, RaftGroups groups, List<RaftGroup> unencrypted, AuditNotes notes)
     {
         if (run.Canaries.Any(canary => !CanaryType.IsPart(canary.Type)) && notes.Counted("rows") > 0 && notes.Counted("values-compared") == 0)
-            notes.Doubt(new Finding("control-dark",
+            notes.Doubt(new Finding(EvidenceKinds.ControlDark,
                 "positive control not found: no store has a row for any key that clients wrote, so no values were "
                     + "compared"));
         foreach (var group in unencrypted.Where(_ => run.PhasesReached.Contains(Phase.Phase1)))
         {
             var rows = groups.All.Length > 1 ? $"row of {group.Name}" : "row";
             notes.Doubt(new Finding(
-                "control-dark",
+                EvidenceKinds.ControlDark,
                 $"positive control not found: phase 1 was reached, but no encrypted {rows} could be decrypted on any "
                     + "disk"));
         }
 
         if (run.PhasesReached.Contains(Phase.Phase2) && notes.Counted("opened-entries") == 0)
-            notes.Doubt(new Finding("control-dark",
+            notes.Doubt(new Finding(EvidenceKinds.ControlDark,
                 "positive control not found: phase 2 was reached, but no encrypted log entry could be decrypted on "
                     + "any disk"));
     }

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
@@ -17,7 +18,7 @@ internal sealed class LateRowRules(RowSource source, DiskKeys keys, Rotations ro
         if (row.Kind != RowKind.Version)
             return;
         if (row.Header.Flags == RowHeader.ClearLive && _afterCutover.Value?.Contains(row) == true)
-            rows.Found(source, row, "clear-after-cutover",
+            rows.Found(source, row, ExposureKinds.ClearAfterCutover,
                 "is in cleartext, although it was written after the storage cutover");
         if (row.Header.IsSealed && Envelope.Fits(row.Body) && keys.Ring.Find(new Envelope(row.Body).KeyId) is { Purpose: KeyPurpose.Storage } key
             && _afterRotation.Value is { } late && rotations.Retired(key, late.Index + 1) is { } rotation && late.Contains(row))

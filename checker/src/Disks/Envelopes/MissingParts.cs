@@ -41,7 +41,8 @@ internal sealed class MissingParts(
         if (log.Files.Count == 0)
             Missing(image, "its Raft log (wal)");
         if (PebbleFolder.UnknownFormat(image) is var (marker, version))
-            notes.UnknownFormat("format-version", image, marker.Path, 0, $"Pebble format major version {version}");
+            notes.UnknownFormat(
+                EvidenceKinds.FormatVersion, image, marker.Path, 0, $"Pebble format major version {version}");
         foreach (var name in PebbleFolder.Missing(image))
             Missing(image, name);
         var runs = log.Terms.Runs;
@@ -84,9 +85,9 @@ internal sealed class MissingParts(
     private void JudgeSmall(DiskImage image, DiskFile file)
     {
         if (SmallFiles.IsDamaged(file) || PebbleFolder.IsDamaged(file))
-            notes.Doubt(new Finding("unreadable", $"{file.Path} of {image.Node} cannot be read, so its contents were not checked") { Node = image.Node, Capture = image.Label, File = file.Path });
+            notes.Doubt(new Finding(EvidenceKinds.Unreadable, $"{file.Path} of {image.Node} cannot be read, so its contents were not checked") { Node = image.Node, Capture = image.Label, File = file.Path });
     }
 
     private void Missing(DiskImage image, string what) =>
-        notes.Doubt(new Finding("part-missing", $"the disk of {image.Node} ({image.Label}) is missing {what}: that part was not checked") { Node = image.Node, Capture = image.Label });
+        notes.Doubt(new Finding(EvidenceKinds.PartMissing, $"the disk of {image.Node} ({image.Label}) is missing {what}: that part was not checked") { Node = image.Node, Capture = image.Label });
 }

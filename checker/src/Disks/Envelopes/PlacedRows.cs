@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
@@ -34,7 +35,7 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         {
             var isLate = keys.StorageCutover != 0 && from > keys.StorageCutover && row.Header.Flags == RowHeader.ClearLive;
             if (isLate)
-                rows.Found(source, row, "clear-after-cutover",
+                rows.Found(source, row, ExposureKinds.ClearAfterCutover,
                     $"is in cleartext, although it was written {when}, after the storage cutover "
                         + $"({keys.StorageCutover})");
             return isLate || index is not null;
@@ -62,11 +63,11 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         if (_catchingUp.Explains(source, row, until, Since(row)))
             return;
         if (isBeforeCutover)
-            rows.Found(source, row, "sealed-too-early",
+            rows.Found(source, row, EnvelopeKinds.SealedTooEarly,
                 $"is encrypted, although it was written by index {until}, before the storage cutover "
                     + $"({keys.StorageCutover})");
         else
-            rows.Found(source, row, "key-too-early",
+            rows.Found(source, row, EnvelopeKinds.KeyTooEarly,
                 $"is encrypted with key {key!.Id}, which was introduced at index {brought!.Value.Index}, although the "
                     + $"row was written by index {until}");
     }

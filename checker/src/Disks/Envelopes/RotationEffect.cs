@@ -63,7 +63,7 @@ internal sealed class RotationEffect(DiskKeys keys, Rotations rotations, AuditNo
         if (_old > 0)
             notes.Count("old-key-entries", _old);
         if (_old > 0 && _new == 0 && rotations.Last(KeyPurpose.Raft) is { } rotation)
-            notes.Doubt(new Finding("rotation-without-effect",
+            notes.Doubt(new Finding(EnvelopeKinds.RotationWithoutEffect,
                 $"no entry in any Raft log is encrypted with key {rotation.Key}, which should have replaced the "
                     + $"previous key at index {rotation.Index}"));
     }
@@ -72,7 +72,7 @@ internal sealed class RotationEffect(DiskKeys keys, Rotations rotations, AuditNo
     {
         if (!_reported.Add(image))
             return;
-        notes.Violation(new Finding("rotation-without-effect", message)
+        notes.Violation(new Finding(EnvelopeKinds.RotationWithoutEffect, message)
         {
             Node = image.Node,
             Capture = image.Label,

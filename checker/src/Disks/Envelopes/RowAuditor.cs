@@ -20,12 +20,13 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
         switch (row.Kind)
         {
             case RowKind.Version when !row.Header.IsLegal:
-                Found(source, row, "row-flags", $"has the invalid flags {row.Header.Flags:x2}");
+                Found(source, row, EnvelopeKinds.RowFlags, $"has the invalid flags {row.Header.Flags:x2}");
                 break;
             case RowKind.Version when row.Header.IsTombstone:
                 notes.Count("tombstones");
                 if (!row.Body.IsEmpty)
-                    Found(source, row, "tombstone-body", $"is a tombstone with a body of {row.Body.Length} bytes");
+                    Found(source, row, EnvelopeKinds.TombstoneBody,
+                        $"is a tombstone with a body of {row.Body.Length} bytes");
                 break;
             case RowKind.Version when row.Header.IsSealed:
                 notes.Count("sealed-rows");
@@ -36,10 +37,11 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
                 JudgeClear(source, row);
                 break;
             case RowKind.Meta when !StoreMeta.IsLegal(row):
-                Found(source, row, "row-illegal", "has the name of store metadata, but is not valid metadata");
+                Found(source, row, EnvelopeKinds.RowIllegal,
+                    "has the name of store metadata, but is not valid metadata");
                 break;
             case RowKind.Unknown:
-                Found(source, row, "row-illegal", "is neither a versioned row nor known store metadata");
+                Found(source, row, EnvelopeKinds.RowIllegal, "is neither a versioned row nor known store metadata");
                 break;
         }
     }
@@ -47,45 +49,49 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
     private void JudgeSealed(RowSource source, StoredRow row)
     {
         if (source.Index is { } index && (keys.HasStorageEnvelope ? index < keys.StorageCutover : keys.HasSidecars))
-            Found(source, row, "sealed-too-early",
+            Found(source, row, EnvelopeKinds.SealedTooEarly,
                 $"is encrypted in a snapshot at index {index}, before the storage cutover ({keys.StorageCutover})");
         else if (source.Index is null && !keys.HasStorageEnvelope && keys.HasSidecars)
-            Found(source, row, "sealed-too-early",
+            Found(source, row, EnvelopeKinds.SealedTooEarly,
                 "is encrypted, although no sidecar has the storage envelope enabled");
         var envelope = new Envelope(row.Body);
         if (!Envelope.Fits(row.Body))
-            Found(source, row, "envelope-short", $"has a truncated envelope of {row.Body.Length} bytes");
+            Found(source, row, EnvelopeKinds.EnvelopeShort, $"has a truncated envelope of {row.Body.Length} bytes");
         else if (!envelope.HasStorageVersion && OpenedRow.Of(row, keys.Ring, written)?.Value is not null)
-            Found(source, row, "row-flags", "is marked as encrypted, but holds a client's value in cleartext");
+            Found(source, row, EnvelopeKinds.RowFlags,
+                "is marked as encrypted, but holds a client's value in cleartext");
         else if (!envelope.HasStorageVersion)
             notes.UnknownFormat(
-                "envelope-version",
+                EvidenceKinds.EnvelopeVersion,
                 source.Image,
                 source.File.Path,
                 row.Offset,
                 $"storage envelope version {envelope.Version}");
         else if ((envelope.Flag & ~Envelope.Compressed) != 0)
-            Found(source, row, "envelope-flag", $"has an envelope with the invalid flag byte {envelope.Flag:x2}");
+            Found(source, row, EnvelopeKinds.EnvelopeFlag,
+                $"has an envelope with the invalid flag byte {envelope.Flag:x2}");
         else if (keys.Ring.Find(envelope.KeyId) is { } key)
             Open(source, row, envelope, key);
         else if (keys.MayExist(envelope.KeyId))
             notes.KeyNotKnown(source.Image, source.File.Path, "rows", envelope.KeyId);
         else
-            Found(source, row, "key-unknown", $"is encrypted with key {envelope.KeyId}, which no sidecar lists");
+            Found(source, row, EnvelopeKinds.KeyUnknown,
+                $"is encrypted with key {envelope.KeyId}, which no sidecar lists");
     }
 
     private void Open(RowSource source, StoredRow row, Envelope envelope, KnownKey key)
     {
         if (!keys.IsListed(source.Image, key.Id) && resting.Contains(source.Image))
-            Found(source, row, "key-missing",
+            Found(source, row, EnvelopeKinds.KeyMissing,
                 $"is encrypted with key {key.Id}, which the node's own sidecar does not list");
         if (key.Purpose != KeyPurpose.Storage)
-            Found(source, row, "key-purpose", $"is encrypted with key {key.Id}, which is a {key.Purpose} key");
+            Found(source, row, EnvelopeKinds.KeyPurpose,
+                $"is encrypted with key {key.Id}, which is a {key.Purpose} key");
         var bound = AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]);
         if (!keys.Ring.TryOpen(key, envelope, bound, out var plain))
         {
             var (why, variant) = EnvelopeDiagnosis.OfStorage(keys.Ring, key, envelope, row);
-            Found(source, row, "envelope-broken", $"cannot be decrypted with key {key.Id}: {why}", variant);
+            Found(source, row, EnvelopeKinds.EnvelopeBroken, $"cannot be decrypted with key {key.Id}: {why}", variant);
             return;
         }
 
@@ -100,7 +106,7 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
     {
         if (!CompressedBody.TryUnpack(envelope, ref plain))
         {
-            Found(source, row, "envelope-compression",
+            Found(source, row, EnvelopeKinds.EnvelopeCompression,
                 "is marked as compressed, but its plaintext cannot be decompressed");
             return;
         }
@@ -108,13 +114,14 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
         if (CompareWithWritten(source, row, plain) is { } value && writes.IndexOf(row.CommitTimestamp) is null && retired.SealedLate(key, value))
             FoundRetired(source, row, key, "although its value was written after that key had been rotated out");
         if (IsEnvelope(plain, row))
-            Found(source, row, "double-envelope", "is encrypted twice: its envelope contains another envelope");
+            Found(source, row, EnvelopeKinds.DoubleEnvelope,
+                "is encrypted twice: its envelope contains another envelope");
     }
 
     private void JudgeClear(RowSource source, StoredRow row)
     {
         if (IsEnvelope(row.Body.Span, row))
-            Found(source, row, "rebadged-row",
+            Found(source, row, EnvelopeKinds.RebadgedRow,
                 "is marked as cleartext, but holds a valid envelope: its state bits were cleared");
         else
             CompareWithWritten(source, row, row.Body.Span);
@@ -151,13 +158,13 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
         notes.Count("values-compared");
         var known = written.Find(name, value);
         if (known is null && !written.IsShort(name, value))
-            Found(source, row, "foreign-value", "holds a value that no client wrote to this key");
+            Found(source, row, EnvelopeKinds.ForeignValue, "holds a value that no client wrote to this key");
         return known;
     }
 
     /// <summary>Reports a row that was sealed under a key after its rotation.</summary>
     public void FoundRetired(RowSource source, StoredRow row, KnownKey key, string why) =>
-        Found(source, row, "rotated-key-used", $"is encrypted with key {key.Id}, {why}");
+        Found(source, row, ExposureKinds.RotatedKeyUsed, $"is encrypted with key {key.Id}, {why}");
 
     /// <summary>Reports a row.</summary>
     public void Found(RowSource source, StoredRow row, string kind, string what, string? variant = null)

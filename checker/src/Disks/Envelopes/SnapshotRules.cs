@@ -42,13 +42,14 @@ internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
             var token = SnapshotToken.Of(file);
             if (token is null && SnapshotToken.LaterVersion(file) is { } version)
             {
-                notes.UnknownFormat("format-version", image, file.Path, 0, $"snapshot token version {version}");
+                notes.UnknownFormat(
+                    EvidenceKinds.FormatVersion, image, file.Path, 0, $"snapshot token version {version}");
                 continue;
             }
 
             if (token is null)
             {
-                notes.Doubt(new Finding("unreadable", $"the Raft snapshot {file.Name} of {image.Node} is damaged, so its contents were not compared") { Node = image.Node, Capture = image.Label, File = file.Path, Offset = 0 });
+                notes.Doubt(new Finding(EvidenceKinds.Unreadable, $"the Raft snapshot {file.Name} of {image.Node} is damaged, so its contents were not compared") { Node = image.Node, Capture = image.Label, File = file.Path, Offset = 0 });
                 continue;
             }
 
@@ -63,7 +64,7 @@ internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
         }
     }
 
-    private void Found(DiskImage image, DiskFile file, string what) => notes.Violation("snapshot-header", image.Node, kind => new Finding(
+    private void Found(DiskImage image, DiskFile file, string what) => notes.Violation(EnvelopeKinds.SnapshotHeader, image.Node, kind => new Finding(
         kind, $"the snapshot {file.Name} of {image.Node} {what}")
     { Node = image.Node, Capture = image.Label, File = file.Path, Offset = 0 });
 }

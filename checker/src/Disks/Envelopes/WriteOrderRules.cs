@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
@@ -43,7 +44,8 @@ internal sealed class WriteOrderRules(DiskKeys keys, RowAuditor rows)
         if (row.Header.Flags == RowHeader.ClearLive && earlier.Any())
         {
             rows.Found(
-                source, row, "clear-after-cutover", "is in cleartext, although this store had already encrypted rows");
+                source, row, ExposureKinds.ClearAfterCutover,
+                    "is in cleartext, although this store had already encrypted rows");
         }
         else if (KeyOf(row) is { } key && !keys.IsActive(key.Id)
             && earlier.FirstOrDefault(use => use.Value > firstUses.GetValueOrDefault(key.Id)) is { Key: not 0 } newer)

@@ -51,7 +51,7 @@ internal sealed class RaftGroups
             }
 
             notes.Doubt(new Finding(
-                "several-groups",
+                EvidenceKinds.SeveralGroups,
                 "the raft envelope is enabled, but the sidecars have a cutover index only for the default group, so "
                     + "this group's log and store were not checked"));
         }

@@ -45,10 +45,10 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
 
         notes.Count("nonces", ledger.Count);
         if (ledger.Dropped > 0)
-            notes.Doubt(new Finding("too-many-nonces",
+            notes.Doubt(new Finding(EvidenceKinds.TooManyNonces,
                 $"{ledger.Dropped} nonces beyond the limit of {most} were not compared"));
         if (run.PhasesReached.Contains(Phase.Phase1) && ledger.Count == 0 && clusters.Count > 0)
-            notes.Doubt(new Finding("control-dark",
+            notes.Doubt(new Finding(EvidenceKinds.ControlDark,
                 "positive control not found: phase 1 was reached, but no disk has a nonce"));
         return notes.Result();
     }
@@ -116,7 +116,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
         var appliedAll = isAtRest && !log.InstalledSnapshot && first <= firstEncrypted;
         if (identity.IsKnown && appliedAll && (ownRows == 0 ? foreignRows : mixedRows) >= ManyForeignRows)
         {
-            notes.Violation(new Finding("shared-ciphertext",
+            notes.Violation(new Finding(ExposureKinds.SharedCiphertext,
                 $"{image.Node} applied its log itself, but {foreignRows} of its {foreignRows + ownRows} encrypted rows "
                     + "carry nonces of other nodes")
             {
@@ -131,7 +131,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
         foreach (var same in keys.Ring.Keys.GroupBy(key => key.Fingerprint).Where(group => group.Count() > 1))
         {
             var ids = string.Join(" and ", same.Select(key => $"{key.Id} ({key.Purpose})"));
-            notes.Violation(new Finding("key-reused", $"keys {ids} have the same key material"));
+            notes.Violation(new Finding(ExposureKinds.KeyReused, $"keys {ids} have the same key material"));
         }
     }
 
@@ -151,7 +151,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
 
             var why = lastSeen is null ? "but that node never registered under this key" : $"but that node's highest registered epoch is {lastSeen}";
             notes.Violation(collector.WithOrigin(
-                new Finding("nonce-unregistered", $"a nonce under key {writer.KeyId} names node {writer.Node:x4} in epoch {writer.Epoch}, {why}")
+                new Finding(KeyStateKinds.NonceUnregistered, $"a nonce under key {writer.KeyId} names node {writer.Node:x4} in epoch {writer.Epoch}, {why}")
                 {
                     Fact = lastSeen is null ? null : FindingFact.EarlierEpochRegistered,
                     Node = first.Image.Node,

@@ -57,7 +57,7 @@ internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origin
         var registersItself = control is not null && control.Registrations.Any(writer => FullNodeId.Short(writer.FullNode) == nonce.Node);
         if (entry.Index < registered && !registersItself)
         {
-            notes.Violation("nonce-too-early", image.Node, kind => origins.WithOrigin(
+            notes.Violation(KeyStateKinds.NonceTooEarly, image.Node, kind => origins.WithOrigin(
                 About(kind,
                     $"entry {entry.Index} carries nonce {nonce}, although its writer does not register that epoch "
                         + $"until entry {registered}",
@@ -68,7 +68,7 @@ internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origin
             _counters[image] = counters = new CounterWatch();
         if (counters.WentBack(envelope.KeyId, nonce) is { } epoch)
         {
-            notes.Violation("epoch-fell", image.Node, kind => origins.WithOrigin(
+            notes.Violation(KeyStateKinds.EpochFell, image.Node, kind => origins.WithOrigin(
                 About(kind,
                     $"a writer's epoch went backwards: entry {entry.Index} carries nonce {nonce}, after a nonce of "
                         + $"epoch {epoch}",
@@ -77,7 +77,7 @@ internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origin
 
         if (counters.Fell(envelope.KeyId, nonce) is { } highest)
         {
-            notes.Violation("counter-fell", image.Node, kind => origins.WithOrigin(
+            notes.Violation(KeyStateKinds.CounterFell, image.Node, kind => origins.WithOrigin(
                 About(kind,
                     $"a nonce counter went backwards: entry {entry.Index} carries nonce {nonce}, after a nonce with "
                         + $"counter {highest}",
@@ -120,12 +120,12 @@ internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origin
         var nonce = Nonce.Parse(envelope.NonceBytes);
         var use = new NonceUse(NonceLedger.Tag(envelope), image, file, offset);
         if (nonce.Count == 0)
-            notes.Violation("nonce-zero", image.Node, kind => About(kind,
+            notes.Violation(EnvelopeKinds.NonceZero, image.Node, kind => About(kind,
                 $"nonce {nonce} has counter 0, but counters start at 1", image, file, offset, rowKey));
         _writers.TryAdd((envelope.KeyId, nonce.Node, nonce.Epoch), use);
         if (Ledger.Add(key.Fingerprint, nonce, use) is { } before)
         {
-            notes.Violation("nonce-reused", image.Node, kind => WithOrigin(
+            notes.Violation(ExposureKinds.NonceReused, image.Node, kind => WithOrigin(
                 About(kind,
                     $"nonce {nonce} was used twice with key {envelope.KeyId}: in {before} and in {use}",
                     image, file, offset, rowKey), before, use));

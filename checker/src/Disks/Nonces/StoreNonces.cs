@@ -34,12 +34,12 @@ internal sealed class StoreNonces(DiskImage image, ushort? own, AuditNotes notes
         {
             notes.Count("store-nonces-in-order");
             if (own is { } node && use.Nonce.Node != node)
-                Found("shared-ciphertext",
+                Found(ExposureKinds.SharedCiphertext,
                     $"which belongs to another node, although {image.Node} wrote the row itself");
             else if (counters.WentBack(use.KeyId, use.Nonce) is { } epoch)
-                Found("epoch-fell", $"after a nonce of the later epoch {epoch}");
+                Found(KeyStateKinds.EpochFell, $"after a nonce of the later epoch {epoch}");
             else if (counters.Fell(use.KeyId, use.Nonce) is { } highest)
-                Found("counter-fell", $"after a nonce with the higher counter {highest}");
+                Found(KeyStateKinds.CounterFell, $"after a nonce with the higher counter {highest}");
 
             void Found(string kind, string why) => notes.Violation(kind, image.Node, _ => new Finding(kind,
                 $"the row of {use.Key} on {image.Node} carries nonce {use.Nonce}, {why}")

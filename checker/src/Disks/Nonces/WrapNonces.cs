@@ -50,7 +50,7 @@ internal sealed class WrapNonces(RunRecord run, AuditNotes notes)
         if (_first.TryAdd((kek, nonce), use))
             return;
         var message = $"nonce {nonce} was used twice with the KEK: to wrap {_first[(kek, nonce)]} and {use}";
-        notes.Violation(new Finding("nonce-reused", message)
+        notes.Violation(new Finding(ExposureKinds.NonceReused, message)
         {
             Node = image.Node,
             Capture = image.Label,

@@ -19,7 +19,8 @@ internal static class KeptEpochs
          where recorded.Nodes.Length == 1
          from flaw in FindBelowRegistry(recorded).Concat(FindResetByRotation(recorded, timeline))
          let node = recorded.Nodes[0]
-         select new Finding("epoch-behind", $"before the suite changed it, the sidecar of {node} {flaw.What}")
+         select new Finding(
+             KeyStateKinds.EpochBehind, $"before the suite changed it, the sidecar of {node} {flaw.What}")
          {
              Node = node,
              Time = recorded.Time,

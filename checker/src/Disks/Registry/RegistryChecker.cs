@@ -63,7 +63,7 @@ public sealed class RegistryChecker : IChecker
         foreach (var finding in KeptEpochs.Check(run.Timeline))
             notes.Violation(finding);
         if (run.PhasesReached.Contains(Phase.Bootstrapped) && notes.Counted("registry-rows") == 0)
-            notes.Doubt(new Finding("control-dark",
+            notes.Doubt(new Finding(EvidenceKinds.ControlDark,
                 "positive control not found: keys were bootstrapped, but no disk has a writer registry row"));
         return notes.Result();
     }
@@ -102,7 +102,7 @@ public sealed class RegistryChecker : IChecker
             rules.JudgeRest(image, writers, time.WasEnough(image), time.HasPassed(image));
         foreach (var late in run.Timeline.Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.NotRegistered }))
             notes.Doubt(
-                new Finding("registry-late",
+                new Finding(EvidenceKinds.RegistryLate,
                     $"{late.Nodes[0]} did not register as a writer while the run waited for it")
                 { Node = late.Nodes[0], Time = late.Time });
     }
@@ -148,7 +148,7 @@ public sealed class RegistryChecker : IChecker
     }
 
     private static Finding Malformed(RowSource source, StoredRow row) =>
-        new("registry-malformed", $"a row of the writer registry of {source.Image.Node} is malformed")
+        new(KeyStateKinds.RegistryMalformed, $"a row of the writer registry of {source.Image.Node} is malformed")
         {
             Node = source.Image.Node,
             Capture = source.Image.Label,

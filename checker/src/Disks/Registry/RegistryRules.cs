@@ -23,19 +23,20 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         foreach (var row in state.Rows.Values)
         {
             if (FullNodeId.Short(row.FullNode) != row.Node)
-                Found(state, row, "registry-node",
+                Found(state, row, KeyStateKinds.RegistryNode,
                     $"lists node {row.Node:x4} under key {row.KeyId} with the full id {row.FullNode:x16}, which does "
                         + "not end in that short id");
             if (row.LastSeen < row.FirstSeen)
-                Found(state, row, "registry-epochs",
+                Found(state, row, KeyStateKinds.RegistryEpochs,
                     $"says that {Describe(row)} was last seen in epoch {row.LastSeen}, before its first epoch, "
                         + $"{row.FirstSeen}");
             if (row.LastSeen == 0 && AnnouncedKeys.Contains(row.KeyId))
                 continue;
             if (ended.FindRetirement(state, row.KeyId) is { } retired)
-                Found(state, row, "registry-stray", $"still lists {Describe(row)}, which log entry {retired} retired");
+                Found(state, row, KeyStateKinds.RegistryStray,
+                    $"still lists {Describe(row)}, which log entry {retired} retired");
             else if (keys.Ring.Find(row.KeyId) is null && !keys.MayExist(row.KeyId) && !ended.Contains(state.Image.Node, row.KeyId))
-                Found(state, row, "registry-stray", $"lists node {row.FullNode:x16} under key {row.KeyId}, which no sidecar lists");
+                Found(state, row, KeyStateKinds.RegistryStray, $"lists node {row.FullNode:x16} under key {row.KeyId}, which no sidecar lists");
         }
     }
 
@@ -49,7 +50,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             {
                 if (owners.TryAdd(key, (row.FullNode, state)) || owners[key].FullNode == row.FullNode)
                     continue;
-                Found(state, row, "registry-collision",
+                Found(state, row, ExposureKinds.RegistryCollision,
                     $"assigns node id {row.Node:x4} under key {row.KeyId} to {row.FullNode:x16}, but "
                         + $"{owners[key].State.Image.Node} assigns it to {owners[key].FullNode:x16}: both would use "
                         + "the same nonces");
@@ -74,7 +75,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
                 if (!after.Rows.TryGetValue(key, out var later))
                     JudgeLost(before, after, row);
                 else if (later.LastSeen < row.LastSeen)
-                    Found(after, later, "epoch-fell",
+                    Found(after, later, KeyStateKinds.EpochFell,
                         $"went backwards: {Describe(row)} was last seen in epoch {later.LastSeen}, after epoch "
                             + $"{row.LastSeen} in {before.File}");
             }
@@ -84,7 +85,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     private void JudgeLost(RegistryState before, RegistryState after, RegistryRow row)
     {
         if (!ended.AreGone(after, row.KeyId))
-            Found(after, row with { Offset = 0 }, "registry-lost", $"has lost the row of {Describe(row)}, which {before.File} still has");
+            Found(after, row with { Offset = 0 }, KeyStateKinds.RegistryLost, $"has lost the row of {Describe(row)}, which {before.File} still has");
     }
 
     /// <summary>What a log registers stands in every state of the store from there on: rows may be gone from all nodes alike.</summary>
@@ -95,7 +96,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             foreach (var state in states.Where(state => state.Index > index && state.Rows.Count > 0))
             {
                 if (!state.Rows.ContainsKey((writer.KeyId, FullNodeId.Short(writer.FullNode))) && !ended.AreGone(state, writer.KeyId))
-                    notes.Violation(new Finding("registry-lost", $"the writer registry of {state.Image.Node} at index {state.Index} is missing node {writer.FullNode:x16} under key {writer.KeyId}, which log entry {index} registers") { Node = state.Image.Node, Capture = state.Image.Label, File = state.File });
+                    notes.Violation(new Finding(KeyStateKinds.RegistryLost, $"the writer registry of {state.Image.Node} at index {state.Index} is missing node {writer.FullNode:x16} under key {writer.KeyId}, which log entry {index} registers") { Node = state.Image.Node, Capture = state.Image.Label, File = state.File });
             }
         }
     }
@@ -111,7 +112,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
                 && brought <= state.Index
                 && log.HasAll(brought, reach)
                 && !writers.IsLogged(row.KeyId, row.Node, row.LastSeen)))
-                Found(state, row, "registry-not-logged",
+                Found(state, row, KeyStateKinds.RegistryNotLogged,
                     $"lists {Describe(row)} in epoch {row.LastSeen}, which no log entry registers, although the log is "
                         + "complete since that key was introduced");
         }
@@ -139,7 +140,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     }
 
     private void FoundFalling(DiskImage image, WalEntry entry, Registration registration, string before) =>
-        notes.Violation(new Finding("epoch-fell",
+        notes.Violation(new Finding(KeyStateKinds.EpochFell,
             $"a writer's epoch went backwards: entry {entry.Index} in the Raft log of {image.Node} registers node "
                 + $"{registration.FullNode:x16} under key {registration.KeyId} with epoch {registration.Epoch}, after "
                 + $"{before}")
@@ -162,7 +163,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             return;
         var identity = keys.IdentityOf(image);
         if (identity.Doubt is { } doubt)
-            notes.Doubt(new Finding("node-unknown", doubt) { Node = image.Node, Capture = image.Label });
+            notes.Doubt(new Finding(EvidenceKinds.NodeUnknown, doubt) { Node = image.Node, Capture = image.Label });
         if (!identity.IsKnown)
             return;
         var (raftId, node) = (identity.RaftId, identity.Short);
@@ -185,7 +186,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             }
             else if (lastSeen > key.LocalEpoch)
             {
-                AtRest(image, id, "epoch-behind",
+                AtRest(image, id, KeyStateKinds.EpochBehind,
                     $"the sidecar of {raftId} was rolled back: it has epoch {key.LocalEpoch} under key {id}, but epoch "
                         + $"{lastSeen} was registered");
             }
@@ -198,9 +199,9 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     private void Unregistered(DiskImage image, string raftId, uint id, bool hadTime, string message)
     {
         if (hadTime)
-            AtRest(image, id, "registry-missing", message);
+            AtRest(image, id, KeyStateKinds.RegistryMissing, message);
         else
-            notes.Doubt(new Finding("registry-late", $"{raftId} was captured too soon after it started or received key {id} to tell whether it registers as a writer under that key") { Node = image.Node, Capture = image.Label });
+            notes.Doubt(new Finding(EvidenceKinds.RegistryLate, $"{raftId} was captured too soon after it started or received key {id} to tell whether it registers as a writer under that key") { Node = image.Node, Capture = image.Label });
     }
 
     private static string Describe(RegistryRow row) => $"node {row.FullNode:x16} under key {row.KeyId}";

@@ -34,7 +34,7 @@ public sealed class CollectionChecker : IChecker
         if (notes.Counted(Collected) > 0 && notes.Counted(OldLiveValues) > 0)
             return notes.Result();
         const string Why = "no node has collected old versions; elastickv does so after 30 to 35 minutes";
-        notes.Doubt(new Finding("collector-not-reached", $"{Why}.") { Subject = Title });
+        notes.Doubt(new Finding(CoverageKinds.CollectorNotReached, $"{Why}.") { Subject = Title });
         return notes.Result() with { NotTested = [new Untested(UntestedReason.NotReached, Title, Why)] };
     }
 
@@ -75,7 +75,7 @@ public sealed class CollectionChecker : IChecker
             notes.Count(OldLiveValues);
             if (held.Contains((key, live.Timestamp)))
                 continue;
-            Report("live-value-collected", store, key, live, "but still the newest", notes);
+            Report(ReplicaKinds.LiveValueCollected, store, key, live, "but still the newest", notes);
         }
     }
 
@@ -91,7 +91,7 @@ public sealed class CollectionChecker : IChecker
                 continue;
             notes.Count("old-deletions");
             if (top.IsLive && top.CommitTimestamp < due.Timestamp)
-                Report("deletion-collected", store, versions.Key, due, "but hid a value that remains", notes);
+                Report(ReplicaKinds.DeletionCollected, store, versions.Key, due, "but hid a value that remains", notes);
         }
     }
 

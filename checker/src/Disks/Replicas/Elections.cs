@@ -40,7 +40,7 @@ internal static class Elections
 
             notes.Count("elections");
             if (!logs.Exists(other => other.Votes.ContainsKey(first.Term)))
-                Found("vote-not-stored",
+                Found(ReplicaKinds.VoteNotStored,
                     $"a vote was not persisted: term {first.Term} had a leader, which wrote entry {first.Index}, but "
                         + "no member's log has a vote in that term",
                     log, first.File, first.Offset);
@@ -50,7 +50,7 @@ internal static class Elections
         {
             var voters = logs.Where(other => other.Votes.GetValueOrDefault(state.Term) == FullNodeId.Of(MemberOf(log))).DistinctBy(MemberOf);
             if (voters.Count() > members.Count / 2)
-                Found("older-term-committed",
+                Found(ReplicaKinds.OlderTermCommitted,
                     $"{log.Image.Node} led term {state.Term} and committed entry {state.Commit}, from an older term, "
                         + "before any entry of its own term",
                     log, state.File, state.Offset);

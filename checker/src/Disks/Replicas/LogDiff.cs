@@ -72,7 +72,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
         if (absent.Count == 0)
             return;
         var first = absent.MinBy(row => row.Index)!;
-        notes.Doubt("part-missing", state.Node, kind => new Finding(kind,
+        notes.Doubt(EvidenceKinds.PartMissing, state.Node, kind => new Finding(kind,
             $"part of the store of {state.Node} may be missing: at index {state.Index} it has none of the rows that "
                 + $"{absent.DistinctBy(row => row.Index).Count()} log entries write, starting with entry "
                 + $"{first.Index}, which writes {first.Name}")
@@ -97,7 +97,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
         return oldest;
     }
 
-    private void Found(ReplicaState state, LoggedRow logged, long? offset, string what) => notes.Violation("log-not-applied", state.Node, kind => new Finding(
+    private void Found(ReplicaState state, LoggedRow logged, long? offset, string what) => notes.Violation(ReplicaKinds.LogNotApplied, state.Node, kind => new Finding(
         kind, $"{state.Node}, at index {state.Index}, {what}")
     {
         Node = state.Node,

@@ -77,12 +77,12 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
         {
             var message = $"part of the store of {store.Node} may be missing: at index {store.Index} it has no trace "
                 + $"of the writes of {lost} rows that are in its {NameOf(snapshot)} at index {snapshot.Index}";
-            notes.Doubt("part-missing", store.Node, kind =>
+            notes.Doubt(EvidenceKinds.PartMissing, store.Node, kind =>
                 new Finding(kind, message) { Node = store.Node, Capture = store.Label, File = store.File });
         }
     }
 
-    private void Found(ReplicaState snapshot, ReplicaState store, StoredRow row, string what) => notes.Violation("snapshot-differs", snapshot.Node, kind => new Finding(
+    private void Found(ReplicaState snapshot, ReplicaState store, StoredRow row, string what) => notes.Violation(ReplicaKinds.SnapshotDiffers, snapshot.Node, kind => new Finding(
         kind, $"the {NameOf(snapshot)} of {snapshot.Node} at index {snapshot.Index} "
             + $"has version {row.CommitTimestamp} of {PrintableKey.Of(row.UserKey.Span)}, {what}, at index {store.Index}")
     {

@@ -86,13 +86,14 @@ public sealed class ReplicaChecker : IChecker
         if (writes.IsFull)
             notes.Doubt(
                 new Finding(
-                    "too-many-rows",
+                    EvidenceKinds.TooManyRows,
                     $"the logs write more than {LogWrites.Maximum} rows; the rest were not compared with the stores"));
 
         // The group for timestamps, and one whose key range is unused, has a store that was never written.
         var isEmpty = states.Count == 0 && !raftGroup.IsDefault;
         if (nodes > 1 && notes.Counted("state-pairs") == pairsBefore && !isEmpty)
-            notes.Doubt(new Finding("nothing-compared", "no two nodes have store states that can be compared"));
+            notes.Doubt(new Finding(
+                EvidenceKinds.NothingCompared, "no two nodes have store states that can be compared"));
 
         bool Differ(ReplicaState one, ReplicaState other)
         {

@@ -83,7 +83,7 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
         var version = row.Kind == RowKind.Version ? $", version {row.CommitTimestamp}," : "";
         var at = one.Index == other.Index ? $"at index {one.Index}" : $"at indexes {one.Index} and {other.Index}";
         Action<string, string?, Func<string, Finding>> note = one.Index == other.Index ? notes.Violation : notes.Doubt;
-        note("replica-differs", where.Node, Describe);
+        note(ReplicaKinds.ReplicaDiffers, where.Node, Describe);
 
         Finding Describe(string kind) => new(kind, $"the row of {name}{version} {what} {at}")
         {

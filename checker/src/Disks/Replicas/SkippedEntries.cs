@@ -68,7 +68,7 @@ internal sealed class SkippedEntries(
     }
 
     private void Report(ReplicaState state, ulong passed, LoggedRow row, string peer) =>
-        notes.Violation("log-not-applied", state.Node, kind => new Finding(
+        notes.Violation(ReplicaKinds.LogNotApplied, state.Node, kind => new Finding(
             kind,
             $"{state.Node} has passed index {passed} of its log, but its {(state.IsSnapshot ? "snapshot" : "store")} "
                 + $"lacks version {row.Commit} of {row.Name}, which the committed entry {row.Index} wrote on {peer}")

@@ -48,7 +48,7 @@ internal sealed class UnloggedRows(LoggedVersions log, HashSet<UInt128> told, Au
             Found(state, row, since);
     }
 
-    private void Found(ReplicaState state, StoredRow row, string since) => notes.Violation("row-not-logged", state.Node, kind => new Finding(
+    private void Found(ReplicaState state, StoredRow row, string since) => notes.Violation(ReplicaKinds.RowNotLogged, state.Node, kind => new Finding(
         kind,
             $"{state.Node}, at index {state.Index}, holds version {row.CommitTimestamp} of "
                 + $"{PrintableKey.Of(row.UserKey.Span)}, which no log entry writes, although the log is complete since "

@@ -29,18 +29,19 @@ internal static class KeptSidecars
         if (SidecarReader.Read(file, out var error) is not { } sidecar)
         {
             if (!SidecarReader.IsOfLaterVersion(file))
-                yield return ("sidecar-illegal", $"could not be read: {error}", null);
+                yield return (KeyStateKinds.SidecarIllegal, $"could not be read: {error}", null);
             yield break;
         }
 
         foreach (var (id, key) in sidecar.Keys)
         {
             if (run.CanUnwrap && run.Unwrap(key.Wrapped.Span) is null)
-                yield return ("key-unwrap", $"had a key {id} that cannot be unwrapped with the KEK", $"keys.{id}");
+                yield return (
+                    EnvelopeKinds.KeyUnwrap, $"had a key {id} that cannot be unwrapped with the KEK", $"keys.{id}");
         }
 
         var applied = Math.Max(kept.Snapshot, sidecar.RaftAppliedIndex);
         foreach (var (what, field) in expected.DifferencesAt(applied, sidecar, mayRetire))
-            yield return ("sidecar-not-as-logged", what, field);
+            yield return (ReplicaKinds.SidecarNotAsLogged, what, field);
     }
 }

@@ -28,15 +28,15 @@ internal static class SidecarAgreement
     {
         var sidecar = found.Sidecar;
         if (phases.Contains(Phase.Bootstrapped) && (sidecar.ActiveStorage == 0 || sidecar.ActiveRaft == 0))
-            yield return About(found, "sidecar-behind", "has no active keys, although keys were bootstrapped", "active");
+            yield return About(found, KeyStateKinds.SidecarBehind, "has no active keys, although keys were bootstrapped", "active");
         if (phases.Contains(Phase.Phase1) && (!sidecar.StorageEnvelopeActive || sidecar.StorageCutover == 0))
-            yield return About(found, "sidecar-behind", "does not have the storage envelope enabled, although phase 1 was reached", "storage_envelope_active");
+            yield return About(found, KeyStateKinds.SidecarBehind, "does not have the storage envelope enabled, although phase 1 was reached", "storage_envelope_active");
         if (phases.Contains(Phase.Phase2) && sidecar.RaftCutover == 0)
-            yield return About(found, "sidecar-behind", "does not have the raft envelope enabled, although phase 2 was reached", "raft_envelope_cutover_index");
+            yield return About(found, KeyStateKinds.SidecarBehind, "does not have the raft envelope enabled, although phase 2 was reached", "raft_envelope_cutover_index");
         if (sidecar.StorageEnvelopeActive && sidecar.ActiveStorage == 0)
-            yield return About(found, "sidecar-illegal", "has the storage envelope active without a storage key", "active");
+            yield return About(found, KeyStateKinds.SidecarIllegal, "has the storage envelope active without a storage key", "active");
         if (sidecar.RaftCutover != 0 && sidecar.ActiveRaft == 0)
-            yield return About(found, "sidecar-illegal", "has a raft cutover without a raft key", "active");
+            yield return About(found, KeyStateKinds.SidecarIllegal, "has a raft cutover without a raft key", "active");
     }
 
     /// <summary>Every difference of the others to the first.</summary>
@@ -63,7 +63,7 @@ internal static class SidecarAgreement
             foreach (var (id, key) in other.Sidecar.Keys)
             {
                 if (sidecars[0].Sidecar.Keys.TryGetValue(id, out var first) && !Same(first, key))
-                    yield return About(other, "sidecar-differs", Difference(id, first, key, kek.Span) + $" the sidecar of {sidecars[0].Image.Node}", "keys", $"{id}");
+                    yield return About(other, KeyStateKinds.SidecarDiffers, Difference(id, first, key, kek.Span) + $" the sidecar of {sidecars[0].Image.Node}", "keys", $"{id}");
             }
         }
     }
@@ -81,7 +81,7 @@ internal static class SidecarAgreement
     }
 
     private static Finding Differs(FoundSidecar first, FoundSidecar other, string field, Func<Sidecar, string> value) =>
-        About(other, "sidecar-differs",
+        About(other, KeyStateKinds.SidecarDiffers,
             $"has {field} {value(other.Sidecar)}, but the sidecar of {first.Image.Node} has {value(first.Sidecar)}",
             field.Split('.'));
 

@@ -38,7 +38,7 @@ public sealed class SidecarChecker : IChecker
         var bootstrapped = run.PhasesReached.Contains(Phase.Bootstrapped);
         var looked = Looked(run, read);
         if (bootstrapped && read.Count == 0 && findings.Count == 0)
-            return new CheckResult(Name, Verdict.Unknown, [new Finding("no-sidecar", "no disk has a sidecar, although keys were bootstrapped") { IsDoubt = true }], looked);
+            return new CheckResult(Name, Verdict.Unknown, [new Finding(EvidenceKinds.NoSidecar, "no disk has a sidecar, although keys were bootstrapped") { IsDoubt = true }], looked);
 
         // A node that is down or behind may lawfully differ; only nodes that had come to rest must agree.
         var excuses = last.Select(image => (Image: image, Why: rest.WhyNot(image) ?? WhyBehind(run, image))).ToList();
@@ -50,7 +50,8 @@ public sealed class SidecarChecker : IChecker
                 .GroupBy(node => node.Why, node => node.Image, StringComparer.Ordinal)
                 .Select(Unrested));
         if (read.Count > 0 && !run.CanUnwrap)
-            doubts.Add(new Finding("no-kek", "the data keys cannot be unwrapped without the KEK") { IsDoubt = true });
+            doubts.Add(new Finding(
+                EvidenceKinds.NoKek, "the data keys cannot be unwrapped without the KEK") { IsDoubt = true });
         var verdict = findings.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
         return new CheckResult(Name, verdict, [.. findings, .. doubts], looked);
     }
@@ -96,7 +97,7 @@ public sealed class SidecarChecker : IChecker
             About(
                 found.Image,
                 found.File,
-                "sidecar-not-as-logged",
+                ReplicaKinds.SidecarNotAsLogged,
                 $"the sidecar of {found.Image.Node} {difference.What}",
                 difference.Path)));
 
@@ -165,11 +166,11 @@ public sealed class SidecarChecker : IChecker
     private static IEnumerable<Finding> Unread(List<(DiskImage Image, DiskFile File, string Error)> unread)
     {
         return unread.Select(found => SidecarReader.IsOfLaterVersion(found.File)
-            ? About(found.Image, found.File, "sidecar-version", $"the sidecar of {found.Image.Node} has a newer version than this suite can read: {found.Error}", "version") with { IsDoubt = true }
-            : About(found.Image, found.File, "sidecar-illegal", $"the sidecar of {found.Image.Node} cannot be read: {found.Error}") with { Offset = SidecarPlace.OfDamage(found.File) });
+            ? About(found.Image, found.File, EvidenceKinds.SidecarVersion, $"the sidecar of {found.Image.Node} has a newer version than this suite can read: {found.Error}", "version") with { IsDoubt = true }
+            : About(found.Image, found.File, KeyStateKinds.SidecarIllegal, $"the sidecar of {found.Image.Node} cannot be read: {found.Error}") with { Offset = SidecarPlace.OfDamage(found.File) });
     }
 
-    private static Finding Ambiguous(DiskImage image) => new("sidecar-ambiguous",
+    private static Finding Ambiguous(DiskImage image) => new(EvidenceKinds.SidecarAmbiguous,
         $"{image.Node} has several files that could be its sidecar, so none was used: "
         + string.Join(", ", SidecarFile.Candidates(image).Select(file => file.Path)))
     { Node = image.Node, Capture = image.Label, IsDoubt = true };
@@ -177,22 +178,22 @@ public sealed class SidecarChecker : IChecker
     private static IEnumerable<Finding> Inspect(RunRecord run, DiskImage image, DiskFile file, Sidecar sidecar)
     {
         if (file.Mode is { } mode && mode != OwnerOnly)
-            yield return About(image, file, "sidecar-mode",
+            yield return About(image, file, KeyStateKinds.SidecarMode,
                 $"the sidecar of {image.Node} has file mode {Convert.ToString((int)mode, 8)} instead of 600");
         if (!run.CanUnwrap)
             yield break;
         foreach (var (id, key) in sidecar.Keys)
         {
             if (run.Unwrap(key.Wrapped.Span) is null)
-                yield return About(image, file, "key-unwrap", $"key {id} in the sidecar of {image.Node} cannot be unwrapped with the KEK", "keys", $"{id}");
+                yield return About(image, file, EnvelopeKinds.KeyUnwrap, $"key {id} in the sidecar of {image.Node} cannot be unwrapped with the KEK", "keys", $"{id}");
         }
     }
 
     private static Finding Unrested(IGrouping<string?, DiskImage> images) =>
-        new("not-at-rest", $"the sidecar of {string.Join(" and ", images.Select(image => image.Node))} was not compared with the others: {images.Key}") { Node = images.First().Node, IsDoubt = true };
+        new(EvidenceKinds.NotAtRest, $"the sidecar of {string.Join(" and ", images.Select(image => image.Node))} was not compared with the others: {images.Key}") { Node = images.First().Node, IsDoubt = true };
 
     private static Finding Missing(DiskImage image) =>
-        new("sidecar-missing", $"{image.Node} has no sidecar, although keys were bootstrapped") { Node = image.Node, Capture = image.Label };
+        new(KeyStateKinds.SidecarMissing, $"{image.Node} has no sidecar, although keys were bootstrapped") { Node = image.Node, Capture = image.Label };
 
     private static Finding About(DiskImage image, DiskFile file, string kind, string message, params ReadOnlySpan<string> path) =>
         new(kind, message) { Node = image.Node, Capture = image.Label, File = file.Path, Offset = SidecarPlace.Of(file, path), Key = path.IsEmpty ? null : string.Join('.', path!) };

@@ -39,7 +39,7 @@ internal static class SidecarHistory
     }
 
     private static Finding Fell(FoundSidecar last, string now, string before, FoundSidecar earlier, params ReadOnlySpan<string> path) =>
-        new("sidecar-fell",
+        new(KeyStateKinds.SidecarFell,
             $"the sidecar of {last.Image.Node} went backwards: it has {now}, but had {before} in capture "
                 + $"'{earlier.Image.Label}'")
         {

@@ -39,7 +39,7 @@ internal static class PebbleState
         if (rows.Count == MaximumRows && isPart)
         {
             var message = $"the store of {image.Node} has more than {MaximumRows} rows, so it was not checked as a whole";
-            notes.Doubt(new Finding("too-many-rows", message) { Node = image.Node, Capture = image.Label });
+            notes.Doubt(new Finding(EvidenceKinds.TooManyRows, message) { Node = image.Node, Capture = image.Label });
         }
 
         return rows.Count == 0 || isPart || !isRead ? null : [.. rows.Values.Where(entry => entry.Row is not null).Select(entry => entry.Row!)];

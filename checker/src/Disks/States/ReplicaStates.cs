@@ -29,7 +29,7 @@ internal static class ReplicaStates
             return null;
         if (inOrder)
             return new ReplicaState(source.Image.Node, source.Image.Label, source.File.Path, meta, index, source.Index is not null, source.Read);
-        notes.Doubt(new Finding("rows-out-of-order",
+        notes.Doubt(new Finding(EvidenceKinds.RowsOutOfOrder,
             $"the rows in {source.File.Path} of {source.Image.Node} are not in key order, so they were not compared")
         {
             Node = source.Image.Node,

@@ -86,7 +86,7 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
             var message =
                 $"key {key} may be lost: a client wrote or read it, and no store of any Raft group holds it, although "
                     + "this group has applied later writes";
-            notes.Doubt(new Finding("part-missing", message) { Key = key });
+            notes.Doubt(new Finding(EvidenceKinds.PartMissing, message) { Key = key });
         }
 
         return location == KeyLocation.ThisGroup;
@@ -98,7 +98,7 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
         if (Last(key, horizon) is not { } last || last.Value == value || !(value.Settled < last.Begin))
             return;
         var seen = last.IsRead ? "read" : "wrote";
-        notes.Violation(new Finding("stale-value",
+        notes.Violation(new Finding(ReplicaKinds.StaleValue,
             $"stale value: the newest version of {key} on {state.Node} is from operation {value.Invoked}, although the "
                 + $"later operation {last.Begin} {seen} a different value and the node has applied writes after that")
         {
@@ -117,7 +117,7 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
     {
         if (Last(key, horizon) is not { } last || !retained.Includes(last.Value) || !isOwn(key))
             return;
-        notes.Violation(new Finding("lost-value",
+        notes.Violation(new Finding(ReplicaKinds.LostValue,
             $"lost key: {state.Node} holds no version of {key}, although operation {last.Begin} "
                 + $"{(last.IsRead ? "read" : "wrote")} a value and the node has applied later writes")
         {

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
@@ -44,7 +45,7 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
         foreach (var value in finder.Values.Where(value => value.Acknowledged < horizon && !_held.ContainsKey(value)))
         {
             if (retained.Includes(value) && shown.Contains(PartFinder.FamilyOf(value)) && isOwn(value.Key))
-                ledger.Found("lost-version", value, row: null,
+                ledger.Found(ReplicaKinds.LostVersion, value, row: null,
                     "although the write was acknowledged and the node has applied later writes");
         }
     }
@@ -55,17 +56,18 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
         if (!_held.TryGetValue(value, out var places))
             _held[value] = places = [];
         if (value.Failed && kind != PartRows.Blob)
-            ledger.Found("failed-value", value, row, "although the client was told that the write had failed");
+            ledger.Found(
+                ReplicaKinds.FailedValue, value, row, "although the client was told that the write had failed");
         if (value.Writes > 1)
             return;
         if (kind == PartRows.Document && times > 1)
-            ledger.Found("value-twice", value, row, $"{times} times, although it was written once");
+            ledger.Found(ReplicaKinds.ValueTwice, value, row, $"{times} times, although it was written once");
         if (kind is not (PartRows.Item or PartRows.Field))
             return;
         var other = places.Find(place =>
             kind == PartRows.Field || (place.Row.CommitTimestamp < until && row.CommitTimestamp < place.Until)).Row;
         if (other is not null)
-            ledger.Found("value-twice", value, row,
+            ledger.Found(ReplicaKinds.ValueTwice, value, row,
                 $"and also as version {other.CommitTimestamp}, although it was written once");
         places.Add((row, until));
     }

@@ -27,12 +27,12 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
     {
         notes.Count("versions-booked");
         if (value.Failed)
-            Found("failed-value", value, row, "although the client was told that the write had failed");
+            Found(ReplicaKinds.FailedValue, value, row, "although the client was told that the write had failed");
         if (_first.TryAdd(value, (row, length)) || value.Writes > 1)
             return;
         var (first, firstLength) = _first[value];
         if (first.CommitTimestamp != row.CommitTimestamp && firstLength == length)
-            Found("value-twice", value, row,
+            Found(ReplicaKinds.ValueTwice, value, row,
                 $"and also as version {first.CommitTimestamp}, although it was written once");
     }
 
@@ -42,7 +42,7 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
         // Deleting a key of any type may leave a tombstone where its string would be.
         var values = keys.Where(key => !_unclear.Contains(key)).SelectMany(written.ValuesOf).Where(value => value.IsWhole);
         foreach (var value in values.Where(value => value.Acknowledged < horizon && !_first.ContainsKey(value) && retained.Includes(value)))
-            Found("lost-version", value, row: null,
+            Found(ReplicaKinds.LostVersion, value, row: null,
                 "although the write was acknowledged and the node has applied later writes");
     }
 

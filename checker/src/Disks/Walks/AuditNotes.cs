@@ -70,7 +70,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     public void KeyNotKnown(DiskImage image, string file, string what, uint keyId)
     {
         if (_keysNotKnown.Add((image, what, keyId)))
-            Doubt(new Finding("key-not-known", $"{what} of {image.Node} are encrypted with key {keyId}, which cannot be unwrapped from the available sidecars") { Node = image.Node, Capture = image.Label, File = file });
+            Doubt(new Finding(EvidenceKinds.KeyNotKnown, $"{what} of {image.Node} are encrypted with key {keyId}, which cannot be unwrapped from the available sidecars") { Node = image.Node, Capture = image.Label, File = file });
     }
 
     /// <summary>A format version that the suite does not know is inconclusive. It is named once for each node.</summary>
@@ -114,7 +114,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
         foreach (var finding in unproven)
         {
             var message = $"{finding.File} is damaged (wrong checksum), which explains this: {finding.Message}";
-            Keep(_doubts, finding with { Kind = "damaged", Message = message, IsDoubt = true });
+            Keep(_doubts, finding with { Kind = EvidenceKinds.Damaged, Message = message, IsDoubt = true });
         }
     }
 
@@ -123,7 +123,8 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     {
         foreach (var (offset, reason) in damage)
         {
-            Doubt(new Finding("unreadable", $"{file} of {image.Node} cannot be read at offset {offset}: {reason}")
+            Doubt(new Finding(
+                EvidenceKinds.Unreadable, $"{file} of {image.Node} cannot be read at offset {offset}: {reason}")
             {
                 Node = image.Node,
                 Capture = image.Label,

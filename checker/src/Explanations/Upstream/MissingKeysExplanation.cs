@@ -37,7 +37,7 @@ public sealed record MissingKeysExplanation(IssueTrigger When) : IssueExplanatio
             var why =
                 $"{leader.Node} served clients without its keys ({context.Issue.Id}), so later results prove nothing";
             evidence.NotTested.Add(
-                new Untested(UntestedReason.NotReached, "consistency", why) { Issue = context.Issue.Id });
+                new Untested(UntestedReason.NotReached, Untested.Consistency, why) { Issue = context.Issue.Id });
         }
     }
 }

@@ -25,7 +25,7 @@ public sealed class GuessableKeyTests
 
         var result = Scans.Check(run with { Disks = run.Disks.Add(Scans.NewDisk("n4").With("old", Keys[name]).Image) });
 
-        Assert.That(result.Violations.Select(finding => finding.Kind), Is.EqualTo([GuessableKey.Kind]));
+        Assert.That(result.Violations.Select(finding => finding.Kind), Is.EqualTo(["key-guessable"]));
     }
 
     [Test]

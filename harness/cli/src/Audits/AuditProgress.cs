@@ -68,7 +68,7 @@ internal sealed class AuditProgress(AuditRequest request)
     private CheckResult GaveUp(string reason)
     {
         var subject = _stage == Reading ? "reading the input" : $"the check {_stage}";
-        var finding = new Finding("gave-up", $"{subject} {reason}") { IsDoubt = true };
+        var finding = new Finding(EvidenceKinds.GaveUp, $"{subject} {reason}") { IsDoubt = true };
         return new CheckResult(_stage, Verdict.Unknown, [finding], ImmutableSortedDictionary<string, long>.Empty);
     }
 

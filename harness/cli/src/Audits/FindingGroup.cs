@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Cli.Audits;
 /// <summary>The findings of one kind.</summary>
 internal sealed record FindingGroup(string Kind, ImmutableArray<Finding> Findings)
 {
-    public string? Meaning => FindingKind.MeaningOf(Kind);
+    public string? Meaning => KindCatalogue.Of(Kind).Meaning;
 
     public IEnumerable<string> Nodes => Findings.Select(finding => finding.Node).OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
 
@@ -15,7 +15,7 @@ internal sealed record FindingGroup(string Kind, ImmutableArray<Finding> Finding
     [
         .. findings.DistinctBy(finding => (finding.Kind, finding.Message, finding.File, finding.Offset))
             .GroupBy(finding => finding.Kind, StringComparer.Ordinal)
-            .OrderBy(kind => FindingKind.Rank(kind.Key))
+            .OrderBy(kind => KindCatalogue.Rank(kind.Key))
             .Select(kind => new FindingGroup(kind.Key, [.. kind])),
     ];
 }

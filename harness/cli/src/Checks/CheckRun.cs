@@ -105,7 +105,7 @@ internal static class CheckRun
         if (byLine is not { } other || other == result.Verdict)
             return judgement;
         var doubt = new Finding(
-            "order-unclear",
+            HistoryKinds.OrderUnclear,
             $"The history is {VerdictName.Of(other)} in the order of its lines, but {VerdictName.Of(result.Verdict)} by "
                 + "time or index. Pass --line-order if the times come from several clocks, or else --time-order.");
         return judgement with { Report = new CheckReport(result with { Verdict = Verdict.Unknown, Findings = [doubt] }) };

@@ -64,7 +64,7 @@ internal sealed class DraftedList
     /// A stop excuses its outage, and a stale read the rows that it makes look stale. An explanation of their own would
     /// accept these from any bug, so they get one only if they remain.
     /// </summary>
-    private static bool IsEffect(CausePart part, Cause cause) => part.Signature.Split(':')[0] switch
+    private static bool IsEffect(CausePart part, Cause cause) => part.Mechanism switch
     {
         "not-serving" or "unavailable" =>
             cause.Parts.Any(other => other.Signature.StartsWith(Cause.NodeDown, StringComparison.Ordinal)),

@@ -51,7 +51,7 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         from outcome in outcomes
         where outcome.Outcome.Reason is OutcomeReason.NotTested or OutcomeReason.DecidedElsewhere
         from finding in outcome.Judgement!.Results.SelectMany(result => result.Findings)
-        where finding.Kind == OutcomePolicy.FaultAvoided
+        where finding.Kind == CoverageKinds.FaultAvoided
         group finding.Subject by outcome.Run.Name into lost
         let faults = string.Join(", ", lost.Distinct(StringComparer.Ordinal))
         let why = $"known issues removed faults of this scenario: {faults}"

@@ -26,7 +26,8 @@ internal sealed class OverlapChecker(Plan plan) : IChecker
             select (Name: $"{step.Id} during {other.Id}", Late: late.Value)).ToList();
         ImmutableArray<Finding> missed =
         [
-            .. pairs.Where(pair => pair.Late >= 0).Select(pair => new Finding("overlap-missed", string.Create(
+            .. pairs.Where(pair => pair.Late >= 0).Select(pair => new Finding(
+                CoverageKinds.OverlapMissed, string.Create(
                 CultureInfo.InvariantCulture,
                 $"The scenario asks for {pair.Name}, but it began {pair.Late / 1e6:0} ms too late: "
                 + $"shorten its delay, or run the scenario again."))

@@ -85,7 +85,7 @@ public sealed record KnownIssue(string Id, string Link)
     /// finding of the same mechanism first.
     /// </summary>
     internal bool UsesOldWording(Cause cause) => Message is not null && Pattern(Message) is var pattern
-        && cause.Parts.Where(part => part.Signature.Split(':')[0] == cause.Signature?.Split(':')[0])
+        && cause.Parts.Where(part => part.Mechanism == MechanismCatalogue.NameIn(cause.Signature ?? ""))
             .SelectMany(part => part.Messages)
             .Prepend(cause.First.Message)
             .Any(message => !pattern.IsMatch(message) && ReleasedWording.Spell(message).Any(pattern.IsMatch));

@@ -8,9 +8,6 @@ namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 /// <param name="Subjects">The rollout steps and workloads that were tested.</param>
 internal sealed record DecidedChecks(ImmutableHashSet<string> Checkers, ImmutableHashSet<string> Subjects)
 {
-    /// <summary>The kind of finding that says that known issues excused too much of a workload.</summary>
-    public const string MostlyExcused = "mostly-excused";
-
     public static DecidedChecks None { get; } = new([], []);
 
     /// <summary>The checkers that came to a result in one run.</summary>
@@ -27,8 +24,9 @@ internal sealed record DecidedChecks(ImmutableHashSet<string> Checkers, Immutabl
     public IEnumerable<string> FindMissing(CheckResult undecided) => undecided.Findings
         .Select(doubt => doubt switch
         {
-            { Kind: MostlyExcused, Subject: "consistency" } => (Name: "linearizable", Decided: Checkers),
-            { Kind: MostlyExcused or "step-not-done" or "not-reached" or "setup-failed", Subject: { } name } =>
+            { Subject: Untested.Consistency } when doubt.Is(CoverageKinds.MostlyExcused) =>
+                (Name: "linearizable", Decided: Checkers),
+            { Subject: { } name } when KindCatalogue.Of(doubt.Kind).IsAboutSubject =>
                 (Name: name, Decided: Subjects),
             _ => (Name: undecided.Checker, Decided: Checkers),
         })

@@ -11,8 +11,6 @@ namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OutcomePolicy
 {
-    internal const string FaultAvoided = "fault-avoided";
-
     /// <summary>Whether a run that shows nothing but known issues passes.</summary>
     public bool AcceptsKnown { get; init; }
 
@@ -53,7 +51,7 @@ public sealed record OutcomePolicy
 
     /// <summary>Only a scenario reports an avoided fault as a finding, because it is about its faults.</summary>
     private static bool HasLostFaults(RunVerdict verdict) =>
-        verdict.Results.Any(result => result.Findings.Any(finding => finding.Kind == FaultAvoided));
+        verdict.Results.Any(result => result.Findings.Any(finding => finding.Kind == CoverageKinds.FaultAvoided));
 
     /// <summary>Null if no violation counts against the build.</summary>
     private OutcomeReason? CheckViolations(RunVerdict verdict, RunOutcome found, ComparisonResult comparison) =>
@@ -70,7 +68,7 @@ public sealed record OutcomePolicy
     private OutcomeReason CheckCoverage(
         RunVerdict verdict, RunOutcome found, ComparisonResult comparison, PreventedChecks prevented)
     {
-        if (found.Undecided.Any(check => check.Findings.Any(finding => finding.Kind == "silent-start")))
+        if (found.Undecided.Any(check => check.Findings.Any(finding => finding.Kind == CoverageKinds.SilentStart)))
             return OutcomeReason.HungStart;
         var isCompared = comparison != ComparisonResult.NotCompared;
         var open = comparison == ComparisonResult.NoWorse ? [] : found.Undecided;

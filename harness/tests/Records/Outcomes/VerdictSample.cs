@@ -14,7 +14,7 @@ internal static class VerdictSample
         {
             IsDoubt = true,
             Subject = words.ElementAtOrDefault(1),
-            Node = words.ElementAtOrDefault(1),
+            Node = doubt.Split(' ') is [.., "n1" or "n2" or "n3"] ? doubt[^2..] : null,
             Issue = words[0] == "quarantined" ? "U-1" : null,
         };
         var check = doubt.Length == 0 ? Check("durable", Verdict.Valid) : Check("durable", Verdict.Unknown, finding);

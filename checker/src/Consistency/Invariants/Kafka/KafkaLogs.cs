@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Kafka;
 
@@ -10,7 +11,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Kafka;
 internal sealed class KafkaLogs : IInvariant
 {
     /// <summary>The violations that some calls show whatever the others did, and of whose two calls one may be enough.</summary>
-    public static readonly IReadOnlyCollection<string> Lasting = ["inconsistent-offsets", "duplicate"];
+    public static readonly IReadOnlyCollection<string> Lasting =
+        [HistoryKinds.InconsistentOffsets, HistoryKinds.Duplicate];
 
     private readonly Dictionary<OperationValue, KafkaLog> _logs = [];
 
@@ -32,14 +34,14 @@ internal sealed class KafkaLogs : IInvariant
         if (!KafkaSteps.IsMessaging(call))
         {
             if (call.Function is not (FunctionName.Assign or FunctionName.Subscribe or "crash" or "debug-topic-partitions"))
-                observations.Unprovable(call.Key, "not-in-model",
+                observations.Unprovable(call.Key, HistoryKinds.NotInModel,
                     $"the kafka model does not support the operation {CallText.Of(call)}.");
             return;
         }
 
         if (!KafkaSteps.AreAll(call))
         {
-            observations.Unprovable(call.Key, "not-in-model",
+            observations.Unprovable(call.Key, HistoryKinds.NotInModel,
                 $"{CallText.Of(call)} has steps other than [send k v] and [poll].");
             return;
         }
@@ -75,12 +77,12 @@ internal sealed class KafkaLogs : IInvariant
         if (other.Value == message.Value && LogOf(message.Key).Resent.Contains(message.Value))
             DoubtResent(message, observations);
         else if (other.Value == message.Value)
-            observations.Violation("duplicate",
+            observations.Violation(HistoryKinds.Duplicate,
                 $"duplicate message: {CallText.InFull(message.Value)} is in log {CallText.InFull(message.Key)} at "
                     + $"offset {other.Offset} (#{one.Index}) and at offset {message.Offset} (#{two.Index}).",
                 one, two);
         else
-            observations.Violation("inconsistent-offsets",
+            observations.Violation(HistoryKinds.InconsistentOffsets,
                 $"Log {CallText.InFull(message.Key)} has two messages at offset {message.Offset}: "
                     + $"{CallText.InFull(other.Value)} (#{one.Index}) and {CallText.InFull(message.Value)} "
                     + $"(#{two.Index}).",
@@ -88,29 +90,29 @@ internal sealed class KafkaLogs : IInvariant
     }
 
     private static void DoubtResent(in KafkaMessage message, Observations observations) => observations.Doubt(
-        "written-twice", $"{CallText.OfValue(message.Value)} was sent more than once to log {CallText.OfValue(message.Key)}.");
+        HistoryKinds.WrittenTwice, $"{CallText.OfValue(message.Value)} was sent more than once to log {CallText.OfValue(message.Key)}.");
 
     private static void JudgeSource(KafkaLog log, in KafkaMessage message, in Call poll, CallTable table, Observations observations)
     {
         if (!log.Sent.TryGetValue(message.Value, out var sent))
             observations.Violation(
-                "garbage-read",
+                HistoryKinds.GarbageRead,
                 $"#{poll.Index} polled {CallText.InFull(message.Value)} from log {CallText.InFull(log.Key)}, but it "
                     + "was never sent.",
                 poll);
         else if (log.Resent.Contains(message.Value))
             DoubtResent(message, observations);
         else if (sent.Call == message.Call)
-            observations.Violation("precommitted-read",
+            observations.Violation(HistoryKinds.PrecommittedRead,
                 $"#{poll.Index} polled {CallText.InFull(message.Value)} from log {CallText.InFull(log.Key)}, its own "
                     + "uncommitted message.", poll);
         else if (table[sent.Call] is { Outcome: OperationType.Fail } failed)
-            observations.Violation("G1a",
+            observations.Violation(HistoryKinds.G1a,
                 $"#{poll.Index} polled {CallText.InFull(message.Value)} from log {CallText.InFull(log.Key)}, but "
                     + $"#{failed.Index}, which sent it, failed.",
                 failed, poll);
         else if (table[sent.Call] is var later && poll.Precedes(later))
-            observations.Violation("future-read",
+            observations.Violation(HistoryKinds.FutureRead,
                 $"#{poll.Index} polled {CallText.InFull(message.Value)} from log {CallText.InFull(log.Key)} before "
                     + $"#{later.Index} began to send it.",
                 poll, later);
@@ -128,7 +130,7 @@ internal sealed class KafkaLogs : IInvariant
             {
                 var (writer, reader) = (table[sent.Call], table[polled.Call]);
                 observations.Violation(
-                    "lost-write",
+                    HistoryKinds.LostWrite,
                         $"{CallText.InFull(value)} is lost: #{writer.Index} sent it to log {CallText.InFull(log.Key)} "
                             + $"at offset {sent.Offset} and it was never polled, but #{reader.Index} polled the later "
                             + $"message {CallText.InFull(polled.Value)} at offset {polled.Offset}.",
@@ -136,7 +138,7 @@ internal sealed class KafkaLogs : IInvariant
             }
             else
             {
-                observations.Doubt("unseen",
+                observations.Doubt(HistoryKinds.Unseen,
                     $"{CallText.InFull(value)} was sent to log {CallText.InFull(log.Key)} by #{table[sent.Call].Index} "
                         + "and never polled: have the consumers poll every message at the end of the test.");
             }

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Lifetimes;
 
@@ -44,14 +45,15 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
         var value = read.Value;
         var end = read.End;
         if (lives.Find(life => life.Value == value && life.Write.Start < end) is not { } seen)
-            Report("garbage-read", $"{CallText.Of(read)} saw a value that no write could have produced.", read);
+            Report(
+                HistoryKinds.GarbageRead, $"{CallText.Of(read)} saw a value that no write could have produced.", read);
         else if (LastBefore(read, lives) is { } last && seen.Write.Precedes(last.Write))
-            Report("stale-read",
+            Report(HistoryKinds.StaleRead,
                 $"{CallText.Of(read)} saw the value of {CallText.Of(seen.Write)}, although {CallText.Of(last.Write)} "
                     + "had replaced it.",
                 seen.Write, last.Write, read);
         else if (seen.IsOverFor(read))
-            Report("served-after-end",
+            Report(HistoryKinds.ServedAfterEnd,
                 $"{CallText.Of(read)} saw the value of {CallText.Of(seen.Write)} after its TTL of {seen.Milliseconds} "
                     + "ms had expired.",
                 seen.Write, read);
@@ -60,7 +62,7 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
         {
             var key = calls[^1].Key;
             if (lives.Count(life => life.Value == value) > 1)
-                observations.Doubt("written-twice", $"key {key}: {CallText.OfValue(value)} was written more than once.");
+                observations.Doubt(HistoryKinds.WrittenTwice, $"key {key}: {CallText.OfValue(value)} was written more than once.");
             else
                 observations.Violation(kind, $"key {key}: {message}", calls);
         }
@@ -81,7 +83,7 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
         var message =
             $"key {read.Key}: {CallText.Of(read)} found no value, although {CallText.Of(last.Write)} had written one "
                 + $"whose TTL of {last.Milliseconds} ms had not expired.";
-        observations.Violation("gone-before-end", message, last.Write, read);
+        observations.Violation(HistoryKinds.GoneBeforeEnd, message, last.Write, read);
     }
 
     /// <summary>Of the writes that were over when a read began, the one that began last.</summary>

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Lifetimes;
 
@@ -41,7 +42,7 @@ internal sealed class HeldMessages(long? clocksUntil) : IInvariant
         var message =
             $"queue {one.Key}: {CallText.Of(one)} and {CallText.Of(other)} received the same message within its "
                 + $"visibility timeout of {MessageVisibility.Promised.TotalSeconds} s.";
-        observations.Violation("delivered-twice", message, one, other);
+        observations.Violation(HistoryKinds.DeliveredTwice, message, one, other);
     }
 
     /// <summary>An unknown operation may have made a message visible again.</summary>

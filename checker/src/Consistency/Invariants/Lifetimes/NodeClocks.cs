@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Lifetimes;
 
@@ -16,12 +17,12 @@ internal sealed class NodeClocks(CallTable table, long? until)
     public void Doubt(Observations observations)
     {
         if (!_hasTimes && table.Count > 0)
-            observations.Doubt("no-times", "The history has no timestamps, so lifetimes cannot be checked.");
+            observations.Doubt(HistoryKinds.NoTimes, "The history has no timestamps, so lifetimes cannot be checked.");
         else if (until < long.MaxValue && observations.Reads == 0)
-            observations.Doubt("clocks-set",
+            observations.Doubt(HistoryKinds.ClocksSet,
                 "A node's clock was changed before any time-dependent result was observed.");
         else if (until is null && observations.HasViolations)
-            observations.Doubt("clocks-unknown",
+            observations.Doubt(HistoryKinds.ClocksUnknown,
                 "There is no timeline.jsonl next to the history, so the check assumes that no node's clock was "
                     + "changed.");
     }

@@ -51,7 +51,7 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
             Before = before,
             Names = names,
             Pattern = pattern,
-            Kind = found?.Kind ?? "not-linearizable",
+            Kind = found?.Kind ?? HistoryKinds.NotLinearizable,
             Reasons = (isAbridged ? null : FindReasons(shown, names, partition)) ?? [pattern is null ? NoOrder(shown, culprit, names) : new Reason(Sentence(pattern.Message.Replace($"{shown.Name}: ", "", StringComparison.Ordinal)))],
         };
     }

@@ -33,7 +33,8 @@ internal sealed class OriginProcedure(Func<IOrigins> create, Func<Call, bool> ac
     }
 
     private static Finding Garbage(Partition partition, in Call call) =>
-        new("garbage-read", $"{partition.Name}: {CallText.Of(call)} saw a value that no operation could have written.")
+        new(HistoryKinds.GarbageRead,
+            $"{partition.Name}: {CallText.Of(call)} saw a value that no operation could have written.")
         {
             Key = partition.Key,
             Node = call.Node,

@@ -43,7 +43,7 @@ internal sealed class StaleProcedure(OperationValue initial) : IProcedure
     {
         var before = witness < 0 ? "the register had its initial value" : $"{partition.Describe(witness)} had completed";
         return partition.FindingOf(
-            "stale-read",
+            HistoryKinds.StaleRead,
             $"stale read: {before} when {partition.Describe(read)} began, and no later or concurrent write explains "
                 + "the value that it saw.",
             witness,

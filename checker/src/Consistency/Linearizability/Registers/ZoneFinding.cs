@@ -6,26 +6,26 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 internal static class ZoneFinding
 {
     public static Finding GarbageRead(Partition partition, int read) =>
-        partition.FindingOf("garbage-read",
+        partition.FindingOf(HistoryKinds.GarbageRead,
             $"{Text(partition, read)} saw a value that no write could have produced.", read);
 
     public static Finding GarbageCas(Partition partition, int cas) =>
-        partition.FindingOf("garbage-read",
+        partition.FindingOf(HistoryKinds.GarbageRead,
             $"{Text(partition, cas)} replaced a value that no write could have produced.", cas);
 
     public static Finding ReplacedTwice(Partition partition, int one, int other) =>
-        partition.FindingOf("lost-update",
+        partition.FindingOf(HistoryKinds.LostUpdate,
             $"lost update: {Text(partition, one)} and {Text(partition, other)} both replaced the same value, which was "
                 + "written once.",
             one, other);
 
     public static Finding Circular(Partition partition, int cas) =>
-        partition.FindingOf("circular-cas",
+        partition.FindingOf(HistoryKinds.CircularCas,
             $"{Text(partition, cas)} replaced a value that depends on its own write.", cas);
 
     /// <summary>By its value, one call follows another that began only after it had ended.</summary>
     public static Finding OutOfOrder(Partition partition, int before, int after) => partition.FindingOf(
-        "future-read",
+        HistoryKinds.FutureRead,
         $"{Text(partition, after)} depends on the value of {Text(partition, before)}, but completed before that "
             + "operation began.",
         before,
@@ -42,7 +42,7 @@ internal static class ZoneFinding
         // The wrong call is the one that still saw the older value.
         var (older, newer) = one.FirstEnd < other.FirstEnd ? (one, other) : (other, one);
         return partition.FindingOf(
-            isStale ? "stale-read" : "not-linearizable",
+            isStale ? HistoryKinds.StaleRead : HistoryKinds.NotLinearizable,
             message,
             older.FirstToEnd,
             newer.LastToStart,

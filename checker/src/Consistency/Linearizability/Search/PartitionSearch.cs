@@ -55,7 +55,7 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
 
     public void Dispose() => _search?.Dispose();
 
-    private Finding Foreign(in Call call) => new("not-in-model",
+    private Finding Foreign(in Call call) => new(HistoryKinds.NotInModel,
         $"{_partition.Name}: the {_model.Name} model does not support the operation {CallText.Of(call)}.")
     {
         Key = _partition.Key,
@@ -78,7 +78,7 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
                 + mismatch.Message;
         }
 
-        return new Finding("not-linearizable", message)
+        return new Finding(HistoryKinds.NotLinearizable, message)
         {
             Subject = mismatch?.Rule,
             Key = _partition.Key,
@@ -112,6 +112,6 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
     private Finding GaveUp(OrderSearch<TState> search, SearchEnd end, SearchBudget turn)
     {
         var limit = end == SearchEnd.OutOfTime ? LimitText.OfTime(turn.Limits) : LimitText.OfMemory(turn.Limits);
-        return new Finding("gave-up", $"{_partition.Name}: inconclusive: the search reached {limit} after {search.Configurations} configurations.") { Key = _partition.Key };
+        return new Finding(EvidenceKinds.GaveUp, $"{_partition.Name}: inconclusive: the search reached {limit} after {search.Configurations} configurations.") { Key = _partition.Key };
     }
 }

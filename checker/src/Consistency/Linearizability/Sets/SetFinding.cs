@@ -7,14 +7,14 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Sets;
 internal static class SetFinding
 {
     public static Finding Garbage(Partition partition, int read, OperationValue element) =>
-        partition.FindingOf("garbage-read",
+        partition.FindingOf(HistoryKinds.GarbageRead,
             $"{partition.Describe(read)} saw {element}, a value that no operation could have written.", read);
 
     public static Finding Duplicate(Partition partition, int read, OperationValue element) =>
-        partition.FindingOf("duplicate-element", $"{partition.Describe(read)} saw {element} twice.", read);
+        partition.FindingOf(HistoryKinds.DuplicateElement, $"{partition.Describe(read)} saw {element} twice.", read);
 
     public static Finding Incompatible(Partition partition, int one, int other) => partition.FindingOf(
-        "incompatible-reads",
+        HistoryKinds.IncompatibleReads,
         $"{partition.Describe(one)} and {partition.Describe(other)} each miss an element that the other saw, although "
             + "nothing was ever removed.",
         one,
@@ -26,6 +26,7 @@ internal static class SetFinding
         var isStale = partition.Calls[began].IsRead;
         var message = $"{partition.Describe(ended)} completed before {partition.Describe(began)} began, "
             + (isStale ? "but the later read missed an element that was already in the set." : "but reads show them in the opposite order.");
-        return partition.FindingOf(isStale ? "stale-read" : "not-linearizable", message, ended, began);
+        return partition.FindingOf(isStale ? HistoryKinds.StaleRead : HistoryKinds.NotLinearizable,
+            message, ended, began);
     }
 }

@@ -32,7 +32,7 @@ internal sealed class TextHistory
                 continue;
             cancellationToken.ThrowIfCancellationRequested();
             if (!_pieces.TryTake(KeyValueModel.TextOf(call.Value), writers))
-                return _partition.FindingOf("garbage-read",
+                return _partition.FindingOf(HistoryKinds.GarbageRead,
                     $"{_partition.Describe(read)} saw a string that no sequence of operations could have "
                         + "written.", read);
             var last = Pieces.None;
@@ -70,7 +70,7 @@ internal sealed class TextHistory
         var isAppend = KeyValueModel.IsAppend(_partition.Full(writer));
         if (!isAppend && last != Pieces.None)
         {
-            finding = _partition.FindingOf("garbage-read",
+            finding = _partition.FindingOf(HistoryKinds.GarbageRead,
                 $"{_partition.Describe(read)} saw text in front of the value of {_partition.Describe(writer)}, which "
                     + "replaced the whole string.",
                 read, writer);
@@ -78,7 +78,7 @@ internal sealed class TextHistory
         else if (isAppend && _before[writer] != Unseen && _before[writer] != last)
         {
             finding = _partition.FindingOf(
-                "incompatible-reads",
+                HistoryKinds.IncompatibleReads,
                 $"{_partition.Describe(_seenBy[writer])} and {_partition.Describe(read)} saw different prefixes before "
                     + $"the text that {_partition.Describe(writer)} appended once.",
                 _seenBy[writer],

@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 using Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 using Elastickv.Jepsen.Checker.Consistency.Transactions.Visibility;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Analyses;
 
@@ -86,7 +87,7 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
             return;
         Log.Clear();
         throw new UndecidedException(
-            "written-twice",
+            HistoryKinds.WrittenTwice,
             $"{TransactionText.ValueAt(table, writtenTwice)} was written twice to "
                 + $"{TransactionText.KeyAt(table, writtenTwice)}, most recently by "
                 + $"{CommonAnomaly.NameAt(index, writtenTwice)}, so reads cannot be traced to one write.");

@@ -17,7 +17,7 @@ internal sealed record StaleReadProof(ProvingCall Read, ProvingCall Newer)
     /// <summary>Null for another kind of finding, and where no single read can be blamed.</summary>
     public static StaleReadProof? Find(History history, Finding finding)
     {
-        if (finding.Kind != "stale-read")
+        if (finding.Kind != HistoryKinds.StaleRead)
             return null;
         var calls = ProvingCall.All(history, finding);
         if (!calls.TrueForAll(call => call.Invocation.Function is "read" or "write"))

@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Checker.Causes;
+namespace Elastickv.Jepsen.Checker.Verdicts;
 
 /// <summary>What a mechanism explains besides the findings that prove it.</summary>
 internal enum MechanismScope

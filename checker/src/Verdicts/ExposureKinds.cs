@@ -1,0 +1,76 @@
+namespace Elastickv.Jepsen.Checker.Verdicts;
+
+/// <summary>Findings that data or keys on a disk are readable, or can be made so. Worst first.</summary>
+internal static class ExposureKinds
+{
+    public static readonly FindingKind KeyLeak = new("key-leak", RankedMechanisms.KeyLeak)
+    {
+        Meaning = "An encryption key is on disk in cleartext: anyone with the disk can decrypt the data that it "
+            + "protects.",
+    };
+
+    public static readonly FindingKind KeyGuessable = new(
+        "key-guessable", "a data key is not random", "a data key is 32 bytes from a cryptographic random source")
+    {
+        Meaning = "A data key is not random: anyone who guesses it can decrypt the data that it protects.",
+    };
+
+    public static readonly FindingKind NonceReused = new("nonce-reused", RankedMechanisms.NonceReused)
+    {
+        Meaning = "A nonce was used twice with one key: anyone with both ciphertexts learns about both values and can "
+            + "forge others.",
+    };
+
+    public static readonly FindingKind KeyReused = new(
+        "key-reused", "two key ids have the same key material", "every DEK is generated afresh")
+    {
+        Meaning = "One key has several ids, so nonces that look distinct may collide.",
+    };
+
+    public static readonly FindingKind SharedCiphertext = new(
+        "shared-ciphertext",
+        "a node stores ciphertext with another node's nonces",
+        "a node encrypts the rows that it applies itself")
+    {
+        Meaning = "A node stored another node's ciphertexts instead of encrypting the rows itself.",
+    };
+
+    public static readonly FindingKind RegistryCollision = new(
+        "registry-collision",
+        "two nodes share a node id in their nonces",
+        "the writer registry gives each short node id to one node")
+    {
+        Meaning = "Two nodes share the short id used in nonces, so both may use the same nonce.",
+    };
+
+    public static readonly FindingKind CanaryLeak = new("canary-leak", RankedMechanisms.Cleartext)
+    {
+        Meaning = "Values that must be encrypted are in cleartext: anyone with the disk can read them.",
+    };
+
+    public static readonly FindingKind ClearAboveCutover = new("clear-above-cutover", RankedMechanisms.Cleartext)
+    {
+        Meaning = "Raft log entries above the raft cutover are in cleartext.",
+    };
+
+    public static readonly FindingKind ClearAfterCutover = new("clear-after-cutover", RankedMechanisms.Cleartext)
+    {
+        Meaning = "Rows written after the storage cutover are in cleartext.",
+    };
+
+    public static readonly FindingKind RotatedKeyUsed = new("rotated-key-used", RankedMechanisms.RetiredKey)
+    {
+        Meaning = "A key was still used after it had been rotated out.",
+    };
+
+    public static readonly FindingKind KeyPartReadable = new(
+        "key-part-readable", "user data is readable in row keys", "no user data is in cleartext on a disk");
+
+    public static readonly FindingKind RewriteIncomplete = new(
+        "rewrite-incomplete",
+        "a finished rewrite left rows behind",
+        "after a rewrite, every version in every group is encrypted under the active key");
+
+    public static readonly FindingKind LeftBehind = new(
+        "left-behind", "cleartext remains in unused parts of a file", "rewritten data leaves no cleartext behind");
+}

@@ -1,0 +1,57 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Verdicts;
+
+/// <summary>Every mechanism; of those that explain a key the strongest first.</summary>
+internal static class MechanismCatalogue
+{
+    public const string StaleRead = "stale-read";
+    public const string WriteTwice = "write-twice";
+    public const string WriteLost = "write-lost";
+    public const string NotAtomic = "not-atomic";
+    public const string Cleartext = "cleartext";
+    public const string NotLinearizable = "not-linearizable";
+    public const string StartedInSpite = "started-in-spite";
+    public const string ForbiddenCallAccepted = "forbidden-call-accepted";
+    public const string ForeignReply = "foreign-reply";
+    public const string KeysMissed = "keys-missed";
+    public const string ReplicaStalled = "replica-stalled";
+    public const string MembersDiffer = "members-differ";
+    public const string LogNotTruncated = "log-not-truncated";
+    public const string KeepsFailing = "keeps-failing";
+
+    /// <summary>The kind of finding for a cluster on which every write keeps failing.</summary>
+    public const string WritesKeepFailing = "writes-keep-failing";
+    public const string Unavailable = "unavailable";
+
+    public const string NodeRefused = "node-refused";
+
+    /// <summary>What a stale read is where one node alone served older values; no finding says it by itself.</summary>
+    public static Mechanism NodeBehind { get; } = new("node-behind", "one node served older values than the others", "a lagging node forwards the read to the leader or returns an error", MechanismScope.Key);
+
+    public static ImmutableArray<Mechanism> All { get; } = [.. KindCatalogue.Read<Mechanism>(typeof(RankedMechanisms))];
+
+    /// <summary>The name of every mechanism that a violation can have.</summary>
+    public static ImmutableSortedSet<string> Names { get; } =
+        ImmutableSortedSet.CreateRange(
+            StringComparer.Ordinal,
+            KindCatalogue.All.Select(kind => kind.Mechanism?.Name).OfType<string>().Append(NodeBehind.Name));
+
+    /// <summary>The mechanism that a kind of finding proves; one of its own where the catalogue has none.</summary>
+    public static Mechanism Of(string kind) =>
+        KindCatalogue.Of(kind).Mechanism ?? new Mechanism(kind, kind.Replace('-', ' '), Expected: null);
+
+    /// <summary>Whether a finding says that a sidecar lacks a change of keys.</summary>
+    public static bool IsSidecarLag(Finding finding) => KindCatalogue.Of(finding.Kind).IsSidecarLag;
+
+    /// <summary>Looks up the name of a mechanism or of a kind of finding: stored causes list both.</summary>
+    public static Disruption DisruptionOf(string name) => name == Cause.NodeDown
+        ? Disruption.Stop
+        : All.FirstOrDefault(mechanism => mechanism.Name == name)?.Disruption ?? KindCatalogue.Of(name).Disruption;
+
+    /// <summary>The mechanism in a signature, whose format is <c>mechanism</c> or <c>mechanism: variant</c>.</summary>
+    public static string NameIn(string signature) => signature.Split(':')[0];
+
+    /// <summary>Where a mechanism stands among those that explain each other; less is stronger.</summary>
+    public static int Rank(Mechanism mechanism) => All.IndexOf(mechanism) is >= 0 and var rank ? rank : All.Length;
+}

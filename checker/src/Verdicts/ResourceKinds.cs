@@ -1,0 +1,23 @@
+namespace Elastickv.Jepsen.Checker.Verdicts;
+
+/// <summary>Findings about what a node consumes.</summary>
+internal static class ResourceKinds
+{
+    private const string Released = "an idle node holds no more after a cycle of work than after the one before";
+
+    public static readonly FindingKind LogNotTruncated = new("log-not-truncated", RankedMechanisms.LogNotTruncated);
+    public static readonly FindingKind MemoryLeak = new("memory-leak", "a node leaks memory", Released);
+
+    public static readonly FindingKind GoroutineLeak = new(
+        "goroutine-leak", "a node leaks goroutines or tasks", Released);
+
+    public static readonly FindingKind DescriptorLeak = new(
+        "descriptor-leak", "a node leaks file descriptors", Released);
+
+    public static readonly FindingKind ThreadLeak = new("thread-leak", "a node leaks threads", Released);
+
+    public static readonly FindingKind WritesStalled = new(
+        "writes-stalled", "a rollout step stalls writes", "a step holds back writes for about one commit");
+
+    public static readonly FindingKind TooFewCheckpoints = new("too-few-checkpoints") { Lack = Lack.DidNotHappen };
+}

@@ -1,0 +1,67 @@
+namespace Elastickv.Jepsen.Checker.Verdicts;
+
+/// <summary>Findings about how nodes start, stop, serve and answer admin calls.</summary>
+internal static class RunKinds
+{
+    public static readonly FindingKind StartedInSpite = new("started-in-spite", RankedMechanisms.StartedInSpite);
+    public static readonly FindingKind HungInSpite = new("hung-in-spite", RankedMechanisms.StartedInSpite);
+    public static readonly FindingKind ChangedByRefusal = new("changed-by-refusal", RankedMechanisms.ChangedByRefusal);
+    public static readonly FindingKind Accepted = new("accepted", RankedMechanisms.ForbiddenCallAccepted);
+    public static readonly FindingKind BareError = new("bare-error", RankedMechanisms.ErrorWithoutCode);
+
+    public static readonly FindingKind KeepsFailing = new("keeps-failing", RankedMechanisms.KeepsFailing)
+    {
+        CanBeQuarantined = true,
+    };
+
+    public static readonly FindingKind WritesKeepFailing = new("writes-keep-failing", RankedMechanisms.KeepsFailing)
+    {
+        Disruption = Disruption.Outage,
+        CanBeQuarantined = true,
+    };
+
+    public static readonly FindingKind Halted = new("halted", RankedMechanisms.NodeHalted);
+    public static readonly FindingKind RefusedWithoutCause = new("refused-without-cause", RankedMechanisms.NodeRefused);
+    public static readonly FindingKind Died = new("died", RankedMechanisms.NodeDied);
+    public static readonly FindingKind MembersDiffer = new("members-differ", RankedMechanisms.MembersDiffer);
+    public static readonly FindingKind ReplicaStalled = new("replica-stalled", RankedMechanisms.ReplicaStalled);
+    public static readonly FindingKind Unavailable = new("unavailable", RankedMechanisms.Unavailable);
+    public static readonly FindingKind NotLive = new("not-live", RankedMechanisms.NotServing);
+
+    public static readonly FindingKind NeedsOneLeader = new(
+        "needs-one-leader",
+        "clients are served only while one node leads every Raft group",
+        "any node may lead any group")
+    {
+        Disruption = Disruption.Outage,
+    };
+
+    public static readonly FindingKind PanicRecovered = new(
+        "panic-recovered", "a node panicked and kept running", "no request or background task panics");
+
+    public static readonly FindingKind CommittedWithoutQuorum = new(
+        "committed-without-quorum",
+        "a leader committed entries that no majority of the voters holds",
+        "only voters count towards a quorum");
+
+    public static readonly FindingKind RemovedMemberLeads = new(
+        "removed-member-leads",
+        "a leader keeps leading after its removal",
+        "a leader steps down once it has applied its own removal");
+
+    public static readonly FindingKind PromiseBroken = new(
+        "promise-broken", "a promise of the design was broken", "a node keeps each promise in docs/promises.md");
+
+    public static readonly FindingKind WrongRefusal = new(
+        "wrong-refusal",
+        "a refusal has the wrong reason, so its guard may be missing",
+        "each guard refuses with its own reason");
+
+    public static readonly FindingKind StepRefused = new(
+        "step-refused",
+        "a healthy cluster keeps refusing a legal step",
+        "a healthy cluster carries out every legal key operation");
+
+    public static readonly FindingKind DataRace = new(
+        "data-race", "goroutines race on shared memory", "accesses to shared memory are synchronized");
+}
