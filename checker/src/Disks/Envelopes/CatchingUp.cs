@@ -18,7 +18,7 @@ internal sealed class CatchingUp
     private const string Several = "";
 
     private readonly Dictionary<DiskFile, Dictionary<ulong, ulong>> _last = new(ReferenceEqualityComparer.Instance);
-    private readonly Dictionary<ulong, string> _inTime = [];
+    private readonly Dictionary<UInt128, string> _inTime = [];
     private readonly Dictionary<(ulong CommitTimestamp, Nonce Nonce), string> _early = [];
 
     /// <param name="run">The disks.</param>
@@ -36,7 +36,7 @@ internal sealed class CatchingUp
             {
                 foreach (var row in source.Read().Where(row => row.Kind == RowKind.Version && row.Header.IsLegal && !row.Header.IsTombstone))
                 {
-                    var index = writes.IndexOf(row.CommitTimestamp);
+                    var index = writes.IndexesOf(row)?.First;
                     if (index is null)
                         continue;
                     var begun = since(row);
@@ -54,7 +54,7 @@ internal sealed class CatchingUp
     /// <param name="index">The index at which it was written.</param>
     /// <param name="since">From which index on it is to be stored as it is.</param>
     public bool Explains(RowSource source, StoredRow row, ulong index, ulong since) =>
-        _inTime.TryGetValue(row.CommitTimestamp, out var node)
+        _inTime.TryGetValue(RowDigest.OfKey(row), out var node)
         && (node != source.Image.Node || _early.GetValueOrDefault(Identify(row)) is Several)
         && !_last[source.File].Any(last => last.Key < since && last.Value > index);
 
@@ -71,7 +71,7 @@ internal sealed class CatchingUp
             _last[source.File] = lasts = [];
         lasts[since] = Math.Max(lasts.GetValueOrDefault(since), index);
         if (isInTime)
-            NoteHolder(_inTime, row.CommitTimestamp, source.Image.Node);
+            NoteHolder(_inTime, RowDigest.OfKey(row), source.Image.Node);
         else if (row.Header.IsSealed && Envelope.Fits(row.Body))
             NoteHolder(_early, Identify(row), source.Image.Node);
     }

@@ -25,12 +25,17 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
     {
         if (row.Kind != RowKind.Version || row.Header.IsTombstone)
             return row.Kind == RowKind.Version;
-        var index = row.IsTransactionRecord ? null : writes.IndexOf(row.CommitTimestamp);
+
+        // Where several entries may have written it, a violation must hold for each.
+        var indexes = row.IsTransactionRecord ? null : writes.IndexesOf(row);
+        var index = indexes?.First == indexes?.Last ? indexes?.First : null;
         var order = row.Sequence == 0 ? null : OrderOf(source.Image);
 
         // A version from below may have been written again.
-        var from = Math.Max(index ?? 0, order?.AppliedBefore(row.Sequence) ?? 0);
-        var when = from == index ? $"at index {from}" : $"after index {from} was applied";
+        var from = Math.Max(indexes?.First ?? 0, order?.AppliedBefore(row.Sequence) ?? 0);
+        var when = from == index ? $"at index {from}"
+            : from == indexes?.First ? $"at index {from} or later"
+            : $"after index {from} was applied";
         if (!row.Header.IsSealed || !Envelope.Fits(row.Body))
         {
             var isLate = keys.StorageCutover != 0 && from > keys.StorageCutover && row.Header.Flags == RowHeader.ClearLive;
@@ -42,7 +47,8 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         }
 
         var key = keys.Ring.Find(new Envelope(row.Body).KeyId) is { Purpose: KeyPurpose.Storage } known ? known : null;
-        JudgeEarly(source, row, key, index ?? order?.AppliedBehind(row.Sequence) ?? source.Index ?? ulong.MaxValue);
+        var until = indexes?.Last ?? order?.AppliedBehind(row.Sequence) ?? source.Index ?? ulong.MaxValue;
+        JudgeEarly(source, row, key, until);
         if (key is null || rotations.Retired(key, from) is not { } rotation)
             return index is not null;
         rows.FoundRetired(source, row, key,

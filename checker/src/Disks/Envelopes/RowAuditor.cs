@@ -111,7 +111,7 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
             return;
         }
 
-        if (CompareWithWritten(source, row, plain) is { } value && writes.IndexOf(row.CommitTimestamp) is null && retired.SealedLate(key, value))
+        if (CompareWithWritten(source, row, plain) is { } value && writes.IndexOf(row) is null && retired.SealedLate(key, value))
             FoundRetired(source, row, key, "although its value was written after that key had been rotated out");
         if (IsEnvelope(plain, row))
             Found(source, row, EnvelopeKinds.DoubleEnvelope,

@@ -1,48 +1,68 @@
-using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
 /// <summary>
-/// Which entries the logs of a run prove to be committed, and which to be lost: a leader that was cut off leaves in its log what no other node ever gets,
-/// for good. The hard state of a log says up to where it is committed. Terms only rise from entry to entry, so what is committed decides over its neighbours, too.
+/// The account of what one Raft group committed, and of what each of its nodes applied. An entry is committed if a log
+/// records that, or if a node that holds it has applied it. It is lost if a leader that was cut off left it behind.
 /// </summary>
 internal sealed class CommittedLog
 {
-    private readonly SortedDictionary<ulong, (ulong First, ulong Last)> _committed = [];
-    private readonly SortedDictionary<ulong, ulong> _firstOfTerm = [];
+    private readonly TermRanges _committed = new();
+    private readonly Dictionary<ulong, ulong> _firstOfTerm = [];
+    private readonly Dictionary<DiskImage, ReplicaProgress> _replicas = new(ReferenceEqualityComparer.Instance);
 
+    /// <summary>The last index that is known to be committed, or 0.</summary>
+    public ulong Last => _committed.LastBefore(ulong.MaxValue);
+
+    /// <param name="run">One group's share of the disks.</param>
     public static CommittedLog Of(RunRecord run)
     {
-        // What cannot be read here is reported by the checkers that judge it.
-        var ignored = new AuditNotes();
-        var committed = new CommittedLog();
+        var log = new CommittedLog();
         foreach (var image in run.Disks)
-            committed.Add(DiskWalk.Entries(image, ignored, committed.Note));
-        return committed;
+            log.AddRecorded(log._replicas[image] = ReplicaProgress.Of(image));
+        foreach (var replica in log._replicas.Values)
+            log.AddApplied(replica);
+        return log;
     }
 
-    /// <summary>The last index that any log knows to be committed, 0 if none does.</summary>
-    public ulong Last => _committed.Values.Select(run => run.Last).DefaultIfEmpty().Max();
+    /// <summary>The index up to which a node had certainly applied the log, or 0.</summary>
+    public ulong AppliedBy(DiskImage image) => ProgressOf(image).Applied;
+
+    /// <summary>The index up to which a node certainly knew the log to be committed.</summary>
+    public ulong KnownTo(DiskImage image) => Math.Max(AppliedBy(image), ProgressOf(image).RecordedCommit);
 
     /// <summary>Whether an entry is certainly part of the one log that all nodes share.</summary>
-    public bool IsCommitted(WalEntry entry) => _committed.TryGetValue(entry.Term, out var run) && run.First <= entry.Index && entry.Index <= run.Last;
+    public bool IsCommitted(WalEntry entry) => _committed.Contains(entry.Index, entry.Term);
 
-    /// <summary>Whether an entry can never be committed: another one is in its place, or a later leader began at or below it.</summary>
-    public bool IsLost(WalEntry entry) => !IsCommitted(entry)
-        && (_committed.Any(run => run.Key < entry.Term && run.Value.Last >= entry.Index)
-            || _firstOfTerm.Any(term => term.Key > entry.Term && term.Value <= entry.Index));
+    /// <summary>Whether another entry was committed in its place, or a later leader began at or below it.</summary>
+    public bool IsLost(WalEntry entry) => !IsCommitted(entry) && IsReplaced(entry.Index, entry.Term);
 
-    private void Note(WalEntry entry) =>
-        _firstOfTerm[entry.Term] = Math.Min(entry.Index, _firstOfTerm.GetValueOrDefault(entry.Term, ulong.MaxValue));
+    private ReplicaProgress ProgressOf(DiskImage image) =>
+        _replicas.GetValueOrDefault(image) ?? ReplicaProgress.Of(image);
 
-    private void Add(WalLog log)
+    private bool IsReplaced(ulong index, ulong term) =>
+        _committed.LastBefore(term) >= index || _firstOfTerm.Any(later => later.Key > term && later.Value <= index);
+
+    private void AddRecorded(ReplicaProgress replica)
     {
-        foreach (var (first, last, term) in log.Terms.Runs.Where(run => run.First <= log.Committed))
-        {
-            var (from, to) = _committed.GetValueOrDefault(term, (first, first));
-            _committed[term] = (Math.Min(from, first), Math.Max(to, Math.Min(last, log.Committed)));
-        }
+        _committed.Add(replica.Committed);
+        foreach (var (term, first) in replica.FirstOfTerm)
+            _firstOfTerm[term] = Math.Min(first, _firstOfTerm.GetValueOrDefault(term, first));
+    }
+
+    /// <summary>
+    /// A store that came with a snapshot says nothing about the log that it replaces. Nor does a node make a lost entry
+    /// committed by applying it: that is a bug for the checkers to find.
+    /// </summary>
+    private void AddApplied(ReplicaProgress replica)
+    {
+        if (replica.Terms.Runs is not [.., var tail] || _committed.Contains(tail.Last, tail.Term))
+            return;
+        var applied = replica.Applied;
+        if (applied > replica.Snapshot && replica.Terms.At(applied) is { } term && !IsReplaced(applied, term))
+            _committed.Add(replica.Terms, applied);
     }
 }

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Runtime.InteropServices;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -10,15 +9,19 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
 /// <summary>
-/// What the committed entries that any log still holds write: at which index each version was written, and which rows must be there. Versions are unique in a cluster, so an
-/// index that one node's log or store shows holds for the rows of all. It needs no list of values.
+/// What the committed entries of one group write: at which index each version was written, and which rows must be
+/// there. A version is a key with a timestamp, since entries far apart can share a timestamp. An index that one node's
+/// log or store shows holds for all nodes.
 /// </summary>
 internal sealed class LogWrites
 {
     /// <summary>More versions and rows than this are not kept: what lies beyond is not judged by its place.</summary>
     public const int Maximum = 4_000_000;
 
-    private readonly Dictionary<ulong, ulong> _indexes = [];
+    private readonly Dictionary<UInt128, (ulong First, ulong Last)> _indexes = [];
+
+    /// <summary>By timestamp, the entries of commands. They name no rows, so they may have written any key.</summary>
+    private readonly Dictionary<ulong, ulong> _commands = [];
     private readonly Dictionary<UInt128, LoggedRow> _rows = [];
     private readonly HashSet<ulong> _idle = [];
 
@@ -26,7 +29,7 @@ internal sealed class LogWrites
     public IReadOnlyDictionary<UInt128, LoggedRow> Rows => _rows;
 
     /// <summary>Whether <see cref="Maximum"/> was reached.</summary>
-    public bool IsFull => _rows.Count >= Maximum || _indexes.Count >= Maximum;
+    public bool IsFull => _rows.Count >= Maximum || _indexes.Count + _commands.Count >= Maximum;
 
     /// <param name="run">The disks.</param>
     /// <param name="keys">Opens what is sealed.</param>
@@ -52,7 +55,7 @@ internal sealed class LogWrites
             DiskWalk.Rows(image, ignored, source =>
             {
                 if (source is PebbleRows pebble)
-                    pebble.Batches(writes.Note);
+                    pebble.Batches((row, index) => writes.Note(RowDigest.OfKey(row), index));
             });
         }
 
@@ -60,8 +63,11 @@ internal sealed class LogWrites
         return writes;
     }
 
+    /// <summary>The first and the last entry that may have written a version; null if none is known.</summary>
+    public (ulong First, ulong Last)? IndexesOf(StoredRow row) => IndexesOf(RowDigest.OfKey(row), row.CommitTimestamp);
+
     /// <summary>The index at which a version was written, or null where that is not known for certain.</summary>
-    public ulong? IndexOf(ulong commitTimestamp) => _indexes.TryGetValue(commitTimestamp, out var index) && index != 0 ? index : null;
+    public ulong? IndexOf(StoredRow row) => IndexesOf(row) is var (first, last) && first == last ? first : null;
 
     /// <summary>
     /// How many entries above one index and up to another need not move the applied index of a store: clock leases,
@@ -72,13 +78,39 @@ internal sealed class LogWrites
     private static WriteRequest WithoutValues(WriteRequest request) =>
         request with { Rows = [.. request.Rows.Select(row => row with { Value = null })] };
 
-    /// <summary>A version that seems to have been written at two indexes tells nothing.</summary>
-    private void Note(ulong commitTimestamp, ulong index)
+    private static (ulong First, ulong Last) Widen((ulong First, ulong Last) range, ulong index) =>
+        (Math.Min(range.First, index), Math.Max(range.Last, index));
+
+    private (ulong First, ulong Last)? IndexesOf(UInt128 version, ulong timestamp)
     {
-        if (_indexes.Count == Maximum)
+        if (_commands.TryGetValue(timestamp, out var index))
+            return Widen(_indexes.GetValueOrDefault(version, (index, index)), index);
+        return _indexes.TryGetValue(version, out var range) ? range : null;
+    }
+
+    private void Note(UInt128 version, ulong index)
+    {
+        if (_indexes.Count < Maximum || _indexes.ContainsKey(version))
+            _indexes[version] = Widen(_indexes.GetValueOrDefault(version, (index, index)), index);
+    }
+
+    private void Note(WriteRequest request, ulong index)
+    {
+        if (request.MayRise)
+        {
+            if (_commands.Count < Maximum)
+                _commands[request.Commit] = index;
             return;
-        ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(_indexes, commitTimestamp, out var exists);
-        known = exists && known != index ? 0 : index;
+        }
+
+        foreach (var version in request.Rows.Select(row => KeyOf(row.UserKey.Span, request.Commit)))
+        {
+            Note(version, index);
+
+            // Either request may have written it, so neither value can be demanded.
+            if (_rows.GetValueOrDefault(version) is { MayBeRefused: true })
+                _rows.Remove(version);
+        }
     }
 
     /// <summary>
@@ -99,7 +131,7 @@ internal sealed class LogWrites
             lastCommands = request.MayRise ? last : lastCommands;
             if (!isExact)
                 continue;
-            Note(request.Commit, index);
+            Note(request, index);
             var isSure = request.Previous == 0
                 && request.Commit >= request.Start
                 && lastCommands <= request.Start
@@ -119,9 +151,10 @@ internal sealed class LogWrites
 
                 // A request that is tried again is known by its rows, and writes nothing if it did the first time.
                 var isNew = written.Add((key, value));
-                if (IndexOf(request.Commit) != index || _rows.Count >= Maximum)
+                var version = KeyOf(row.UserKey.Span, request.Commit);
+                if (IndexesOf(version, request.Commit) != (index, index) || _rows.Count >= Maximum)
                     continue;
-                _rows[KeyOf(row.UserKey.Span, request.Commit)] = new LoggedRow(
+                _rows[version] = new LoggedRow(
                     index,
                     PrintableKey.Of(row.UserKey.Span),
                     key,

@@ -23,27 +23,25 @@ internal sealed class PebbleRows(DiskImage image, DiskFile file) : RowSource(ima
     /// Tells of each version that a log's batches write at which index it was applied: a node notes its applied index in the same batch. One with rows of several versions may
     /// restore a snapshot, and tells nothing.
     /// </summary>
-    public void Batches(Action<ulong, ulong> visit)
+    public void Batches(Action<StoredRow, ulong> visit)
     {
         if (TableFile.IsTable(File))
             return;
         foreach (var batch in new LogFile(File).Batches())
         {
             var meta = new StoreMeta();
-            ulong? version = null;
-            var isOne = true;
+            var versions = new List<StoredRow>();
             foreach (var row in batch.Where(operation => operation.IsSet).Select(RowOf))
             {
                 if (row.Kind == RowKind.Meta)
                     meta.Take(row);
-                if (row.Kind != RowKind.Version || row.IsTransactionRecord)
-                    continue;
-                isOne &= version is null || version == row.CommitTimestamp;
-                version = row.CommitTimestamp;
+                if (row is { Kind: RowKind.Version, IsTransactionRecord: false })
+                    versions.Add(row);
             }
 
-            if (isOne && version is { } written && meta.AppliedIndex is { } index)
-                visit(written, index);
+            if (meta.AppliedIndex is { } index
+                && versions.TrueForAll(row => row.CommitTimestamp == versions[0].CommitTimestamp))
+                versions.ForEach(row => visit(row, index));
         }
     }
 

@@ -168,6 +168,10 @@ public sealed class EnvelopeFindingTests
         var cluster = new ForgedCluster();
         Add(cluster, Sealer.Clear("!redis|str|other", ForgedCluster.TimestampAt(Clear), [1, 0, 0, 0, 0, 9, .. new byte[40]]));
 
+        // An earlier snapshot without the row would prove that it was written late.
+        foreach (var index in cluster["n2"].Snapshots.Keys.SkipLast(1).ToList())
+            cluster["n2"].Snapshots.Remove(index);
+
         Assert.That(Check(cluster).Findings, Is.Empty);
     }
 

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Logs;
@@ -9,10 +10,29 @@ public sealed class LogWritesTests
     private const ulong Now = 1UL << 50;
 
     [Test]
-    public void A_version_that_two_entries_write_has_no_index() => Assert.That(Of(Put(2, "a", Now), Put(3, "b", Now)).IndexOf(Now), Is.Null);
+    public void Entries_with_one_timestamp_are_told_apart_by_their_keys()
+    {
+        var writes = Of(Put(2, "a", Now), Put(3, "b", Now), Put(4, "b", Now));
+
+        Assert.That(writes.IndexOf(Row(Now)), Is.EqualTo(2));
+        Assert.That(writes.IndexesOf(Row(Now, "b")), Is.EqualTo((3UL, 4UL)));
+        Assert.That(writes.IndexOf(Row(Now, "b")), Is.Null);
+        Assert.That(writes.IndexesOf(Row(Now, "c")), Is.Null);
+    }
+
+    [TestCase(2UL, ExpectedResult = 2UL)]
+    [TestCase(3UL, ExpectedResult = 3UL)]
+    [TestCase(9UL, ExpectedResult = 2UL)]
+    public ulong An_entry_is_committed_if_a_node_that_holds_it_has_applied_it(ulong applied)
+    {
+        var node = Sketch.Node("n1", [.. Sketch.Empty(2, 4)]).CommittedTo(2).WithStore([Sketch.Applied(applied)]);
+
+        return CommittedLog.Of(Sketch.Run(node)).Last;
+    }
 
     [Test]
-    public void Nor_has_one_that_is_not_committed() => Assert.That(Of(Put(401, "a", Now)).IndexOf(Now), Is.Null);
+    public void An_uncommitted_version_has_no_index() =>
+        Assert.That(Of(Put(401, "a", Now)).IndexOf(Row(Now)), Is.Null);
 
     /// <summary>The second command is raised to the next version.</summary>
     [TestCase(1UL, null)]
@@ -21,7 +41,7 @@ public sealed class LogWritesTests
     {
         var writes = Of(Command(2, Now), Command(3, Now), Command(4, Now + later));
 
-        Assert.That((writes.IndexOf(Now), writes.IndexOf(Now + later)), Is.EqualTo((2UL, index)));
+        Assert.That((writes.IndexOf(Row(Now)), writes.IndexOf(Row(Now + later))), Is.EqualTo((2UL, index)));
     }
 
     /// <summary>A request begins one tick before it commits.</summary>
@@ -48,8 +68,11 @@ public sealed class LogWritesTests
 
         var writes = LogWrites.Of(run, keys, CommittedLog.Of(run), versions: null);
 
-        Assert.That((writes.IndexOf(7), writes.IndexOf(Now), writes.Rows.Count), Is.EqualTo((9UL, 10UL, 0)));
+        Assert.That(
+            (writes.IndexOf(Row(7)), writes.IndexOf(Row(Now, "b")), writes.Rows.Count), Is.EqualTo((9UL, 10UL, 0)));
     }
+
+    private static StoredRow Row(ulong at, string key = "a") => new(Sealer.RowKey(key, at), new byte[9], 0);
 
     private static ForgedEntry Put(ulong index, string key, ulong commit) => Sketch.Entry(index, ForgedRequest.Of(key, commit, [1]));
 

@@ -14,8 +14,8 @@ public sealed class PebbleRowsTests
             .Batch(30, Row("a", 8)).Batch(40, Applied(4));
         var rows = new PebbleRows(ImageOf(), FileOf(log.ToArray(), "1.log"));
         var told = new List<(ulong, ulong)>();
-        rows.Batches((version, index) => told.Add((version, index)));
-        Assert.That(Listed(told), Is.EqualTo("(5, 1)"));
+        rows.Batches((row, index) => told.Add((row.CommitTimestamp, index)));
+        Assert.That(Listed(told), Is.EqualTo("(5, 1) (5, 1)"));
         Assert.That(Listed(rows.Applied()), Is.EqualTo("(10, 1) (20, 2) (40, 4)"));
         Assert.That(Listed(rows.Read().Select(row => row.Sequence)), Is.EqualTo("10 11 12 20 21 22 23 30 40"));
     }
