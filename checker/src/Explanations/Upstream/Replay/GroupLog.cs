@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Wal;
@@ -17,18 +18,18 @@ internal sealed class GroupLog
     private readonly Dictionary<ulong, WalEntry> _committed = [];
     private readonly HashSet<(ulong Term, ulong Voter, ulong Candidate)> _votes = [];
     private readonly Dictionary<ulong, string> _nodes = [];
-    private ulong _last;
 
     public GroupLog(RunRecord run, DiskKeys keys, CancellationToken cancellationToken)
     {
+        var log = CommittedLog.Of(run);
         foreach (var image in run.Disks)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            Merge(image, FullNodeId.Of(keys.IdentityOf(image).RaftId));
+            Merge(image, log, FullNodeId.Of(keys.IdentityOf(image).RaftId));
         }
 
         Gap = _committed.Count == 0 ? "no Raft log was captured" : null;
-        for (var index = LoggedVersions.First; index <= _last && Gap is null; index++)
+        for (var index = LoggedVersions.First; index <= log.Last && Gap is null; index++)
         {
             if (!_committed.Remove(index, out var entry))
                 Gap = $"no captured Raft log holds entry {index}";
@@ -47,8 +48,11 @@ internal sealed class GroupLog
     /// <summary>The index of the first entry that was left out for its format.</summary>
     public ulong? FirstUnknown { get; private set; }
 
-    /// <summary>By term, the node that has more stored votes than all other candidates together.</summary>
-    public Dictionary<ulong, string> FindLeaders()
+    /// <summary>
+    /// By term, the node that was seen to lead, or else has more stored votes than all other candidates together.
+    /// </summary>
+    /// <param name="polled">The events that are about this group.</param>
+    public Dictionary<ulong, string> FindLeaders(IEnumerable<RunEvent> polled)
     {
         var leaders = new Dictionary<ulong, string>();
         foreach (var term in _votes.GroupBy(vote => vote.Term))
@@ -56,6 +60,12 @@ internal sealed class GroupLog
             var (candidate, votes) = term.CountBy(vote => vote.Candidate).MaxBy(count => count.Value);
             if (2 * votes > term.Count() && _nodes.TryGetValue(candidate, out var node))
                 leaders[term.Key] = node;
+        }
+
+        foreach (var change in polled.Where(Leadership.IsChange))
+        {
+            if (change.Data is RaftObserved seen && Leadership.LeaderAfter(change) is { } node)
+                leaders[seen.Term] = node;
         }
 
         return leaders;
@@ -73,32 +83,16 @@ internal sealed class GroupLog
         return [];
     }
 
-    /// <summary>Takes each entry as soon as it is committed, because a snapshot may replace this log later.</summary>
-    private void Merge(DiskImage image, ulong member)
+    private void Merge(DiskImage image, CommittedLog log, ulong member)
     {
         _nodes[member] = image.Node;
-        var pending = new PriorityQueue<WalEntry, ulong>();
-        WalLog? log = null;
-        log = new WalLog(image) { OnState = Take };
+        _votes.UnionWith(ReplicaProgress.Of(image).Votes.Select(vote => (vote.Term, member, vote.Candidate)));
 
         // The disk checkers report what cannot be read.
-        DiskWalk.Guard(image, new AuditNotes(), "wal", () =>
+        DiskWalk.Entries(image, new AuditNotes(), entry =>
         {
-            foreach (var entry in log.Entries().Where(entry => !_committed.ContainsKey(entry.Index)))
-                pending.Enqueue(entry, entry.Index);
+            if (log.IsCommitted(entry))
+                _committed.TryAdd(entry.Index, entry);
         });
-
-        void Take(WalState state)
-        {
-            _last = Math.Max(_last, state.Commit);
-            if (state.Vote != 0)
-                _votes.Add((state.Term, member, state.Vote));
-            while (pending.TryPeek(out var entry, out var index) && index <= state.Commit)
-            {
-                pending.Dequeue();
-                if (log!.Terms.At(index) == entry.Term)
-                    _committed.TryAdd(index, entry);
-            }
-        }
     }
 }

@@ -4,18 +4,16 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
-/// <summary>The replayed requests of one Raft group, and the store to compare them with.</summary>
+/// <summary>The replayed requests of one Raft group, and the stores to compare them with.</summary>
 internal sealed class GroupReplay
 {
-    private readonly GroupStore _store;
-    private readonly ILookup<string, (Mutation Row, ulong Timestamp)> _stored;
-    private readonly Dictionary<string, bool> _agrees = new(StringComparer.Ordinal);
+    private readonly GroupStore[] _stores;
+    private readonly Dictionary<(string Node, string Key), bool> _agrees = [];
     private readonly ulong _highest;
 
-    public GroupReplay(List<LoggedRequest> requests, GroupStore store)
+    public GroupReplay(List<LoggedRequest> requests, params GroupStore[] stores)
     {
-        (Requests, _store) = (requests, store);
-        _stored = store.Versions.ToLookup(version => version.Row.Key, StringComparer.Ordinal);
+        (Requests, _stores) = (requests, stores);
         if (requests.Exists(request => request.Phase == RequestPhase.Commands))
             FillInCommands();
         foreach (var (order, request) in requests.Index())
@@ -36,39 +34,44 @@ internal sealed class GroupReplay
     /// <summary>The node that led each term, as far as it is known.</summary>
     public Dictionary<ulong, string> Leaders { get; init; } = [];
 
-    /// <summary>Whether the store holds exactly the replay's versions of every row of a request.</summary>
+    /// <summary>
+    /// Whether a store holds exactly the replay's versions of every row of a request, apart from those that it may have
+    /// collected. One store is enough, because a replica that has diverged can be the fullest.
+    /// </summary>
     public bool IsConfirmed(LoggedRequest request, [NotNullWhen(false)] out string? reason)
     {
-        reason = null;
-        if (request.Index > _store.Index)
-        {
-            reason = $"the store of {_store.Node} has not applied log entry {request.Index}";
-        }
-        else if (request.Commit <= _store.RetentionMark)
-        {
-            reason = $"the store of {_store.Node} has compacted the versions of log entry {request.Index}";
-        }
-        else if (request.Rows.Find(row => !Agrees(row.Key)) is { } different)
-        {
-            reason = $"the replay of the log and the store of {_store.Node} differ in the row "
-                + $"{PrintableKey.Of(Encoding.Latin1.GetBytes(different.Key))} of log entry {request.Index}";
-        }
-
+        reason = Array.Exists(_stores, store => FindObjection(store, request) is null)
+            ? null
+            : FindObjection(_stores[0], request);
         return reason is null;
     }
 
-    private bool Agrees(string key) => _agrees.TryGetValue(key, out var agrees) ? agrees : _agrees[key] = Compare(key);
+    private string? FindObjection(GroupStore store, LoggedRequest request)
+    {
+        // A store does not note the entries that write nothing.
+        if (request.Index > store.Index
+            && Requests.Take(request.Order + 1).Any(one => one.Index > store.Index && one.Written.Count > 0))
+            return $"the store of {store.Node} has not applied log entry {request.Index}";
+        return request.Rows.Find(row => !Agrees(store, row.Key)) is { } different
+            ? $"the replay of the log and the store of {store.Node} differ in the row "
+                + $"{PrintableKey.Of(Encoding.Latin1.GetBytes(different.Key))} of log entry {request.Index}"
+            : null;
+    }
 
-    private bool Compare(string key)
+    private bool Agrees(GroupStore store, string key) => _agrees.TryGetValue((store.Node, key), out var agrees)
+        ? agrees
+        : _agrees[(store.Node, key)] = Compare(store, key);
+
+    private bool Compare(GroupStore store, string key)
     {
         var replayed = Rules.VersionsOf(key)
-            .Where(version => version.Writer.Index <= _store.Index && version.Timestamp > _store.RetentionMark)
+            .Where(version => version.Writer.Index <= store.Index)
             .DistinctBy(version => version.Timestamp)
             .ToDictionary(version => version.Timestamp);
-        return _stored[key]
-                .Where(stored => stored.Timestamp > _store.RetentionMark && stored.Timestamp <= _highest)
+        return store.ByKey[key]
+                .Where(stored => stored.Timestamp <= _highest)
                 .All(stored => replayed.Remove(stored.Timestamp, out var same) && same.Row.HasValue(stored.Row.Value))
-            && replayed.Count == 0;
+            && replayed.Keys.All(timestamp => timestamp <= store.RetentionMark);
     }
 
     /// <summary>
@@ -79,7 +82,7 @@ internal sealed class GroupReplay
     {
         var named = Requests.SelectMany(request => request.Rows, (request, row) => (request.Commit, Row: row))
             .ToLookup(one => (one.Commit, one.Row.Key), one => one.Row);
-        var rows = _store.Versions
+        var rows = _stores[0].Versions
             .Where(stored => !named[(stored.Timestamp, stored.Row.Key)].Any(row => row.HasValue(stored.Row.Value)))
             .ToLookup(stored => stored.Timestamp, stored => stored.Row);
         var last = 0UL;

@@ -19,23 +19,32 @@ namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 internal sealed record GroupStore(
     string Node, ulong Index, ulong RetentionMark, IReadOnlyList<(Mutation Row, ulong Timestamp)> Versions)
 {
-    /// <summary>The fullest store of the last capture that has one; null if none can be read.</summary>
-    public static GroupStore? Read(RunRecord run, KeyRing ring)
+    public ILookup<string, (Mutation Row, ulong Timestamp)> ByKey =>
+        field ??= Versions.ToLookup(version => version.Row.Key, StringComparer.Ordinal);
+
+    /// <summary>The different stores of the last capture that has one, the fullest first.</summary>
+    public static GroupStore[] Read(RunRecord run, KeyRing ring)
     {
         foreach (var capture in run.Disks.Reverse().GroupBy(image => image.Label, StringComparer.Ordinal))
         {
-            var fullest = capture
+            var stores = capture
                 .Select(image =>
                     image with { Files = image.Files.RemoveAll(file => SnapshotFile.IndexOf(file) is not null) })
                 .SelectMany(image => ReplicaStates.Of(image, new AuditNotes()))
-                .MaxBy(state => (state.Read().Count(IsData), state.Index));
-            if (fullest is null)
-                continue;
-            var versions = fullest.Read().Where(IsData).Select(row => (Open(row, ring), row.CommitTimestamp));
-            return new GroupStore(fullest.Node, fullest.Index, fullest.Meta.RetentionMark, [.. versions]);
+                .Select(state => new GroupStore(
+                    state.Node,
+                    state.Index,
+                    state.Meta.RetentionMark,
+                    [.. state.Read().Where(IsData).Select(row => (Open(row, ring), row.CommitTimestamp))]))
+                .DistinctBy(store =>
+                    (store.Index, store.Versions.Aggregate(0UL, (sum, version) => unchecked(sum + version.Timestamp))))
+                .OrderByDescending(store => (store.Versions.Count, store.Index))
+                .ToArray();
+            if (stores.Length > 0)
+                return stores;
         }
 
-        return null;
+        return [];
     }
 
     private static bool IsData(StoredRow row) =>

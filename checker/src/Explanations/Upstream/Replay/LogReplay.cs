@@ -36,8 +36,9 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
                 missing.Add($"log entry {index}{where} has an unknown format, so its rows are not replayed");
             if (log.Requests.Count == 0)
                 continue;
-            if (GroupStore.Read(group.Run, keys.Ring) is { } store)
-                replays.Add(new GroupReplay(log.Requests, store) { Id = group.Id, Leaders = log.FindLeaders() });
+            var leaders = log.FindLeaders(group.IsDefault ? run.Timeline : []);
+            if (GroupStore.Read(group.Run, keys.Ring) is { Length: > 0 } stores)
+                replays.Add(new GroupReplay(log.Requests, stores) { Id = group.Id, Leaders = leaders });
             else
                 missing.Add($"no captured store can be read{where}");
         }
