@@ -20,7 +20,7 @@ internal sealed record StartSteps
     /// <summary>Whether the raised epochs are written before the remaining guards have run.</summary>
     public bool RaisesEpochsEarly { get; init; }
 
-    /// <summary>A further guard on the entries at the end of the log.</summary>
+    /// <summary>A further guard on the entries after the newest snapshot.</summary>
     public Action<StartState> CheckReplay { get; init; } = _ => { };
 
     /// <summary>A further guard on the entries after the sidecar's index.</summary>
@@ -43,6 +43,9 @@ internal sealed record StartSteps
 
     /// <summary>Whether the sidecar's cutovers are compared with the log.</summary>
     public bool ChecksLoggedCutovers { get; init; } = true;
+
+    /// <summary>Runs after the guards, before the entries that the store lacks are applied.</summary>
+    public Action<StartState> BeforeReplay { get; init; } = _ => { };
 
     /// <summary>Whether <c>--encryption-rotate-on-startup</c> takes effect.</summary>
     public bool RotatesIfAsked { get; init; } = true;

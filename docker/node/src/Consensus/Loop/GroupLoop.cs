@@ -190,7 +190,7 @@ internal sealed class GroupLoop(LoopParts parts, Inbox<LoopInput> inbox, Ticker 
         parts.Wal.Append(ready.HardState, ready.EntriesToStore.AsSpan());
         if (ready.MustSync)
             parts.Wal.Sync();
-        else
+        else if (!parts.BuffersCommit)
             parts.Wal.Flush();
         Send(ready.MessagesAfterStore);
         if (snapshot is not null)
@@ -249,6 +249,15 @@ internal sealed class GroupLoop(LoopParts parts, Inbox<LoopInput> inbox, Ticker 
             Refuse(input, stopped);
         parts.Snapshots.DropArrived();
         parts.Status.Shutdown();
+        try
+        {
+            if (parts.BuffersCommit)
+                parts.Wal.Flush();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // Only a commit index is lost, and the error that ended the loop matters more.
+        }
     }
 
     private static void Refuse(LoopInput input, Exception stopped)

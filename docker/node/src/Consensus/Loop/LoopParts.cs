@@ -17,6 +17,9 @@ internal sealed record LoopParts
 
     public required WriteAheadLog Wal { get; init; }
 
+    /// <summary>Whether a commit index is written only with the next entry or vote, so that a kill loses it.</summary>
+    public bool BuffersCommit { get; init; }
+
     public required ReplicatedState State { get; init; }
 
     public required SnapshotKeeper Snapshots { get; init; }

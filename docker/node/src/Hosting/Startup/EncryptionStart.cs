@@ -79,6 +79,7 @@ internal sealed class EncryptionStart
         if (steps.ChecksLoggedCutovers && LoggedCutovers.FindContradiction(sidecar, rows.AppliedIndex, log.Entries) is { } at)
             throw new RefusalException($"encryption: sidecar contradicts the cutover at log entry {at}; run resync-sidecar");
         raised ??= Raise(sidecar);
+        steps.BeforeReplay(state);
         return _seams.Cipher(new CipherParts
         {
             Identity = _identity,

@@ -142,6 +142,7 @@ internal sealed class GroupEngine : IAsyncDisposable
         {
             Core = core,
             Wal = files.Wal,
+            BuffersCommit = options.Profile == NodeProfile.Upstream,
             State = state,
             Snapshots = new SnapshotKeeper(
                 core, files.Wal, files.Snapshots, files.Rows, state, cipher, tuning, inbox, settings.Log, steps),

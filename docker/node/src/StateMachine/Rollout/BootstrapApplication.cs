@@ -49,7 +49,7 @@ internal readonly struct BootstrapApplication(NodeCipher node, ulong index, RowB
     }
 
     /// <summary>A second bootstrap changes nothing if it says the same, and halts otherwise.</summary>
-    private void RequireSame(BootstrapEntry entry)
+    public void RequireSame(BootstrapEntry entry)
     {
         var sidecar = node.Sidecar;
         if (sidecar.ActiveStorage != entry.StorageDekId || sidecar.ActiveRaft != entry.RaftDekId)

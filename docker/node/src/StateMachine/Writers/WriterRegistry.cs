@@ -63,7 +63,7 @@ public static class WriterRegistry
     }
 
     /// <summary>The halt at a registration below the epoch that the registry has.</summary>
-    internal static EncryptionException Rollback(Registration registration, ushort lastSeen) => Halt(
+    private static EncryptionException Rollback(Registration registration, ushort lastSeen) => Halt(
         EncryptionError.LocalEpochRollback,
         $"{registration}, last seen {lastSeen}",
         new ErrorFacts.StaleEpoch(registration.FullNodeId, registration.DekId, registration.LocalEpoch, lastSeen));

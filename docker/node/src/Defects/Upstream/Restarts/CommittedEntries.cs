@@ -17,7 +17,7 @@ internal static class CommittedEntries
         .Select(entry => (entry.Index, Open(start, entry)));
 
     /// <returns>Nothing if the entry does not open: that is for the other guards to judge.</returns>
-    private static byte[] Open(StartState start, Entry entry)
+    public static byte[] Open(StartState start, Entry entry)
     {
         var payload = ProposalFraming.Decode(entry.Data).Payload;
         var cutover = start.Sidecar.RaftEnvelopeCutoverIndex;

@@ -1,72 +1,101 @@
-using Elastickv.Node.Configuration;
+using System.Collections.Concurrent;
 using Elastickv.Node.Encryption;
+using Elastickv.Node.Raft;
 using Elastickv.Node.Seams;
+using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Entries;
+using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.StateMachine.Writers;
+using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
 /// <summary>
 /// Upstream's store advances its applied index with client writes only, so each start applies the entries after the
-/// last write again. A bootstrap among them resets the epoch to 0; a registration that a later one has overtaken
-/// halts the node. This node replays nothing twice, so the defect computes that outcome from the log.
+/// last write again: before its last guard if the log records their commit, and otherwise after the election. A
+/// bootstrap resets the sidecar's epochs to 0, and a registration that a later one has overtaken halts the node.
 /// </summary>
 internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", "U-05")
 {
     public override string Summary =>
-        "A node cannot restart if no client has written since the bootstrap, or since two registrations of the same "
-        + "node.";
+        "A node loses its epoch or cannot restart if no client has written since the bootstrap, or since two "
+        + "registrations of the same node.";
 
     public override Detector FoundBy => new("restart-after-bootstrap", "refusals");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Start = seams.Start with { CheckReplay = Check } };
+    public override IEnumerable<string> Wraps => [nameof(NodeSeams.Payloads)];
 
-    private static void Check(StartState start)
+    public override NodeSeams Plant(NodeSeams seams)
     {
-        var highest = new Dictionary<(uint Key, ulong Node), ushort>();
-        EncryptionException? first = null;
-        foreach (var (index, payload) in AfterLastWrite(start))
+        // By node, since the nodes of a test share their seams.
+        var tails = new ConcurrentDictionary<ulong, HashSet<ulong>>();
+        return seams with
         {
-            if ((Opcode)payload[0] == Opcode.Bootstrap && start.Sidecar.IsBootstrapped)
-            {
-                // A second bootstrap halts the node when it is applied, before any guard runs.
-                if (Rebootstrap(start, BootstrapEntry.Decode(payload)) is not { } reset)
-                    return;
-                first ??= reset;
-            }
-
-            if ((Opcode)payload[0] != Opcode.Registration)
-                continue;
-            var writer = RegistrationEntry.Decode(payload);
-            highest.TryAdd((writer.DekId, writer.FullNodeId), writer.LocalEpoch);
-            var latest = highest[(writer.DekId, writer.FullNodeId)];
-            if (latest > writer.LocalEpoch && IsSealing(start, writer, index))
-                first = WriterRegistry.Rollback(writer, latest);
-        }
-
-        if (first is not null)
-            throw new RefusalException(UpstreamErrorText.Refusal(first, start.SidecarPath));
+            Start = seams.Start with { BeforeReplay = start => tails[start.Identity.FullId] = Rewind(start) },
+            Payloads = (apply, cipher) => cipher is null
+                ? seams.Payloads(apply, cipher)
+                : Wrap(seams.Payloads(apply, cipher), cipher, tails[cipher.Identity.FullId]),
+        };
     }
 
-    /// <summary>The committed entries after the last client write and the newest snapshot, newest first.</summary>
-    private static IEnumerable<(ulong Index, byte[] Payload)> AfterLastWrite(StartState start) => CommittedEntries
-        .After(start, start.SnapshotIndex)
-        .TakeWhile(entry => entry.Payload is [not ((byte)Opcode.Single or (byte)Opcode.Batch), ..]);
-
-    /// <summary>Upstream registers under a key only once the envelope of its purpose is on.</summary>
-    private static bool IsSealing(StartState start, Registration writer, ulong index) =>
-        writer.DekId == start.Sidecar.ActiveStorage
-            ? start.Sidecar.StorageEnvelopeActive && index > start.Sidecar.StorageEnvelopeCutoverIndex
-            : start.Sidecar.RaftEnvelopeCutoverIndex != 0 && index > start.Sidecar.RaftEnvelopeCutoverIndex;
-
-    /// <returns>Null if the sidecar has other keys.</returns>
-    private static EncryptionException? Rebootstrap(StartState start, BootstrapEntry entry)
+    /// <summary>
+    /// Moves the store's applied index back to the last write, and returns the indexes after that. Every logged write
+    /// counts, because this node's store can lose an applied one with the power, and upstream's cannot.
+    /// </summary>
+    private static HashSet<ulong> Rewind(StartState start)
     {
-        var isKnown = start.Sidecar.Keys.TryGetValue(entry.StorageDekId, out var key)
-            && key.Wrapped.AsSpan().SequenceEqual(entry.WrappedStorage.AsSpan());
-        return !isKnown ? null : new EncryptionException(EncryptionError.LocalEpochRollback)
+        var tail = start.Log.Entries.Reverse()
+            .TakeWhile(entry => entry.Index > start.SnapshotIndex && LeavesIndex(start, entry))
+            .Select(entry => entry.Index)
+            .ToHashSet();
+        if (tail.Contains(start.Rows.AppliedIndex))
         {
-            Facts = new ErrorFacts.StaleEpoch(start.Identity.FullId, entry.StorageDekId, 0, 0, IsRaised: true),
+            using var batch = start.Rows.BeginBatch();
+            batch.SetAppliedIndex(tail.Min() - 1);
+            batch.Commit();
+        }
+
+        return tail;
+    }
+
+    private static bool LeavesIndex(StartState start, Entry entry) =>
+        entry.Type == EntryType.Normal
+        && (entry.Data.IsEmpty || CommittedEntries.Open(start, entry) is [> (byte)Opcode.Batch, ..]);
+
+    private static PayloadApplier Wrap(PayloadApplier apply, NodeCipher cipher, HashSet<ulong> tail) =>
+        (index, payload, batch) =>
+        {
+            if (!tail.Contains(index) || index > cipher.AtStart.RaftAppliedIndex)
+                return apply(index, payload, batch);
+            if (payload.Span is [(byte)Opcode.Bootstrap, ..])
+                ResetEpochs(cipher, index, BootstrapEntry.Decode(payload.Span), batch);
+            if (!IsOvertakenCutover(payload.Span, batch))
+                return apply(index, payload, batch);
+            batch.SetEncryptionAppliedIndex(index);
+            return null;
         };
+
+    /// <summary>Upstream ignores a repeated cutover, so the registration in it cannot halt the node.</summary>
+    private static bool IsOvertakenCutover(ReadOnlySpan<byte> payload, RowBatch batch) =>
+        payload is [(byte)Opcode.Rotation, ..]
+        && RotationEntry.Decode(payload) is var entry
+        && entry.Subtag is RotationSubtag.EnableStorageEnvelope or RotationSubtag.EnableRaftEnvelope
+        && WriterRegistry.Judge(batch, entry.Proposer) == RegistrationCase.Rollback;
+
+    private static void ResetEpochs(NodeCipher cipher, ulong index, BootstrapEntry entry, RowBatch batch)
+    {
+        try
+        {
+            new BootstrapApplication(cipher, index, batch).RequireSame(entry);
+        }
+        catch (EncryptionException error)
+        {
+            throw EncryptionApplier.Halt(index, Opcode.Bootstrap, error);
+        }
+
+        var sidecar = cipher.Sidecar;
+        cipher.Save(sidecar
+            .WithKey(entry.StorageDekId, sidecar.Keys[entry.StorageDekId] with { LocalEpoch = 0 })
+            .WithKey(entry.RaftDekId, sidecar.Keys[entry.RaftDekId] with { LocalEpoch = 0 }));
     }
 }
