@@ -30,6 +30,9 @@ public sealed record CipherParts
     /// <summary>Whether a process that starts before the raft cutover has raft epoch 0, as upstream's does.</summary>
     internal bool IgnoresEarlyRaftEpoch { get; init; }
 
+    /// <summary>Whether the node registers under a key before the envelope of its purpose is on.</summary>
+    internal bool RegistersEarly { get; init; } = true;
+
     /// <summary>Writes allowed under one key in one process life.</summary>
     public ulong WriteCeiling { get; init; } = NonceFactory.DefaultCeiling;
 

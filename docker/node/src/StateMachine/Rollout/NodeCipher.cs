@@ -21,6 +21,7 @@ public class NodeCipher : IProposalSealer
     private readonly TimeProvider _time;
     private readonly Func<uint, ushort, WriterRow?> _findWriter;
     private readonly Func<ushort, NonceFactory> _createNonces;
+    private readonly bool _registersEarly;
     private volatile NonceFactory _storageNonces;
     private volatile NonceFactory _raftNonces;
     private volatile Sidecar _sidecar;
@@ -34,6 +35,7 @@ public class NodeCipher : IProposalSealer
     {
         (Identity, _kek, _file, _sidecar, _findWriter, _time) = (parts.Identity, parts.Kek, parts.File, parts.Sidecar, parts.FindWriter, parts.Time);
         AtStart = _sidecar;
+        _registersEarly = parts.RegistersEarly;
         foreach (var (id, key) in _sidecar.Keys)
             Keys.Set(id, _kek.Unwrap(key.Wrapped.AsSpan()));
         _createNonces = epoch => parts.Nonces(Identity.Id16, epoch, parts.WriteCeiling);
@@ -145,7 +147,9 @@ public class NodeCipher : IProposalSealer
     public virtual IReadOnlyList<Registration> MissingRegistrations()
     {
         // Raft first: until it is there, a leader may propose nothing else.
-        return new[] { Own(Purpose.Raft), Own(Purpose.Storage) }
+        return new[] { Purpose.Raft, Purpose.Storage }
+            .Where(purpose => _registersEarly || (purpose == Purpose.Raft ? IsActive : _sidecar.StorageEnvelopeActive))
+            .Select(Own)
             .Where(r => r.DekId != 0 && !HasRow(r))
             .ToArray();
     }

@@ -16,13 +16,14 @@ internal sealed class EncryptsBeforeRegistering() : Defect("encrypts-before-regi
 
     public override Detector FoundBy => new("unregistered-epoch", "nonces");
 
-    public override IEnumerable<string> Wraps => [nameof(NodeSeams.Registrations)];
+    public override IEnumerable<string> Wraps => [nameof(NodeSeams.Registrations), nameof(NodeSeams.Cipher)];
 
     public override NodeSeams Plant(NodeSeams seams)
     {
         TimeSpan? cutoverSeen = null;
         return seams with
         {
+            Cipher = parts => seams.Cipher(parts with { RegistersEarly = false }),
             Registrations = (cipher, status, now) =>
             {
                 var sidecar = cipher.Sidecar;
