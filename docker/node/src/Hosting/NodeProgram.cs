@@ -18,6 +18,9 @@ public static class NodeProgram
     private const int Success = 0, Failure = 1, BadUsage = 2, Terminated = 128 + 15;
     private const int FirstProcess = 1;
 
+    /// <summary>How long a node that exits late keeps its ports open for the calls in flight.</summary>
+    private static readonly TimeSpan LastReplies = TimeSpan.FromMilliseconds(100);
+
     public static async Task<int> RunAsync(IReadOnlyList<string> arguments)
     {
         var isUpstream = NodeProfiles.IsUpstream(Environment.GetEnvironmentVariable);
@@ -50,8 +53,7 @@ public static class NodeProgram
 
             // Halting means ending the process, not closing politely: the host is not disposed.
             var host = await NodeHost.StartAsync(options, log, TimeProvider.System, new Random(), seams);
-            await WaitForEndAsync(host, seams, options, log);
-            return Success;
+            return await WaitForEndAsync(host, seams, options, log);
         }
         catch (HelpException)
         {
@@ -72,18 +74,25 @@ public static class NodeProgram
         }
     }
 
-    private static async Task WaitForEndAsync(NodeHost host, NodeSeams seams, NodeOptions options, NodeLog log)
+    private static async Task<int> WaitForEndAsync(NodeHost host, NodeSeams seams, NodeOptions options, NodeLog log)
     {
         try
         {
             await host.Ended;
+            return Success;
         }
-        catch (EngineStoppedException e) when (seams.ExitDelay(e.InnerException!) is { Ticks: > 0 } delay)
+        catch (EngineStoppedException e)
+            when (UpstreamExit.Panic(e) is null && seams.ExitDelay(e.InnerException!) is { Ticks: > 0 } delay)
         {
-            log.Write(UpstreamExit.ShutdownLine(e.InnerException!.Message, options));
+            var lines = UpstreamExit.Lines(e, options);
+            var shutdown = UpstreamExit.ShutdownLine(e.InnerException!.Message, options);
+            foreach (var line in lines.SkipLast(1).DefaultIfEmpty(shutdown))
+                log.Write(line);
+            await Task.Delay(LastReplies);
             _ = host.DisposeAsync().AsTask();
             await Task.Delay(delay);
-            throw;
+            log.Write(lines[^1]);
+            return Failure;
         }
     }
 

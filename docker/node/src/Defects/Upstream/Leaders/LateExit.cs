@@ -1,22 +1,28 @@
+using System.Collections.Immutable;
+using Elastickv.Node.Consensus;
 using Elastickv.Node.Consensus.Loop;
+using Elastickv.Node.Defects.Decorators;
+using Elastickv.Node.Encryption;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Upstream.Leaders;
 
 /// <summary>
-/// After a failure of its engine, upstream closes its ports and waits for the idle streams that its peers keep to a
-/// former leader. Here that takes a fixed time, and follows only errors of the disk.
+/// After a failure of its engine, upstream drops its unsent messages, closes its ports, and waits for the streams that
+/// its peers keep to it. Those to a former leader are idle, and last longest.
 /// </summary>
 internal sealed class LateExit() : Plantable("U-50")
 {
-    private static readonly TimeSpan Delay = TimeSpan.FromSeconds(24);
+    private static readonly TimeSpan UsualLimit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan IdleStreams = TimeSpan.FromSeconds(24);
 
     public override IEnumerable<string> Wraps => [nameof(NodeSeams.Loop)];
 
     public override NodeSeams Plant(NodeSeams seams)
     {
         var (hasLed, leads) = (false, false);
+        var failure = new TaskCompletionSource<Exception>(TaskCreationOptions.RunContinuationsAsynchronously);
         var watched = AddFilters(seams, context => new LoopFilters
         {
             Batch = ready =>
@@ -26,10 +32,71 @@ internal sealed class LateExit() : Plantable("U-50")
                 return ready;
             },
         });
-        return watched with
+        return AddFilters(watched, _ => DelayCommits()) with
         {
+            Group = group => new ReportingHalts(group, failure.Task),
             ExitDelay = error =>
-                hasLed && !leads && error is IOException or UnauthorizedAccessException ? Delay : TimeSpan.Zero,
+            {
+                failure.TrySetResult(error);
+                return hasLed && !leads && error is IOException or UnauthorizedAccessException
+                    ? IdleStreams
+                    : UsualLimit * Random.Shared.NextDouble();
+            },
         };
+    }
+
+    /// <summary>
+    /// While an admin call commits, one follower's appends sometimes wait for the next batch, which a halt prevents.
+    /// </summary>
+    private static LoopFilters DelayCommits()
+    {
+        const int OneIn = 3;
+        var call = Task.CompletedTask;
+        ImmutableArray<Message> held = [];
+        return new LoopFilters
+        {
+            Input = input =>
+            {
+                if (input is LoopInput.Propose { Proposal: { Kind: ProposalKind.Admin } proposal })
+                    call = proposal.Completion;
+                return input;
+            },
+            Batch = ready =>
+            {
+                var (released, next) = (held, ready.MessagesBeforeStore);
+                var holds = !call.IsCompleted && !ready.CommittedEntries.IsEmpty && Random.Shared.Next(OneIn) == 0;
+                held = holds ? next.RemoveAll(one => one.To != next[^1].To || one.Type != MessageType.Append) : [];
+                return ready with { MessagesBeforeStore = released.AddRange(next.RemoveRange(held)) };
+            },
+        };
+    }
+
+    /// <summary>The process lives long enough to answer an admin call with the halt that it caused.</summary>
+    private sealed class ReportingHalts(IConsensus group, Task<Exception> failure) : ConsensusDecorator(group)
+    {
+        private static readonly TimeSpan ReportTimeout = TimeSpan.FromMilliseconds(200);
+
+        public override Task<Applied> ProposeAsync(
+            ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken,
+            ulong? leadTerm = null)
+        {
+            var proposal = base.ProposeAsync(payload, kind, cancellationToken, leadTerm);
+            return kind == ProposalKind.Admin ? ReportAsync(proposal) : proposal;
+        }
+
+        private async Task<Applied> ReportAsync(Task<Applied> proposal)
+        {
+            try
+            {
+                return await proposal;
+            }
+            catch (NotLeaderException error) when (error.MayHaveHappened)
+            {
+                await Task.WhenAny(failure, Task.Delay(ReportTimeout));
+                if (failure.IsCompleted && await failure is EncryptionException halt)
+                    throw new InvalidOperationException(UpstreamErrorText.Halt(halt, sidecar: ""), error);
+                throw;
+            }
+        }
     }
 }
