@@ -9,6 +9,9 @@ internal sealed record ClientSeams
     /// <summary>Runs before SCAN, KEYS or DBSIZE is served, with the command and whether this node leads.</summary>
     public Action<Arguments, bool> BeforeListingKeys { get; init; } = (_, _) => { };
 
+    /// <summary>Runs with 1 when a command begins, and with -1 when it ends.</summary>
+    public Action<int> CountCommands { get; init; } = _ => { };
+
     /// <summary>Runs when a connection that has subscribed to a channel is closed.</summary>
     public Action AfterSubscriberLeft { get; init; } = () => { };
 

@@ -155,7 +155,16 @@ internal sealed class Session : IDisposable
         long begun = _services.Metrics.Begin();
         int start = _output.Length;
         CommandSpec? spec = _subscriber is null ? _services.Dialect.Find(request[0]) : null;
-        await (spec is null ? ServeUnkeyedAsync(request) : ServeAsync(spec, request));
+        _services.Options.Seams.CountCommands(1);
+        try
+        {
+            await (spec is null ? ServeUnkeyedAsync(request) : ServeAsync(spec, request));
+        }
+        finally
+        {
+            _services.Options.Seams.CountCommands(-1);
+        }
+
         bool isError = _output.Length > start && _output.Written.Span[start] == (byte)'-';
         if (spec is not null)
             _services.Metrics.Count(spec, begun, isError);

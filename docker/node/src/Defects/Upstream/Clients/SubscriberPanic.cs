@@ -3,6 +3,9 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
+/// <summary>
+/// The subscriber keeps a wrapper of its connection that is back in a pool. That is empty unless a command has taken it.
+/// </summary>
 internal sealed class SubscriberPanic() : Defect("subscriber-panic", "U-02")
 {
     private const string Adapter = "github.com/bootjp/elastickv/adapter.";
@@ -11,8 +14,22 @@ internal sealed class SubscriberPanic() : Defect("subscriber-panic", "U-02")
 
     public override Detector FoundBy => new("rogue-client", "refusals");
 
-    public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Protocols = seams.Protocols with { AfterSubscriberLeft = Crash } };
+    public override NodeSeams Plant(NodeSeams seams)
+    {
+        var running = 0;
+        return seams with
+        {
+            Protocols = seams.Protocols with
+            {
+                CountCommands = change => Interlocked.Add(ref running, change),
+                AfterSubscriberLeft = () =>
+                {
+                    if (Volatile.Read(ref running) == 0 || Random.Shared.Next(2) == 0)
+                        Crash();
+                },
+            },
+        };
+    }
 
     private static void Crash() => GoPanic.Crash(GoPanic.Format(
         "runtime error: invalid memory address or nil pointer dereference\n"
