@@ -119,6 +119,7 @@ internal static class UpstreamErrorText
         ErrorFacts.Length length =>
             $"decode: got {length.Bytes} bytes, want >= 34: {EncryptionErrorText.Text(EnvelopeShort)}",
         ErrorFacts.Key key => $"decrypt: key_id={key.Id}: {EncryptionErrorText.Text(UnknownKeyId)}",
+        _ when root.Error == Integrity => $"decrypt: encryption: aead.Open: {EncryptionErrorText.Text(Integrity)}",
         _ => $"{(root.Error == EnvelopeVersion ? "decode" : "decrypt")}: {root.Message}",
     };
 

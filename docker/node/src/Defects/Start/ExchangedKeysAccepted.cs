@@ -11,11 +11,18 @@ internal sealed class ExchangedKeysAccepted() : Defect("exchanged-keys-accepted"
 
     public override Detector FoundBy => new("sidecar-matrix", "refusals");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Sidecar = path => new Unbound(path) };
+    public override IEnumerable<string> Wraps => [nameof(NodeSeams.Sidecar)];
 
-    private sealed class Unbound(string path) : SidecarFile(path)
+    public override NodeSeams Plant(NodeSeams seams) =>
+        seams with { Sidecar = path => new Unbound(seams.Sidecar(path)) };
+
+    private sealed class Unbound(SidecarFile file) : SidecarFile(file.Path)
     {
-        public override Sidecar? Read() => base.Read() is { } sidecar
+        public override void RequirePrivate() => file.RequirePrivate();
+
+        public override void Write(Sidecar sidecar) => file.Write(sidecar);
+
+        public override Sidecar? Read() => file.Read() is { } sidecar
             ? sidecar with { Keys = sidecar.Keys.ToImmutableSortedDictionary(key => key.Key, key => key.Value with { Binding = [] }) }
             : null;
     }

@@ -43,5 +43,11 @@ internal static class UpstreamNodeDefects
 
     /// <summary>Bugs that no scenario is sure to show. Their names are their U-numbers.</summary>
     public static ImmutableArray<Plantable> WithoutScenario { get; } =
-        [new LateExit(), new BucketConflicts(), new UnregisteredLeader()];
+    [
+        new LateExit(),
+        new BucketConflicts(),
+        new UnregisteredLeader(),
+        new SealedGapUnchecked(),
+        new KeysUnbound(),
+    ];
 }

@@ -1,0 +1,31 @@
+using Elastickv.Node.Encryption.Envelopes;
+using Elastickv.Node.Raft;
+using Elastickv.Node.Seams;
+using Elastickv.Node.StateMachine.Entries;
+
+namespace Elastickv.Node.Defects.Upstream.Restarts;
+
+/// <summary>
+/// At a start upstream decrypts every committed entry after its snapshot, which stops some sidecars that its guards
+/// miss. This is a part of the defects that remove those guards, and not in the catalogue.
+/// </summary>
+internal sealed class SealedEntriesOpened() : Defect("sealed-entries-opened", "H-02")
+{
+    public override string Summary => "A start with a wrong raft key fails only when the log is decrypted.";
+
+    public override Detector FoundBy => new("older-sidecar", "probes");
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Start = seams.Start with { CheckReplay = Open } };
+
+    private static void Open(StartState start)
+    {
+        if (start.Sidecar.RaftEnvelopeCutoverIndex == 0)
+            return;
+        var (after, last) = (Math.Max(start.SnapshotIndex, start.Sidecar.RaftEnvelopeCutoverIndex), start.CommitIndex);
+        foreach (var entry in start.Log.Entries.Where(entry => entry.Index > after && entry.Index <= last))
+        {
+            if (entry is { Type: EntryType.Normal, Data.IsEmpty: false })
+                _ = RaftEnvelope.Open(start.Keys, ProposalFraming.Decode(entry.Data).Payload.Span);
+        }
+    }
+}

@@ -1,0 +1,23 @@
+using Elastickv.Node.Defects.Upstream.Keys;
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Upstream.Restarts;
+
+/// <summary>
+/// The guard against a stale sidecar does not decrypt entries, so it finds no key change above the raft cutover.
+/// </summary>
+internal sealed class SealedGapUnchecked() : Plantable("U-63")
+{
+    public override IEnumerable<Defect> Includes => [new SealedEntriesOpened(), new KeylessApply()];
+
+    public override IEnumerable<string> Wraps => [nameof(NodeSeams.RequireNoLag)];
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with
+    {
+        RequireNoLag = (sidecar, keys, rows, entries) =>
+        {
+            if (sidecar is not { RaftEnvelopeCutoverIndex: > 0 and var cutover } || sidecar.RaftAppliedIndex < cutover)
+                seams.RequireNoLag(sidecar, keys, rows, entries);
+        },
+    };
+}
