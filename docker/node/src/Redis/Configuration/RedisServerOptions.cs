@@ -65,6 +65,9 @@ public sealed record RedisServerOptions
     /// <summary>Writes to one key that begin within this time conflict; zero if writes never conflict.</summary>
     internal TimeSpan ConflictWindow { get; init; }
 
+    /// <summary>Words the reason of a NOTLEADER error.</summary>
+    internal Func<string, string> NotLeaderReason { get; init; } = reason => reason;
+
     /// <summary>Null on a correct node.</summary>
     internal WriteInterceptor? Interceptor { get; init; }
 

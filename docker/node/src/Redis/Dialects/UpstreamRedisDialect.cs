@@ -40,6 +40,12 @@ internal sealed class UpstreamRedisDialect : RedisDialect
             ForwardLimit = TimeSpan.FromSeconds(3),
             InnerForwardLimit = options.CommandLimit,
             ForwardRetries = 3,
+            NotLeaderReason = reason => reason switch
+            {
+                "leader not found" => reason,
+                "leadership transfer in progress" => "etcd raft leadership transfer is in progress",
+                _ => "etcd raft engine is not leader",
+            },
             ConflictWindow = TimeSpan.FromMilliseconds(25),
             HeavyCommandSlots = Read("ELASTICKV_REDIS_HEAVY_COMMAND_SLOTS") ?? (SlotsPerCpu * cpus),
             ConnectionsPerClient = Read("ELASTICKV_REDIS_PER_PEER_CONNECTIONS") ?? ConnectionsPerClient,

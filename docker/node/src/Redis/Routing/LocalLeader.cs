@@ -90,7 +90,7 @@ internal sealed class LocalLeader(
         }
         catch (NotLeaderException e)
         {
-            return RouteOutcome.NotDone(ErrorReplies.NotLeader(e.Message));
+            return RouteOutcome.NotDone(NotLeader(e));
         }
         catch (OperationCanceledException)
         {
@@ -152,11 +152,13 @@ internal sealed class LocalLeader(
         }
     }
 
+    private string NotLeader(Exception e) => ErrorReplies.NotLeader(options.NotLeaderReason(e.Message));
+
     /// <summary>What a failed proposal means for its client; null for an unexpected error.</summary>
     private RouteOutcome? OutcomeOf(Exception e) => e switch
     {
-        NotLeaderException { MayHaveHappened: true } => RouteOutcome.Failed(ErrorReplies.NotLeader(e.Message)),
-        NotLeaderException => RouteOutcome.NotDone(ErrorReplies.NotLeader(e.Message)),
+        NotLeaderException { MayHaveHappened: true } => RouteOutcome.Failed(NotLeader(e)),
+        NotLeaderException => RouteOutcome.NotDone(NotLeader(e)),
         CutoverInProgressException when options.WaitsForCutover => RouteOutcome.NotDone(ErrorReplies.Refused(e.Message)),
 
         // Refused before it was proposed.
