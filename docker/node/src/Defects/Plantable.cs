@@ -1,5 +1,7 @@
 using Elastickv.Node.Consensus.Loop;
+using Elastickv.Node.Redis.Configuration;
 using Elastickv.Node.Seams;
+using Elastickv.Node.Shards;
 
 namespace Elastickv.Node.Defects;
 
@@ -20,6 +22,21 @@ internal abstract class Plantable(string name)
 
     /// <summary>A node that was correct at these seams, with the bug in it.</summary>
     public abstract NodeSeams Plant(NodeSeams seams);
+
+    /// <summary>On a node with one Raft group, adds an interceptor of writes before those that are there.</summary>
+    protected static NodeSeams InterceptInOneGroup(NodeSeams seams, Func<LocalGroups, WriteInterceptor> create)
+    {
+        return seams with { Writes = Chain };
+
+        WriteInterceptor? Chain(LocalGroups groups)
+        {
+            var next = seams.Writes(groups);
+            if (groups.Shards.Count > 1)
+                return next;
+            var own = create(groups);
+            return next is null ? own : async (request, stop) => await own(request, stop) ?? await next(request, stop);
+        }
+    }
 
     /// <summary>Adds filters to the loop, after those that are there.</summary>
     protected static NodeSeams AddFilters(NodeSeams seams, Func<LoopContext, LoopFilters> create) => seams with

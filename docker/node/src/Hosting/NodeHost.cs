@@ -204,6 +204,8 @@ public sealed class NodeHost : IAsyncDisposable
         _groups.ToDictionary(group => group.Shard.Id, group => group.Consensus),
         new ShardMap(_groups is [var only] ? [new ShardRange([], only.Shard.Id)] : options.Ranges),
         new KeyGate(Cipher, Consensus, _rpc),
+        parts.Seams.Commands,
+        parts.Log,
         parts.Clock,
         parts.Time);
 

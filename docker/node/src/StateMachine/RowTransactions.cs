@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using Elastickv.Node.Replicated;
 using Elastickv.Node.Storage.Mvcc;
 using Elastickv.Node.Storage.Rows;
@@ -13,19 +12,12 @@ namespace Elastickv.Node.StateMachine;
 /// </summary>
 internal sealed class RowTransactions(MvccStore store, RowBatch batch)
 {
-    private const int CommitOffset = 9, LengthOffset = 17, PrimaryOffset = 25;
-
     public static RowRequest Create(
-        Step step, ulong start, ulong commit, ByteString primary, params IEnumerable<RowMutation> rows)
-    {
-        var meta = new byte[PrimaryOffset + primary.Length];
-        meta[0] = 1;
-        BinaryPrimitives.WriteUInt64BigEndian(meta.AsSpan(CommitOffset), commit);
-        BinaryPrimitives.WriteInt64BigEndian(meta.AsSpan(LengthOffset), primary.Length);
-        primary.CopyTo(meta, PrimaryOffset);
-        var header = new RowMutation { Key = ByteString.CopyFromUtf8("!txn|meta|"), Value = ByteString.CopyFrom(meta) };
-        return new RowRequest { IsTransaction = true, Step = step, Start = start, Mutations = { header, rows } };
-    }
+        Step step, ulong start, ulong commit, ByteString primary, params IEnumerable<RowMutation> rows) =>
+        Create(step, start, new RowMeta(primary, commit), rows);
+
+    public static RowRequest Create(Step step, ulong start, RowMeta meta, params IEnumerable<RowMutation> rows) =>
+        new() { IsTransaction = true, Step = step, Start = start, Mutations = { meta.ToMutation(), rows } };
 
     /// <summary>
     /// Whether a batch holds such transactions: after its length, the first request sets field 1 to 1.
@@ -33,29 +25,30 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
     public static bool AreIn(ReadOnlySpan<byte> body) =>
         body is [_, .. var rest] && rest[(rest.IndexOfAnyInRange((byte)0, (byte)0x7F) + 1)..] is [1 << 3, 1, ..];
 
-    public static ulong CommitOf(RowRequest request) =>
-        BinaryPrimitives.ReadUInt64BigEndian(request.Mutations[0].Value.Span[CommitOffset..]);
+    public static ulong CommitOf(RowRequest request) => RowMeta.Of(request).Commit;
 
-    /// <summary>Returns false if the request conflicts with a newer version.</summary>
+    /// <summary>Returns false if the request conflicts with a newer version or a lock.</summary>
     public bool Apply(RowRequest request)
     {
-        var rows = request.Mutations.Skip(1).ToList();
+        var (meta, rows) = (RowMeta.Of(request), request.Mutations.Skip(1).ToList());
         if (request.Step is Step.Commit or Step.Abort)
         {
-            rows.FindAll(row => IsLocked(row, request.Start)).ForEach(row => Unlock(row, request));
+            rows.FindAll(row => IsLocked(row, request.Start)).ForEach(row => Unlock(row, request, meta));
             return true;
         }
 
+        if (request.Step == Step.OnePhase && SeemsDone(rows, meta))
+            return true;
         if (rows.Select(row => row.Key).Concat(request.Reads).Any(key => HasChanged(key.Span, request.Start)))
             return false;
         if (request.Step == Step.Prepare)
-            return Prepare(rows, request.Start);
-        var transaction = store.BeginTransaction(batch, CommitOf(request));
+            return Prepare(rows, request.Start, meta);
+        var transaction = store.BeginTransaction(batch, meta.Commit);
         rows.ForEach(row => Write(transaction, row));
         return true;
     }
 
-    private static byte[] LockOf(RowMutation row) => [.. "!txn|lock|"u8, .. row.Key.Span];
+    private static byte[] LockOf(RowMutation row) => RowLocks.KeyOf(row.Key.Span);
 
     private static void Write(MvccTransaction transaction, RowMutation row)
     {
@@ -65,31 +58,41 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
             transaction.Put(row.Key.Span, row.Value.Span);
     }
 
+    /// <summary>Like upstream, it takes any version at its present or previous timestamp for its own.</summary>
+    private bool SeemsDone(List<RowMutation> rows, RowMeta meta) =>
+        HasVersion(meta.Primary.Span, meta.Previous) || rows.TrueForAll(row => HasVersion(row.Key.Span, meta.Commit));
+
     /// <summary>Like upstream, it takes even deleted locks at its timestamp to mean that it has run before.</summary>
-    private bool Prepare(List<RowMutation> rows, ulong start)
+    private bool Prepare(List<RowMutation> rows, ulong start, RowMeta meta)
     {
-        if (rows.TrueForAll(row => batch.Get(RowKey.Encode(LockOf(row), start)) is not null))
+        if (rows.TrueForAll(row => HasVersion(LockOf(row), start)))
             return true;
-        if (rows.Exists(row => HasChanged(LockOf(row), start)))
-            return false;
         var transaction = store.BeginTransaction(batch, start);
-        rows.ForEach(row => transaction.Put(LockOf(row), row.ToByteArray()));
+        if (rows.Exists(row => HasChanged(LockOf(row), start) || transaction.Get(LockOf(row), 0) is not null))
+            return false;
+        rows.ForEach(row => transaction.Put(LockOf(row), Create(Step.Prepare, start, meta, row).ToByteArray()));
         return true;
     }
 
-    private void Unlock(RowMutation row, RowRequest request)
+    private void Unlock(RowMutation row, RowRequest request, RowMeta meta)
     {
-        var transaction = store.BeginTransaction(batch, CommitOf(request));
-        if (request.Step == Step.Commit && transaction.Get(LockOf(row), 0) is { } intent)
-            Write(transaction, RowMutation.Parser.ParseFrom(intent));
+        var transaction = store.BeginTransaction(batch, meta.Commit);
+        if (request.Step == Step.Commit && transaction.Get(LockOf(row), 0) is { } held)
+        {
+            Write(transaction, RowRequest.Parser.ParseFrom(held).Mutations[1]);
+            if (row.Key == meta.Primary)
+                transaction.Put(meta.RecordKey(request.Start), RowMeta.Encode(meta.Commit));
+        }
+
         transaction.Delete(LockOf(row));
     }
 
     /// <summary>The lowest bit of a row's header marks a deletion.</summary>
     private bool IsLocked(RowMutation row, ulong start) =>
-        batch.Get(RowKey.Encode(LockOf(row), start)) is [var flags, ..]
-        && (flags & 1) == 0
+        batch.Get(RowKey.Encode(LockOf(row), start)) is [var flags, ..] && (flags & 1) == 0
         && !HasChanged(LockOf(row), start);
+
+    private bool HasVersion(ReadOnlySpan<byte> key, ulong at) => batch.Get(RowKey.Encode(key, at)) is not null;
 
     private bool HasChanged(ReadOnlySpan<byte> key, ulong since) =>
         RowChanges.Exist(batch, key, isPrefix: false, since);

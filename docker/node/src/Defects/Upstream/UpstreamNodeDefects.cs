@@ -3,6 +3,7 @@ using Elastickv.Node.Defects.Upstream.Clients;
 using Elastickv.Node.Defects.Upstream.Keys;
 using Elastickv.Node.Defects.Upstream.Leaders;
 using Elastickv.Node.Defects.Upstream.Restarts;
+using Elastickv.Node.Defects.Upstream.Transactions;
 
 namespace Elastickv.Node.Defects.Upstream;
 
@@ -44,9 +45,11 @@ internal static class UpstreamNodeDefects
     /// <summary>Bugs that no scenario is sure to show. Their names are their U-numbers.</summary>
     public static ImmutableArray<Plantable> WithoutScenario { get; } =
     [
+        new TimestampsCollide(),
         new LateExit(),
         new BucketConflicts(),
         new UnregisteredLeader(),
+        new ScriptReadsUnchecked(),
         new SealedGapUnchecked(),
         new KeysUnbound(),
     ];

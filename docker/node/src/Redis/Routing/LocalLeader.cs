@@ -70,7 +70,8 @@ internal sealed class LocalLeader(
     {
         try
         {
-            byte[] payload = ReplicatedRequest.Encode(clock.Next(), request.Commands, request.IsMulti);
+            byte[] payload = ReplicatedRequest.Encode(
+                clock.Next(), [.. request.Commands.Select(_scripts.Resolve)], request.IsMulti);
             if (await intercept(Replicated.Request.Parser.ParseFrom(payload.AsSpan(1)), cancellationToken) is { } reply)
                 return RouteOutcome.Done(reply);
         }

@@ -1,11 +1,10 @@
 using Elastickv.Node.Consensus;
+using Elastickv.Node.Defects.Upstream.Transactions;
 using Elastickv.Node.Redis.Commands;
-using Elastickv.Node.Redis.Data;
 using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.Replicated;
 using Elastickv.Node.Seams;
 using Elastickv.Node.Shards;
-using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Entries;
 using Google.Protobuf;
 
@@ -24,10 +23,8 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
 
     public override IEnumerable<string> Wraps => [nameof(NodeSeams.Writes)];
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with
-    {
-        Writes = groups => groups.Shards.Count == 1 ? new Race(groups).JoinAsync : seams.Writes(groups),
-    };
+    public override NodeSeams Plant(NodeSeams seams) =>
+        InterceptInOneGroup(seams, groups => new Race(groups).JoinAsync);
 
     private sealed class Race(LocalGroups groups)
     {
@@ -121,22 +118,9 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
         private (RowRequest Rows, byte[] Reply)? Try(Request request)
         {
             using var executor = new CommandExecutor(RespLimits.Default);
-            using var trial = new TrialTransaction(groups.Shards, groups.Map, request.Timestamp);
-            var writes = new BufferedWrites(trial);
-            var reply = executor.Execute(request, writes).ToArray();
-            writes.Flush();
-            var (part, commit) = (trial.Parts.Values.Single(), groups.Clock.Next());
-            if (part.Writes.Count == 0 || part.ReadTimestamp == 0 || commit <= part.ReadTimestamp)
-                return null;
-            var rows = RowTransactions.Create(
-                RowRequest.Types.Step.OnePhase,
-                part.ReadTimestamp,
-                commit,
-                part.Writes[0].Key,
-                part.Writes.Select(row =>
-                    new RowMutation { Key = row.Key, Value = row.Value, Deletes = !row.HasValue }));
-            rows.Reads.Add(part.Reads.Where(read => !read.IsPrefix).Select(read => read.Key).Distinct());
-            return (rows, reply);
+            return Draft.Run(groups, executor, request) is { } draft
+                ? (draft.ToRequest(draft.PointReads), draft.Reply)
+                : null;
         }
     }
 }

@@ -77,18 +77,8 @@ internal sealed class CommitWithoutLock() : Defect("commit-without-lock", "U-37"
             RowRequest Of(Step step, ulong from, ulong to, RowMutation mutation) =>
                 RowTransactions.Create(step, from, to, marker.Key, mutation);
 
-            async Task<bool> RunAsync(ulong group, params RowRequest[] requests)
-            {
-                // An empty step holds back each replica until it knows this node's keys.
-                var gate = new ShardStep
-                {
-                    Kind = ShardStep.Types.Kind.Discard,
-                    Part = new ShardPart(),
-                    EncryptionIndex = groups.Keys.Index,
-                };
-                await groups.Shards[group].ProposeAsync(gate, cancellationToken);
-                return !(await groups.ProposeAsync(group, requests, cancellationToken)).Contains(false);
-            }
+            async Task<bool> RunAsync(ulong group, params RowRequest[] requests) =>
+                !(await groups.ProposeAsync(group, requests, cancellationToken)).Contains(false);
         }
     }
 }
