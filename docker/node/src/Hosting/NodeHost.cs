@@ -225,7 +225,10 @@ public sealed class NodeHost : IAsyncDisposable
         parts.Seams.Commands(_executor),
         new KeyGate(Cipher, Consensus, _rpc),
         parts.Clock,
-        parts.Time);
+        parts.Time)
+    {
+        Locks = parts.Seams.Locks(CreateLocalGroups(options, parts)),
+    };
 
     /// <summary>
     /// RaftAdmin speaks for the port's group, and EncryptionAdmin for the default group on every port.

@@ -156,6 +156,9 @@ internal sealed record NodeSeams
     /// <summary>Makes what may carry out a write of the leader's own clients in another way.</summary>
     public Func<LocalGroups, WriteInterceptor?> Writes { get; init; } = _ => null;
 
+    /// <summary>Makes what may commit a transaction over several groups in another way.</summary>
+    public Func<LocalGroups, ILockingCommit?> Locks { get; init; } = _ => null;
+
     /// <summary>Reads the row of a RawKV key, given the function that asks the leader for it.</summary>
     public Func<LocalGroups, byte[], Func<Task<byte[]?>>, Task<byte[]?>> RawRead { get; init; } =
         (_, _, askLeader) => askLeader();

@@ -3,6 +3,7 @@ using Elastickv.Node.Redis.Configuration;
 using Elastickv.Node.Redis.Data;
 using Elastickv.Node.Replicated;
 using Elastickv.Node.StateMachine;
+using Google.Protobuf;
 
 namespace Elastickv.Node.Shards;
 
@@ -27,6 +28,9 @@ internal sealed class Coordinator(
     private readonly TransactionQueue _queue = new();
     private readonly IShard _default = shards[shards.Keys.Min()];
 
+    /// <summary>Null on a correct node.</summary>
+    public ILockingCommit? Locks { get; init; }
+
     public async Task<ReadOnlyMemory<byte>> ExecuteAsync(Request request, CancellationToken cancellationToken)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -35,12 +39,21 @@ internal sealed class Coordinator(
         // After this fence the node knows every key and cutover that was acknowledged before the request.
         await _default.FenceAsync(timeout.Token);
         using var ticket = _queue.Join();
+        var attempts = 0;
         while (true)
         {
-            var (reply, parts) = Try(request);
+            var (reply, parts, locked) = Try(request);
+            if (locked is not null)
+            {
+                // Requests for its other rows must not queue behind it.
+                _ = ticket.Claim(new Dictionary<ulong, ShardPart>());
+                await Locks!.BackOffAsync(locked, ++attempts, timeout.Token);
+                continue;
+            }
+
             if (ticket.Claim(parts) is { } earlier)
                 await earlier.WaitAsync(timeout.Token);
-            else if (await (Writes(parts) ? CommitAsync(parts, timeout.Token) : ConfirmAsync(parts, timeout.Token)))
+            else if (await FinishAsync(request, parts, timeout.Token))
                 return reply;
             else
                 await Task.Delay(RetryPause, time, timeout.Token);
@@ -55,6 +68,8 @@ internal sealed class Coordinator(
         {
             if (!_default.LeadsHere)
                 continue;
+            if (Locks is not null)
+                await Locks.ResolveAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             foreach (var shard in shards.Values)
                 await RecoverAsync(shard, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
@@ -73,7 +88,8 @@ internal sealed class Coordinator(
         }
     }
 
-    private (ReadOnlyMemory<byte> Reply, SortedDictionary<ulong, ShardPart> Parts) Try(Request request)
+    private (ReadOnlyMemory<byte> Reply, SortedDictionary<ulong, ShardPart> Parts, ByteString? Locked) Try(
+        Request request)
     {
         lock (_executing)
         {
@@ -89,8 +105,16 @@ internal sealed class Coordinator(
                     (part.Transaction, part.Primary) = (transaction, primary);
             }
 
-            return (reply, trial.Parts);
+            return (reply, trial.Parts, Locks is null ? null : trial.FindLock());
         }
+    }
+
+    private async Task<bool> FinishAsync(
+        Request request, SortedDictionary<ulong, ShardPart> parts, CancellationToken cancellationToken)
+    {
+        if (Locks is not null && await Locks.TryCommitAsync(request, parts, cancellationToken) is { } isCommitted)
+            return isCommitted;
+        return await (Writes(parts) ? CommitAsync(parts, cancellationToken) : ConfirmAsync(parts, cancellationToken));
     }
 
     /// <summary>Reads that are still valid after the fences were all true when the fences began.</summary>

@@ -1,5 +1,6 @@
 using System.Text;
 using Elastickv.Node.Replicated;
+using Elastickv.Node.StateMachine;
 using Elastickv.Node.Storage.Mvcc;
 using Elastickv.Node.Storage.Rows;
 using Google.Protobuf;
@@ -29,6 +30,10 @@ internal static class ShardRules
 
     /// <summary>Whether nothing that a part has read has changed, and none of its rows is locked.</summary>
     public static bool IsValid(ShardPart part, IStoreReader store, IRowReader rows) =>
+        IsUndisturbed(part, store, rows) && RowLocks.Find(part, store, rows) is null;
+
+    /// <summary>The same without <see cref="RowLocks"/>, for the transaction that holds those.</summary>
+    public static bool IsUndisturbed(ShardPart part, IStoreReader store, IRowReader rows) =>
         !Prepared(store).Parts.Any(other => Conflict(part, other))
         && !part.Reads.Any(read => RowChanges.Exist(rows, read.Key.Span, read.IsPrefix, part.ReadTimestamp));
 

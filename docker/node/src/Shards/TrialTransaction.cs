@@ -1,4 +1,5 @@
 using Elastickv.Node.Replicated;
+using Elastickv.Node.StateMachine;
 using Elastickv.Node.Storage.Mvcc;
 using Google.Protobuf;
 
@@ -34,6 +35,11 @@ internal sealed class TrialTransaction(IReadOnlyDictionary<ulong, IShard> shards
 
     public void Delete(ReadOnlySpan<byte> userKey) =>
         Part(map.GroupOf(userKey)).Writes.Add(new RowWrite { Key = ByteString.CopyFrom(userKey) });
+
+    /// <summary>A row that it used and that was locked in its snapshot; null if there is none.</summary>
+    public ByteString? FindLock() => _views
+        .Select(view => RowLocks.Find(Parts[view.Key], view.Value, view.Value.Rows))
+        .FirstOrDefault(row => row is not null);
 
     public void Dispose()
     {

@@ -49,6 +49,7 @@ internal static class UpstreamNodeDefects
         new LateExit(),
         new BucketConflicts(),
         new UnregisteredLeader(),
+        new LocksResolvedLate(),
         new ScriptReadsUnchecked(),
         new SealedGapUnchecked(),
         new KeysUnbound(),
