@@ -95,7 +95,7 @@ public sealed class NodeHost : IAsyncDisposable
             metrics,
             time,
             log.Write);
-        _frontEnds.AddRange(FrontEnds.Create(options, _redis.Router, seams.JsonServices));
+        _frontEnds.AddRange(FrontEnds.Create(options, _redis.Router, seams.JsonServices, call => seams.S3(call, log)));
         var raw = new RawStore(_redis.Router);
         foreach (var endpoint in _groups.Select(group => group.Endpoint))
         {

@@ -10,7 +10,8 @@ using Microsoft.AspNetCore.Http;
 namespace Elastickv.Node.S3;
 
 /// <summary>S3 on <c>--s3Address</c>: path style, any credentials, no chunked signatures.</summary>
-internal sealed class S3Server(CommandRouter router, S3Dialect dialect, ImmutableDictionary<string, string>? leaderMap)
+internal sealed class S3Server(
+    CommandRouter router, S3Call call, S3Dialect dialect, ImmutableDictionary<string, string>? leaderMap)
 {
     private const int MaxBodyBytes = 15 * 1024 * 1024;
 
@@ -19,8 +20,19 @@ internal sealed class S3Server(CommandRouter router, S3Dialect dialect, Immutabl
         string address,
         CommandRouter router,
         S3Dialect? dialect = null,
-        ImmutableDictionary<string, string>? leaderMap = null) =>
-        new(address, new S3Server(router, dialect ?? S3Dialect.Reference, leaderMap).ServeAsync, MaxBodyBytes);
+        ImmutableDictionary<string, string>? leaderMap = null,
+        Func<S3Call, S3Call>? decorate = null)
+    {
+        var server = new S3Server(
+            router, decorate?.Invoke(CallAsync) ?? CallAsync, dialect ?? S3Dialect.Reference, leaderMap);
+        return new(address, server.ServeAsync, MaxBodyBytes);
+
+        Task<InnerAnswer> CallAsync(string operation, byte[] parameters, byte[] body)
+        {
+            (CommandSpec command, Arguments words) = S3Commands.Of(operation, parameters, body);
+            return router.CallAsync(command, words, S3Commands.Refusal);
+        }
+    }
 
     private async Task ServeAsync(HttpContext context)
     {
@@ -29,7 +41,9 @@ internal sealed class S3Server(CommandRouter router, S3Dialect dialect, Immutabl
         response.StatusCode = answer.Status;
         foreach ((string name, string value) in answer.Headers)
             response.Headers[name] = value;
-        if (answer.Status != StatusCodes.Status204NoContent)
+        if (answer.IsCutShort)
+            await response.Body.FlushAsync(context.RequestAborted);
+        else if (answer.Status != StatusCodes.Status204NoContent)
             response.ContentLength = answer.Body.Length;
         if (!HttpMethods.IsHead(context.Request.Method) && !answer.Body.IsEmpty)
             await response.Body.WriteAsync(answer.Body, context.RequestAborted);
@@ -46,8 +60,7 @@ internal sealed class S3Server(CommandRouter router, S3Dialect dialect, Immutabl
             (string operation, byte[] parameters) = HttpReader.Read(context, dialect);
             byte[] body = await HttpEndpoint.ReadBodyAsync(context);
             HttpReader.Verify(context.Request, body);
-            (CommandSpec command, Arguments words) = S3Commands.Of(operation, parameters, body);
-            InnerAnswer answer = await router.CallAsync(command, words, S3Commands.Refusal);
+            InnerAnswer answer = await call(operation, parameters, body);
             return answer.End switch
             {
                 InnerEnd.Done => dialect.Done(S3Answer.Decode(answer.Reply)),

@@ -8,9 +8,11 @@ using Elastickv.Node.Encryption.Envelopes;
 using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.Guards;
+using Elastickv.Node.Logging;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Redis.Configuration;
 using Elastickv.Node.Redis.Requests;
+using Elastickv.Node.S3;
 using Elastickv.Node.Shards;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Rollout;
@@ -62,6 +64,9 @@ internal sealed record NodeSeams
 
     /// <summary>Answers the requests of DynamoDB and of SQS.</summary>
     internal Func<IJsonService, IJsonService> JsonServices { get; init; } = service => service;
+
+    /// <summary>Carries out the operations of S3.</summary>
+    public Func<S3Call, NodeLog, S3Call> S3 { get; init; } = (call, _) => call;
 
     /// <summary>Executes the commands of applied entries.</summary>
     public Func<ICommandExecutor, ICommandExecutor> Commands { get; init; } = executor => executor;

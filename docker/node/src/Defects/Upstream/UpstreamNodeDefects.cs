@@ -53,5 +53,6 @@ internal static class UpstreamNodeDefects
         new ScriptReadsUnchecked(),
         new SealedGapUnchecked(),
         new KeysUnbound(),
+        new ChunksDeletedInDoubt(),
     ];
 }

@@ -12,7 +12,7 @@ namespace Elastickv.Node.S3.Values;
 /// <param name="Body">What is sent, and for HEAD only measured.</param>
 internal sealed record S3Answer(int Status, ImmutableArray<KeyValuePair<string, string>> Headers, ReadOnlyMemory<byte> Body)
 {
-    private const string ContentType = "Content-Type";
+    private const string ContentType = "Content-Type", ContentLength = "Content-Length";
 
     public static S3Answer Nothing { get; } = new(204, [], default);
 
@@ -30,6 +30,12 @@ internal sealed record S3Answer(int Status, ImmutableArray<KeyValuePair<string, 
         string[] lines = Encoding.UTF8.GetString(bytes.Span[..end]).Split('\n');
         return new S3Answer(int.Parse(lines[0], CultureInfo.InvariantCulture), [.. lines[1..].Select(Header)], bytes[(end + 2)..]);
     }
+
+    public bool IsCutShort => Headers.Any(header => header.Key == ContentLength);
+
+    /// <summary>The same answer, which announces its body and does not send it.</summary>
+    public S3Answer CutShort() =>
+        new(Status, Headers.Add(new(ContentLength, Body.Length.ToString(CultureInfo.InvariantCulture))), default);
 
     public ReadOnlySpan<byte> Encode()
     {
