@@ -25,6 +25,35 @@ public sealed class RowTransactionsTests
     public void Only_a_version_above_the_start_conflicts(ulong start, string stored) =>
         Assert.That(Run((Step.OnePhase, 10, 20, "first"), (Step.OnePhase, start, 30, "second")), Is.EqualTo(stored));
 
+    [TestCase(20UL, 0UL, true)]
+    [TestCase(30UL, 20UL, true)]
+    [TestCase(30UL, 19UL, false)]
+    public void A_rival_version_at_the_present_or_previous_timestamp_passes_for_success(
+        ulong commit, ulong previous, bool succeeds)
+    {
+        using var fixture = new MvccFixture();
+        var key = ByteString.CopyFromUtf8("k");
+        Apply(new RowMeta(key, 20), "rival");
+
+        Assert.That(Apply(new RowMeta(key, commit, previous), "lost"), Is.EqualTo(succeeds));
+        Assert.That(fixture.Get("k"), Is.EqualTo("rival"));
+
+        bool Apply(RowMeta meta, string value)
+        {
+            using var batch = fixture.Rows.BeginBatch();
+            var row = new RowMutation { Key = key, Value = ByteString.CopyFromUtf8(value) };
+            var request = RowTransactions.Create(Step.OnePhase, 10, meta, row);
+            var applied = new RowTransactions(fixture.Store, batch).Apply(request);
+            batch.Commit();
+            return applied;
+        }
+    }
+
+    [Test]
+    public void A_locked_row_cannot_be_prepared_again() => Assert.That(
+        Run((Step.Prepare, 10, 0, "first"), (Step.Prepare, 11, 0, "second"), (Step.Commit, 10, 20, "")),
+        Is.EqualTo("first"));
+
     private static string? Run(params (Step Step, ulong Start, ulong Commit, string Value)[] steps)
     {
         using var fixture = new MvccFixture();

@@ -56,6 +56,73 @@ public sealed class UpstreamNodeDefectsTests
     }
 
     [Test]
+    public async Task A_bootstrap_whose_commit_was_not_recorded_resets_the_epoch_after_the_start()
+    {
+        await BootstrapAsync("U-05");
+        var before = _rollout.Sidecar(0).RaftAppliedIndex - 1;
+        var start = _cluster.Seams.Start with
+        {
+            Log = (log, _) => log with { HardState = log.HardState with { Commit = before } },
+        };
+        _cluster.Seams = _cluster.Seams with { Start = start };
+
+        await RestartAsync();
+        await _cluster.SetAsync("k", "v");
+
+        Assert.That(_cluster[0].Cipher!.PinnedEpoch(Purpose.Storage), Is.EqualTo(1));
+        Assert.That(_rollout.Sidecar(0).Keys[1].LocalEpoch, Is.Zero);
+    }
+
+    [Test]
+    public async Task The_log_records_a_commit_only_with_the_next_entry()
+    {
+        await BootstrapAsync("U-05");
+
+        var log = LiveWalReader.Read(Path.Combine(_cluster.Options(0).DataDirectory, "wal"));
+
+        Assert.That(log.HardState.Commit, Is.LessThan(log.Entries[^1].Index));
+    }
+
+    [Test]
+    public async Task No_registration_is_due_before_the_cutover()
+    {
+        await BootstrapAsync("U-27");
+        await RestartAsync();
+
+        Assert.That(_cluster[0].Cipher!.MissingRegistrations(), Is.Empty);
+        Assert.That(_rollout.Registered("n1", 1), Is.Zero);
+    }
+
+    [Test]
+    public async Task A_sidecar_may_lack_a_storage_rotation_only_above_the_raft_cutover([Values] bool isAbove)
+    {
+        await EncryptAsync("U-63", isAbove);
+        var older = _rollout.Sidecar(0);
+        await _rollout.RotateAsync(Purpose.Storage, 3);
+        new SidecarFile(_cluster.SidecarPath(0)).Write(older);
+
+        if (isAbove)
+            await Assert.DoesNotThrowAsync(RestartAsync);
+        else
+            Assert.That(await RefusalAsync(), Does.Contain("gap_covers_encryption_relevant_entry"));
+    }
+
+    [Test]
+    public async Task Exchanged_keys_are_noticed_only_above_the_raft_cutover([Values] bool isAbove)
+    {
+        await EncryptAsync("U-64", isAbove);
+        var sidecar = _rollout.Sidecar(0);
+        new SidecarFile(_cluster.SidecarPath(0)).Write(sidecar
+            .WithKey(1, sidecar.Keys[1] with { Wrapped = sidecar.Keys[2].Wrapped })
+            .WithKey(2, sidecar.Keys[2] with { Wrapped = sidecar.Keys[1].Wrapped }));
+
+        if (isAbove)
+            Assert.That(await RefusalAsync(), Does.Contain("decrypt: encryption: aead.Open: encryption: integrity"));
+        else
+            await Assert.DoesNotThrowAsync(RestartAsync);
+    }
+
+    [Test]
     public async Task Third_restart_without_a_write_is_refused_after_the_cutover()
     {
         await BootstrapAsync("U-05");
@@ -228,6 +295,15 @@ public sealed class UpstreamNodeDefectsTests
         Assert.That(
             panic.Where(line => line.StartsWith(Module, StringComparison.Ordinal)).Take(recorded.Count),
             Is.EqualTo(recorded.Select(frame => $"{Module}{frame}(...)")));
+    }
+
+    private async Task EncryptAsync(string defects, bool withRaftEnvelope)
+    {
+        await BootstrapAsync(defects);
+        await _rollout.EnableStorageAsync();
+        if (withRaftEnvelope)
+            await _rollout.EnableRaftAsync();
+        await _cluster.SetAsync("k", "v");
     }
 
     private async Task BootstrapAsync(string defects)

@@ -6,7 +6,7 @@ using Elastickv.Node.StateMachine.Entries;
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
 /// <summary>
-/// At a start upstream decrypts every committed entry after its snapshot, which stops some sidecars that its guards
+/// At a start upstream decrypts every applied entry after its snapshot, which stops some sidecars that its guards
 /// miss. This is a part of the defects that remove those guards, and not in the catalogue.
 /// </summary>
 internal sealed class SealedEntriesOpened() : Defect("sealed-entries-opened", "H-02")
@@ -21,7 +21,8 @@ internal sealed class SealedEntriesOpened() : Defect("sealed-entries-opened", "H
     {
         if (start.Sidecar.RaftEnvelopeCutoverIndex == 0)
             return;
-        var (after, last) = (Math.Max(start.SnapshotIndex, start.Sidecar.RaftEnvelopeCutoverIndex), start.CommitIndex);
+        var after = Math.Max(start.SnapshotIndex, start.Sidecar.RaftEnvelopeCutoverIndex);
+        var last = start.Rows.AppliedIndex;
         foreach (var entry in start.Log.Entries.Where(entry => entry.Index > after && entry.Index <= last))
         {
             if (entry is { Type: EntryType.Normal, Data.IsEmpty: false })
