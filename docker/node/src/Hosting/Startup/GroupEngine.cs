@@ -187,7 +187,9 @@ internal sealed class GroupEngine : IAsyncDisposable
         if (settings.Options.Profile != NodeProfile.Upstream)
             return;
         var id = NodeIdentity.Of(settings.Options.RaftId).FullId;
-        settings.Log.WriteRaft($"INFO: newRaft {id:x} [term: {core.Term}, commit: {core.Commit}, applied: {applied}]");
+        settings.Log.WriteRaft(
+            $"INFO: newRaft {id:x} [term: {core.Term}, commit: {core.Commit}, applied: {applied}, "
+            + $"lastindex: {core.LastIndex}, lastterm: {core.TermAt(core.LastIndex)}]");
     }
 
     private static RaftConfig Config(NodeOptions options) => new()

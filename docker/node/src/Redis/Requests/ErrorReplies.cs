@@ -33,7 +33,12 @@ internal static class ErrorReplies
     public static string? FindNetworkError(string error)
     {
         if (error.StartsWith("ERR dial tcp ", StringComparison.Ordinal))
-            return WithoutCode(error);
+        {
+            // This node's dial includes a greeting. In Go, a connection that breaks after the connect is no dial error.
+            bool isBroken = error.Split(": ")[^1] is "EOF" or "Connection reset by peer" or "Broken pipe";
+            return isBroken ? "EOF" : WithoutCode(error);
+        }
+
 
         if (error.StartsWith($"{DeadlineExceeded}: leader ", StringComparison.Ordinal))
             return "i/o timeout";

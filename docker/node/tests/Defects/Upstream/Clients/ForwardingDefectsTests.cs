@@ -37,6 +37,7 @@ public sealed class ForwardingDefectsTests
     [TestCase("ERR raft engine: envelope cutover in progress", "raft engine: envelope cutover in progress")]
     [TestCase(
         "ERR dial tcp 127.0.0.1:1: connect: connection refused", "dial tcp 127.0.0.1:1: connect: connection refused")]
+    [TestCase("ERR dial tcp 127.0.0.1:1: Connection reset by peer", "EOF")]
     [TestCase("ERR context deadline exceeded: leader 127.0.0.1:1: i/o timeout", "i/o timeout")]
     [TestCase("ERR encryption: unknown key_id: 1", "store: decrypt value: key_id=1: encryption: unknown key_id")]
     [TestCase("ERR unsupported command 'SADD'", "ERR unsupported command 'SADD'")]
