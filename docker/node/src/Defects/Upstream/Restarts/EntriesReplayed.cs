@@ -21,7 +21,7 @@ internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", 
         "A node loses its epoch or cannot restart if no client has written since the bootstrap, or since two "
         + "registrations of the same node.";
 
-    public override Detector FoundBy => new("restart-after-bootstrap", "refusals");
+    public override Detector FoundBy => new("restart-after-entry", "refusals");
 
     public override IEnumerable<string> Wraps => [nameof(NodeSeams.Payloads)];
 
