@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Causes;
 
 /// <summary>
-/// Finds the panics that only a node's log shows: those that it recovered from, and those while the suite was stopping
-/// it. The timeline records no exit for either.
+/// Finds the panics that only a node's log or replies show: those that it recovered from, and those while the suite
+/// was stopping it. The timeline records no exit for either.
 /// </summary>
 internal static class LoggedPanics
 {
@@ -20,7 +20,7 @@ internal static class LoggedPanics
         var logs = new NodeLogs(run);
         var panics =
             from node in run.Disks.Select(image => image.Node).Distinct(StringComparer.Ordinal)
-            from report in logs.Reports(node)
+            from report in logs.Reports(node).Concat(logs.Read(node, RecoveredPanics.Parse))
             let error = report.Error
             where error.IsRecovered || (error is { IsCrash: true, IsRace: false } && !IsRecorded(stops, node, error))
             where !HadDiskFault(run, node, report.Place.Time ?? 0, error)
@@ -31,8 +31,44 @@ internal static class LoggedPanics
                 Variant = error.Signature,
                 Frames = error.Frames,
             };
-        return panics.DistinctBy(panic => (panic.Node, panic.Kind, panic.Variant));
+        var logged = panics.ToList();
+        var replied = FindInReplies(run).Where(reply => !logged.Exists(panic =>
+            panic.Kind == reply.Kind && panic.Variant!.Contains(reply.Variant!, StringComparison.Ordinal)));
+        return logged.Concat(replied).DistinctBy(panic => (panic.Node, panic.Kind, panic.Variant));
     }
+
+    /// <summary>
+    /// The findings list no operation, so that an issue which excuses a failed request does not excuse its panic. A
+    /// request may have been forwarded to any node.
+    /// </summary>
+    private static IEnumerable<Finding> FindInReplies(RunRecord run)
+    {
+        var ofClients = run.History.Where(reply => reply.Error is not null)
+            .Select(reply => (reply.Node, reply.Time, Call: $"{reply.Function} #{reply.Index}", Text: reply.Error));
+        var ofAdmins = run.Timeline.Select(reply =>
+            (Node: reply.Nodes.FirstOrDefault(), reply.Time, Call: reply.Name, Text: ReadAdminError(reply.Data)));
+        return
+            from reply in ofClients.Concat(ofAdmins)
+            let text = reply.Text ?? ""
+            let value = PanicText.Find(text)
+            where value is not null
+            let error = new NodeError(text, FatalReports.Summarize(value)) { IsRecovered = true }
+            where !run.Nodes.Any(node => HadDiskFault(run, node, reply.Time, error))
+            select new Finding(RunKinds.PanicRecovered, $"The reply to {reply.Call} shows a panic: {error.ShortText}")
+            {
+                Node = reply.Node,
+                Time = reply.Time,
+                Variant = error.Signature,
+            };
+    }
+
+    private static string? ReadAdminError(EventData? data) => data switch
+    {
+        RolloutAttempted attempt => attempt.Message,
+        AdminReplied reply => reply.Message,
+        ProbeAnswered { Result: ProbeResult.Refused, ExitCode: null } probe => probe.Answer,
+        _ => null,
+    };
 
     /// <summary>
     /// Whether the timeline has the same crash, on this node or as a violation on any. A recorded stack may be cut off

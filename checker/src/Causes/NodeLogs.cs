@@ -27,7 +27,7 @@ internal sealed class NodeLogs(RunRecord run)
     public IEnumerable<Finding> FindHalts(string node)
     {
         Finding? previous = null;
-        foreach (var (error, place) in Reports(node).Where(report => report.Error is { IsRace: false, IsRecovered: false }))
+        foreach (var (error, place) in Reports(node).Where(report => !report.Error.IsRace))
         {
             var isNew = previous is null || place.Time - previous.Time > Burst;
             previous = place;
@@ -43,13 +43,20 @@ internal sealed class NodeLogs(RunRecord run)
 
     public List<(NodeError Error, Finding Place)> Reports(string node)
     {
-        if (_reports.TryGetValue(node, out var reports))
-            return reports;
-        _reports[node] = reports = [];
+        if (!_reports.TryGetValue(node, out var reports))
+            _reports[node] = reports = Read(node, FatalReports.Parse);
+        return reports;
+    }
+
+    /// <summary>What a parser finds in the logs of a node, each with its place.</summary>
+    public List<(NodeError Error, Finding Place)> Read(
+        string node, Func<IEnumerable<string>, IEnumerable<NodeError>> parse)
+    {
+        var reports = new List<(NodeError Error, Finding Place)>();
         foreach (var (log, file) in Logs(node))
         {
             var places = new List<(long Offset, long? Time)>();
-            foreach (var error in FatalReports.Parse(log.Read().Select(Remember)))
+            foreach (var error in parse(log.Read().Select(Remember)))
                 reports.Add((error, file with { Offset = places[error.Line].Offset, Time = places[error.Line].Time }));
 
             string Remember(LogLine line)

@@ -49,6 +49,42 @@ public sealed class LoggedPanicsTests
         new RunSketch().Log("n2", [Stamp + line, .. Panic]).Signatures(),
         Is.EquivalentTo([$"panic-recovered: {variant}", Crash]));
 
+    [TestCase("""{"level":"WARN","msg":"hook failed","panic":"boom"}""", "hook failed: boom")]
+    [TestCase("""{"msg":"hook failed","job":{"panic":"boom"}}""", "hook failed: boom")]
+    [TestCase("time=2026-12-25T18:13:58Z level=INFO msg=\"hook failed\" panic=boom", "hook failed: boom")]
+    [TestCase(Stamp + "WARN hook failed err=\"send on closed channel\"", "hook failed: send on closed channel")]
+    [TestCase(Stamp + "job 7 id=3 ended: runtime error: integer divide by zero", "integer divide by zero")]
+    [TestCase("recovered from panic: boom", "recovered from panic: boom")]
+    [TestCase(Stamp + "state %!v(PANIC=String method: runtime error: index out of range [1])", "index out of range")]
+    [TestCase("""{"msg":"oops","trace":"runtime.gopanic\n\tp.go:2\nmain.hook\n\ta.go:3"}""", "oops in main.hook")]
+    [TestCase("oops\ngoroutine 7 [running]:\npanic({0x1})\n\tp.go:2\nmain.hook()\n\ta.go:3", "oops in main.hook")]
+    public void A_recovered_panic_is_found_in_any_format(string log, string variant) => Assert.That(
+        new RunSketch().Log("n2", log.Split('\n')).Signatures(), Is.EqualTo([$"panic-recovered: {variant}"]));
+
+    [Test]
+    public void The_stack_of_a_crash_is_no_recovered_panic_when_a_line_interrupts_it() => Assert.That(
+        new RunSketch().Log("n2", "panic: x", Stamp + "tick", "goroutine 7 [running]:", "panic({0x1})", "\tp.go:2")
+            .Signatures(),
+        Is.EqualTo(["node-down: panic: x"]));
+
+    [TestCase("ERR runtime error: integer divide by zero stack traceback: [G]: ?", "integer divide by zero")]
+    [TestCase("InternalError: assignment to entry in nil map", "assignment to entry in nil map")]
+    [TestCase("ERR runtime error: attempt to index a nil value", null)]
+    [TestCase("NOTLEADER leadership lost", null)]
+    public void A_panic_in_a_reply_counts_even_during_a_fault(string error, string? variant)
+    {
+        var client = new RunSketch().Fault(1, 9, "partition", "n2");
+        client.Call(4, "n2", "write", "k", error);
+        var admin = new RunSketch().Event(4, RunEventKind.Note, "bootstrap", "n2", new RolloutAttempted("", error));
+
+        Assert.That(
+            new[] { client, admin }.Select(run => run.Signatures().SingleOrDefault()),
+            Is.All.EqualTo(variant is null ? null : $"panic-recovered: {variant}"));
+    }
+
+    [TestCase("""{"level":"WARN","msg":"slow apply","panic":false,"panics":0}""")]
+    [TestCase("""{"msg":"not found","key":"runtime error: index out of range","panic":null}""")]
+    [TestCase(Stamp + "INFO panic recovery is enabled recovered=12")]
     [TestCase("SIGQUIT: quit")]
     [TestCase("WARNING: DATA RACE")]
     [TestCase(Stamp + "INFO settings panic_on_corruption=false")]

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
 
-/// <summary>Finds crashes, recovered panics and halts in what a node printed.</summary>
+/// <summary>Finds crashes and halts in what a node printed.</summary>
 internal static partial class FatalReports
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture;
@@ -18,7 +18,7 @@ internal static partial class FatalReports
         foreach (var line in lines)
         {
             number++;
-            var isHead = CrashHead().IsMatch(line) || RecoveredHead().IsMatch(line);
+            var isHead = IsCrashHead(line);
             if (crash.Count > 0 && (ErrorSignature.HasTimeStamp(line) || (isHead && IsComplete(crash))))
             {
                 yield return ParseCrash(crash) with { Line = start };
@@ -44,14 +44,19 @@ internal static partial class FatalReports
     /// <summary>Whether a line names a source position in a stack trace of Go or .NET.</summary>
     public static bool IsStackLine(string line) => StackLine().IsMatch(line);
 
+    public static bool IsCrashHead(string line) => CrashHead().IsMatch(line);
+
+    /// <summary>The first frames in the node's own code, from the lines after the first.</summary>
+    public static List<(string Function, string? Source)> ReadFrames(List<string> lines) =>
+        [.. OwnFrames(lines).Take(MaxFrames)];
+
     /// <summary>Until its stack begins, a crash may have several heads, as when a deferred function panics.</summary>
-    private static bool IsComplete(List<string> report) => report.Exists(IsStackLine) || !CrashHead().IsMatch(report[0]);
+    private static bool IsComplete(List<string> report) => report.Exists(IsStackLine);
 
     private static NodeError ParseCrash(List<string> lines)
     {
-        if (CrashHead().Match(lines[0]) is not { Success: true } head)
-            return ParseRecovered(lines);
-        var frames = OwnFrames(lines).Take(MaxFrames).ToList();
+        var head = CrashHead().Match(lines[0]);
+        var frames = ReadFrames(lines);
         var message = lines[0][head.Length..];
         var words = Summarize(message);
         var needsPlace = !head.Value.Contains("panic", StringComparison.Ordinal)
@@ -66,32 +71,14 @@ internal static partial class FatalReports
         };
     }
 
-    private static NodeError ParseRecovered(List<string> lines)
-    {
-        var head = RecoveredHead().Match(lines[0]);
-        var parts = lines[0].Split(" stack=\"", 2);
-        List<string> stack = parts is [_, var quoted]
-            ? [.. quoted.Replace("\\t", "\t", StringComparison.Ordinal).Split("\\n")]
-            : [.. lines.TakeWhile(line => !line.StartsWith("SIGQUIT", StringComparison.Ordinal))];
-
-        // The frames above the call of panic belong to the function that recovered.
-        var call = stack.FindIndex(line => line.StartsWith("panic(", StringComparison.Ordinal));
-        var frames = OwnFrames(stack[Math.Max(0, call)..]).Take(MaxFrames).ToList();
-        var words = Summarize(head.Groups["message"].Value);
-        var signature = frames.Count > 0
-            ? words + FormatPlace(frames)
-            : Signatures.Join(ErrorSignature.Of(head.Groups["context"].Value), words);
-        return new NodeError(parts[0], signature.Trim()) { IsRecovered = true, Frames = [.. frames.Select(FormatFrame)] };
-    }
-
-    private static string Summarize(string message) => RuntimeError().Match(message) is { Success: true } error
+    public static string Summarize(string message) => RuntimeError().Match(message) is { Success: true } error
         ? error.Groups["what"].Value.Trim()
         : ErrorSignature.Of(message.Replace("runtime error: ", "", StringComparison.Ordinal));
 
-    private static string FormatPlace(List<(string Function, string? Source)> frames) =>
+    public static string FormatPlace(List<(string Function, string? Source)> frames) =>
         frames.Count > 0 ? $" in {Closure().Replace(frames[0].Function, "")}" : "";
 
-    private static string FormatFrame((string Function, string? Source) frame) =>
+    public static string FormatFrame((string Function, string? Source) frame) =>
         frame.Source is null ? frame.Function : $"{frame.Function} ({frame.Source})";
 
     /// <summary>Only the first goroutine crashed. After a fatal error, Go prints all the others too.</summary>
@@ -110,15 +97,6 @@ internal static partial class FatalReports
     [GeneratedRegex(@"^([a-z]*[\d/]{10} [\d:.]+ )?((?<kind>panic|fatal error|SIG(SEGV|BUS|ABRT|ILL|FPE)): |WARNING: (?<kind>DATA RACE)|(?<kind>Unhandled exception)\.? ?)", Options, Timeout)]
     private static partial Regex CrashHead();
 
-    /// <summary>What net/http logs for a handler's panic, or a line of slog with the attribute <c>panic</c>.</summary>
-    [GeneratedRegex(
-        @"^[\d/]{10} [\d:.]+ (([A-Z]+ )?http2?: panic serving \S+: (?<message>.*)"
-            + @"|(WARN|ERROR) (?<context>[^=]*?)( [\w.]+=(""(\\.|[^""\\])*""|[^\s""]*))*? panic=(?!false\b|<nil>)"
-            + @"(""(?<message>(\\.|[^""\\])+)""|(?<message>[^\s""]+)))",
-        Options,
-        Timeout)]
-    private static partial Regex RecoveredHead();
-
     /// <summary>Goroutine 0 is the scheduler's stack, on which a signal may arrive.</summary>
     [GeneratedRegex(@"^goroutine [1-9]\d* .*:$", Options, Timeout)]
     private static partial Regex Goroutine();
@@ -133,7 +111,8 @@ internal static partial class FatalReports
     [GeneratedRegex(@"^runtime error: (invalid memory address or )?(?<what>[A-Za-z :]+)", Options, Timeout)]
     private static partial Regex RuntimeError();
 
-    [GeneratedRegex(@"^\s*(\S*elastickv/(?<name>\S+)|(?<name>main\.\S+)|at Elastickv\.(?<name>[^\s(]+))\((?!\*)", Options, Timeout)]
+    [GeneratedRegex(@"^\s*(\S*elastickv/(?<name>\S+)|(?<name>main\.\S+)|at Elastickv\.(?<name>[^\s(]+))\((?!\*)"
+        + @"|^(\S*elastickv/(?<name>\S+)|(?<name>main\.\S+))$", Options, Timeout)]
     private static partial Regex OwnFunction();
 
     [GeneratedRegex(@"^\s+(\S*elastickv/)?(?<source>\S+\.go:\d+)", Options, Timeout)]
