@@ -12,7 +12,13 @@ public sealed class LeakChecker : IChecker
 {
     public const string Title = "leaks";
 
+    /// <summary>The bytes of a Raft entry in memory, apart from its value.</summary>
+    private const int EntryOverhead = 256;
+
     public string Name => Title;
+
+    /// <summary>How many entries the nodes' settings let a Raft log hold.</summary>
+    internal ulong LogEntries { get; init; }
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
@@ -25,8 +31,8 @@ public sealed class LeakChecker : IChecker
             {
                 var name = rule.Name.Replace(' ', '-') + "-samples";
                 looked = looked.SetItem(name, looked.GetValueOrDefault(name) + series.Count);
-                if (rule.FindGrowth([.. series.Select(at => rule.Read(at)!.Value)]) is { } growth)
-                    findings.Add(Describe(node, rule, series, growth));
+                if (CheckTrend(run, node, rule, series) is { } finding)
+                    findings.Add(finding);
             }
             else if (rule.Profile is not null && series.Count == 0
                 && ReadSeries(run, node, LeakRule.Threads) is [{ PprofEnabled: false }, ..])
@@ -34,7 +40,7 @@ public sealed class LeakChecker : IChecker
                 const string Why = "the node serves no profiles, so its heap and goroutines were not checked for leaks";
                 untested.Add(new Untested(UntestedReason.NotApplicable, "pprof", Why));
             }
-            else if (!findings.Exists(finding => finding.IsDoubt))
+            else if (!findings.Exists(finding => finding.Is(ResourceKinds.TooFewCheckpoints)))
             {
                 var why = $"{node} has {series.Count} checkpoints of its {rule.Name} since its last start, and "
                     + $"{LeakRule.MinCheckpoints} are needed"
@@ -72,12 +78,31 @@ public sealed class LeakChecker : IChecker
         return [.. sinceStart.OfType<ResourcesMeasured>().Where(at => rule.Read(at) is not null)];
     }
 
-    private static Finding Describe(string node, LeakRule rule, List<ResourcesMeasured> series, long growth)
+    /// <summary>An entry may be held both encoded and decoded.</summary>
+    private double EstimateLogBytes(RunRecord run) =>
+        2 * LogEntries * (EntryOverhead + run.Canaries.Select(one => one.Value.Length).DefaultIfEmpty().Average());
+
+    private Finding? CheckTrend(RunRecord run, string node, LeakRule rule, List<ResourcesMeasured> series)
     {
-        var message = $"The {rule.Name} of {node} grew by {rule.Format(growth)} per cycle: "
-            + $"{string.Join(", ", series.Select(at => rule.Format(rule.Read(at)!.Value)))}.";
+        var values = series.ConvertAll(at => rule.Read(at)!.Value);
+        var (trend, steps) = (rule.FindTrend(values), LeakRule.FindSteps(values));
+        if (trend == Trend.Level)
+            return null;
+        var doubt = trend switch
+        {
+            _ when rule == LeakRule.Heap && steps.Sum() <= EstimateLogBytes(run) =>
+                $"by no more than the {LogEntries} entries that its Raft log may keep in memory",
+            Trend.Creeping => "slowly, but again and again",
+            Trend.Stepped => "in large steps",
+            Trend.Slowing => "by less and less",
+            _ => null,
+        };
+        var message = $"The {rule.Name} of {node} grew {doubt ?? $"by {rule.Format(LeakRule.Median(steps))} per cycle"}"
+            + $": {string.Join(", ", values.Select(rule.Format))}.";
         if (rule.Profile is { } profile && series is [{ Profiles: { } first }, .., { Profiles: { } last }])
             message += $" In the run's folder: go tool pprof -base {first}/{profile}.pb.gz {last}/{profile}.pb.gz";
+        if (doubt is not null)
+            return new Finding(ResourceKinds.PossibleLeak, message) { Node = node, IsDoubt = true };
         var site = rule.FindGrownStacks(series[0], series[^1]).FirstOrDefault()?.Site;
         return new Finding(rule.Kind, message) { Node = node, Variant = site };
     }

@@ -8,17 +8,19 @@ namespace Elastickv.Jepsen.Checker.Resources;
 /// <summary>Decides whether one resource leaks, from its values at comparable moments.</summary>
 /// <param name="Kind">The kind of the finding.</param>
 /// <param name="Name">The resource, for a person.</param>
-/// <param name="MinGrowth">The least growth per cycle that counts.</param>
+/// <param name="MinGrowth">The least growth per cycle that can prove a leak.</param>
 /// <param name="Read">Its value at a checkpoint.</param>
 internal sealed record LeakRule(string Kind, string Name, long MinGrowth, Func<ResourcesMeasured, long?> Read)
 {
     public const int MinCheckpoints = 6;
+    private const int MinRises = 5;
     private const long MiB = 1 << 20;
 
     public static LeakRule Heap { get; } = new(
         ResourceKinds.MemoryLeak, "live heap", MiB, at => at.Use.HeapBytes - at.CacheBytes)
     {
         Profile = "heap",
+        Resolution = MiB / 4,
         Stacks = at => at.HeapStacks,
     };
 
@@ -42,15 +44,37 @@ internal sealed record LeakRule(string Kind, string Name, long MinGrowth, Func<R
 
     private Func<ResourcesMeasured, ImmutableArray<ProfileStack>> Stacks { get; init; } = _ => [];
 
-    /// <summary>
-    /// The median growth per cycle if it leaks, else null. Only what is never released again counts, and that must
-    /// grow in five of six cycles. Pools, caches and sawtooth patterns do not.
-    /// </summary>
-    public long? FindGrowth(IReadOnlyList<long> values)
+    /// <summary>The least growth in a cycle that is not noise.</summary>
+    private long Resolution { get; init; } = 1;
+
+    /// <summary>The growth in each cycle of what is never released again. A sawtooth pattern has none.</summary>
+    public static List<long> FindSteps(IReadOnlyList<long> values)
     {
         var kept = values.Select((_, index) => values.Skip(index).Min()).ToList();
-        var steps = kept.Zip(kept.Skip(1), (before, after) => after - before).Order().ToList();
-        return steps.Count > 0 && steps[steps.Count / 6] >= MinGrowth ? steps[steps.Count / 2] : null;
+        return [.. kept.Zip(kept.Skip(1), (before, after) => after - before)];
+    }
+
+    public static long Median(List<long> steps) => steps.Order().ElementAt(steps.Count / 2);
+
+    public Trend FindTrend(IReadOnlyList<long> values)
+    {
+        var steps = FindSteps(values);
+        var (early, late) = (steps[..(steps.Count / 2)], steps[(steps.Count / 2)..]);
+        var large = steps.FindAll(step => step >= MinGrowth);
+        if (large.Count >= steps.Count - (steps.Count / 6))
+        {
+            // Cycles differ in their work by a factor of two, so a smaller decline counts only if it never reverses.
+            var declines = steps.SequenceEqual(steps.OrderDescending()) && Median(late) * 5 <= Median(early) * 4;
+            var hasStopped = Math.Abs(values[^1] - values[^2]) < Resolution;
+            return declines || hasStopped || Median(late) * 3 <= Median(early) ? Trend.Slowing : Trend.Steady;
+        }
+
+        if (steps.Count(step => step >= Resolution) >= MinRises && late.Count(step => step >= Resolution) > 1)
+            return Trend.Creeping;
+
+        // Connections that are opened on first use make steps too, but add little to what a node holds.
+        var isMuch = steps.Sum() >= Math.Max(MinGrowth * MinCheckpoints, values.Min() / 2);
+        return isMuch && large is [.., var before, var last] && last * 4 >= before * 3 ? Trend.Stepped : Trend.Level;
     }
 
     /// <summary>The stacks that explain at least a fifth of the growth, each with its own, the largest first.</summary>

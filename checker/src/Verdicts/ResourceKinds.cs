@@ -6,6 +6,12 @@ internal static class ResourceKinds
     private const string Released = "an idle node holds no more after a cycle of work than after the one before";
 
     public static readonly FindingKind LogNotTruncated = new("log-not-truncated", RankedMechanisms.LogNotTruncated);
+    public static readonly FindingKind PossibleLeak = new("possible-leak")
+    {
+        Advice = "Compare the profiles. To see whether the growth ends, run a scenario file with more cycles and a low "
+            + "snapshot-count and catch-up-entries.",
+    };
+
     public static readonly FindingKind MemoryLeak = new("memory-leak", "a node leaks memory", Released);
 
     public static readonly FindingKind GoroutineLeak = new(

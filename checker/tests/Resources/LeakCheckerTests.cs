@@ -13,13 +13,33 @@ public sealed class LeakCheckerTests
 {
     private static readonly ResourceUse Idle = new() { Descriptors = 42, Threads = 7, Goroutines = 116, HeapBytes = 1 };
 
-    [TestCase(new long[] { 100, 102, 104, 106, 108, 110, 112 }, ExpectedResult = 2)]
-    [TestCase(new long[] { 100, 110, 190, 130, 140, 150, 160 }, ExpectedResult = 10)]
-    [TestCase(new long[] { 100, 120, 130, 135, 138, 138, 138 }, ExpectedResult = null)]
-    [TestCase(new long[] { 100, 110, 120, 130, 140, 150, 100 }, ExpectedResult = null)]
-    [TestCase(new long[] { 100, 100, 100, 900, 900, 900, 900 }, ExpectedResult = null)]
-    public long? Only_steady_growth_that_is_never_released_is_a_leak(long[] values) =>
-        LeakRule.Goroutines.FindGrowth(values);
+    [TestCase(new long[] { 100, 102, 104, 106, 108, 110, 112 }, ExpectedResult = "Steady")]
+    [TestCase(new long[] { 100, 110, 190, 130, 140, 150, 160 }, ExpectedResult = "Steady")]
+    [TestCase(new long[] { 100, 190, 200, 210, 220, 230, 240 }, ExpectedResult = "Steady")]
+    [TestCase(new long[] { 488, 559, 650, 723, 797, 840, 893 }, ExpectedResult = "Steady")]
+    [TestCase(new long[] { 64, 96, 112, 120, 124, 126, 127 }, ExpectedResult = "Slowing")]
+    [TestCase(new long[] { 100, 130, 155, 176, 194, 209, 222 }, ExpectedResult = "Slowing")]
+    [TestCase(new long[] { 100, 110, 120, 130, 140, 150, 150 }, ExpectedResult = "Slowing")]
+    [TestCase(new long[] { 230, 241, 242, 243, 244, 245, 246 }, ExpectedResult = "Creeping")]
+    [TestCase(new long[] { 1, 1, 2, 2, 3, 3, 4, 4, 5, 5, 6 }, ExpectedResult = "Creeping")]
+    [TestCase(new long[] { 16, 32, 32, 64, 64, 64, 128 }, ExpectedResult = "Stepped")]
+    [TestCase(new long[] { 16, 32, 32, 64, 64, 64, 64 }, ExpectedResult = "Stepped")]
+    [TestCase(new long[] { 142, 142, 145, 158, 159, 159, 158 }, ExpectedResult = "Level")]
+    [TestCase(new long[] { 100, 120, 130, 135, 138, 138, 138 }, ExpectedResult = "Level")]
+    [TestCase(new long[] { 100, 110, 120, 130, 140, 150, 100 }, ExpectedResult = "Level")]
+    [TestCase(new long[] { 100, 100, 100, 900, 900, 900, 900 }, ExpectedResult = "Level")]
+    public string The_trend_is_that_of_what_is_never_released(long[] values) =>
+        LeakRule.Goroutines.FindTrend(values).ToString();
+
+    [TestCase(50UL, ExpectedResult = Verdict.Invalid)]
+    [TestCase(5_000UL, ExpectedResult = Verdict.Unknown)]
+    public Verdict A_heap_that_the_Raft_log_can_explain_proves_no_leak(ulong entries)
+    {
+        var run = RunOf(Enumerable.Range(1, 7).Select(n => new ResourcesMeasured(Idle with { HeapBytes = n << 21 })));
+        var value = new Canary(Phase.Phase2, "k", new byte[32_768], Acked: true);
+
+        return new LeakChecker { LogEntries = entries }.Check(run with { Canaries = [value] }, default).Verdict;
+    }
 
     /// <summary>The fixture has a sample a minute of elastickv d9a031d, through 40 minutes of writes.</summary>
     [Test]
@@ -36,9 +56,11 @@ public sealed class LeakCheckerTests
         var afterSnapshots = rows.Where((row, index) => index == 0 || row[3] < rows[index - 1][3] * 0.6)
             .Select(row => row[3] << 10).ToList();
 
-        Assert.That(windows.Select(uses => Check(uses).Verdict), Is.Not.Empty.And.All.EqualTo(Verdict.Valid));
+        // Its descriptors do creep up, by about one in three minutes.
+        Assert.That(windows.Select(uses => Check(uses).Verdict), Is.Not.Empty.And.None.EqualTo(Verdict.Invalid));
+        Assert.That(windows.Take(rows.Count - 6).Select(uses => Check(uses).Verdict), Is.All.EqualTo(Verdict.Valid));
         Assert.That(afterSnapshots, Has.Count.EqualTo(5));
-        Assert.That(LeakRule.Heap.FindGrowth(afterSnapshots), Is.Null);
+        Assert.That(LeakRule.Heap.FindTrend(afterSnapshots), Is.EqualTo(Trend.Level));
     }
 
     [Test]
@@ -50,7 +72,7 @@ public sealed class LeakCheckerTests
             var pool = 0L;
             var values = Enumerable.Range(0, 7).Select(_ => (pool = Math.Max(pool, random.Next(11))) + random.Next(4));
 
-            Assert.That(LeakRule.Goroutines.FindGrowth([.. values]), Is.Null, $"trial {trial}");
+            Assert.That(LeakRule.Goroutines.FindTrend([.. values]), Is.Not.EqualTo(Trend.Steady), $"trial {trial}");
         }
     }
 

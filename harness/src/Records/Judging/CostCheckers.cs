@@ -17,7 +17,11 @@ internal static class CostCheckers
         if (ResourceFile.Read(run.Folder.Root) is { IsEmpty: false } samples)
             yield return new StallChecker(requestOf, samples) { OnlyMeasures = hasKeyService };
         if (run.Plan.Scenario?.Expects(LeakChecker.Title) == true)
-            yield return new LeakChecker();
+        {
+            var tuning = run.Plan.Settings.Tuning;
+            yield return new LeakChecker { LogEntries = tuning.EntriesPerSnapshot + tuning.RetainedEntries };
+        }
+
         if (run.Plan.Scenario?.Expects(CollectionChecker.Title) == true)
             yield return new CollectionChecker();
     }
