@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
 /// Asks whether the Raft log is ever truncated. A node must take snapshots about as often as it was told to, and must
-/// remove the log segments that they make obsolete. Old segments hold cleartext and keep old keys in use.
+/// remove the segments and snapshots that they make obsolete. Those hold cleartext and keep old keys in use.
 /// </summary>
 /// <param name="snapshotCount">The number of entries between two snapshots that the nodes were given.</param>
 /// <param name="retained">How many entries they may keep behind a snapshot.</param>
@@ -24,6 +24,9 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
     /// <summary>etcd's log keeps five segments whatever they hold, and purges them in the background.</summary>
     private const int SpareSegments = 8;
 
+    /// <summary>Nodes keep three. As many again may be left by crashes and transfers until the next purge.</summary>
+    private const int MaxSnapshots = 6;
+
     public string Name => Title;
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -31,7 +34,11 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
         var replicas = run.Timeline.Where(happened => happened.Data is ReplicaObserved).ToList();
         var images = run.Disks.Where(new RestingCaptures(run).Contains).ToList();
         ImmutableArray<Finding> findings =
-            [.. replicas.Select(FindMissingSnapshot).Concat(images.SelectMany(ByGroup).Select(FindObsoleteSegments)).OfType<Finding>()];
+        [
+            .. replicas.Select(FindMissingSnapshot).OfType<Finding>(),
+            .. images.SelectMany(ByGroup).Select(FindObsoleteSegments).OfType<Finding>(),
+            .. images.SelectMany(ByGroup).Select(FindObsoleteSnapshots).OfType<Finding>(),
+        ];
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("replicas", replicas.Count).Add("images", images.Count);
         return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
     }
@@ -51,6 +58,29 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
            orderby file.Name
            select (file, index.Value),
     ];
+
+    /// <summary>
+    /// A snapshot is a <c>.fsm</c> file with the data and a <c>.snap</c> file that makes it valid. Data beyond the
+    /// newest valid one was only received, and a node that is stuck cannot know whether it will need that.
+    /// </summary>
+    private static Finding? FindObsoleteSnapshots(DiskImage image)
+    {
+        var valid = Indexed(image, Place.Other, ".snap");
+        var newest = valid.Select(snapshot => snapshot.Index).DefaultIfEmpty().Max();
+        var kept = Indexed(image, Place.Snapshots, ".fsm").Where(data => data.Index <= newest).Concat(valid)
+            .GroupBy(snapshot => Path.GetDirectoryName(snapshot.File.Path), StringComparer.Ordinal)
+            .FirstOrDefault(folder => folder.Skip(MaxSnapshots).Any());
+        if (kept is null)
+            return null;
+        var (file, oldest) = kept.First();
+        var message = $"{image.Node} keeps {kept.Count()} snapshots in {kept.Key}, of entries {oldest} to {newest}.";
+        return new Finding(ResourceKinds.SnapshotsKept, message)
+        {
+            Node = image.Node,
+            Capture = image.Label,
+            File = file.Path,
+        };
+    }
 
     private Finding? FindMissingSnapshot(RunEvent happened)
     {

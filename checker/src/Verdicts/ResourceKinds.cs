@@ -6,6 +6,11 @@ internal static class ResourceKinds
     private const string Released = "an idle node holds no more after a cycle of work than after the one before";
 
     public static readonly FindingKind LogNotTruncated = new("log-not-truncated", RankedMechanisms.LogNotTruncated);
+    public static readonly FindingKind SnapshotsKept = new(
+        "snapshots-kept",
+        "old snapshots are not removed",
+        "a node keeps its three newest snapshots, since older ones fill the disk and hold cleartext or need old keys");
+
     public static readonly FindingKind PossibleLeak = new("possible-leak")
     {
         Advice = "Compare the profiles. To see whether the growth ends, run a scenario file with more cycles and a low "

@@ -45,4 +45,19 @@ public sealed class CompactionCheckerTests
 
         Assert.That(Checker.Check(run, default).Findings.Select(finding => finding.File), Has.One.Items.And.All.Contains("group-1"));
     }
+
+    [TestCase(1, 9, 1, ExpectedResult = "snapshots-kept")]
+    [TestCase(1, 9, 7, ExpectedResult = "snapshots-kept")]
+    [TestCase(7, 9, 1, ExpectedResult = "snapshots-kept")]
+    [TestCase(4, 9, 4, ExpectedResult = null)]
+    [TestCase(7, 30, 7, ExpectedResult = null)]
+    public string? Neither_file_of_old_snapshots_may_pile_up(int firstData, int lastData, int firstValid)
+    {
+        var files = Enumerable.Range(firstData, lastData - firstData + 1).Select(index => $"fsm-snap/{index:x16}.fsm")
+            .Concat(Enumerable.Range(firstValid, 10 - firstValid).Select(index => $"snap/{1:x16}-{index:x16}.snap"))
+            .Select(path => new DiskFile($"data/n1/{path}", 0, () => Stream.Null));
+        var run = new RunRecord { History = new History([]), Disks = [new("n1", CaptureLabel.Final, [.. files])] };
+
+        return Checker.Check(run, default).Findings.SingleOrDefault()?.Kind;
+    }
 }
