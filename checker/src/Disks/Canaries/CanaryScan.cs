@@ -15,6 +15,7 @@ internal sealed class CanaryScan
 {
     private readonly NeedleIndex _index;
     private readonly PartSearch _parts;
+    private readonly KeyNumbers _numbers;
     private readonly UnpackBudget _budget = new();
     private readonly ConcurrentQueue<(DiskImage Image, string File, string Reason)> _unreadable = [];
 
@@ -26,6 +27,7 @@ internal sealed class CanaryScan
         var shared = new SharedBytes(Markers.Markers, NeedleChooser.Choose(values), Rules);
         _index = shared.Index;
         _parts = new PartSearch(values, value => Markers.Markers[value] is { IsControl: false, IsQuoted: false });
+        _numbers = new KeyNumbers(Markers.Markers);
         Rewritten = new RewrittenCaptures(run);
         var visible = VisibleText.Find(_index, Markers.Markers.Length, run).Or(shared.Ambiguous);
         Tally = new ScanTally(Markers.Markers, shared.Ranks, Rules, Rewritten, new LeftBehind(run), visible)
@@ -70,7 +72,7 @@ internal sealed class CanaryScan
 
     private (SegmentScanner Segments, LayerScanner Layers) NewWorker()
     {
-        var layers = new LayerScanner(_index, _parts, Tally, _budget);
+        var layers = new LayerScanner(_index, _parts, Tally, _budget) { Numbers = _numbers };
         return (new SegmentScanner(Tally, layers), layers);
     }
 

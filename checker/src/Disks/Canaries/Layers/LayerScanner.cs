@@ -26,6 +26,8 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     private int _depth;
     private int _encodings;
 
+    public KeyNumbers? Numbers { get; init; }
+
     private bool IsAtLimit => _depth >= Layer.MaximumDepth
         && _depth - Math.Min(Layer.FreeHalvings, _names.Take(_depth).Count(Layer.HalvesRuns)) >= Layer.MaximumDepth;
 
@@ -70,6 +72,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
             AddParts(offset, layer: null);
         }
 
+        SearchNumbers(run, offset);
         if (run.Length < index.ShortestRun)
             return;
         var outer = MoveTo(offset);
@@ -185,6 +188,18 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
             var start = _origin.Offset + offset + match.Position - (match.Reversed ? 0 : index.Offset(match.Needle));
             tally.Add(_origin with { Offset = Math.Max(0, start) }, match, layer: null);
         }
+    }
+
+    private void SearchNumbers(ReadOnlySpan<byte> run, int offset)
+    {
+        Numbers?.Search(run, _found);
+        foreach (var part in _found)
+        {
+            var start = _origin.Offset + (_depth == 0 ? offset + part.Position : _runOffset);
+            tally.Add(_origin with { Offset = start }, part, new Layer("a number", CurrentLayer()));
+        }
+
+        _found.Clear();
     }
 
     /// <summary>Records parts, and forgets them.</summary>
