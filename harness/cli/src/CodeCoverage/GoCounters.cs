@@ -21,7 +21,7 @@ internal static partial class GoCounters
     public static bool AreIn(string folder) =>
         Directory.Exists(folder) && Directory.EnumerateFiles(folder, "covmeta.*").Any();
 
-    /// <exception cref="BadInputException">There are no counters, or Go is missing or cannot read them.</exception>
+    /// <exception cref="BadInputException">There are not the counters of one build, or Go cannot read them.</exception>
     public static async Task<List<CoveredLine>> ReadAsync(IReadOnlyList<string> folders, CancellationToken stop)
     {
         if (folders.FirstOrDefault(folder => !Directory.EnumerateFiles(folder, "covcounters.*").Any()) is { } empty)
@@ -31,6 +31,7 @@ internal static partial class GoCounters
                 + "(see docs/regressions.md).");
         }
 
+        RequireOneBuild(folders);
         var input = $"-i={string.Join(',', folders)}";
         return Parse(await RunAsync(["func", input], stop), await RunAsync(["textfmt", input, "-o=/dev/stdout"], stop));
     }
@@ -52,6 +53,22 @@ internal static partial class GoCounters
         ];
 
         static int LineOf(Match match) => int.Parse(match.Groups["line"].ValueSpan, CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>Go would count a block once for each build in which its lines differ.</summary>
+    private static void RequireOneBuild(IReadOnlyList<string> folders)
+    {
+        var builds = folders.SelectMany(folder => Directory.EnumerateFiles(folder, "covmeta.*"))
+            .OrderByDescending(File.GetLastWriteTimeUtc)
+            .Select(file => Path.GetExtension(file))
+            .Distinct(StringComparer.Ordinal)
+            .ToList();
+        if (builds.Count > 1)
+        {
+            throw new BadInputException(
+                $"The Go counters are from {builds.Count} builds, which cannot be added up: move those of one build to "
+                + $"a folder of their own (the newest are cov*{builds[0]}*).");
+        }
     }
 
     private static async Task<string> RunAsync(string[] arguments, CancellationToken stop)
