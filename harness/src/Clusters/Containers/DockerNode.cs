@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
 using Docker.DotNet.Models;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
@@ -27,6 +28,7 @@ public sealed class DockerNode : INode, IDisposable
     private readonly TimeProvider _time;
     private readonly LogFile _log;
     private readonly ContainerFile _sidecar;
+    private readonly AddedFiles _added;
     private readonly string _runDirectory;
 
     // One change at a time: two starts, or a start and a kill, must not cross.
@@ -50,6 +52,7 @@ public sealed class DockerNode : INode, IDisposable
         _container = parts.Container;
         _cursor = new LogCursor(engine, _container, _log);
         _sidecar = new ContainerFile(engine, NodePaths.Sidecar, time);
+        _added = new AddedFiles(engine, folder);
         Meter = new ContainerMeter(engine, parts, runDirectory, () => Living, _turn)
         {
             PprofEnabled = parts.CommandLine.EnablesPprof(parts.Settings),
@@ -133,6 +136,8 @@ public sealed class DockerNode : INode, IDisposable
         var changed = change.After(_change);
         var command = await BesideToolboxAsync(
             changed, line => line.Start(changed.Apply(_parts.Settings), changed), cancellationToken);
+        if (_life?.Container == _container)
+            await _added.CollectAsync(_container, cancellationToken);
         var next = await _parts.Image.CreateAsync($"{Id}-{++_changes}", command);
         var before = _container;
         (_change, _container, _cursor) = (changed, next, new LogCursor(_engine, next, _log));
@@ -260,9 +265,21 @@ public sealed class DockerNode : INode, IDisposable
         var copy = Path.Combine(_runDirectory, "captures", label, Id);
         if (Directory.Exists(copy))
             throw new InvalidOperationException($"the capture '{label}' of {Id} already exists");
-        string? unseen = null;
-        await CaptureFolder.FillAsync(copy, async () => unseen = await CopyAllAsync(copy, cancellationToken));
-        return FolderImage.Read(Id, label, copy) with { Unseen = unseen is null ? [] : [$"files that {Id} has deleted and holds open: {unseen}"] };
+        var unseen = new List<string>();
+        await CaptureFolder.FillAsync(copy, async () =>
+        {
+            if (await CopyAllAsync(copy, cancellationToken) is { } deleted)
+                unseen.Add($"files that {Id} has deleted and holds open: {deleted}");
+
+            // The Engine compares whole file trees for this, which would prolong the pause of a capture in mid-run.
+            if (label != CaptureLabel.Final)
+                return;
+            await _added.CollectAsync(_container, cancellationToken);
+            _added.MoveTo(copy);
+            if (_added.Unseen is { } added)
+                unseen.Add($"files that {Id} wrote outside its volumes: {added}");
+        });
+        return FolderImage.Read(Id, label, copy) with { Unseen = [.. unseen] };
     }
 
     public Task DiscardCaptureAsync(string label, CancellationToken cancellationToken)

@@ -54,6 +54,14 @@ public sealed class EngineContainers
 
     internal Task<ContainerInspectResponse> InspectAsync(string id, CancellationToken cancellationToken) => _docker.Containers.InspectContainerAsync(id, cancellationToken);
 
+    /// <summary>The files and folders that it has and its image has not.</summary>
+    internal async Task<List<string>> ListAddedAsync(string id, CancellationToken cancellationToken)
+    {
+        // The Engine answers null if nothing has changed.
+        var changes = await _docker.Containers.InspectChangesAsync(id, cancellationToken) ?? [];
+        return [.. changes.Where(change => change.Kind == FileSystemChangeKind.Add).Select(change => change.Path)];
+    }
+
     /// <summary>What its control group has used so far.</summary>
     internal async Task<ContainerStatsResponse?> ReadStatsAsync(string id, CancellationToken cancellationToken)
     {

@@ -13,6 +13,8 @@ internal sealed class NodeFolder
         Root = root;
         Directory.CreateDirectory(Data);
         Directory.CreateDirectory(Path.GetDirectoryName(Sidecar)!);
+        Directory.CreateDirectory(Temporary);
+        Directory.CreateDirectory(Home);
     }
 
     public string Root { get; }
@@ -23,7 +25,22 @@ internal sealed class NodeFolder
 
     public string Log => Path.Combine(Root, "node.log");
 
-    /// <summary>Removes everything but the log. The folders stay, for they may be mounted.</summary>
+    /// <summary>Leads what a node writes outside its data into this folder, where captures see it.</summary>
+    public Dictionary<string, string> Variables => new(StringComparer.Ordinal)
+    {
+        ["TMPDIR"] = Temporary,
+        ["HOME"] = Home,
+        ["XDG_CACHE_HOME"] = $"{Home}/.cache",
+        ["XDG_CONFIG_HOME"] = $"{Home}/.config",
+        ["XDG_DATA_HOME"] = $"{Home}/.local/share",
+        ["XDG_STATE_HOME"] = $"{Home}/.local/state",
+    };
+
+    private string Temporary => Path.Combine(Root, "tmp");
+
+    private string Home => Path.Combine(Root, "home");
+
+    /// <summary>Removes its data and keys. The folders stay, for they may be mounted.</summary>
     public void Wipe()
     {
         foreach (var folder in new[] { Data, Path.GetDirectoryName(Sidecar)! })
@@ -35,14 +52,14 @@ internal sealed class NodeFolder
         }
     }
 
-    /// <summary>Replaces everything but the log by what an image of this node holds.</summary>
+    /// <summary>Replaces its data and keys by what an image of this node holds.</summary>
     public async Task RestoreAsync(DiskImage image, CancellationToken cancellationToken)
     {
         Wipe();
         foreach (var file in image.Files)
         {
             var target = Path.GetFullPath(Path.Combine(Root, file.Path));
-            if (target == Log)
+            if (file.Path.Split('/')[0] is not ("data" or "encryption"))
                 continue;
             Directory.CreateDirectory(Path.GetDirectoryName(target)!);
             await using var content = file.Open();

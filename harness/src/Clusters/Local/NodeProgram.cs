@@ -64,6 +64,10 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
     public NodeProgram With(IEnumerable<KeyValuePair<string, string>> variables) =>
         new(path, registry, environment.SetItems(variables), time) { _folders = _folders };
 
+    /// <summary>The same with those of the variables that the user has not set for the nodes.</summary>
+    public NodeProgram WithDefaults(IEnumerable<KeyValuePair<string, string>> variables) =>
+        With(variables.Where(variable => !environment.ContainsKey(variable.Key)));
+
     /// <summary>The working folder of the process that opened a connection; null if it is none of this program.</summary>
     public async Task<string?> FindOpenerAsync(Socket accepted) =>
         await SocketOwner.FindAsync(accepted, () => _folders.Keys) is { } pid ? _folders.GetValueOrDefault(pid) : null;

@@ -91,6 +91,8 @@ public sealed class ProcessNode : INode, IAsyncDisposable
 
     private ProcessBuild Build => IsOnPreviousBuild ? _previous! : _current;
 
+    private NodeProgram Program => Build.Program.WithDefaults(_folder.Variables);
+
     private DiskFaults Disk => new(Id, _volume, _turn);
 
     private NodeLife? Living => _life is { Ended.IsCompleted: false } life ? life : null;
@@ -115,7 +117,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
             var arguments =
                 Build.CommandLine.Start(change.HasOwnKek ? settings with { KekFile = kek } : settings, changed);
             return await TrialStart.WatchAsync(
-                stop => Build.Program.With(change.TrialVariables).RunAsync(arguments, _folder.Root, limit, stop),
+                stop => Program.With(change.TrialVariables).RunAsync(arguments, _folder.Root, limit, stop),
                 ReadinessOf(changed).IsReadyAsync,
                 _time,
                 cancellationToken);
@@ -228,7 +230,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         RequireStopped("stop it before rebuilding its sidecar");
         if (!Build.CommandLine.Abilities.ResyncsSidecar)
             throw new InvalidOperationException("this node has no command to rebuild a sidecar");
-        return await Build.Program.RunAsync(
+        return await Program.RunAsync(
             Build.CommandLine.ResyncSidecar(Settings), _folder.Root, ResyncLimit, cancellationToken);
     }
 
@@ -259,7 +261,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
         using var turn = await _turn.TakeAsync(cancellationToken);
         if (Living is { } living)
             return living;
-        var life = await Build.Program.StartAsync(Build.CommandLine.Start(Settings, _change), _folder.Root, _log);
+        var life = await Program.StartAsync(Build.CommandLine.Start(Settings, _change), _folder.Root, _log);
         _isWiped = false;
         _earlierExit = LastExit;
         _life = life;

@@ -9,7 +9,9 @@ internal static class SparseCopy
 
     public static async Task CopyAsync(string source, string target, CancellationToken cancellationToken)
     {
-        await using var from = UnlockedFile.OpenRead(source);
+        // Pipes and sockets have no length. Opening one would block or fail.
+        var isEmpty = new FileInfo(source) is { LinkTarget: null, Length: 0 };
+        await using var from = isEmpty ? Stream.Null : UnlockedFile.OpenRead(source);
         await CopyAsync(from, target, cancellationToken);
         // The mode is evidence, too (a sidecar must be 0600), but the copy has to stay readable.
         File.SetUnixFileMode(target, File.GetUnixFileMode(source) | UnixFileMode.UserRead);

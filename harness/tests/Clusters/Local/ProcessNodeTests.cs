@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Local;
@@ -14,6 +15,27 @@ public sealed class ProcessNodeTests
 
     [TearDown]
     public void RemoveFolder() => _folder.Dispose();
+
+    [Test]
+    public async Task Temporary_and_home_folders_are_captured_and_survive_a_restore()
+    {
+        await using var cluster = await OneAsync();
+        var node = cluster.Node("n1");
+        var variables = (await File.ReadAllTextAsync($"/proc/{node.Pid}/environ")).Split('\0');
+        foreach (var variable in variables.Select(one => one.Split('=', 2)).Where(one => one[0] is "TMPDIR" or "HOME"))
+        {
+            Assert.That(variable[1], Does.StartWith(_folder.Path));
+            await File.WriteAllTextAsync($"{variable[1]}/spool", "value");
+            using var mkfifo = Process.Start("mkfifo", [$"{variable[1]}/pipe"]);
+            await mkfifo.WaitForExitAsync();
+        }
+
+        await node.KillAsync(default);
+        await node.RestoreAsync(await node.CaptureAsync("before", default), default);
+        var image = await node.CaptureAsync("after", default);
+
+        Assert.That(image.Files.Select(file => file.Path), Does.Contain("tmp/spool").And.Contain("home/spool"));
+    }
 
     [Test]
     public async Task A_killed_node_is_stopped_and_can_start_again_with_the_same_command_line()
