@@ -15,6 +15,11 @@ public sealed record Probe(string Promise, string Name, string? Reason = null)
     /// </summary>
     public bool MayBePreempted { get; internal init; }
 
+    /// <summary>Ends the signature, so that a known bug in this probe does not excuse the promise's others.</summary>
+    internal string? Topic { get; init; }
+
+    internal string Variant => Topic is null ? Promise : $"{Promise}: {Topic}";
+
     internal bool IsOwnReason(string refusal) =>
         Regex.IsMatch(
             refusal, Reason!, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, TimeSpan.FromMinutes(1));

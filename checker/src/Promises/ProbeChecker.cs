@@ -55,7 +55,7 @@ public sealed class ProbeChecker : IChecker
             }
             else if (FindViolation(probe, answer, node) is { } violation)
             {
-                findings.Add(violation with { Node = node, Time = entry.Time, Variant = probe.Promise });
+                findings.Add(violation with { Node = node, Time = entry.Time, Variant = probe.Variant });
             }
             else
             {

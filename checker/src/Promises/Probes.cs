@@ -126,6 +126,12 @@ public static class Probes
 
     public static readonly Probe StartupRotation = new("rotates-on-startup", "the rotation on startup");
 
+    internal static readonly Probe CapabilityEpoch =
+        new(Answers, "the epoch in GetCapability after a restart") { Topic = "epoch" };
+
+    internal static readonly Probe StatusEpoch =
+        new(Commands, "the epoch in the status command after a restart") { Topic = "epoch" };
+
     internal static readonly Probe ExitCode = new("refusal-exits-1", "the exit code of a refused start");
 
     private static readonly ImmutableArray<Probe> TamperedStarts =
@@ -163,6 +169,8 @@ public static class Probes
         KekUriProbes.WithFile,
         KekUriProbes.WithVariable,
         .. KekUriProbes.Malformed.Select(start => start.Probe),
+        CapabilityEpoch,
+        StatusEpoch,
         ExitCode,
         .. TamperedStarts,
     ];

@@ -56,12 +56,39 @@ internal sealed record AdminQueries : ProbeFault
             });
         }
 
+        await CompareEpochAsync(prober);
         await RetireRaftKeyAsync(prober);
         if (await SidecarKeys.ReadAsync(target, stop) is { StorageCutover: > 0, RaftCutover: > 0 } sidecar)
         {
             await RepeatCutoverAsync(prober, RolloutAction.EnableStorageEnvelope, sidecar.StorageCutover);
             await RepeatCutoverAsync(prober, RolloutAction.EnableRaftEnvelope, sidecar.RaftCutover);
         }
+    }
+
+    /// <summary>Before a restart the epoch is 0, which a node that never looks it up reports too.</summary>
+    private static async Task CompareEpochAsync(Prober prober)
+    {
+        var (scene, _, target, stop) = prober;
+        var epoch = await ReadEpochAsync();
+        if (epoch == 0)
+            return;
+        var report = await scene.Control.GetCapabilityAsync(target, prober.Timeout, stop);
+        var status = scene.Cluster.Abilities.AdminTool is { } tool
+            ? CommandOutput.FindNumber(await OperatorStep.RunAsync(prober, tool, target, ["status"]), "local_epoch")
+            : null;
+
+        // A concurrent restart or rotation leaves no single right answer.
+        if (await ReadEpochAsync() != epoch)
+            return;
+        Record(Probes.CapabilityEpoch, report.LocalEpoch);
+        if (status is { } printed)
+            Record(Probes.StatusEpoch, printed);
+
+        void Record(Probe probe, ulong answer) =>
+            prober.Record(target, probe, new(ProbeResult.Accepted, $"{answer}") { Expected = $"{epoch}" });
+
+        async Task<int> ReadEpochAsync() => await SidecarKeys.ReadAsync(target, stop) is { } sidecar
+            && sidecar.Keys.TryGetValue(sidecar.ActiveStorage, out var key) ? key.LocalEpoch : 0;
     }
 
     /// <summary>The disk checkers compare the sidecar's index with the log.</summary>

@@ -114,6 +114,7 @@ public sealed class RecordedAnswersTests
         Assert.That(CommandOutput.Find(new(0, Recordings["node-id"].Single().Text), "node_id"), Is.EqualTo("0xd9d9"));
         var status = CommandOutput.ParseStatus(new(0, Recordings["status"].Single().Text))!;
         Assert.That(status, Has.Property("ActiveStorage").EqualTo(3).And.Property("RaftCutover").EqualTo(45));
+        Assert.That(CommandOutput.FindNumber(new(0, Recordings["status"].Single().Text), "local_epoch"), Is.Zero);
         Assert.That(status.Keys, Is.EqualTo([1, 2, 3, 4]));
         Assert.That(CommandOutput.ParseStatus(new(1, Recordings["status"].Single().Text)), Is.Null);
     }

@@ -27,7 +27,7 @@ internal sealed class KnownIssuesExampleTests
         var bugs = KnownIssueFile.ReadShipped().RemoveAll(issue => issue.Id[0] != 'U');
 
         // No run decodes a snapshot, sends FLUSHLEGACY, or has a table whose name begins with another's.
-        var numbers = Enumerable.Range(1, 59).Append(61).Except([28, 29, 31, 48]);
+        var numbers = Enumerable.Range(1, 59).Append(61).Append(68).Except([28, 29, 31, 48]);
         Assert.That(bugs.Select(bug => bug.Id), Is.EquivalentTo(numbers.Select(number => $"U-{number:00}")));
         Assert.That(
             bugs.Where(bug => bug.Scenario is null).Select(bug => bug.Id),
