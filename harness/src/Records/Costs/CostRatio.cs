@@ -27,8 +27,21 @@ public sealed record CostRatio(string Name, string Unit, double Baseline, double
     /// <summary>If it is unresolved, about how long a measurement would decide it; null for over an hour.</summary>
     public double? SecondsToDecide { get; init; }
 
-    public string FormatRatio() =>
-        string.Create(CultureInfo.InvariantCulture, $"{Ratio:0.00} ({Low:0.00}-{High:0.00})");
+    /// <summary>Adds digits where rounding would move an end of the interval onto or across the limit.</summary>
+    public string FormatRatio()
+    {
+        const int MaxDigits = 6;
+        var digits = 2;
+        while (digits < MaxDigits && (IsHidden(Low) || IsHidden(High)))
+            digits++;
+        return $"{Format(Ratio)} ({Format(Low)}-{Format(High)})";
+
+        bool IsHidden(double end) =>
+            Limit is { } limit && Math.Round(end, digits).CompareTo(Math.Round(limit, MaxDigits))
+                != Math.Round(end, MaxDigits).CompareTo(Math.Round(limit, MaxDigits));
+
+        string Format(double value) => value.ToString($"F{digits}", CultureInfo.InvariantCulture);
+    }
 
     public string FormatBudget() => Limit is null
         ? ""

@@ -33,6 +33,12 @@ public sealed class CampaignCostTests
         Assert.That(CampaignHeadline.Of(result), Does.Contain("not measured"));
     }
 
+    [TestCase(0.8, ExpectedResult = "0.90 (0.80-1.00)")]
+    [TestCase(0.898, ExpectedResult = "0.949 (0.898-1.000)")]
+    [TestCase(0.8998, ExpectedResult = "0.9499 (0.8998-1.0000)")]
+    public string Rounding_never_hides_that_an_interval_includes_the_budget(double low) =>
+        Measured(low, 1).Ratios[0].FormatRatio();
+
     [Test]
     public async Task The_archive_returns_the_newest_reports_in_order()
     {
