@@ -49,13 +49,14 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly KnownIssueOptions _known = new();
     private readonly ArchiveOption _archive = new();
     private readonly BaselineOption _baseline = new();
+    private readonly RequiredPromisesOption _required = new();
 
     public Argument<string> Argument => _campaign;
 
     public IEnumerable<Option> All =>
     [
         _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, .. _setup.All, _allowSkip,
-        .. _known.All, _baseline, _archive, _store,
+        .. _known.All, _required, _baseline, _archive, _store,
     ];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
@@ -70,6 +71,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
             parsed.GetValue(_jobs)
             ?? CampaignJobs.ChooseDefault(parsed.GetRequiredValue(_campaign), shard, Environment.ProcessorCount));
         var baseline = _baseline.Read(parsed, faults);
+        var required = _required.Read(parsed);
         var known = _known.Read(parsed);
         var setup = _setup.Read(parsed);
         var named = await _subject.ReadAsync(parsed, recorded: null, stop);
@@ -104,6 +106,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                     Waivers = ReadWaivers([.. parsed.GetValue(_allowSkip) ?? [], .. definition.AllowSkip]),
                     KnownIssues = [.. known.Issues.Where(issue => subjects.Any(subject => issue.IsExpectedOf(subject.Node)))],
                     AcceptsKnown = known.Accepts,
+                    RequiredPromises = required,
+                    Shard = shard,
                 },
                 AllRuns = runs,
                 Budget = budget,

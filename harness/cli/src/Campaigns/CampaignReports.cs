@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
@@ -15,6 +16,8 @@ internal static class CampaignReports
         await File.WriteAllTextAsync(folder.Markdown, markdown);
         await File.WriteAllTextAsync(
             Path.Combine(folder.Root, PromiseReport.PageName), PromiseReport.FormatPage(result, folder.Root));
+        await File.WriteAllTextAsync(Path.Combine(folder.Root, CampaignPage.Name), CampaignPage.Format(result));
+        SubjectFile.Write(folder, result.Campaign.Tested);
         await using (var verdict = File.Create(folder.Verdict))
             CampaignVerdictFile.Write(result, verdict);
         await using (var junit = File.Create(folder.JUnit))

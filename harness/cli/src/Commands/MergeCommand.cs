@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
@@ -31,15 +33,33 @@ internal static class MergeCommand
         };
         var target = new Option<string>("--out")
         {
-            Description = "The folder for verdict.json, junit.xml, summary.md and summary.txt.",
+            Description = "The folder for report.html, verdict.json, junit.xml, summary.md and summary.txt.",
             HelpName = "dir",
             Required = true,
         };
         var baseline = new BaselineOption();
-        var command = new DetailedCommand("merge", Summary, Details) { paths, target, baseline };
+        var required = new RequiredPromisesOption();
+        var lists = new Option<string[]>("--known-issues")
+        {
+            Description = "A newer list of known bugs, or 'elastickv' for the shipped one. The promises that it breaks "
+                + "are not kept. The runs keep their verdicts. Can be repeated.",
+            HelpName = "list",
+            Arity = ArgumentArity.OneOrMore,
+        };
+        var command = new DetailedCommand("merge", Summary, Details) { paths, target, baseline, required, lists };
         command.SetAction(async (parsed, _) =>
         {
+            var (promises, sources) = (required.Read(parsed), parsed.GetValue(lists) ?? []);
+            var newer = KnownIssueOptions.Combine(sources);
             var result = CampaignMerge.Read(parsed.GetRequiredValue(paths), faults) with { Baseline = baseline.Read(parsed, faults) };
+            result = result with
+            {
+                Campaign = IssuePromises.Apply(result.Campaign, newer) with
+                {
+                    LaterLists = [.. sources],
+                    RequiredPromises = [.. result.Campaign.RequiredPromises.Union(promises, StringComparer.Ordinal)],
+                },
+            };
             return await CampaignReports.WriteAsync(
                 result, CreateFolder(parsed.GetRequiredValue(target)), parsed.InvocationConfiguration.Output);
         });

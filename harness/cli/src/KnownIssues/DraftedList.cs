@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -20,10 +21,11 @@ internal sealed class DraftedList
     [
         .. from one in _seen
            group one by one.Entry into same
-           select KnownIssueDraft.Create(
+           let entry = KnownIssueDraft.Create(
                [.. same.Select(one => one.Occurrence)],
                same.Select(one => one.Scenario).OfType<string>().FirstOrDefault(),
-               signature => _bounds.GetValueOrDefault(signature)),
+               signature => _bounds.GetValueOrDefault(signature))
+           select IssuePromises.AddToDraft(entry, [.. same.Select(one => one.Occurrence)]),
     ];
 
     /// <summary>Adds the new causes of a run.</summary>

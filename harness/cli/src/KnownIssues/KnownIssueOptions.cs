@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Nemesis;
 
@@ -55,13 +56,14 @@ internal sealed class KnownIssueOptions
         };
     }
 
-    private static List<KnownIssue> Combine(string[] sources)
+    public static List<KnownIssue> Combine(string[] sources)
     {
         try
         {
             var lists = KnownIssueFile.ReadAll(sources);
             foreach (var (list, source) in lists.Zip(sources).Where(pair => pair.Second != KnownIssueFile.Shipped))
             {
+                IssuePromises.CheckNames(list, source);
                 KnownIssueValidator.CheckNames(list, source, IssueScenarios.AllowedIn(list), FaultCatalogue.All);
                 QuarantineNames.Check(list, source);
             }

@@ -15,6 +15,8 @@ public sealed class CampaignCommandTests : IDisposable
     [TestCase("--budget 30", "gate", "--budget", "30")]
     [TestCase("--jobs 0 is out of range", "gate", "--jobs", "0")]
     [TestCase("--baseline: there is no campaign in /no/such", "gate", "--baseline", "/no/such")]
+    [TestCase("the promise no-leak is unknown", "gate", "--require-promises", "all,-no-leak")]
+    [TestCase("selects no promise", "gate", "--require-promises", ",")]
     [TestCase("--shard 5/4", "nightly", "--shard", "5/4")]
     [TestCase("--seed is for nightly only", "gate", "--seed", "7")]
     [TestCase("--node-binary", "gate", "--node-binary", "/no/such/node")]
@@ -75,7 +77,7 @@ public sealed class CampaignCommandTests : IDisposable
                 Does.Contain("replay: elastickv-jepsen scenario rollout-quiet --seed 1 --node-binary /bin/false"));
             Assert.That(
                 Directory.GetFiles(folder).Select(Path.GetFileName),
-                Is.SupersetOf((string[])["verdict.json", "junit.xml", "summary.md", "summary.txt"]));
+                Is.SupersetOf((string[])["report.html", "verdict.json", "junit.xml", "summary.md", "summary.txt"]));
         });
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -10,4 +11,7 @@ public sealed class Baseline
     internal string Path { get; }
 
     internal ImmutableArray<CauseRecord> Causes { get; }
+
+    /// <summary>Empty if its suite did not report promises.</summary>
+    internal ImmutableArray<PromiseRecord> Promises { get; init; } = [];
 }

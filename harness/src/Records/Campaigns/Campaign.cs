@@ -32,6 +32,15 @@ public sealed record Campaign(string Name, bool IsComplete, ImmutableArray<Campa
     /// <summary>The build, the suite and the date that its reports name.</summary>
     internal Provenance Tested { get; init; } = Provenance.Unrecorded;
 
+    /// <summary>The ids of the promises without which it is not valid.</summary>
+    internal ImmutableArray<string> RequiredPromises { get; init; } = [];
+
+    /// <summary>The lists of known issues that a merge applied to its promises.</summary>
+    internal ImmutableArray<string> LaterLists { get; init; } = [];
+
+    /// <summary>The part of the whole campaign that these runs are.</summary>
+    internal Shard Shard { get; init; } = Shard.Whole;
+
     /// <summary>What is known to be wrong with the nodes.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
@@ -14,6 +15,8 @@ internal static class CampaignPolicy
         .. result.Final.Where(outcome => outcome.Verdict == Verdict.Invalid)
             .Select(outcome => new CampaignObjection(Verdict.Invalid, $"{outcome.Run.Id} is invalid")),
         .. FindExceeded(result.Cost),
+        .. PromiseRow.ListUnmet(result).Select(row => new CampaignObjection(
+            row.IsBroken ? Verdict.Invalid : Verdict.Unknown, $"the required promise {row.Promise.Id} is {row.Label}")),
         .. FindMissing(result).Select(reason => new CampaignObjection(Verdict.Unknown, reason)),
     ];
 

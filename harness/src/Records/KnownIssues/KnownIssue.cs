@@ -16,6 +16,9 @@ public sealed record KnownIssue(string Id, string Link)
     /// <summary>What the bug is, for a person.</summary>
     public string? Summary { get; init; }
 
+    /// <summary>The ids of the promises that are not kept while it is listed.</summary>
+    public ImmutableArray<string> Breaks { get; init; } = [];
+
     /// <summary>The evidence that it explains. If there is any, a matching symptom is not enough.</summary>
     [JsonPropertyName("explains")]
     public ImmutableArray<IssueExplanation> Explanations { get; init; } = [];

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>The folded known issues in the job summary of a run or a campaign.</summary>
+/// <summary>The folded known issues in the job summary of a run.</summary>
 internal static class KnownIssueMarkdown
 {
     public static void AppendFolded(StringBuilder text, IReadOnlyList<Cause> causes, Action<int> appendCause)

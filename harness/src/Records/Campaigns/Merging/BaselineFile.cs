@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -19,14 +20,23 @@ public static class BaselineFile
         try
         {
             if (FindVerdict(path) is { } file)
-                return new Baseline(path, [.. Causes(file, "causes"), .. Causes(file, "baseline", "not-retested")]);
+            {
+                return new Baseline(path, [.. Causes(file, "causes"), .. Causes(file, "baseline", "not-retested")])
+                {
+                    Promises = ReadList<PromiseRecord>(file, "promises"),
+                };
+            }
+
             var result = CampaignMerge.Read([path], faults);
 
             // A shard compared itself with the whole baseline, so what it did not retest says little.
             var carried = result.Sources is [var (shard, folder)] && shard == Shard.Whole
                 ? Causes(Path.Combine(folder, VerdictName), "baseline", "not-retested")
                 : [];
-            return new Baseline(path, [.. CampaignCause.Of(result).Select(cause => cause.Record), .. carried]);
+            return new Baseline(path, [.. CampaignCause.Of(result).Select(cause => cause.Record), .. carried])
+            {
+                Promises = [.. PromiseRow.ListAll(result).Select(row => new PromiseRecord(row.Promise.Id, row.Status))],
+            };
         }
         catch (StoreException exception)
         {
@@ -58,7 +68,10 @@ public static class BaselineFile
         return document.RootElement.TryGetProperty(field, out _);
     }
 
-    private static ImmutableArray<CauseRecord> Causes(string file, params string[] fields)
+    private static ImmutableArray<CauseRecord> Causes(string file, params string[] fields) =>
+        ReadList<CauseRecord>(file, fields);
+
+    private static ImmutableArray<T> ReadList<T>(string file, params string[] fields)
     {
         if (!File.Exists(file))
             return [];
@@ -70,6 +83,6 @@ public static class BaselineFile
                 return [];
         }
 
-        return element.Deserialize<ImmutableArray<CauseRecord>>(CampaignVerdictFile.Options);
+        return element.Deserialize<ImmutableArray<T>>(CampaignVerdictFile.Options);
     }
 }

@@ -96,13 +96,14 @@ public static class CampaignMerge
         return keys.Count == 0 ? null : string.Join(", ", keys);
     }
 
-    /// <summary>A waiver that one shard was given holds for all.</summary>
+    /// <summary>A waiver or required promise that one shard was given holds for all.</summary>
     private static Campaign Combine(List<Campaign> parts) => parts[0] with
     {
         Runs = [.. parts.SelectMany(part => part.Runs).DistinctBy(run => run.Id, StringComparer.Ordinal)],
         Skipped = [.. parts.SelectMany(part => part.Skipped).DistinctBy(skipped => skipped.Run.Id, StringComparer.Ordinal)],
         Unsupported = [.. parts.SelectMany(part => part.Unsupported).Distinct()],
         Impossible = [.. parts.SelectMany(part => part.Impossible).Distinct(StringComparer.Ordinal)],
+        RequiredPromises = [.. parts.SelectMany(part => part.RequiredPromises).Distinct(StringComparer.Ordinal)],
         Waivers = new Waivers([.. parts.SelectMany(part => part.Waivers.Names)]),
     };
 }

@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -38,10 +39,11 @@ public static class ShardFile
             campaign.IsComplete,
             campaign.AcceptsKnown,
             [.. campaign.Waivers.Names],
-            [.. campaign.KnownIssues.Select(issue => new Issue(issue.Id, issue.Link, issue.Scenario, issue.Tries))],
+            [.. campaign.KnownIssues.Select(Issue.Store)],
             campaign.Unsupported,
             [.. campaign.Runs.Select(run => Store(run, null)), .. campaign.Skipped.Select(run => Store(run.Run, run.Reason))],
-            campaign.NeedsEveryRun);
+            campaign.NeedsEveryRun,
+            campaign.RequiredPromises);
         AtomicFile.Write(PathIn(folder), stream => JsonSerializer.Serialize(stream, content, Options));
     }
 
@@ -71,6 +73,7 @@ public static class ShardFile
             KnownIssues = [.. content.KnownIssues.Select(issue => issue.Restore())],
             AcceptsKnown = content.AcceptsKnown,
             NeedsEveryRun = content.NeedsEveryRun,
+            RequiredPromises = content.RequiredPromises ?? [],
         };
         var outcomes =
             from entry in RunPlaces.Entries(folder)
@@ -96,11 +99,36 @@ public static class ShardFile
         ImmutableArray<Issue> KnownIssues,
         ImmutableArray<Untested> Unsupported,
         ImmutableArray<Run> Runs,
-        bool NeedsEveryRun = false);
+        bool NeedsEveryRun = false,
+        ImmutableArray<string>? RequiredPromises = null);
 
     private sealed record Issue(string Id, string Link, string? Scenario, int Tries = 1)
     {
-        public KnownIssue Restore() => new(Id, Link) { Scenario = Scenario, Tries = Tries };
+        private static readonly Lazy<ImmutableArray<KnownIssue>> Shipped = new(KnownIssueFile.ReadShipped);
+
+        public string? Summary { get; init; }
+
+        public ImmutableArray<string>? Breaks { get; init; }
+
+        public static Issue Store(KnownIssue issue) => new(issue.Id, issue.Link, issue.Scenario, issue.Tries)
+        {
+            Summary = issue.Summary,
+            Breaks = IssuePromises.List(issue),
+        };
+
+        /// <summary>Older files lack the summary and the promises, which the shipped list has for its bugs.</summary>
+        public KnownIssue Restore()
+        {
+            var shipped = Breaks is null ? Shipped.Value.FirstOrDefault(one => one.Id == Id && one.Link == Link) : null;
+            var source = shipped is null ? this : Store(shipped);
+            return new(Id, Link)
+            {
+                Scenario = Scenario,
+                Tries = Tries,
+                Summary = source.Summary,
+                Breaks = source.Breaks ?? [],
+            };
+        }
     }
 
     private sealed record Run(string Name, string Driver, string Command, Untested? Skipped, JsonElement Plan);

@@ -13,6 +13,10 @@ internal static class CommonEvidence
     public static readonly PromiseEvidence Starts = new("refusals", "starts", "starts");
     public static readonly PromiseEvidence LiveNodes = new("live", "nodes", "nodes written through afterwards");
 
+    /// <summary>The suite repairs the node after each of these.</summary>
+    public static readonly PromiseEvidence TamperedStarts =
+        new("refusals", "tampered-starts", "starts that had to be refused");
+
     public static PromiseEvidence Refused(string fault) =>
         new("admin", AdminChecker.RefusedCount(fault), $"refused calls of {fault}");
 }

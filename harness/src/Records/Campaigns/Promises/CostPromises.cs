@@ -11,20 +11,23 @@ internal static class CostPromises
     public static Promise Overhead { get; } =
         new("overhead-within-budget", "§14", "Encryption keeps its budgets of write throughput and latency.")
         {
+            Risk = "Enabling encryption can slow writes by more than the design allows.",
             Defect = "slow-writes",
         };
 
     public static ImmutableArray<Promise> All { get; } =
     [
         Overhead,
-        new("steps-do-not-stall", "§3.5", "No rollout step holds back writes for long.")
+        new("steps-do-not-stall", "§3.5", "No rollout step stalls writes on a cluster without faults or restarts.")
         {
+            Risk = "Clients can time out during the rollout.",
             Evidence = [new(StallChecker.Title, StallChecker.Steps, "steps measured")],
             BrokenBy = ["writes-stalled"],
             Defect = "cutover-stalls",
         },
-        new("no-leaks", "§14", "Repeated work leaks no memory, goroutines, threads or descriptors.")
+        new("no-leaks", "§14", "Memory, goroutines, threads and descriptors do not grow over the cycles of a run.")
         {
+            Risk = "A node can run out of memory or descriptors over time.",
             Evidence =
             [
                 new(LeakChecker.Title, "live-heap-samples", "heaps compared"),
@@ -47,6 +50,9 @@ internal static class CostPromises
             _ => PromiseStatus.NotTested,
         };
         var ratios = string.Join("; ", cost.Ratios.Where(ratio => ratio.Limit is not null));
-        return new PromiseRow(Overhead, status, cost.Failure ?? ratios, [], [("rounds", cost.Rounds)]);
+        return new PromiseRow(Overhead, status, cost.Failure ?? ratios, [], [("rounds", cost.Rounds)])
+        {
+            IsUnresolved = cost is { Status: BudgetStatus.Unresolved, Failure: null },
+        };
     }
 }

@@ -15,6 +15,8 @@ internal static class PromiseCatalogue
         .. CostPromises.All,
     ];
 
+    public static ImmutableArray<string> Ids { get; } = [.. All.Select(promise => promise.Id)];
+
     /// <summary>The promises that have no row, each with the reason.</summary>
     public static ImmutableArray<string> Unchecked { get; } =
     [

@@ -21,7 +21,8 @@ public static class PromiseManual
         "",
         "| id | promise | section | planted defect |",
         "|---|---|---|---|",
-        .. PromiseCatalogue.All.Select(row => $"| `{row.Id}` | {row.Text} | {row.Section} | `{row.Defect}` |"),
+        .. PromiseCatalogue.All.Select(row => $"| `{row.Id}` | {row.Text}"
+            + $"{(row.Limit is null ? "" : $" **Limit:** {row.Limit}")} | {row.Section} | `{row.Defect}` |"),
         "",
         $"## {PromiseCatalogue.UncheckedTitle}",
         "",

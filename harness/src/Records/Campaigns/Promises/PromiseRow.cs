@@ -1,9 +1,13 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Workarounds;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>One row of a campaign's table of promises. It follows from the runs' verdicts alone.</summary>
+/// <summary>One row of a campaign's table of promises. It follows from the verdicts and known issues.</summary>
 /// <param name="Promise">The promise.</param>
 /// <param name="Status">What became of it.</param>
 /// <param name="Why">The causes, known issues or missing evidence; null if it was kept.</param>
@@ -16,28 +20,100 @@ internal sealed record PromiseRow(
     ImmutableArray<CampaignOutcome> Runs,
     ImmutableArray<(string What, long Count)> Counts)
 {
-    public static ImmutableArray<PromiseRow> ListAll(CampaignResult result) =>
+    /// <summary>Every report asks for the rows of the same result.</summary>
+    private static readonly ConditionalWeakTable<CampaignResult, List<PromiseRow>> Tables = [];
+
+    /// <summary>The ids of the known issues that break it, whether or not they showed.</summary>
+    public ImmutableArray<string> Issues { get; init; } = [];
+
+    /// <summary>How many runs tested it, but are no evidence.</summary>
+    public int Discounted { get; init; }
+
+    /// <summary>Whether it was measured without a clear result.</summary>
+    public bool IsUnresolved { get; init; }
+
+    public bool IsKept => Status is PromiseStatus.Kept or PromiseStatus.Limited;
+
+    public bool IsBroken => Status is PromiseStatus.Broken or PromiseStatus.Known;
+
+    public string Label => IsUnresolved && !IsBroken ? "unresolved" : Describe(Status);
+
+    public static string Describe(PromiseStatus status) => status switch
+    {
+        PromiseStatus.Broken => "broken",
+        PromiseStatus.Known => "known to be broken",
+        PromiseStatus.Unsupported => "unsupported",
+        PromiseStatus.Limited => "kept with a limit",
+        PromiseStatus.Kept => "kept",
+        _ => "not tested",
+    };
+
+    /// <summary>The rows of the promises that the campaign requires, but that are not kept.</summary>
+    public static ImmutableArray<PromiseRow> ListUnmet(CampaignResult result) =>
+        result.Campaign.RequiredPromises is { IsEmpty: false } required
+            ? ListAll(result).RemoveAll(row => row.IsKept || !required.Contains(row.Promise.Id))
+            : [];
+
+    public static ImmutableArray<PromiseRow> ListAll(CampaignResult result) => [.. Tables.GetValue(result, CreateAll)];
+
+    private static List<PromiseRow> CreateAll(CampaignResult result) =>
         [.. PromiseCatalogue.All.Select(promise => Create(promise, result)).OrderBy(row => row.Status)];
 
     private static PromiseRow Create(Promise promise, CampaignResult result)
     {
-        if (promise == CostPromises.Overhead)
-            return CostPromises.CreateOverheadRow(result.Cost);
         var runs = result.Outcomes.Where(run => run.Judgement is not null && promise.AppliesTo(run.Run.Plan)).ToList();
-        var provoked = runs.FindAll(run =>
-            promise.After is null || CampaignGap.Tested(run).Contains(promise.After, StringComparer.Ordinal));
+        var row = promise == CostPromises.Overhead
+            ? CostPromises.CreateOverheadRow(result.Cost)
+            : WeighEvidence(promise, runs, result);
+        return row.AddBreaks(runs, result.Campaign.KnownIssues);
+    }
+
+    private static PromiseRow WeighEvidence(Promise promise, List<CampaignOutcome> runs, CampaignResult result)
+    {
         var evidence = promise.AllEvidence.ToList();
+        var provoked = runs.FindAll(run => Total(run) > 0
+            && (promise.After is null || CampaignGap.Tested(run).Contains(promise.After, StringComparer.Ordinal)));
+        var counted = provoked.FindAll(run => !ListHelp(promise, run).Any());
         var row = new PromiseRow(
             promise,
-            PromiseStatus.Kept,
+            promise.Limit is null ? PromiseStatus.Kept : PromiseStatus.Limited,
             Why: null,
-            [.. provoked.Where(run => Total(run) > 0).OrderByDescending(Total)],
-            [.. evidence.Select(counter => (counter.Label, provoked.Sum(run => Count(run, counter))))]);
-        return row.FindBreaks(runs, PromiseStatus.Broken)
-            ?? row.FindBreaks(runs, PromiseStatus.Known)
-            ?? (row.Counts.All(counter => counter.Count > 0) ? row : row.ExplainGap(result));
+            [.. counted.OrderByDescending(Total)],
+            [.. evidence.Select(counter => (counter.Label, counted.Sum(run => Count(run, counter))))])
+        {
+            Discounted = provoked.Count - counted.Count,
+        };
+        if (row.Counts.All(counter => counter.Count > 0))
+            return row;
+        if (!evidence.TrueForAll(counter => provoked.Exists(run => Count(run, counter) > 0)))
+            return row.ExplainGap(result);
+        var help = provoked.SelectMany(run => ListHelp(promise, run)).Distinct(StringComparer.Ordinal);
+        return row with { Status = PromiseStatus.NotTested, Why = $"it was tested only {string.Join("; ", help)}" };
 
-        long Total(CampaignOutcome run) => evidence.Sum(counter => Count(run, counter));
+        // Every run searches for values, even one in which nothing is encrypted.
+        long Total(CampaignOutcome run) =>
+            evidence.Where(counter => counter != CommonEvidence.Values).Sum(counter => Count(run, counter));
+    }
+
+    /// <summary>What the suite did or left out in a run that could have made a promise hold.</summary>
+    private static IEnumerable<string> ListHelp(Promise promise, CampaignOutcome run)
+    {
+        foreach (var used in run.Judgement!.Workarounds)
+        {
+            if (HelpedPromises.List(used.Name).Contains(promise.Id))
+                yield return $"with the workaround {used.Name} for {used.Issue}";
+        }
+
+        foreach (var item in run.NotTested)
+        {
+            if (item.Reason is UntestedReason.Avoided or UntestedReason.Unsupported && promise.IsMeantBy(item))
+                yield return $"with {item.Name} restricted: {item.Why}";
+            if (item.Reason == UntestedReason.Quarantined && promise.AllEvidence.Any(one => one.Checker == item.Name))
+                yield return $"with the checker {item.Name} quarantined";
+        }
+
+        if (promise.IsHelpedByRepair && Count(run, CommonEvidence.TamperedStarts) > 0)
+            yield return "on nodes that the suite had repaired";
     }
 
     /// <summary>An inconclusive checker has not checked what it counted.</summary>
@@ -45,21 +121,21 @@ internal sealed record PromiseRow(
         .Where(result => result.Checker == counter.Checker && result.Verdict != Verdict.Unknown)
         .Sum(result => result.Looked.GetValueOrDefault(counter.Counter));
 
-    private PromiseRow? FindBreaks(List<CampaignOutcome> runs, PromiseStatus status)
+    private PromiseRow AddBreaks(List<CampaignOutcome> runs, ImmutableArray<KnownIssue> listed)
     {
-        var breaks = (
-            from run in runs
-            from cause in run.Judgement!.Causes
-            let isKnown = cause is { Known: not null, NotAccepted.IsEmpty: true }
-            where isKnown == (status == PromiseStatus.Known) && Promise.IsBrokenBy(cause)
-            let issue = run.KnownIssues.FirstOrDefault(issue => $"{issue}" == cause.Known)?.Id ?? cause.Known
-            select (Run: run, Why: isKnown ? issue : cause.First.Message)).ToList();
-        var reasons = breaks.Select(one => one.Why).Distinct(StringComparer.Ordinal);
-        return breaks.Count == 0 ? null : this with
+        var shown = runs
+            .SelectMany(run => run.Judgement!.Causes.Where(Promise.IsBrokenBy), (run, cause) => (run, cause))
+            .ToLookup(one => CauseIdentity.IsCovered(one.cause));
+        var issues = listed.Where(Promise.IsBrokenBy).Select(issue => issue.Id)
+            .Union(shown[true].Select(one => IssueReference.Parse(one.cause.Known!, listed).Id), StringComparer.Ordinal)
+            .ToImmutableArray();
+        var isNew = shown.Contains(false);
+        return Status == PromiseStatus.Broken || (!isNew && issues.IsEmpty) ? this : this with
         {
-            Status = status,
-            Why = status == PromiseStatus.Known ? string.Join(", ", reasons) : reasons.First(),
-            Runs = [.. breaks.Select(one => one.Run).DistinctBy(run => run.Entry)],
+            Status = isNew ? PromiseStatus.Broken : PromiseStatus.Known,
+            Why = isNew ? shown[false].First().cause.First.Message : string.Join(", ", issues),
+            Runs = [.. shown[!isNew].Select(one => one.run).DistinctBy(run => run.Entry)],
+            Issues = issues,
         };
     }
 

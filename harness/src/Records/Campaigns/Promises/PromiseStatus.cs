@@ -13,5 +13,8 @@ internal enum PromiseStatus
     /// <summary>The build lacks the feature.</summary>
     Unsupported,
 
+    /// <summary>Kept within the limit that the promise states.</summary>
+    Limited,
+
     Kept,
 }

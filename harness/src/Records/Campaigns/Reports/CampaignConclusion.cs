@@ -39,7 +39,8 @@ public static class CampaignConclusion
             .. Untested(result),
             .. KnownIssues(known),
             .. PromiseReport.FormatLine(result),
-            $"Details: {Path.Combine(folder, "summary.txt")} (also summary.md, junit.xml and verdict.json)",
+            $"Details: {Path.Combine(folder, CampaignPage.Name)} (also summary.txt, junit.xml and verdict.json)",
+            $"Tested: {result.Campaign.Tested.Build}. {result.Campaign.Tested.Warning}".TrimEnd(),
             CampaignHeadline.Of(result),
         ];
         var lines = Causes([.. causes[false]], MaxLines - rest.Count).Concat(rest);

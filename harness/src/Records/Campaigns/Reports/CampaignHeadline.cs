@@ -1,4 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -6,21 +8,47 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 /// <summary>The verdict of a campaign as a sentence, with what it rests on.</summary>
 internal static class CampaignHeadline
 {
+    /// <summary>Each part has the verdict that it accounts for, so that the reason comes first.</summary>
     public static string Of(CampaignResult result)
     {
-        var parts = new List<string> { Runs(result) };
-        if (Causes(result) is { } causes)
-            parts.Insert(0, causes);
-        if (result.Cost is { } cost)
-            parts.Add(cost.FormatBriefly());
-        if (result.Gaps is { IsEmpty: false } gaps)
-            parts.Add($"{Plural(gaps.Length, "item")} not tested ({gaps.Count(gap => gap.IsWaived)} waived)");
-        if (result.Incomplete is [var first, ..])
-            parts.Add(result.Incomplete.Length == 1 ? first : $"{result.Incomplete.Length} shards are missing or unfinished");
-        return $"{VerdictName.Of(result.Verdict).ToUpperInvariant()}: {string.Join("; ", parts)}.";
+        var (verdict, gaps) = (result.Verdict, result.Gaps);
+        var open = gaps.Where(gap => result.Campaign.IsComplete && !gap.IsWaived).Select(gap => gap.Item.Name).ToList();
+        var unmet = PromiseRow.ListUnmet(result).ToLookup(row => row.IsBroken, row => row.Promise.Id);
+        var ofCauses = result.Final.Any(run => run.Verdict == Verdict.Invalid) ? Verdict.Invalid : Verdict.Valid;
+        var ofRuns = result.Undecided.Any() || result.LacksRuns ? Verdict.Unknown : Verdict.Valid;
+        var ofCost = result.Cost switch
+        {
+            { Status: BudgetStatus.Exceeded } => Verdict.Invalid,
+            { Suspect: true } => Verdict.Unknown,
+            _ => Verdict.Valid,
+        };
+        (Verdict Weight, string? Text)[] parts =
+        [
+            (ofCauses, Causes(result)),
+            (Verdict.Invalid, List("required but broken", [.. unmet[true]])),
+            (Verdict.Unknown, result.Incomplete.Length > 1
+                ? $"{result.Incomplete.Length} shards are missing or unfinished"
+                : result.Incomplete.FirstOrDefault()),
+            (Verdict.Unknown, List("not tested", open)),
+            (Verdict.Unknown, List("required but not shown to be kept", [.. unmet[false]])),
+            (ofRuns, Runs(result) + (result.Campaign.Tested.IsReference ? " on the reference node" : "")),
+            (ofCost, result.Cost?.FormatBriefly()),
+            (Verdict.Valid, gaps.Length == open.Count
+                ? null
+                : $"{Plural(gaps.Length, "item")} not tested ({gaps.Count(gap => gap.IsWaived)} waived)"),
+        ];
+        var texts = parts.OrderByDescending(part => part.Weight).Select(part => part.Text).OfType<string>();
+        return $"{VerdictName.Of(verdict).ToUpperInvariant()}: {string.Join("; ", texts)}.";
     }
 
     public static string Plural(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
+
+    private static string? List(string title, List<string> names)
+    {
+        const int Named = 3;
+        var rest = names.Count > Named ? $" and {names.Count - Named} more" : "";
+        return names.Count == 0 ? null : $"{title}: {string.Join(", ", names.Take(Named))}{rest}";
+    }
 
     private static string? Causes(CampaignResult result)
     {

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Situations;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -8,7 +9,15 @@ public static class CampaignSummary
 {
     public static string Of(CampaignResult result)
     {
-        var lines = new List<string> { CampaignHeadline.Of(result) };
+        var document = new CampaignDocument(result);
+        var lines = new List<string> { document.Headline };
+        if (!result.Campaign.Tested.Subjects.IsEmpty)
+        {
+            lines.Add($"{document.Advice.Title}. {document.Advice.Reason}");
+            lines.AddRange([.. Format(document.Tested), .. Format(document.Disk)]);
+            lines.AddRange(PromiseReport.FormatLine(result).SelectMany(line => new[] { "", line }));
+        }
+
         foreach (var (index, cause) in CampaignCause.Of(result).Index())
         {
             lines.AddRange(["", $"{index + 1}. {cause.Title}", $"   {cause.Evidence}"]);
@@ -21,6 +30,9 @@ public static class CampaignSummary
             lines.AddRange(["", $"Coverage: {matrix.Headline}", .. Align([.. matrix.Rows]), $"  {SituationMatrix.Legend}"]);
         return string.Concat(lines.Select(line => $"{PrintableText.Of(line)}\n"));
     }
+
+    private static IEnumerable<string> Format(ReportSection section) =>
+        ["", section.Title, .. section.Items.Select(item => $"  {item.Label}: {item.Text}")];
 
     private static IEnumerable<string> Align(List<string[]> rows) => rows.Select(row =>
         string.Concat(row.Select((cell, column) => $"  {cell.PadRight(rows.Max(other => other[column].Length))}")).TrimEnd());

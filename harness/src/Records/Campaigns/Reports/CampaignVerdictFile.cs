@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -20,11 +21,16 @@ public static class CampaignVerdictFile
     public static void Write(CampaignResult result, Stream stream)
     {
         var change = BaselineChange.Of(result);
+        var document = new CampaignDocument(result);
         var content = new
         {
             Version = CampaignFolder.CurrentVersion,
             Campaign = result.Campaign.Name,
             Verdict = VerdictName.Of(result.Verdict),
+            document.Headline,
+            Advice = document.Advice.Title,
+            result.Campaign.Tested.Subjects,
+            result.Campaign.Tested.Started,
             Reasons = CampaignPolicy.Objections(result).Select(objection => objection.Reason),
             Complete = result.Campaign.IsComplete,
             Shards = result.Sources.IsEmpty ? null : result.Sources.Select(source => new { Shard = $"{source.Shard}", source.Folder }),
@@ -44,7 +50,15 @@ public static class CampaignVerdictFile
                 found.Record.Signatures,
                 found.Record.ShownBy,
             }),
-            Baseline = change is null ? null : new { result.Baseline!.Path, change.New, change.StillThere, change.Gone, change.NotRetested },
+            Baseline = change is null ? null : new
+            {
+                result.Baseline!.Path,
+                change.New,
+                change.StillThere,
+                change.Gone,
+                change.NotRetested,
+                Promises = PromiseChange.ListAll(result),
+            },
             Runs = result.Outcomes.Select(outcome => new
             {
                 outcome.Run.Id,

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Xml;
 using System.Xml.Linq;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -42,6 +43,7 @@ public static class JUnitReport
             skipped,
             gaps.Count > 0 ? Suite("not tested", gaps, 0) : null,
             Cost(result.Cost),
+            RequiredPromises(result),
             Completeness(result),
             Changes(result));
         // Not "skipped": some readers, as Jenkins' xUnit, refuse a file that has it here.
@@ -62,6 +64,19 @@ public static class JUnitReport
             reasons.Add($"{CampaignHeadline.Plural(result.Left.Length, "run")} not carried out");
         var problem = new XElement("error", new XAttribute("type", "incomplete"), new XAttribute("message", Legal(string.Join("; ", reasons))));
         return Suite(subject, [Named(subject, "complete", reasons.Count == 0 ? null : problem)], 0);
+    }
+
+    private static XElement? RequiredPromises(CampaignResult result)
+    {
+        const string Subject = "required promises";
+        var problems = PromiseRow.ListUnmet(result).ToDictionary(
+            row => row.Promise.Id,
+            row => new XElement(
+                row.IsBroken ? "failure" : "error", new XAttribute("message", Legal($"{row.Label}: {row.Why}"))),
+            StringComparer.Ordinal);
+        return result.Campaign.RequiredPromises is { IsEmpty: false } ids
+            ? Suite(Subject, [.. ids.Select(id => Named(Subject, id, problems.GetValueOrDefault(id)))], 0)
+            : null;
     }
 
     private static XElement? Cost(CostReport? cost)

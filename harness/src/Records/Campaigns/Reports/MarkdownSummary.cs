@@ -2,52 +2,59 @@ using System.Globalization;
 using System.Text;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Situations;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>A campaign as Markdown, for the page of a CI job: the causes first, every run in a table that opens.</summary>
+/// <summary>A campaign as Markdown, for the page of a CI job, in the order of its <c>report.html</c>.</summary>
 public static class MarkdownSummary
 {
     public static string Of(CampaignResult result)
     {
-        var text = new StringBuilder().AppendLine(CultureInfo.InvariantCulture, $"## {Escape(result.Campaign.Name)}: {Escape(CampaignHeadline.Of(result))}");
-        var causes = CampaignCause.Of(result).ToLookup(cause => cause.IsKnown);
-        foreach (var cause in causes[false])
-            AppendCause(text, cause);
-        foreach (var (title, lines) in SummarySections.Of(result, isPortable: true))
-            AppendList(text, title, lines);
-        var known = causes[true].ToList();
-        KnownIssueMarkdown.AppendFolded(
-            text, known.ConvertAll(cause => cause.Cause), index => AppendCause(text, known[index]));
-        text.Append(PromiseReport.FormatMarkdown(result, Escape));
+        var document = new CampaignDocument(result);
+        string[] paragraphs =
+        [
+            $"## {Escape(result.Campaign.Name)}: {Escape(document.Headline)}",
+            $"**{document.Advice.Title}.** {Escape(document.Advice.Reason)}",
+            $"**Tested: {Escape(result.Campaign.Tested.Build)}.** "
+                + Escape(string.Join(" · ", document.Tested.Items.Select(item => $"{item.Label}: {item.Text}"))),
+            Format(document.Disk),
+            $"**Promises:** {PromiseSections.Count(document.Promises)}.",
+            .. document.ListDetails().Select(Format),
+        ];
+        var text = new StringBuilder().AppendJoin("\n\n", paragraphs).AppendLine();
         if (new SituationMatrix(result.Situations) is { Count: > 0 } matrix)
             AppendMatrix(text, matrix);
         AppendRuns(text, result);
         return text.ToString();
     }
 
-    private static void AppendCause(StringBuilder text, CampaignCause cause)
+    private static string Format(ReportSection section)
     {
-        text.AppendLine().Append("### ").AppendLine(Escape(cause.Title)).AppendLine().AppendLine(Escape(cause.Evidence));
-        text.AppendLine().Append("Run ").Append(Escape(OutcomeText.Place(cause.Quickest))).AppendLine(". To replay it:");
-        text.AppendLine().Append("    ").AppendLine(PrintableText.Of(OutcomeText.PortableReplay(cause.Quickest)));
+        var body = $"{Escape(section.Lead ?? "")}\n\n{string.Join('\n', section.Items.Select(Format))}".Trim('\n');
+        return section.IsFolded
+            ? $"<details><summary>{section.Title}</summary>\n\n{body}\n\n</details>"
+            : $"### {section.Title}\n\n{body}";
     }
 
-    private static void AppendList(StringBuilder text, string title, List<string> lines)
+    private static string Format(ReportItem item)
     {
-        text.AppendLine().AppendLine(CultureInfo.InvariantCulture, $"### {title}").AppendLine();
-        lines.ForEach(line => text.AppendLine(CultureInfo.InvariantCulture, $"- {Escape(line)}"));
+        var lines = item.Notes.Prepend(item.Meaning).Prepend(item.Text).OfType<string>().Select(Escape);
+        var text = (item.Label.Length == 0 ? "" : $"**{Escape(item.Label)}:** ")
+            + string.Join("<br>", lines)
+            + (item.Link is null ? "" : $" <{item.Link}>");
+        return item.Command is null ? $"- {text}" : $"{text}\n\n    {PrintableText.Of(item.Command)}\n";
     }
 
     private static void AppendMatrix(StringBuilder text, SituationMatrix matrix)
     {
-        text.AppendLine().AppendLine("### Coverage").AppendLine();
+        text.AppendLine().AppendLine("<details><summary>Coverage</summary>").AppendLine();
         text.AppendLine(CultureInfo.InvariantCulture, $"{matrix.Headline}. {SituationMatrix.Legend}.").AppendLine();
         var rows = matrix.Rows.ToList();
         rows.Insert(1, Array.ConvertAll(rows[0], _ => "---"));
         rows.ForEach(row => text.AppendLine(CultureInfo.InvariantCulture, $"| {string.Join(" | ", row)} |"));
+        text.AppendLine().AppendLine("</details>");
     }
 
     private static void AppendRuns(StringBuilder text, CampaignResult result)

@@ -1,0 +1,24 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
+
+/// <summary>The promises that a workaround can make hold. A run that used it is no evidence for them.</summary>
+internal static class HelpedPromises
+{
+    private static readonly ImmutableArray<string> Restarts = ["survives-crash", "survives-power-loss"];
+    private static readonly ImmutableArray<string> Sidecars = ["sidecars-agree", "sidecar-private"];
+
+    public static ImmutableArray<string> List(string workaround) => workaround switch
+    {
+        Workaround.RaiseSidecarIndex => [.. Restarts, .. Sidecars, "older-sidecar-refused"],
+        Workaround.WaitForRegistration => ["writers-registered"],
+        Workaround.CatchUpBeforeKeyChange => ["snapshot-brings-keys", "sidecars-agree", "rotation-takes-effect"],
+        Workaround.TransferWhenStalled => ["snapshot-brings-keys"],
+        Workaround.RebuildSidecar => [.. Sidecars, "sidecar-rebuilt", "nonces-unique", "writers-registered"],
+        Workaround.SeedStore =>
+            [.. Sidecars, "snapshot-brings-keys", "writers-registered", "store-encrypted", "replicas-agree"],
+        Workaround.RegisterBeforeRotation or Workaround.WriteBeforeRestart => [.. Restarts, "writers-registered"],
+        Workaround.ForwardCanaries => ["linearizable", "transactions-atomic"],
+        _ => [],
+    };
+}

@@ -1,0 +1,61 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+
+/// <summary>The field <c>breaks</c> of known issues.</summary>
+internal static class IssuePromises
+{
+    /// <summary>The promises that an entry names, and those that its signature implies.</summary>
+    public static ImmutableArray<string> List(KnownIssue issue) =>
+        [.. PromiseCatalogue.All.Where(promise => promise.IsBrokenBy(issue)).Select(promise => promise.Id)];
+
+    /// <summary>Adds to a drafted entry the promises that its occurrences broke.</summary>
+    public static JsonObject AddToDraft(JsonObject entry, IReadOnlyList<CauseOccurrence> occurrences)
+    {
+        var broken =
+            from promise in PromiseCatalogue.All
+            where occurrences.Any(one => promise.IsBrokenBy(one.Cause) && Follows(one, promise.After))
+            select JsonValue.Create(promise.Id);
+        entry["breaks"] = new JsonArray([.. broken]);
+        return entry;
+    }
+
+    /// <exception cref="MalformedInputException">An entry names an unknown promise.</exception>
+    public static void CheckNames(IEnumerable<KnownIssue> issues, string source)
+    {
+        foreach (var issue in issues)
+        {
+            if (issue.Breaks.RemoveAll(PromiseCatalogue.Ids.Contains) is not [var unknown, ..])
+                continue;
+            var remedy = NameHint.Suggest($"{unknown}", PromiseCatalogue.Ids)
+                ?? $"valid names are {string.Join(", ", PromiseCatalogue.Ids)}";
+            throw new MalformedInputException(source, 0, $"{issue.Id} names the unknown promise {unknown}: {remedy}");
+        }
+    }
+
+    /// <summary>
+    /// Lets newer lists say which promises are broken. Recorded entries stay, since the runs were made with them.
+    /// </summary>
+    public static Campaign Apply(Campaign campaign, IEnumerable<KnownIssue> newer)
+    {
+        var subjects = campaign.Tested.Subjects;
+        var expected = newer.Where(issue => subjects.IsEmpty
+            || subjects.Any(subject => issue.IsExpectedOf(subject) && !subject.DroppedKnownIssues.Contains(issue.Id)));
+        var issues = campaign.KnownIssues.Concat(expected)
+            .GroupBy(issue => issue.Id, StringComparer.Ordinal)
+            .Select(same => same.First() with { Summary = same.Last().Summary, Breaks = List(same.Last()) });
+        return campaign with { KnownIssues = [.. issues] };
+    }
+
+    private static bool Follows(CauseOccurrence one, string? faultOrStep) => faultOrStep is null
+        || one.Timeline.Any(entry => entry.Name == faultOrStep
+            && entry.Time <= (one.Cause.Time ?? long.MaxValue)
+            && (entry.Kind == RunEventKind.FaultBegin || RolloutAction.All.Contains(faultOrStep)));
+}

@@ -1,0 +1,97 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+
+/// <summary>The promises in a campaign's report.</summary>
+internal static class PromiseSections
+{
+    /// <summary>More known issues than this are only named in a promise's row.</summary>
+    private const int MaxDescribed = 2;
+
+    public static ReportSection Unchecked { get; } = new(
+        "unchecked",
+        PromiseCatalogue.UncheckedTitle,
+        [.. PromiseCatalogue.Unchecked.Select(line => new ReportItem("", line))]);
+
+    public static IEnumerable<ReportSection> List(Campaign campaign, ImmutableArray<PromiseRow> rows)
+    {
+        // A pull request's reader wants what is new, and only a complete campaign tries to test every promise.
+        var open = rows.Where(row => !row.IsKept).ToLookup(row => row.Status == PromiseStatus.Broken
+            || campaign.RequiredPromises.Contains(row.Promise.Id)
+            || (campaign.IsComplete && row.Status != PromiseStatus.Unsupported));
+        var rest = campaign.IsComplete ? "about features that this build lacks" : "untested or known to be broken";
+        var limited = rows.Where(row => row.Status == PromiseStatus.Limited);
+        return
+        [
+            Create("promises", "Promises that are not kept", open[true]) with
+            {
+                Lead = rows.All(row => row.IsKept)
+                    ? "None."
+                    : "A promise of the design is kept only if runs tested it without help from the suite, and no "
+                        + "known issue breaks it. A cutover turns encryption on. A sidecar is a node's file of data "
+                        + "keys, which the key encryption key (KEK) protects.",
+            },
+            Fold("other-promises", rest, [.. open[false]]),
+            Create("limits", "Promises kept with a limit", limited) with { IsFolded = !campaign.IsComplete },
+            Fold("kept", "kept in full", [.. rows.Where(row => row.Status == PromiseStatus.Kept)]),
+        ];
+
+        ReportSection Create(string id, string title, IEnumerable<PromiseRow> some) =>
+            new(id, title, [.. some.Select(row => Describe(row, campaign))]);
+
+        ReportSection Fold(string id, string what, List<PromiseRow> some) =>
+            Create(id, $"{CampaignHeadline.Plural(some.Count, "promise")} {what}", some) with { IsFolded = true };
+    }
+
+    public static string Count(ImmutableArray<PromiseRow> rows) =>
+        string.Join(", ", rows.CountBy(row => row.Label).Select(same => $"{same.Value} {same.Key}"));
+
+    public static Tone ChooseTone(PromiseRow row) => row.Status switch
+    {
+        PromiseStatus.Broken => Tone.Bad,
+        PromiseStatus.Known => Tone.Warning,
+        _ => row.IsKept ? Tone.Good : Tone.Plain,
+    };
+
+    public static ReportItem Describe(PromiseRow row, Campaign campaign)
+    {
+        var promise = row.Promise;
+        var context = row switch
+        {
+            { IsBroken: true } => $"Promised: {promise.Text}",
+            { IsKept: false } => $"If it does not hold: {promise.Risk}",
+            _ => null,
+        };
+        var meaning = $"{context}{(promise.Limit is null ? "" : $" Limit: {promise.Limit}")}".Trim();
+        var label = row.Label + (campaign.RequiredPromises.Contains(promise.Id) ? ", required" : "");
+
+        // A reader who skims must not take a broken promise for a fact.
+        return new ReportItem(label, row.IsBroken ? promise.Risk : promise.Text, ChooseTone(row))
+        {
+            Id = promise.Id,
+            Meaning = meaning.Length == 0 ? null : meaning,
+            Notes = [.. ListReasons(row, campaign), string.Join(" · ", ListSources(row))],
+        };
+    }
+
+    private static IEnumerable<string> ListReasons(PromiseRow row, Campaign campaign)
+    {
+        if (row is { Status: not PromiseStatus.Known, Why: { } why })
+            yield return ShortText.Of(why);
+        foreach (var id in row.Issues.Length <= MaxDescribed ? row.Issues : [])
+            yield return $"{id}: {campaign.KnownIssues.FirstOrDefault(one => one.Id == id)?.Summary ?? "known issue"}";
+    }
+
+    private static IEnumerable<string> ListSources(PromiseRow row)
+    {
+        yield return $"{row.Promise.Id}, {row.Promise.Section}";
+        if (row.Issues.Length > MaxDescribed)
+            yield return $"known issues {string.Join(", ", row.Issues)}";
+        var runs = CampaignHeadline.Plural(row.Runs.Length, "run");
+        if (row.Runs is [var first, ..] && (row.IsKept || row.IsBroken))
+            yield return row.IsKept ? $"checked in {runs}" : $"seen in {runs} ({first.Run.Name})";
+        if (row is { IsKept: true, Discounted: > 0 })
+            yield return $"{row.Discounted} more not counted, because the suite intervened";
+    }
+}

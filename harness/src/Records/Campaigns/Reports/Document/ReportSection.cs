@@ -1,0 +1,15 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+
+/// <summary>A part of a campaign's report. One without a lead or items is left out.</summary>
+internal sealed record ReportSection(string Id, string Title, ImmutableArray<ReportItem> Items)
+{
+    /// <summary>A paragraph before the items.</summary>
+    public string? Lead { get; init; }
+
+    /// <summary>Whether it is detail of the section before it, which the reader must open.</summary>
+    public bool IsFolded { get; init; }
+
+    public bool IsEmpty => Lead is null && Items.IsEmpty;
+}
