@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
@@ -13,6 +14,10 @@ namespace Elastickv.Jepsen.Harness.Records.Serving;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CampaignCard(string Id, string Name, string Shard, DateTimeOffset Started, bool IsOver, ImmutableArray<CampaignCard.Run> Runs)
 {
+    /// <summary>Null until it has written its reports.</summary>
+    [JsonInclude]
+    internal CampaignCardResult? Result { get; init; }
+
     /// <summary>A run of it.</summary>
     /// <param name="Name">Scenario, workload, driver and seed.</param>
     /// <param name="Seconds">How long it took, with its verdict.</param>

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
@@ -22,7 +24,32 @@ internal static class CampaignCards
         var folder = new RunFolder(campaign.Root);
         return new CampaignCard(
             folder.Label, Text(order, "campaign"), Text(order, "shard"), folder.Started, campaign.IsOver,
-            [.. JournalFile.Read<CampaignEntry>(campaign.Journal).Select(entry => Run(entry, verdicts))]);
+            [.. JournalFile.Read<CampaignEntry>(campaign.Journal).Select(entry => Run(entry, verdicts))])
+        {
+            Result = ReadResult(campaign),
+        };
+    }
+
+    /// <summary>Older campaigns have their headline only as the first line of their summary.</summary>
+    private static CampaignCardResult? ReadResult(CampaignFolder campaign)
+    {
+        var stored = TopLevel.Read(campaign.Verdict, "verdict", "headline", "advice");
+        string[] reports = [CampaignPage.Name, PromiseReport.PageName, "cost.svg", "summary.txt"];
+        try
+        {
+            return new CampaignCardResult(
+                Text(stored, "verdict"),
+                Text(stored, "headline") is { Length: > 0 } headline
+                    ? headline
+                    : File.ReadLines(campaign.Summary).FirstOrDefault(""),
+                Text(stored, "advice"),
+                SubjectFile.Read(campaign).Build,
+                [.. reports.Where(name => File.Exists(Path.Combine(campaign.Root, name)))]);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
     }
 
     /// <summary>A run that was removed since, or that another store has, keeps its line without a link.</summary>

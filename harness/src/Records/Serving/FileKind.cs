@@ -7,7 +7,7 @@ internal static class FileKind
 
     public static string Of(string name) => Path.GetFileName(name) switch
     {
-        "report.html" when IsOfTheRun(name) => "text/html; charset=utf-8",
+        "report.html" or "promises.html" when IsOfTheRun(name) => "text/html; charset=utf-8",
         var file when IsOfTheRun(name) && file.EndsWith(".svg", StringComparison.Ordinal) => "image/svg+xml",
         var file when file.EndsWith(".json", StringComparison.Ordinal) || file.EndsWith(".jsonl", StringComparison.Ordinal) || file.EndsWith(".txt", StringComparison.Ordinal)
             || file.EndsWith(".log", StringComparison.Ordinal) => Text,

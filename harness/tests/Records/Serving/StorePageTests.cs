@@ -174,11 +174,16 @@ public sealed class StorePageTests : IDisposable
     public async Task A_campaign_shows_its_runs_also_while_it_is_under_way()
     {
         using var underWay = StoreSample.OpenCampaign(_folder.At("store"), runs: 6);
+        var campaign = Directory.GetDirectories(_folder.At("store/campaigns")).Single();
+        await File.WriteAllTextAsync($"{campaign}/verdict.json", """{"verdict": "unknown", "headline": "<b>why"}""");
+        await File.WriteAllTextAsync($"{campaign}/promises.html", "");
         await _page.Keyboard.PressAsync("2");
         await _page.WaitForSelectorAsync("#campaigns .mark");
 
         Assert.That(await _page.InnerTextAsync("#campaigns"), Does.Contain("gate, shard 2/4").And.Contain("6 runs").And.Contain("unfinished"));
         Assert.That(await _page.Locator("#campaigns .mark").CountAsync(), Is.EqualTo(6));
+        Assert.That(await _page.InnerTextAsync(".conclusion .unknown"), Is.EqualTo("<b>why"));
+        Assert.That(await _page.GetAttributeAsync(".conclusion a", "href"), Does.EndWith("/promises.html"));
         await _page.ClickAsync("#campaigns .mark");
 
         Assert.That(await _page.InnerTextAsync("#details .top p"), Does.Contain("2026"));

@@ -11,16 +11,34 @@ export async function showCampaigns() {
     : element("div", { class: "columns" }, campaigns.map(chapter)));
 }
 
-function chapter({ id, name, shard, started, isOver, runs }) {
+function chapter({ id, name, shard, started, isOver, runs, result }) {
   const counts = Map.groupBy(runs, run => run.outcome ?? "unjudged");
   const told = ["invalid", "unknown", "valid", "unjudged"].filter(verdict => counts.has(verdict)).map(verdict => `${counts.get(verdict).length} ${verdictName(verdict).toLowerCase()}`);
   return element("section", null,
     element("h2", null, name, shard !== "1/1" && `, shard ${shard}`),
-    element("p", { class: "soft" }, `${moment(started)} · ${plural(runs.length, "run")}${told.length ? `: ${told.join(", ")}` : ""} · `,
-      isOver ? element("a", { href: fileOf(id, "summary.txt"), target: "_blank" }, "Summary") : "unfinished; repeat its command to resume it"),
+    element("p", { class: "soft" }, `${moment(started)} · ${plural(runs.length, "run")}${told.length ? `: ${told.join(", ")}` : ""}`,
+      !isOver && " · unfinished; repeat its command to resume it"),
+    result && conclusion(id, result),
     element("table", null, [...Map.groupBy(runs, subject)].map(([what, attempts]) => element("tr", null,
       element("th", { scope: "row" }, what),
       element("td", { class: "marks" }, attempts.map(mark))))));
+}
+
+const reportNames = new Map([
+  ["report.html", "Report"], ["promises.html", "Promises"], ["cost.svg", "Cost"], ["summary.txt", "Summary"],
+]);
+
+/**
+ * The campaign's own verdict, which its runs alone do not give.
+ * @param {string} id
+ * @param {{verdict: string, headline: string, advice: string, build: string, files: string[]}} result
+ */
+function conclusion(id, { verdict, headline, advice, build, files }) {
+  return element("div", { class: "conclusion" },
+    element("p", { class: verdict }, element("strong", null, headline)),
+    element("p", null, advice && `${advice}. `, `Tested: ${build}.`),
+    element("p", null,
+      files.map(file => element("a", { href: fileOf(id, file), target: "_blank" }, reportNames.get(file)))));
 }
 
 const subject = run => run.name.replace(/ seed \d+$/, "");
