@@ -39,6 +39,8 @@ inputs:
     default: "true"
   allow-skip:
     description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
+  require-promises:
+    description: The promises that must be kept, separated by commas, or all
   budget:
     description: How long the campaign may take, such as 30m
   cost-budgets:
@@ -139,6 +141,7 @@ runs:
         INPUT_KEK_SERVICE: ${{ inputs.kek-service }}
         KEY_SERVICES: ${{ steps.key-services.outputs.environment-path }}
         INPUT_ALLOW_SKIP: ${{ inputs.allow-skip }}
+        INPUT_REQUIRE_PROMISES: ${{ inputs.require-promises }}
         INPUT_BUDGET: ${{ inputs.budget }}
         INPUT_SHARD: ${{ inputs.shard }}
         INPUT_JOBS: ${{ inputs.jobs }}

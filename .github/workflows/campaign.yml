@@ -80,6 +80,10 @@ on:
         description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
         type: string
         default: ""
+      require-promises:
+        description: The promises that must be kept, separated by commas, or all
+        type: string
+        default: ""
       budget:
         description: How long each shard may take, such as 30m
         type: string
@@ -233,6 +237,7 @@ jobs:
           kek-service: ${{ inputs.kek-service }}
           cost-budgets: ${{ inputs.cost-budgets }}
           allow-skip: ${{ inputs.allow-skip }}
+          require-promises: ${{ inputs.require-promises }}
           budget: ${{ inputs.budget }}
           shard: ${{ matrix.shard }}/${{ inputs.shards }}
           jobs: ${{ inputs.jobs }}
