@@ -39,6 +39,8 @@ internal static class OutageRules
         var same = clues.Find(other =>
                 other.Mechanism.Name == MechanismCatalogue.KeepsFailing && other.Finding.Variant == failures.Finding.Variant)
             ?? outage
+            ?? clues.Find(other => other.Finding.Is(ResourceKinds.WritesStalled, ResourceKinds.ReadsStalled)
+                && other.Time <= failures.Time && failures.Time <= other.Operations.Max(one => (long?)one.Time))
             ?? clues.Find(other => other.IsViolation && other.Finding.Kind is "not-live" or "needs-one-leader");
         if (same is not null)
             failures.SumUp(same);

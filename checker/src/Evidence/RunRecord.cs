@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Histories;
@@ -40,8 +41,17 @@ public sealed record RunRecord
     /// <summary>Whether user data in row keys, which no envelope covers, is a violation.</summary>
     public bool KeysAreInScope { get; init; }
 
-    /// <summary>The completions of the failed attempts that a known issue explains.</summary>
-    internal ImmutableHashSet<long> ExcusedFailures { get; init; } = [];
+    /// <summary>The completions of the failed attempts that a known issue explains, each with its id.</summary>
+    internal ImmutableDictionary<long, string> ExcusedFailures { get; init; } = [];
+
+    /// <summary>The errors that the user's list declares lawful.</summary>
+    internal ImmutableArray<(ErrorMeaning Meaning, Regex Pattern)> LawfulErrors { get; init; } = [];
+
+    /// <summary>The load of the machine; empty if it was not measured.</summary>
+    internal ImmutableArray<MachineLoad> Load { get; init; } = [];
+
+    /// <summary>Tells what an invocation sends; null if the workload is not known.</summary>
+    internal Func<Operation, ClientRequest>? RequestOf { get; init; }
 
     /// <summary>Whether the disk checkers list far more than a sample of their findings, so that each can be excused.</summary>
     internal bool ListsAllFindings { get; init; }

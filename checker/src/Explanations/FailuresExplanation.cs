@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
@@ -30,8 +31,16 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
     /// </summary>
     public IssueTrigger? ShownBy { get; init; }
 
-    /// <summary>Whether a request must have lost a race: it overlaps an acknowledged write of its workload.</summary>
+    /// <summary>
+    /// Whether a request must have lost a race: it overlaps a write of its workload that may have won.
+    /// </summary>
     public bool OverlapsWrite { get; init; }
+
+    /// <summary>Whether a fault or an election must have been able to reach the request.</summary>
+    [JsonInclude]
+    internal bool Disturbed { get; init; }
+
+    internal override bool ExplainsFailures => true;
 
     internal override IEnumerable<IssueTrigger> Triggers =>
         IssueTrigger.Flatten(When).Concat(IssueTrigger.Flatten(ShownBy));
@@ -51,7 +60,7 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
         var attempts = context.Evidence.Attempts.FindAll(attempt => attempt.Sends(Commands)
             && (!StopsWrites || attempt.Request.Writes)
             && leadership.MayHave(Through, attempt.Node, attempt.Invocation.Time));
-        if (When is null)
+        if (When is null && !Disturbed)
             context.Witness(attempts.Count);
         var signs = (windows.Count == 0 ? null : ShownBy?.FindWindows(context.Evidence)) ?? [];
         var (excused, outageBegan, committed) = (0, (long?)null, long.MinValue);
@@ -65,6 +74,8 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
             if (attempt.HasCommitted && StopsWrites)
                 committed = Math.Max(committed, attempt.Invocation.Time);
             if (!attempt.HasFailed || (OverlapsWrite && !HasLostRace(attempt, context.Evidence.Attempts)))
+                continue;
+            if (Disturbed && !context.Evidence.Requests.Disturbances.Exists(cause => cause.Reaches(attempt)))
                 continue;
             var hasError = Parameters.Matches(Error, attempt.Completion.Error);
             if (!hasError && DecryptionFailures.IsOne(attempt.Completion.Error))
@@ -86,7 +97,8 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
     /// <summary>The first letter of a key names its workload.</summary>
     private static bool HasLostRace(Attempt loser, List<Attempt> attempts) => attempts.Exists(winner =>
         winner.Completion.Time >= loser.Invocation.Time && winner.Invocation.Time <= loser.Completion.Time
-        && winner.IsOk && winner.Request.Writes && winner.Key?.FirstOrDefault() == loser.Key?.FirstOrDefault());
+        && (winner.IsOk || winner.Completion.Error?.StartsWith(OwnWords.NoAnswer, StringComparison.Ordinal) == true)
+        && winner.Request.Writes && winner.Key?.FirstOrDefault() == loser.Key?.FirstOrDefault());
 
     private static bool Names(OperationValue value, string key) =>
         value.Text == key || value.Items?.Any(item => Names(item, key)) == true;

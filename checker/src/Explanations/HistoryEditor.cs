@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -13,10 +14,13 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
     private readonly Dictionary<long, Operation> _replaced = [];
     private readonly Dictionary<long, (long Completion, long Time)> _moved = [];
     private readonly List<(Operation Invocation, Operation Completion)> _added = [];
-    private readonly HashSet<long> _failures = [];
+    private readonly Dictionary<long, string> _failures = [];
     private readonly HashSet<long> _removed = [];
     private readonly HashSet<string> _unacknowledged = new(StringComparer.Ordinal);
     private readonly List<(string Canary, long Invocation)> _repeats = [];
+
+    /// <summary>The id of the known issue that is making corrections.</summary>
+    public string Issue { get; set; } = "";
 
     /// <summary>Grows with every correction.</summary>
     public int Version { get; private set; }
@@ -85,13 +89,18 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
     {
         Weakened.Add(attempt.Completion.Index);
         Version++;
-        return _failures.Add(attempt.Completion.Index);
+        return _failures.TryAdd(attempt.Completion.Index, Issue);
     }
 
     /// <summary>Returns the run with every correction.</summary>
     public RunRecord ApplyTo(RunRecord run) => Version == 0
         ? run
-        : run with { History = Build(), Canaries = [.. Correct(run.Canaries)], ExcusedFailures = [.. _failures] };
+        : run with
+        {
+            History = Build(),
+            Canaries = [.. Correct(run.Canaries)],
+            ExcusedFailures = _failures.ToImmutableDictionary(),
+        };
 
     private IEnumerable<Canary> Correct(IEnumerable<Canary> canaries)
     {

@@ -13,6 +13,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 [JsonDerivedType(typeof(MissingKeysExplanation), "missing-keys")]
 [JsonDerivedType(typeof(StaleReadsExplanation), "stale-reads")]
 [JsonDerivedType(typeof(FailuresExplanation), "failures")]
+[JsonDerivedType(typeof(LawfulErrorExplanation), "lawful-error")]
 [JsonDerivedType(typeof(LostUpdatesExplanation), "lost-updates")]
 [JsonDerivedType(typeof(DroppedWritesExplanation), "dropped-writes")]
 [JsonDerivedType(typeof(RepeatedWritesExplanation), "repeated-writes")]
@@ -26,6 +27,9 @@ public abstract record IssueExplanation
     internal virtual IEnumerable<IssueTrigger> Triggers => [];
 
     internal abstract ExplanationStage Stage { get; }
+
+    /// <summary>Whether it gives failed requests a reason, which they need even if they are no violation.</summary>
+    internal virtual bool ExplainsFailures => false;
 
     /// <summary>
     /// Rejects parameters with which it would explain everything or, through a misspelt name, nothing.

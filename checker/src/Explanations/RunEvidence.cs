@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs.Requests;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -26,8 +27,10 @@ internal sealed class RunEvidence(
 
     public NodeLogs Logs { get; } = new(run);
 
+    public RequestAccount Requests => field ??= RequestAccount.Of(run, requestOf);
+
     /// <summary>The completed operations as they were recorded.</summary>
-    public List<Attempt> Attempts => field ??= Attempt.Pair(run.History, requestOf);
+    public List<Attempt> Attempts => Requests.Attempts;
 
     /// <summary>The violations of the first check.</summary>
     public List<Finding> Violations => field ??= [.. results.SelectMany(result => result.Violations)];

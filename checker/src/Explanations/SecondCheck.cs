@@ -42,6 +42,13 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
                 Explain(context, stage, results);
         }
 
+        // Failures that were no violation only get their reason.
+        verdict = verdict with
+        {
+            Results =
+                [.. verdict.Results.Zip(results, (first, last) => first.Verdict == Verdict.Invalid ? first : last)],
+            Requests = [.. results.SelectMany(result => result.Requests)],
+        };
         for (var place = 0; place < results.Length; place++)
             results[place] = QuarantinedChecks.Apply(contexts, Excuse(evidence, contexts, place, results[place]));
         var showed = contexts.FindAll(context => context.Explained.Count > 0);
@@ -81,6 +88,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         result.Violations.Any(finding => !finding.Operations.IsEmpty && (finding.Capture is null
             || MechanismCatalogue.Of(finding.Kind).Scope == MechanismScope.Key));
 
+    private static bool HasOpenFailures(CheckResult result) => result.Requests.Any(row => row.IsOpen);
+
     private static (string, string?, string?, string?) Identify(Finding finding) =>
         (finding.Kind, finding.Key, finding.Variant, finding.Capture is null ? null : finding.Node);
 
@@ -91,9 +100,10 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
             .ToList();
         var isNeeded = explanations.Count > 0 && (context.Issue.IsProvoked || Array.Exists(results, result =>
             DependsOnHistory(result) || explanations.Exists(one => result.Violations.Any(one.MayExcuse))));
-        if (!isNeeded)
+        if (!isNeeded && !(explanations.Exists(one => one.ExplainsFailures) && Array.Exists(results, HasOpenFailures)))
             return;
         var version = context.History.Version;
+        context.History.Issue = context.Issue.Id;
         explanations.ForEach(context.Apply);
         if (context.History.Version == version)
             return;
@@ -101,7 +111,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         for (var place = 0; place < results.Length; place++)
         {
             var before = results[place];
-            if (!DependsOnHistory(before))
+            if (!DependsOnHistory(before) && !HasOpenFailures(before))
                 continue;
             var after = check(place, corrected);
             if (after.Verdict == Verdict.Unknown && after.Findings.FirstOrDefault(IsNewDoubt) is { } doubt)

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Resources;
@@ -20,4 +21,8 @@ public sealed record ResourceSample(long Time)
 
     /// <summary>For how long, since it booted, any task of the machine has waited for a disk.</summary>
     public double? IoPressureSeconds { get; init; }
+
+    /// <summary>How many processors the suite and its nodes may use.</summary>
+    [JsonInclude]
+    internal int? Processors { get; init; }
 }

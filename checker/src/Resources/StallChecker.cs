@@ -4,14 +4,14 @@ using System.Globalization;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
-using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Runs.Requests;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Resources;
 
 /// <summary>
-/// Measures the longest gap in writes at each rollout step of a healthy cluster, and asks whether it is far longer
-/// than those of quiet time and than the machine's load can explain.
+/// Measures the longest gap in writes at each rollout step of a healthy cluster, and asks whether reads or writes
+/// ever stood still for longer than the machine's load can explain.
 /// </summary>
 /// <param name="requestOf">Describes the request of an invocation.</param>
 /// <param name="samples">The run's samples, for the load of the machine.</param>
@@ -33,6 +33,12 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
     private const long MinStall = 1_000 * Millisecond;
     private const int QuietFactor = 4;
 
+    /// <summary>A gap of this length with so many requests is a stall at any time, however usual it is.</summary>
+    private const long MinFreeze = 2_000 * Millisecond, FreezeTries = 3;
+
+    /// <summary>So many other requests show that the nodes had the CPU, if nine in ten of them were prompt.</summary>
+    private const long Witnesses = 5, Prompt = 250 * Millisecond;
+
     /// <summary>Followers apply a step after its reply, and polling sees an election late.</summary>
     private const long Margin = 250 * Millisecond;
 
@@ -43,56 +49,65 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
-        var attempts = Attempt.Pair(run.History, requestOf);
-        var healthy = new HealthyTime(run, attempts);
+        run = run.Load.IsEmpty ? run with { Load = MachineLoads.Measure(samples) } : run;
+        var account = RequestAccount.Of(run, requestOf);
+        var (writes, looked) = Check(run, account, writes: true);
+        ImmutableArray<Finding> findings = [.. writes, .. Check(run, account, writes: false).Stalls];
+        return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
+    }
+
+    private (List<Finding> Stalls, ImmutableSortedDictionary<string, long> Looked) Check(
+        RunRecord run, RequestAccount account, bool writes)
+    {
         var steps = Period.Steps(run.Timeline).Where(step => step.End is not null).ToList();
-        var gaps = FindUndisturbed(run, attempts, healthy).ToLookup(gap => steps.Exists(step => IsAt(gap, step)));
-        var quiet = gaps[false].Max(gap => (long?)gap.Length);
+        var gaps = FindUndisturbed(run, account, writes).ToList();
+        var quiet = gaps.Where(gap => !steps.Exists(step => IsAt(gap, step))).Max(gap => (long?)gap.Length);
         var looked = ImmutableSortedDictionary<string, long>.Empty;
         if (quiet is not null)
             looked = looked.Add(Quiet + GapSuffix, quiet.Value / Millisecond);
         var findings = new List<Finding>();
         var unproven = new HashSet<string>(StringComparer.Ordinal) { Quiet + GapSuffix };
-        foreach (var gap in gaps[true])
+        foreach (var gap in gaps)
         {
-            var near = steps.FindAll(step => IsAt(gap, step) && IsHealthy(healthy, step.Begin, gap.End));
+            var near = steps.FindAll(step => IsAt(gap, step));
+            if (near.Exists(step => account.Disturbances.Exists(cause => cause.Overlaps(step.Begin, gap.Begin))))
+                continue;
             foreach (var name in near.Select(step => step.Name + GapSuffix))
                 looked = looked.SetItem(name, Math.Max(looked.GetValueOrDefault(name), gap.Length / Millisecond));
-            if (!OnlyMeasures && quiet is { } usual && IsStall(gap, usual) && FindStep(gap, near) is { } stalled)
-                findings.Add(Describe(gap, stalled, usual));
-            else if (gap.Length > MinStall)
+            if (gap.Length <= MinStall)
+                continue;
+            var stalled = FindStep(gap, near);
+            if (!OnlyMeasures && IsStall(run, account, gap, writes && stalled is not null ? quiet : null))
+                findings.Add(Describe(gap, stalled));
+            else
                 unproven.UnionWith(near.Select(step => step.Name + GapSuffix));
         }
 
         var checkedSteps = OnlyMeasures || quiet is null ? 0 : looked.Keys.Count(name => !unproven.Contains(name));
-        looked = looked.Add(Steps, checkedSteps);
-        return new CheckResult(Name, findings.Count == 0 ? Verdict.Valid : Verdict.Invalid, [.. findings], looked);
+        return (findings, looked.Add(Steps, checkedSteps));
     }
 
     /// <summary>The gaps under one leader. If a fault begins in a gap, the part before it counts.</summary>
-    private static IEnumerable<WriteGap> FindUndisturbed(RunRecord run, List<Attempt> attempts, HealthyTime healthy)
+    private static IEnumerable<ServiceGap> FindUndisturbed(RunRecord run, RequestAccount account, bool writes)
     {
         var faults = Period.Faults(run.Timeline).Select(fault => fault.Begin).Append(long.MaxValue).Order().ToList();
-        var changes = run.Timeline.Where(Leadership.IsChange).Select(change => change.Time).ToList();
-        var uploads = attempts.FindAll(attempt => attempt.Request is { Writes: true, IsLarge: true });
+        var uploads = account.Attempts.FindAll(attempt => attempt.Request.IsLarge);
+        var refused = account.Entries.Where(entry => entry is { Reason: Reason.Lawful, Attempt.HasFailed: true })
+            .Select(entry => entry.Attempt.Completion.Index).Concat(run.ExcusedFailures.Keys).ToHashSet();
         return
-            from whole in WriteGap.Find(attempts)
+            from whole in ServiceGap.Find(account.Attempts, writes)
             let fault = faults.Find(begin => begin > whole.Begin)
-            let gap = whole with { End = Math.Min(whole.End, fault) }
-            where IsHealthy(healthy, gap.Begin, gap.End)
-            where !changes.Exists(time => time > gap.Begin && time < Math.Min(gap.End + Margin, fault))
+            let gap = fault < whole.End ? whole with { End = fault - 1 } : whole
+            where !account.Disturbances.Exists(cause => cause.Overlaps(gap.Begin, gap.End, Disturbance.Grace))
             where !uploads.Exists(upload => gap.Overlap(upload.Invocation.Time, upload.Completion.Time + Margin) > 0)
-            where !gap.Tries.Any(attempt => run.ExcusedFailures.Contains(attempt.Completion.Index))
+            where !gap.Tries.Any(attempt => refused.Contains(attempt.Completion.Index))
             select gap;
     }
 
-    private static bool IsHealthy(HealthyTime healthy, long begin, long end) =>
-        healthy.Between(begin, end) >= end - begin;
-
-    private static bool IsAt(WriteGap gap, Period step) => gap.Overlap(step.Begin, step.End!.Value + Margin) > 0;
+    private static bool IsAt(ServiceGap gap, Period step) => gap.Overlap(step.Begin, step.End!.Value + Margin) > 0;
 
     /// <summary>Of steps in quick succession, the one that lasted, or else the last before the gap.</summary>
-    private static Period? FindStep(WriteGap gap, List<Period> near)
+    private static Period? FindStep(ServiceGap gap, List<Period> near)
     {
         var inTime = near.FindAll(step => step.Begin < gap.Begin + Margin);
         var lasting = inTime.Find(step => gap.Overlap(step.Begin, step.End!.Value) * 2 > gap.Length);
@@ -105,34 +120,37 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
     }
 
     /// <summary>Busy processors double the limit at most, and time spent waiting for a disk does not count.</summary>
-    private bool IsStall(WriteGap gap, long quiet)
+    /// <param name="quiet">For a gap at a step, the longest of quiet time.</param>
+    private static bool IsStall(RunRecord run, RequestAccount account, ServiceGap gap, long? quiet)
     {
-        if (gap.Length <= MinStall)
-            return false;
-        var busy = FindPressure(gap, sample => sample.CpuPressureSeconds) / gap.Length ?? 1;
-        var own = gap.Length - (FindPressure(gap, sample => sample.IoPressureSeconds) ?? 0);
-        return own > Math.Max(MinStall * (1 + busy), QuietFactor * quiet);
+        var load = Starvation.Measure(run, gap.Begin, gap.End);
+        var own = gap.Length - run.Load.Sum(part =>
+            Math.Clamp(gap.Overlap(part.Begin, part.End), 0, part.Disk * (part.End - part.Begin)));
+        if (own > MinStall * (1 + (load?.Cpu ?? 1)) && own > QuietFactor * quiet)
+            return true;
+        return own > MinFreeze && gap.Tries.Length >= FreezeTries
+            && ((load is not null && Starvation.Find(run, gap.Begin, gap.End) is null) || ServedOthers(account, gap));
     }
 
-    /// <summary>The most that the machine can have waited within a gap; null if the kernel does not tell.</summary>
-    private double? FindPressure(WriteGap gap, Func<ResourceSample, double?> total)
+    private static bool ServedOthers(RequestAccount account, ServiceGap gap)
     {
-        var known = samples.Where(sample => total(sample) is not null).ToList();
-        var waits = known.Zip(known.Skip(1), (before, after) =>
-            Math.Min((total(after) - total(before))!.Value * 1e9, gap.Overlap(before.Time, after.Time)));
-        return known.Count < 2 ? null : waits.Where(wait => wait > 0).Sum();
+        var others = account.Traffic.Between(gap.Begin, gap.End)
+            .Where(other => other.Request.Writes != gap.Writes)
+            .ToList();
+        var prompt = others.Count(other => !other.HasFailed && other.Completion.Time - other.Invocation.Time < Prompt);
+        return prompt >= Witnesses && prompt * 10 >= others.Count * 9;
     }
 
-    private static Finding Describe(WriteGap gap, Period step, long quiet)
+    private static Finding Describe(ServiceGap gap, Period? step)
     {
         var message = string.Create(
             CultureInfo.InvariantCulture,
-            $"No write was acknowledged for {gap.Length / 1e9:0.0} s at {step.Name}, without a fault or an election. "
-            + $"The longest gap in quiet time was {quiet / Millisecond} ms.");
-        return new Finding(ResourceKinds.WritesStalled, message)
+            $"No {(gap.Writes ? "write was acknowledged" : "read was answered")} for {gap.Length / 1e9:0.0} s"
+            + $"{(step is null ? "" : $" at {step.Name}")}, without a fault or an election.");
+        return new Finding(gap.Writes ? ResourceKinds.WritesStalled : ResourceKinds.ReadsStalled, message)
         {
-            Time = Math.Max(gap.Begin, step.Begin),
-            Variant = step.Name,
+            Time = Math.Max(gap.Begin, step?.Begin ?? 0),
+            Variant = step?.Name,
             Operations = [gap.Tries[0].Invocation.Index, gap.Tries[^1].Completion.Index],
         };
     }

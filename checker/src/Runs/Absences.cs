@@ -82,7 +82,7 @@ internal static class Absences
         && (entry.Data is SnapshotInstalled or RaftObserved { Change: RaftChange.SnapshotInstalled }
             || (entry.Data is ReplicaObserved replica && replica.Applied >= replica.Committed));
 
-    private static long RedialDeadline(long left, long returned) =>
+    public static long RedialDeadline(long left, long returned) =>
         returned + Math.Clamp((long)((returned - left) * RedialShare), 0, LongestRedial);
 
     private static IEnumerable<(long Begin, long End)> FindDowntimes(RunRecord run, string node, List<Attempt> answers)

@@ -58,7 +58,7 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
         var excused = table
             .Where(call => call.InvokeTime >= healed && call.InvokeTime <= deadline && Service.IsWrite(call))
             .GroupBy(call => viaLeader ? null : call.Node, StringComparer.Ordinal)
-            .Where(tries => run.ExcusedFailures.Contains(tries.Last().CompleteIndex))
+            .Where(tries => run.ExcusedFailures.ContainsKey(tries.Last().CompleteIndex))
             .Select(tries => tries.Key)
             .ToList();
         var reconnections = services.Exists(service => service.FirstAcknowledged > deadline)

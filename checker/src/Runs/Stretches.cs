@@ -21,13 +21,13 @@ internal sealed class Stretches
 
     public long Total => Between(0, long.MaxValue);
 
-    /// <summary>Whether an attempt lies within one stretch, and begins at least so many nanoseconds into it.</summary>
-    public bool Contains(Attempt attempt, long after = 0)
+    /// <summary>Whether an attempt lies within one stretch.</summary>
+    public bool Contains(Attempt attempt)
     {
         foreach (var (begin, end) in _stretches)
         {
             if (attempt.Completion.Time <= end)
-                return attempt.Invocation.Time >= begin + after;
+                return attempt.Invocation.Time >= begin;
         }
 
         return false;

@@ -19,6 +19,9 @@ public sealed record CheckResult(
     /// <summary>What this checker knows to be untested.</summary>
     public ImmutableArray<Untested> NotTested { get; init; } = [];
 
+    /// <summary>Why requests failed or were slow, if this checker accounts for them.</summary>
+    internal ImmutableArray<RequestCount> Requests { get; init; } = [];
+
     /// <summary>Whether the checker found more violations than it lists.</summary>
     internal bool IsSample { get => field || Findings.Any(finding => finding is { IsRemainder: true, IsDoubt: false }); init; }
 

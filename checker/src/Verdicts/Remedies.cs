@@ -29,6 +29,9 @@ internal static class Remedies
     public const string ReadClientErrors =
         "Read the clients' errors under Operations in the report. If faults caused them, use fewer --faults.";
 
+    public const string ReadRequests =
+        "Read \"Failed and slow requests\" in summary.txt, and replay the run to see whether they recur.";
+
     public const string TryAgain = "This depends on timing. Replay the run, or try another seed.";
 
     public const string SupplyData =

@@ -28,7 +28,10 @@ internal static class ResourceKinds
     public static readonly FindingKind ThreadLeak = new("thread-leak", "a node leaks threads", Released);
 
     public static readonly FindingKind WritesStalled = new(
-        "writes-stalled", "a rollout step stalls writes", "a step holds back writes for about one commit");
+        "writes-stalled", "writes stall", "a rollout step or a snapshot holds back writes for about one commit");
+
+    public static readonly FindingKind ReadsStalled = new(
+        "reads-stalled", "reads stall", "reads are answered during rollout steps and snapshots");
 
     public static readonly FindingKind TooFewCheckpoints = new("too-few-checkpoints") { Lack = Lack.DidNotHappen };
 }

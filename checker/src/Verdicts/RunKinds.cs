@@ -28,6 +28,14 @@ internal static class RunKinds
     public static readonly FindingKind Unavailable = new("unavailable", RankedMechanisms.Unavailable);
     public static readonly FindingKind NotLive = new("not-live", RankedMechanisms.NotServing);
 
+    public static readonly FindingKind UnexplainedRequests = new("unexplained-requests")
+    {
+        Lack = Lack.DidNotHappen,
+        Advice = Remedies.ReadRequests,
+    };
+
+    public static readonly FindingKind Starved = new("starved") { Advice = Remedies.LowerLoad };
+
     public static readonly FindingKind NeedsOneLeader = new(
         "needs-one-leader",
         "clients are served only while one node leads every Raft group",

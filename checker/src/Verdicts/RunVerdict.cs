@@ -39,6 +39,9 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     /// <summary>The most severe answer; <see cref="Verdict.Unknown"/> when nobody was asked.</summary>
     public Verdict Verdict => Results.IsDefaultOrEmpty ? Verdict.Unknown : Results.Max(result => result.Verdict);
 
+    /// <summary>Why requests failed or were slow. Empty in old verdicts.</summary>
+    internal ImmutableArray<RequestCount> Requests { get; init; } = [];
+
     /// <summary>Asks every checker. One that breaks down answers <see cref="Verdict.Unknown"/>, so that the others are still heard.</summary>
     /// <exception cref="OperationCanceledException">The judgement was cancelled.</exception>
     public static RunVerdict Judge(RunRecord run, IEnumerable<IChecker> checkers, CancellationToken cancellationToken)

@@ -35,6 +35,7 @@ public static class VerdictFile
         UntestedJson.Write(json, verdict.NotTested);
         JsonFields.WriteRecordsIfAny(json, "workarounds", verdict.Workarounds);
         JsonFields.WriteRecordsIfAny(json, "recoveries", verdict.Recoveries);
+        JsonFields.WriteRecordsIfAny(json, "requests", verdict.Requests);
         SituationJson.Write(json, verdict.Situations);
         json.WriteEndObject();
     }

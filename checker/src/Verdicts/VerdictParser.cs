@@ -15,6 +15,7 @@ internal static class VerdictParser
         Remaining = root.TryGetProperty("remaining"u8, out var left) ? [.. left.EnumerateArray().Select(ParseResult)] : [],
         Issues = JsonFields.Records<IssueOutcome>(root, "issues"),
         Recoveries = JsonFields.Records<RecoveryTime>(root, "recoveries"),
+        Requests = JsonFields.Records<RequestCount>(root, "requests"),
         Situations = SituationJson.Parse(root),
     };
 

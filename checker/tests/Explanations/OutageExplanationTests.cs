@@ -84,7 +84,7 @@ public sealed class OutageExplanationTests
     }
 
     [TestCase("barrier is shut", "known")]
-    [TestCase("disk is sad", "new")]
+    [TestCase("disk is sad", "known new")]
     public void An_excuse_of_an_earlier_leader_does_not_decide_liveness(string error, string labels)
     {
         var clients = new ClientsSetUp(ImmutableSortedDictionary<string, SetupResult>.Empty);

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
@@ -53,9 +54,9 @@ public sealed class StallCheckerTests
     public void A_known_issue_that_explains_its_writes_explains_the_stall()
     {
         var run = RunOf(time => time == Step ? 3_000 : 50);
-        var proof = Check(run).Findings.Single().Operations;
+        var proof = Check(run).Findings.Single().Operations.ToImmutableDictionary(index => index, _ => "K-1");
 
-        Assert.That(Check(run with { ExcusedFailures = [.. proof] }).Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(Check(run with { ExcusedFailures = proof }).Verdict, Is.EqualTo(Verdict.Valid));
     }
 
     [TestCase("fault", 9_000, ExpectedResult = Verdict.Valid)]

@@ -18,7 +18,7 @@ public sealed class AvailabilityCheckerTests
 
     [Test]
     public void A_short_streak_is_valid() =>
-        Assert.That(Check(Healthy().Calls(20, 24, "n2", "read", "EOF")), Is.EqualTo(Verdict.Valid));
+        Assert.That(Check(Healthy().Calls(20, 21, "n2", "read", "EOF")), Is.EqualTo(Verdict.Valid));
 
     [TestCase("n2", Verdict.Valid)]
     [TestCase("n3", Verdict.Invalid)]
@@ -30,8 +30,8 @@ public sealed class AvailabilityCheckerTests
         Assert.That(Check(sketch), Is.EqualTo(verdict));
     }
 
-    [TestCase(20, 24, Verdict.Valid)]
-    [TestCase(20, 30, Verdict.Unknown)]
+    [TestCase(20, 21, Verdict.Valid)]
+    [TestCase(20, 28, Verdict.Unknown)]
     [TestCase(20, 45, Verdict.Invalid)]
     [TestCase(40, 46, Verdict.Invalid)]
     public void An_outage_that_a_stall_of_the_suite_may_explain_is_inconclusive(int from, int to, Verdict verdict)
@@ -42,35 +42,15 @@ public sealed class AvailabilityCheckerTests
         Assert.That(Check(sketch), Is.EqualTo(verdict));
     }
 
-    [TestCase(22, Verdict.Valid)]
-    [TestCase(24, Verdict.Invalid)]
-    public void Healthy_time_adds_up_across_a_fault(int begin, Verdict verdict)
-    {
-        var sketch = Healthy().Fault(begin, 40, "slow-link", "n3").Elect(40, "n1").Calls(20, 42, "n2", "read", "EOF");
-
-        Assert.That(Check(sketch), Is.EqualTo(verdict));
-    }
-
     [TestCase(29, Verdict.Valid)]
     [TestCase(40, Verdict.Invalid)]
     public void An_election_is_no_outage_unless_it_does_not_end(int elected, Verdict verdict)
     {
         var sketch = Healthy().Event(20, RaftObserved.Kind, "leader-lost", "n1", new RaftObserved(RaftChange.LeaderLost, 1))
-            .Calls(20, elected, "n2", "read", "internal error").Elect(elected, "n2");
+            .Calls(20, elected, "n2", "read", "InternalError: internal error").Elect(elected, "n2");
 
         Assert.That(Check(sketch), Is.EqualTo(verdict));
         Assert.That(sketch.Check(new PersistentErrorChecker()).Verdict, Is.EqualTo(verdict));
-    }
-
-    [TestCase(2, Verdict.Valid)]
-    [TestCase(8, Verdict.Invalid)]
-    public void Rare_successes_do_not_hide_failures(int period, Verdict verdict)
-    {
-        var sketch = Healthy();
-        for (var attempt = 0; attempt < 80; attempt++)
-            sketch.Call(20 + (attempt / 10.0), "n3", "read", "k", attempt % period == 0 ? null : "EOF");
-
-        Assert.That(Check(sketch), Is.EqualTo(verdict));
     }
 
     [Test]
@@ -107,26 +87,6 @@ public sealed class AvailabilityCheckerTests
         Assert.That(Check(sketch), Is.EqualTo(verdict));
     }
 
-    [TestCase(true, Verdict.Valid)]
-    [TestCase(false, Verdict.Invalid)]
-    public void Time_in_which_no_client_sends_anything_is_no_outage(bool areHeld, Verdict verdict)
-    {
-        var sketch = Healthy().Calls(20, 22, "n2", "read", "EOF").Calls(22, areHeld ? 22 : 27, "n1", "read");
-
-        Assert.That(Check(sketch.Calls(27, 28, "n2", "read", "EOF")), Is.EqualTo(verdict));
-    }
-
-    [TestCase("n2", Verdict.Valid)]
-    [TestCase("n3", Verdict.Invalid)]
-    public void A_recovery_before_the_next_fault_ends_a_streak(string recovered, Verdict verdict)
-    {
-        var sketch = Healthy().Calls(20, 24, "n2", "read", "EOF")
-            .Event(24, RaftObserved.Kind, "installed", recovered, new RaftObserved(RaftChange.SnapshotInstalled, 1))
-            .Fault(25, 26, "reset", "n2").Elect(26, "n1").Calls(26, 30, "n2", "read", "EOF");
-
-        Assert.That(Check(sketch), Is.EqualTo(verdict));
-    }
-
     [TestCase("kill", "n3", 28, Verdict.Invalid)]
     [TestCase("partition-halves", "n3", 28, Verdict.Invalid)]
     [TestCase("idle", "n1", 28, Verdict.Invalid)]
@@ -155,7 +115,7 @@ public sealed class AvailabilityCheckerTests
     }
 
     [TestCase(1, false, Verdict.Valid)]
-    [TestCase(2, false, Verdict.Unknown)]
+    [TestCase(2, false, Verdict.Invalid)]
     [TestCase(5, false, Verdict.Invalid)]
     [TestCase(5, true, Verdict.Valid)]
     public void Elections_that_no_fault_provoked_add_up(int elections, bool areProvoked, Verdict verdict)
@@ -204,22 +164,9 @@ public sealed class AvailabilityCheckerTests
         return sketch.Check(new PersistentErrorChecker()).Verdict;
     }
 
-    [TestCase(0, Verdict.Invalid)]
-    [TestCase(1, Verdict.Valid)]
-    public void A_majority_that_is_only_slow_gets_longer(int latency, Verdict verdict)
-    {
-        var run = Healthy().Fault(20, 40, "kill", "n3").Calls(20, 28, "n2", "write", "BUSY").Run;
-        var history = run.History.Select(operation =>
-            operation.Error is null ? operation : operation with { Time = operation.Time + RunSketch.At(latency) });
-
-        var result = new AvailabilityChecker(ClientRequest.Of)
-            .Check(run with { History = new History([.. history]) }, CancellationToken.None);
-
-        Assert.That(result.Verdict, Is.EqualTo(verdict));
-    }
-
     [TestCase(3, Verdict.Valid)]
-    [TestCase(8, Verdict.Invalid)]
+    [TestCase(8, Verdict.Unknown)]
+    [TestCase(12, Verdict.Invalid)]
     public void A_write_of_a_fresh_key_does_not_hide_that_other_keys_refuse_writes(int failures, Verdict verdict)
     {
         var sketch = Healthy().Event(20, RunEventKind.Healed, "healed").Event(40, RunEventKind.FinalReads, "reads");

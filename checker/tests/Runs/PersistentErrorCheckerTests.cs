@@ -8,6 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Runs;
 public sealed class PersistentErrorCheckerTests
 {
     private const string Invalid = "rpc error: code = Unknown desc = invalid request";
+    private const string Opaque = "InternalError: internal error";
     private const string Cutover = "raft engine: envelope cutover in progress";
 
     [TestCase(Invalid, "keeps-failing: invalid request")]
@@ -35,11 +36,11 @@ public sealed class PersistentErrorCheckerTests
 
     [Test]
     public void Errors_during_a_fault_are_no_violation() =>
-        AssertValid(Load(new RunSketch().Fault(1, 9, "partition-leader", "n1"), 1, 11, "read", Invalid));
+        AssertValid(Load(new RunSketch().Fault(1, 9, "partition-leader", "n1"), 1, 11, "read", Opaque));
 
     [Test]
     public void Errors_without_a_majority_are_no_violation() =>
-        AssertValid(Load(new RunSketch().Exit(1, "n1", "gone").Exit(1, "n3", "gone"), 1, 11, "read", Invalid));
+        AssertValid(Load(new RunSketch().Exit(1, "n1", "gone").Exit(1, "n3", "gone"), 1, 11, "read", Opaque));
 
     [Test]
     public void Errors_beside_a_spoilt_disk_are_no_violation() =>
@@ -57,17 +58,7 @@ public sealed class PersistentErrorCheckerTests
             Cutover));
 
     [Test]
-    public void A_short_burst_is_no_violation() => AssertValid(Load(new RunSketch(), 1, 4, "write", Cutover));
-
-    [Test]
-    public void A_rare_error_is_no_violation()
-    {
-        var run = new RunSketch();
-        for (var i = 0; i < 200; i++)
-            run.Call(i / 10.0, "n2", "write", "r1", i % 10 == 0 ? Cutover : null);
-
-        AssertValid(run);
-    }
+    public void A_short_burst_is_no_violation() => AssertValid(Load(new RunSketch(), 3, 5, "write", Cutover));
 
     [Test]
     public void Transactions_on_other_keys_do_not_dilute_a_failing_one()

@@ -172,5 +172,12 @@ public static class RunJudge
         NextKek = run.NextKek,
         ServiceKeys = run.ServiceKeys,
         KeysAreInScope = run.Plan.Settings.KeysInScope,
+        RequestOf = DescribeRequests(workload),
+        Load = MachineLoads.Measure(ResourceFile.Read(run.Folder.Root)),
+        LawfulErrors =
+        [
+            .. KnownCauses.Expected(run.KnownIssues, run.Timeline).SelectMany(issue => issue.Explanations)
+                .OfType<LawfulErrorExplanation>().Select(lawful => lawful.Row),
+        ],
     };
 }

@@ -54,8 +54,12 @@ internal sealed class ResourceSampler(ICluster cluster, RunClock clock, string? 
     {
         while (true)
         {
-            var (cpu, io) = (ReadPressure("cpu"), ReadPressure("io"));
-            Append(new ResourceSample(clock.Nanoseconds) { CpuPressureSeconds = cpu, IoPressureSeconds = io });
+            Append(new ResourceSample(clock.Nanoseconds)
+            {
+                CpuPressureSeconds = ReadPressure("cpu"),
+                IoPressureSeconds = ReadPressure("io"),
+                Processors = Environment.ProcessorCount,
+            });
             await Task.Delay(Interval, clock.Time, stop);
         }
     }

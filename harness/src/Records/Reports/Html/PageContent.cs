@@ -33,6 +33,9 @@ internal sealed record PageContent
     /// <summary>See <see cref="ReadableSection.Rows"/>.</summary>
     public IEnumerable<IEnumerable<string>> Readable { get; init; } = [];
 
+    /// <summary>See <see cref="RequestSection.Rows"/>.</summary>
+    public IEnumerable<IEnumerable<string>> Requests { get; init; } = [];
+
     public required ImmutableArray<string> Nodes { get; init; }
 
     /// <summary>The number of operations in the block <c>calls</c>.</summary>
@@ -82,6 +85,7 @@ internal sealed record PageContent
             About = RunSection.Lines(run),
             Replay = ReplaySection.Lines(run),
             Readable = ReadableSection.Rows(verdict).Select(row => row.AsEnumerable()),
+            Requests = RequestSection.Rows(verdict),
             Nodes = NodeIds.All(run.Plan.Settings.Nodes),
             Calls = calls.Count,
             Omitted = calls.Omitted,

@@ -6,12 +6,13 @@ const Keys = { "← →": "earlier, later", "+ −": "zoom in, zoom out", 0: "th
 
 /** What kind of run it was, what was looked at, how to do it again, and the keys of this page. */
 export function runFacts() {
-  const { about, replay, omitted, readable } = app.content;
+  const { about, replay, omitted, readable, requests } = app.content;
   const recoveries = app.content.events.filter(event => event.recovery)
     .map(event => [moment(event.at), `${event.name} ${event.nodes.join(", ")}`, event.recovery]);
   return [
     section("Run", about.map(line => element("p", null, line)), omitted > 0 && element("p", null, `${plural(omitted, "operation")} are left out to keep this page small; history.jsonl has them all.`)),
     ...readable.length > 0 ? [section("Readable on a stolen disk", textTable(readable))] : [],
+    ...requests.length > 0 ? [section("Failed and slow requests", textTable(requests))] : [],
     recoveries.length > 0 && section("Recovery times", textTable([["Began", "Fault", "After healing"], ...recoveries])),
     section("Checkers", checkerTable()),
     section("Replay", replay.map(line => element("p", { class: "code" }, line))),

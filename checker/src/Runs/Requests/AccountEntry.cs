@@ -1,0 +1,20 @@
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Runs.Requests;
+
+/// <summary>A request that failed or was slow, with its one reason.</summary>
+/// <param name="Meaning">What its error means; null if that is not a lawful one. Slowness counts as a timeout.</param>
+/// <param name="Detail">Which fault, step, refusal or known issue, for a person.</param>
+internal sealed record AccountEntry(Attempt Attempt, ErrorMeaning? Meaning, Reason Reason, string Detail)
+{
+    /// <summary>Whether it has no reason, but waited while the nodes themselves kept the processors busy.</summary>
+    public bool WaitedForCpu { get; init; }
+
+    public long Time => Attempt.Completion.Time;
+
+    public string Error => Attempt.Completion.Error ?? "";
+
+    public string Signature => field ??= ErrorSignature.Of(LawfulErrors.Unwrap(Error));
+}

@@ -1,0 +1,56 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Runs.Requests;
+
+/// <summary>
+/// Contention and load let some requests through. Where a command or a key gets no answer at all, such as behind a lock
+/// that is never released, they are not the reason.
+/// </summary>
+internal static class Blockages
+{
+    /// <summary>At how many moments in a row requests must fail; twice as many on a starved machine.</summary>
+    private const int Moments = 5;
+
+    /// <summary>Returns the entries, with those of blocked requests unexplained.</summary>
+    public static List<AccountEntry> Mark(List<AccountEntry> entries, List<Attempt> attempts)
+    {
+        var transient = entries.Where(IsTransient).DistinctBy(IndexOf).ToDictionary(IndexOf);
+        if (transient.Count < Moments)
+            return entries;
+        var blocked = attempts.GroupBy(one => (one.Node, one.Command)).AsEnumerable<IEnumerable<Attempt>>()
+            .Concat(attempts.GroupBy(one => (one.Key, one.Request.Writes)))
+            .SelectMany(route => FindStreaks(route, transient))
+            .Where(streak => Tolerance.CountMoments(streak)
+                >= Moments * (streak.Exists(entry => entry.Reason == Reason.StarvedMachine) ? 2 : 1))
+            .SelectMany(streak => streak.Select(IndexOf))
+            .ToHashSet();
+        return entries.ConvertAll(entry => blocked.Contains(IndexOf(entry))
+            ? entry with { Reason = Reason.Unexplained, Detail = "none got through", WaitedForCpu = false }
+            : entry);
+    }
+
+    private static long IndexOf(AccountEntry entry) => entry.Attempt.Completion.Index;
+
+    private static bool IsTransient(AccountEntry entry) => entry.Attempt.HasFailed && entry
+        is { Reason: Reason.StarvedMachine }
+        or { WaitedForCpu: true }
+        or { Reason: Reason.Lawful, Meaning: ErrorMeaning.Conflict or ErrorMeaning.Busy };
+
+    private static IEnumerable<List<AccountEntry>> FindStreaks(
+        IEnumerable<Attempt> route, Dictionary<long, AccountEntry> transient)
+    {
+        var streak = new List<AccountEntry>();
+        foreach (var attempt in route)
+        {
+            if (transient.TryGetValue(attempt.Completion.Index, out var entry))
+                streak.Add(entry);
+            if (attempt.HasFailed || streak.Count == 0)
+                continue;
+            yield return streak;
+            streak = [];
+        }
+
+        yield return streak;
+    }
+}

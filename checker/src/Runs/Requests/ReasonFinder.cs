@@ -1,0 +1,149 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Histories;
+using Why = (Elastickv.Jepsen.Checker.Runs.Requests.Reason Reason, string Detail);
+
+namespace Elastickv.Jepsen.Checker.Runs.Requests;
+
+/// <summary>Gives a failed or slow request the first reason that its error allows and its situation offers.</summary>
+internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturbance> disturbances)
+{
+    private const long Second = 1_000_000_000;
+
+    /// <summary>For how long a node may go on with a request that its client has given up.</summary>
+    private const long Lingering = 10 * Second;
+
+    /// <summary>elastickv runs two heavy commands for each processor at once.</summary>
+    private const int FewestSlots = 2;
+
+    /// <summary>Clients repeat a request that was shed, so only others of this length can keep it out.</summary>
+    private const long Heavy = Second / 10;
+
+    private readonly Dictionary<string, ErrorMeaning?> _meanings = new(StringComparer.Ordinal);
+    private readonly ImmutableArray<Period> _steps = Period.Steps(run.Timeline);
+    private readonly ImmutableArray<Period> _faults = Period.Faults(run.Timeline);
+    private readonly List<DamagedDisk> _damaged = DamagedDisk.FindAll(run);
+    private readonly List<NodeStop> _stops = [.. NodeStops.Of(run)];
+    private readonly Leadership _leadership = new(run.Timeline);
+
+    public AccountEntry Explain(Attempt attempt)
+    {
+        var meaning = MeaningOf(attempt);
+        var why = KnownIssue(attempt) ?? Allow(attempt, meaning) ?? Damage(attempt)
+            ?? (Reason.Unexplained, meaning is null ? "not a lawful error" : "nothing provoked it");
+        return new AccountEntry(attempt, meaning, why.Reason, why.Detail)
+        {
+            WaitedForCpu = why.Reason == Reason.Unexplained && meaning is not null && HasWaited(attempt)
+                && Starvation.IsCpuScarce(run, attempt.Invocation.Time, attempt.Completion.Time),
+        };
+    }
+
+    private Why? Allow(Attempt one, ErrorMeaning? meaning) => meaning switch
+    {
+        ErrorMeaning.Answer => (Reason.Lawful, "an answer"),
+        ErrorMeaning.Conflict => Rival(one) ?? Disturbed(one),
+        ErrorMeaning.Busy => Disturbed(one) ?? Crowd(one) ?? Step(one) ?? Starved(one),
+        ErrorMeaning.Timeout => Disturbed(one) ?? LongRequest(one) ?? Step(one) ?? Starved(one),
+        ErrorMeaning.NoLeader => Disturbed(one) ?? Follower(one) ?? Starved(one),
+        ErrorMeaning.Disconnected => Disturbed(one) ?? OldConnection(one) ?? Starved(one),
+        ErrorMeaning.NotReady => Step(one) ?? Disturbed(one),
+        ErrorMeaning.Unavailable => Disturbed(one) ?? Step(one) ?? Starved(one),
+        ErrorMeaning.MemberMissing => Disturbed(one, anyNode: true),
+        _ => FailingDisk(one) ?? Stop(one),
+    };
+
+    private ErrorMeaning? MeaningOf(Attempt attempt)
+    {
+        if (!attempt.HasFailed)
+            return ErrorMeaning.Timeout;
+        var error = attempt.Completion.Error!;
+        return _meanings.TryGetValue(error, out var known)
+            ? known
+            : _meanings[error] = LawfulErrors.Classify(error, run);
+    }
+
+    private Why? KnownIssue(Attempt one) =>
+        run.ExcusedFailures.TryGetValue(one.Completion.Index, out var id) ? (Reason.KnownIssue, id) : null;
+
+    private Why? Disturbed(Attempt one, bool anyNode = false)
+    {
+        var near = disturbances.FindAll(cause => cause.Reaches(one, anyNode));
+        var found = near.Find(cause => cause.End >= one.Invocation.Time) ?? near.FirstOrDefault();
+        return found is null ? null : (found.Reason, found.Detail);
+    }
+
+    private Why? Step(Attempt one) => _steps
+        .LastOrDefault(step => step.Begin <= one.Completion.Time && !(step.End < one.Invocation.Time - Second))
+        is { } found && (one.Request.Writes || MeaningOf(one) != ErrorMeaning.Timeout)
+        ? (Reason.RolloutStep, found.Name)
+        : null;
+
+    /// <summary>
+    /// The operating system and the store word these errors, and followers pass on those of a leader.
+    /// </summary>
+    private Why? FailingDisk(Attempt one) => DecryptionFailures.IsOne(one.Completion.Error) ? null : (
+        from fault in _faults
+        where fault.Does(FaultActions.FailsWrites) && fault.Covers(one.Completion.Time, Disturbance.Grace)
+        where fault.Nodes.Any(node => node == one.Node || _leadership.MayLead(node, fault.Begin)
+            || _leadership.FindFirstLead(node, fault.Begin, one.Completion.Time) is not null)
+        select (Why?)(Reason.Fault, fault.Name)).FirstOrDefault();
+
+    /// <summary>A node that halts gives its fatal error to its clients. The stop is checked on its own.</summary>
+    private Why? Stop(Attempt one) => _stops.Exists(stop => stop.Event.Time >= one.Invocation.Time
+        && stop.Error.Signature == ErrorSignature.Of(one.Completion.Error!))
+        ? (Reason.Fault, "the node halted")
+        : null;
+
+    /// <summary>Damage can cause any error.</summary>
+    private Why? Damage(Attempt one) =>
+        _damaged.Exists(disk => disk.MayHaveServed(one)) ? (Reason.Fault, "damaged disk") : null;
+
+    /// <summary>A broken connection is noticed only when it is next used.</summary>
+    private Why? OldConnection(Attempt one) => one.Completion.Error!.EndsWith("while idle", StringComparison.Ordinal)
+        && disturbances.Exists(cause => cause.Begin < one.Invocation.Time && (cause.Node ?? one.Node) == one.Node)
+        ? (Reason.Fault, "connection from before a fault")
+        : null;
+
+    private Why? Follower(Attempt one) =>
+        one.Request.NeedsLeader && _leadership.MayFollow(one.Node, one.Invocation.Time)
+            ? (Reason.Lawful, "only the leader serves it")
+            : null;
+
+    /// <summary>The first letter of a key names its workload, and a transaction may touch any of its keys.</summary>
+    private Why? Rival(Attempt one) => FindOpen(one).Any(other => other.Request.Writes
+        && (other.Key?.FirstOrDefault() ?? one.Key?.FirstOrDefault()) == (one.Key ?? other.Key)?.FirstOrDefault()
+        && (one.Invocation.Key is null || other.Invocation.Key is null || other.Key == one.Key)
+        && MeaningOf(other) != ErrorMeaning.Conflict)
+        ? (Reason.Lawful, "conflict with another write")
+        : null;
+
+    private Why? Crowd(Attempt one) => FindOpen(one)
+        .Where(other => other.Completion.Time - other.Invocation.Time >= Heavy && MeaningOf(other) != ErrorMeaning.Busy)
+        .Skip(FewestSlots - 1).Any()
+        ? (Reason.Lawful, "busy with other requests")
+        : null;
+
+    private Why? LongRequest(Attempt one) =>
+        (one.IsOk && one.Invocation.Function == FunctionName.Drain) || one.Request.IsLarge
+        || (HasWaited(one)
+            && traffic.Beside(one, Second).Any(other => other.Request is { IsLarge: true, Writes: true }))
+            ? (Reason.Lawful, "large request")
+            : null;
+
+    /// <summary>Load delays requests. It does not make them fail at once.</summary>
+    private Why? Starved(Attempt one) => !HasWaited(one) ? null
+        : Starvation.Measure(run, one.Invocation.Time, one.Completion.Time) is null
+            ? (Reason.StarvedMachine, "possibly: the load was not measured")
+        : Starvation.Find(run, one.Invocation.Time, one.Completion.Time) is { } load ? (Reason.StarvedMachine, load)
+        : null;
+
+    private static bool HasWaited(Attempt one) => one.Completion.Time - one.Invocation.Time >= Second / 2;
+
+    /// <summary>The other requests that a node may have been working on.</summary>
+    private IEnumerable<Attempt> FindOpen(Attempt one) => traffic.Beside(one).Concat(
+        traffic.Beside(one, Lingering).Where(other => other.Completion.Time < one.Invocation.Time
+            && other.HasFailed && MeaningOf(other) == ErrorMeaning.Timeout));
+}

@@ -1,0 +1,85 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Runs.Requests;
+
+/// <summary>The reason for each failed or slow request of a run. Every check of availability reads it.</summary>
+internal sealed class RequestAccount
+{
+    /// <summary>A request that succeeds after so many nanoseconds is slow.</summary>
+    private const long SlowTime = 1_000_000_000;
+
+    private static readonly ConditionalWeakTable<RunRecord, RequestAccount> Computed = [];
+
+    private RequestAccount(RunRecord run, Func<Operation, ClientRequest> requestOf)
+    {
+        Attempts = Attempt.Pair(run.History, requestOf);
+        Traffic = new Traffic(Attempts);
+        Disturbances = Requests.Disturbances.Find(run, Attempts);
+        var reasons = new ReasonFinder(run, Traffic, Disturbances);
+        var troubled = Attempts.FindAll(one => one.HasFailed || one.Completion.Time - one.Invocation.Time >= SlowTime);
+        Entries = Blockages.Mark(troubled.ConvertAll(reasons.Explain), Attempts);
+        Unexplained = Entries.FindAll(entry => entry is { Reason: Reason.Unexplained, Attempt.HasFailed: true });
+        if (!Tolerance.AreMany(Unexplained.FindAll(entry => entry.WaitedForCpu), this))
+            Unexplained.RemoveAll(entry => entry.WaitedForCpu);
+        Ongoing =
+        [
+            .. Unexplained.GroupBy(entry => entry.Signature, (_, same) => same.ToList(), StringComparer.Ordinal)
+                .Where(same => Tolerance.GoOn(same, this)),
+        ];
+    }
+
+    /// <summary>All requests, in the order of their completions.</summary>
+    public List<Attempt> Attempts { get; }
+
+    public Traffic Traffic { get; }
+
+    public List<Disturbance> Disturbances { get; }
+
+    public List<AccountEntry> Entries { get; }
+
+    /// <summary>The failures that have no reason, except a few timeouts of nodes at their capacity.</summary>
+    public List<AccountEntry> Unexplained { get; }
+
+    /// <summary>Those of them that go on, by their error.</summary>
+    public List<List<AccountEntry>> Ongoing { get; }
+
+    /// <param name="requestOf">Describes requests if the run does not.</param>
+    public static RequestAccount Of(RunRecord run, Func<Operation, ClientRequest> requestOf) =>
+        run.RequestOf is { } own
+            ? Computed.GetValue(run, same => new RequestAccount(same, own))
+            : new RequestAccount(run, requestOf);
+
+    /// <summary>The time in which clients sent requests, and nothing disturbed any node.</summary>
+    public Stretches FindQuietTime()
+    {
+        var gaps = Disturbances.ConvertAll(cause => (cause.Begin, cause.End));
+        var busyUntil = 0L;
+        foreach (var attempt in Attempts.OrderBy(attempt => attempt.Invocation.Time))
+        {
+            if (attempt.Invocation.Time - busyUntil > SlowTime)
+                gaps.Add((busyUntil, attempt.Invocation.Time));
+            busyUntil = Math.Max(busyUntil, attempt.Completion.Time);
+        }
+
+        return new Stretches([.. gaps, (busyUntil, long.MaxValue)]);
+    }
+
+    public ImmutableArray<RequestCount> Tabulate() =>
+    [
+        .. from entry in Entries
+           group entry by (entry.Reason, entry.Detail) into row
+           let errors = row.Where(entry => entry.Attempt.HasFailed).Select(entry => entry.Error).ToList()
+           orderby row.Key.Reason, errors.Count descending
+           select new RequestCount(
+               JsonNamingPolicy.KebabCaseLower.ConvertName(row.Key.Reason.ToString()),
+               row.Key.Detail,
+               errors.Count,
+               row.Count() - errors.Count,
+               errors.GroupBy(error => error, StringComparer.Ordinal).MaxBy(same => same.Count())?.Key),
+    ];
+}

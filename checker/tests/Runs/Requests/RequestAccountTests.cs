@@ -1,0 +1,189 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Resources;
+using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Tests.Causes;
+using Elastickv.Jepsen.Checker.Tests.Explanations;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Runs.Requests;
+
+/// <summary>
+/// In these runs a step lasts from 5 to 6 s, follower n3 is down from 10 to 20 s, and n1 is paused at 30 s.
+/// </summary>
+public sealed class RequestAccountTests
+{
+    private const string TimedOut = "no answer: timeout", NoLeader = "NOTLEADER leader not found";
+    private const string Conflict = "key: k: write conflict", Cutover = "raft engine: envelope cutover in progress";
+
+    private static readonly string[] Functions = ["read", "write", "incr", "enqueue"];
+    private static readonly string[] Nodes = ["n1", "n2", "n3"];
+    private static readonly string[] Codes = ["", "ERR ", "InternalError: ", "ValidationException: ", "FAILED "];
+    private static readonly string[] Words = "leader row: timeout EOF conflict busy locked header: retry 7".Split(' ');
+    private static readonly string[] Lawful = [TimedOut, NoLeader, Conflict, Cutover, "EOF", "BUSY server overloaded"];
+
+    [Test]
+    public void No_run_is_valid_in_which_any_request_gets_an_invented_error([Range(1, 4)] int seed)
+    {
+        var random = new Random(seed);
+        var sound = CreateRun(seed) with { Load = LoadOf(cpu: seed % 2, cores: 0.2) };
+        Assert.That(Judge(sound).Verdict, Is.EqualTo(Verdict.Valid));
+        for (var trial = 0; trial < 50; trial++)
+        {
+            var error = $"{random.GetItems(Codes, 1)[0]}decode {string.Join(' ', random.GetItems(Words, 3))}";
+            var (one, rate) = (sound.History[random.Next(sound.History.Count) | 1], Math.Pow(random.NextDouble(), 4));
+
+            var run = Fail(sound, error, other => other.Index == one.Index
+                || ((other.Node, other.Function) == (one.Node, one.Function) && random.NextDouble() < rate));
+
+            Assert.That(Judge(run).Verdict, Is.EqualTo(Verdict.Invalid), $"{error}, at #{one.Index}");
+        }
+    }
+
+    [Test]
+    public void No_run_is_valid_in_which_a_lawful_error_recurs_out_of_place(
+        [ValueSource(nameof(Lawful))] string error, [ValueSource(nameof(Functions))] string function)
+    {
+        var random = new Random(error.Length + function.Length);
+        var (node, rate) = (random.GetItems(Nodes, 1)[0], 0.2 + random.NextDouble());
+
+        var run =
+            Fail(CreateRun(), error, one => (one.Node, one.Function) == (node, function) && random.NextDouble() < rate);
+
+        Assert.That(Judge(run with { Load = LoadOf(cpu: 1, cores: 0.2) }).Verdict, Is.Not.EqualTo(Verdict.Valid));
+    }
+
+    [TestCase(5, "n2", Cutover, ExpectedResult = "rollout-step")]
+    [TestCase(8, "n2", Cutover, ExpectedResult = "unexplained")]
+    [TestCase(15, "n3", "EOF", ExpectedResult = "fault")]
+    [TestCase(15, "n2", "EOF", ExpectedResult = "unexplained")]
+    [TestCase(15, "n3", "ERR decode row: EOF", ExpectedResult = "unexplained")]
+    [TestCase(31, "n2", "<string>:1: leader not found stack traceback: [G]: ?", ExpectedResult = "election")]
+    [TestCase(31, "n2", "InternalServerError: the response has no message", ExpectedResult = "election")]
+    [TestCase(45, "n2", NoLeader, ExpectedResult = "unexplained")]
+    [TestCase(45, "n2", "ERR unsupported command 'X'", ExpectedResult = "lawful")]
+    public string A_failure_gets_the_reason_that_reaches_it(int time, string node, string error)
+    {
+        var sketch = CreateTimeline().Calls(1, time, "n2", "read");
+        sketch.Call(time, node, "write", "k", error, "1");
+        sketch.Calls(time, 50, "n2", "read");
+
+        return Judge(sketch.Run).Results[0].Requests.Single().Reason;
+    }
+
+    [TestCase("k1", ExpectedResult = "lawful")]
+    [TestCase("k2", ExpectedResult = "unexplained")]
+    public string A_conflict_needs_another_write_of_its_key(string written)
+    {
+        var sketch = new RunSketch();
+        sketch.Call(9, "n1", "write", written, value: "1");
+        sketch.Call(9, "n2", "write", "k1", Conflict, "2");
+
+        return Judge(sketch.Run).Results[0].Requests.Single().Reason;
+    }
+
+    [TestCase(1, 0.4, 40, ExpectedResult = Verdict.Valid)]
+    [TestCase(1, 0.4, 3, ExpectedResult = Verdict.Unknown)]
+    [TestCase(1, 0.4, 1, ExpectedResult = Verdict.Invalid)]
+    [TestCase(1, 1.9, 3, ExpectedResult = Verdict.Invalid)]
+    [TestCase(0, 0.4, 40, ExpectedResult = Verdict.Invalid)]
+    [TestCase(0, 0.4, 400, ExpectedResult = Verdict.Valid)]
+    public Verdict Timeouts_need_evidence_that_others_took_the_CPU(double cpu, double cores, int oneIn)
+    {
+        var run =
+            Fail(CreateRun(), TimedOut, one => one.Time > RunSketch.At(42) && one.Index / 2 % oneIn == 0, wait: 1);
+
+        return Judge(run with { Load = LoadOf(cpu, cores) }).Verdict;
+    }
+
+    [TestCase(true, false, "reads-stalled")]
+    [TestCase(false, false, "writes-stalled")]
+    [TestCase(true, true, null)]
+    public void A_freeze_on_a_starved_machine_is_a_stall_if_other_requests_are_prompt(
+        bool reads, bool all, string? kind)
+    {
+        var run = Fail(CreateRun(), TimedOut, one => one.Time > RunSketch.At(45) && one.Time < RunSketch.At(48)
+            && (all || (one.Function == "read") == reads));
+
+        var result = new StallChecker(ClientRequest.Of, []).Check(run with { Load = LoadOf(1, 0.2) }, default);
+
+        Assert.That(result.Findings.SingleOrDefault()?.Kind, Is.EqualTo(kind));
+    }
+
+    [TestCase(30, 32, ExpectedResult = Verdict.Valid)]
+    [TestCase(45, 55, ExpectedResult = Verdict.Invalid)]
+    public Verdict A_reworded_error_is_allowed_where_its_meaning_is(int from, int to)
+    {
+        var run =
+            Fail(CreateRun(), "ERR no primary", one => one.Time > RunSketch.At(from) && one.Time < RunSketch.At(to));
+        var row = new LawfulErrorExplanation("no primary", ErrorMeaning.NoLeader).Row;
+
+        return Judge(run with { LawfulErrors = [row] }).Verdict;
+    }
+
+    [TestCase(15, "known")]
+    [TestCase(45, "new")]
+    public void An_entry_can_require_that_a_fault_reached_the_request(int time, string label)
+    {
+        var sketch = CreateTimeline();
+        sketch.Call(time, "n3", "read", "k", "invalid request");
+
+        Assert.That(
+            sketch.Explain(new FailuresExplanation("invalid") { Disturbed = true }).Labels(), Is.EqualTo(label));
+    }
+
+    [Test]
+    public void A_known_issue_gives_its_reason_to_failures_that_are_no_violation()
+    {
+        var sketch = new RunSketch().Calls(1, 3, "n1", "read");
+        for (var time = 4; time < 18; time += 2)
+            sketch.Call(time, "n1", "write", "k", Conflict, "1");
+
+        var verdict = sketch.Explain(new FailuresExplanation("conflict"));
+
+        Assert.That(Judge(sketch.Run).Verdict, Is.EqualTo(Verdict.Unknown));
+        Assert.That(verdict.Results[^1].Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(verdict.Requests.Single(), Is.EqualTo(new RequestCount("known-issue", "K-1", 7, 0, Conflict)));
+    }
+
+    private static RunVerdict Judge(RunRecord run) => RunVerdict.Judge(
+        run with { RequestOf = ClientRequest.Of },
+        [new AvailabilityChecker(ClientRequest.Of), new PersistentErrorChecker()],
+        CancellationToken.None);
+
+    private static RunSketch CreateTimeline() => new RunSketch().Elect(0.5, "n1")
+        .Event(5, RunEventKind.RolloutBegin, "cutover").Event(6, RunEventKind.RolloutEnd, "cutover")
+        .Fault(10, 20, "kill", "n3").Fault(30, 35, "pause", "n1").Elect(33, "n2");
+
+    private static RunRecord CreateRun(int seed = 1)
+    {
+        var (random, sketch) = (new Random(seed), CreateTimeline());
+        for (var time = 1.0; time < 60; time += 0.025)
+        {
+            var (node, function) = (random.GetItems(Nodes, 1)[0], random.GetItems(Functions, 1)[0]);
+            var error = time is > 30 and < 33 ? NoLeader : time is > 10 and < 20 && node == "n3" ? "EOF" : null;
+            sketch.Call(time, node, function, $"k{random.Next(5)}", error, "1");
+        }
+
+        return sketch.Run;
+    }
+
+    private static RunRecord Fail(RunRecord run, string error, Predicate<Operation> fails, int wait = 0) => run with
+    {
+        History = new History([.. run.History.Select(one => one.Type != OperationType.Invoke && fails(one)
+            ? one with { Type = OperationType.Info, Error = error, Time = one.Time + RunSketch.At(wait) }
+            : one)]),
+    };
+
+    private static ImmutableArray<MachineLoad> LoadOf(double cpu, double cores) => MachineLoads.Measure(
+    [
+        .. Enumerable.Range(0, 65).SelectMany(second => new ResourceSample[]
+        {
+            new(RunSketch.At(second)) { CpuPressureSeconds = second * cpu },
+            new(RunSketch.At(second)) { Node = "n1", Use = new ResourceUse { CpuSeconds = second * cores } },
+        }),
+    ]);
+}
