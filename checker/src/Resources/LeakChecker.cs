@@ -12,13 +12,19 @@ public sealed class LeakChecker : IChecker
 {
     public const string Title = "leaks";
 
-    /// <summary>The bytes of a Raft entry in memory, apart from its value.</summary>
-    private const int EntryOverhead = 256;
+    /// <summary>The bytes of a Raft entry in memory, with a value of the default size.</summary>
+    private const int EntryOverhead = 512;
 
     public string Name => Title;
 
     /// <summary>How many entries the nodes' settings let a Raft log hold.</summary>
     internal ulong LogEntries { get; init; }
+
+    /// <summary>The bytes of each written value; 0 for the default.</summary>
+    internal int ValueSize { get; init; }
+
+    /// <summary>An entry may be held both encoded and decoded.</summary>
+    private double LogBytes => 2.0 * LogEntries * (EntryOverhead + ValueSize);
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
@@ -31,7 +37,7 @@ public sealed class LeakChecker : IChecker
             {
                 var name = rule.Name.Replace(' ', '-') + "-samples";
                 looked = looked.SetItem(name, looked.GetValueOrDefault(name) + series.Count);
-                if (CheckTrend(run, node, rule, series) is { } finding)
+                if (CheckTrend(node, rule, series) is { } finding)
                     findings.Add(finding);
             }
             else if (rule.Profile is not null && series.Count == 0
@@ -78,11 +84,7 @@ public sealed class LeakChecker : IChecker
         return [.. sinceStart.OfType<ResourcesMeasured>().Where(at => rule.Read(at) is not null)];
     }
 
-    /// <summary>An entry may be held both encoded and decoded.</summary>
-    private double EstimateLogBytes(RunRecord run) =>
-        2 * LogEntries * (EntryOverhead + run.Canaries.Select(one => one.Value.Length).DefaultIfEmpty().Average());
-
-    private Finding? CheckTrend(RunRecord run, string node, LeakRule rule, List<ResourcesMeasured> series)
+    private Finding? CheckTrend(string node, LeakRule rule, List<ResourcesMeasured> series)
     {
         var values = series.ConvertAll(at => rule.Read(at)!.Value);
         var (trend, steps) = (rule.FindTrend(values), LeakRule.FindSteps(values));
@@ -90,7 +92,7 @@ public sealed class LeakChecker : IChecker
             return null;
         var doubt = trend switch
         {
-            _ when rule == LeakRule.Heap && steps.Sum() <= EstimateLogBytes(run) =>
+            _ when rule == LeakRule.Heap && steps.Sum() <= LogBytes =>
                 $"by no more than the {LogEntries} entries that its Raft log may keep in memory",
             Trend.Creeping => "slowly, but again and again",
             Trend.Stepped => "in large steps",

@@ -36,9 +36,8 @@ public sealed class LeakCheckerTests
     public Verdict A_heap_that_the_Raft_log_can_explain_proves_no_leak(ulong entries)
     {
         var run = RunOf(Enumerable.Range(1, 7).Select(n => new ResourcesMeasured(Idle with { HeapBytes = n << 21 })));
-        var value = new Canary(Phase.Phase2, "k", new byte[32_768], Acked: true);
 
-        return new LeakChecker { LogEntries = entries }.Check(run with { Canaries = [value] }, default).Verdict;
+        return new LeakChecker { LogEntries = entries, ValueSize = 32_768 }.Check(run, default).Verdict;
     }
 
     /// <summary>The fixture has a sample a minute of elastickv d9a031d, through 40 minutes of writes.</summary>

@@ -19,7 +19,11 @@ internal static class CostCheckers
         if (run.Plan.Scenario?.Expects(LeakChecker.Title) == true)
         {
             var tuning = run.Plan.Settings.Tuning;
-            yield return new LeakChecker { LogEntries = tuning.EntriesPerSnapshot + tuning.RetainedEntries };
+            yield return new LeakChecker
+            {
+                LogEntries = tuning.EntriesPerSnapshot + tuning.RetainedEntries,
+                ValueSize = run.Plan.Settings.ValueSize,
+            };
         }
 
         if (run.Plan.Scenario?.Expects(CollectionChecker.Title) == true)
