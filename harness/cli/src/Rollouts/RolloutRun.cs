@@ -42,6 +42,7 @@ internal static class RolloutRun
         var display = new ProgressDisplay(output, request.IsVerbose);
         signals.Answer = again => display.Say(StopText.Of(RunStage.Starting, again));
         var subject = await Subjects.DescribeAsync(request, signals.Stop);
+        await output.WriteLineAsync(Subjects.Announce(new Provenance([subject], Started: null)));
         var store = new RunStore(request.Store);
         var folder = request.Folder ?? store.Create(request.Name, DateTimeOffset.UtcNow);
         using var inUse = RunLock.Share(folder);

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Cli.Series;
 
@@ -69,6 +70,7 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         await JobSummary.AppendAsync($"\n## All repeats: {VerdictName.Of(verdict)}\n", _output);
         if (runs.Find(run => run.Verdict == Verdict.Invalid) is { } invalid)
             await PrintAsync([$"First invalid run: {invalid.Folder}"]);
+        await PrintAsync([$"Tested: {Provenance.Name(series.Runs[0].Subject)}"]);
         await PrintAsync(SeriesText.Summarize(runs, series.Sought, SeriesText.Heading(verdict)));
         return verdict;
     }

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -72,6 +73,22 @@ public sealed class ReleasedStoresTests : IDisposable
 
         var (stored, copied) = (await File.ReadAllLinesAsync(path), await File.ReadAllLinesAsync(copy));
         Assert.That(stored.Zip(copied, FindLostFields).ToList(), Has.Count.EqualTo(4).And.All.Empty);
+    }
+
+    [Test]
+    public async Task A_released_campaign_names_its_build_with_or_without_its_runs()
+    {
+        await UnpackAsync("store-8ca28e62-campaign");
+        var campaign = CampaignFolder.All(Store).Single();
+
+        var whole = SubjectFile.Read(campaign);
+        File.Delete(campaign.Journal);
+        var alone = SubjectFile.Read(campaign);
+        SubjectFile.Write(campaign, whole);
+
+        Assert.That(whole.Subjects, Has.Length.EqualTo(1));
+        Assert.That((alone.IsReference, alone.Subjects[0].Digest), Is.EqualTo((true, whole.Subjects[0].Digest)));
+        Assert.That(SubjectFile.Read(campaign).Facts, Is.EqualTo(whole.Facts));
     }
 
     [Test]

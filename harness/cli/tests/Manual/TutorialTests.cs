@@ -62,5 +62,6 @@ internal sealed class TutorialTests
     }
 
     private static string? FindVerdict(string output) =>
-        output.Split('\n').LastOrDefault(line => line.Split(':', ' ')[0] is "VALID" or "INVALID" or "UNKNOWN");
+        output.Split('\n').LastOrDefault(line => line.Split(':', ' ')[0] is "VALID" or "INVALID" or "UNKNOWN")
+            ?.Split(" [")[0];
 }

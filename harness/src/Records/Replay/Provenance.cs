@@ -21,9 +21,16 @@ internal sealed record Provenance(ImmutableArray<RunSubject> Subjects, DateTimeO
     public string Build => Join(Name) ?? "an unrecorded build";
 
     /// <summary>Says that the user has probably tested the wrong node; null if nothing suggests that.</summary>
-    public string? Warning => Subjects.Any(subject => !subject.IsNamed && subject.Lists.Contains(ShippedList))
-        ? "elastickv's known issues were applied to the reference node. Did you forget --node-binary or --image?"
-        : null;
+    public string? Warning => Subjects.Select(Warn).FirstOrDefault(warning => warning is not null);
+
+    /// <summary>What a line with the verdict ends in; empty if the verdict is about the user's own build.</summary>
+    public string Mark => (IsReference, Subjects.Any(subject => subject.RecordedOn is not null)) switch
+    {
+        (true, true) => " [reference node, not the recorded build]",
+        (true, false) => " [reference node]",
+        (false, true) => " [not the recorded build]",
+        _ => "",
+    };
 
     public IEnumerable<(string Label, string Value)> Facts
     {
@@ -36,6 +43,7 @@ internal sealed record Provenance(ImmutableArray<RunSubject> Subjects, DateTimeO
                 ("Digest", Join(subject => subject.Digest) ?? Missing),
                 ("Commit", Join(subject => DescribeCommit(subject, int.MaxValue)) ?? Missing),
                 ("Upgraded from", Join(subject => subject.Previous)),
+                ("Plan recorded on", Join(subject => subject.RecordedOn is { } recorded ? Name(recorded) : null)),
                 ("Planted defects", Join(subject => subject.Defect)),
                 ("Known issues", Join(DescribeLists) ?? Missing),
                 ("Suite", Join(subject => subject.Suite) ?? Missing),
@@ -58,6 +66,16 @@ internal sealed record Provenance(ImmutableArray<RunSubject> Subjects, DateTimeO
         var text = string.Join(", ", details.OfType<string>());
         return $"{(name.Length > 0 ? name : "a build")}{(text.Length > 0 ? $" ({text})" : "")}";
     }
+
+    private static string? Warn(RunSubject subject) => subject switch
+    {
+        { IsNamed: false, RecordedOn: { IsNamed: true } recorded } =>
+            $"the plan was recorded on {Name(recorded)}. To replay it there, add "
+            + ShellWords.Join(ReplayCommand.Options(recorded)),
+        { IsNamed: false } when subject.Lists.Contains(ShippedList) =>
+            "elastickv's known issues were applied to the reference node. Did you forget --node-binary or --image?",
+        _ => null,
+    };
 
     private static string? DescribeCommit(RunSubject subject, int digits) => subject.Commit is { } commit
         ? (commit.All(char.IsAsciiHexDigit) ? Head(commit, digits) : commit)

@@ -45,7 +45,9 @@ public static class RunDigest
             .. Label("Not tested:", FindUntested(verdict), 2),
             PrintableText.Of($"Report:     {folder.Report} (as text: summary.txt)"),
             $"Replay:     {ReplayCommand.Rollout(folder.Plan, run.Subject)}",
-            $"{overview.Conclusion} (seed {run.Plan.Seed})",
+            .. Label("Tested:", DescribeBuild(run), 1),
+            .. Label("Warning:", run.Tested.Warning is { } warning ? [warning] : [], 2),
+            $"{overview.Conclusion} (seed {run.Plan.Seed}){run.Tested.Mark}",
         ];
         var room = MaxLines - ending.Count;
         if (outcome != Verdict.Unknown)
@@ -54,6 +56,10 @@ public static class RunDigest
         var reasons = Reasons(overview.Reasons, room - hints.Count);
         return [.. reasons, .. Causes(run, hints, "Hint", room - reasons.Count), .. ending];
     }
+
+    /// <summary>The replay command has the lists of known issues, and the run's path has the date.</summary>
+    private static string[] DescribeBuild(StoredRun run) =>
+        run.Subject.Suite is { } suite ? [run.Tested.Build, $"suite {suite.Split('+')[0]}"] : [run.Tested.Build];
 
     /// <summary>As many as fit. Neighbours with the same next step share it.</summary>
     private static List<string> Reasons(ImmutableArray<UnknownReason> reasons, int room)

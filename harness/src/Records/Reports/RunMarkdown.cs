@@ -19,7 +19,10 @@ public static class RunMarkdown
         var (overview, text) = (new RunOverview(verdict), new StringBuilder("\n"));
         var outcome = overview.Outcome;
         text.Paragraph($"## {Escape(run.Folder.Label)}: {overview.Heading}");
-        text.Paragraph($"{overview.Conclusion} (seed {run.Plan.Seed}).");
+        text.Paragraph($"{overview.Conclusion} (seed {run.Plan.Seed}).{Escape(run.Tested.Mark)}");
+        if (run.Tested.Warning is { } warning)
+            text.Paragraph($"**Warning:** {Escape(warning)}");
+        text.Paragraph(string.Join('\n', run.Tested.Facts.Select(fact => $"- {fact.Label}: {Escape(fact.Value)}")));
         foreach (var cause in outcome.NewCauses.Take(MaxItems))
             AppendCause(cause);
         foreach (var reason in overview.Reasons.Take(MaxItems))

@@ -25,6 +25,8 @@ public static class RunSection
             yield return $"skipped: {skipped.Detail}";
         if (Note(run, DriverNote) is { } driver)
             yield return driver;
+        foreach (var (label, value) in run.Tested.Facts)
+            yield return $"{label.ToLowerInvariant()}: {value}";
         foreach (var line in Subject(RunSubject.In(run.Timeline)))
             yield return line;
         if (settings.Unencrypted)
@@ -33,7 +35,7 @@ public static class RunSection
             yield return $"{client}; {Effect(run)}";
         foreach (var line in TimeSection.Lines(run))
             yield return line;
-        if (settings.Defect is { } defect)
+        if (settings.Defect is { } defect && run.Subject.Defect is null)
             yield return $"planted defect: {defect}";
         if (run.Timeline.FirstOrDefault(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.CutShort }) is { } stopped)
             yield return $"interrupted after {EventText.Time(stopped).TrimStart()}, before the plan was finished";
@@ -47,13 +49,10 @@ public static class RunSection
     {
         if (subject is null)
             yield break;
-        yield return $"tested {SubjectText.Node(subject)}";
         if (!subject.Arguments.IsEmpty)
             yield return $"extra node arguments: {ShellWords.Join(subject.Arguments)}";
         if (!subject.Variables.IsEmpty)
             yield return $"extra node environment: {ShellWords.Join(subject.Variables)}";
-        if (subject.Suite is { } suite)
-            yield return $"suite {suite}";
     }
 
     private static string? Note(StoredRun run, string name) => run.Timeline.FirstOrDefault(happened => happened.Kind == RunEventKind.Note && happened.Name == name)?.Detail;

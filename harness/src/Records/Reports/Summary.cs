@@ -13,7 +13,10 @@ public static class Summary
     {
         var text = new StringBuilder();
         var overview = new RunOverview(run, verdict);
-        text.AppendLine(Headline(overview));
+        text.Append(Headline(overview)).AppendLine(run.Tested.Mark);
+        text.AppendLine(PrintableText.Of($"Tested: {run.Tested.Build}"));
+        if (run.Tested.Warning is { } warning)
+            text.AppendLine(PrintableText.Of($"Warning: {warning}"));
         text.AppendLine();
         var reasons = overview.Reasons.SelectMany(reason => (string[])[reason.Text, $"  next: {reason.Next}"]);
         Append(text, "Why it is inconclusive", reasons);

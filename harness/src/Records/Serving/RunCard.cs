@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
@@ -31,4 +32,8 @@ public sealed record RunCard
     public int? Nodes { get; init; }
 
     public ImmutableArray<CardCause> Causes { get; init; } = [];
+
+    /// <summary>What it tested, in a few words; null if it does not say.</summary>
+    [JsonInclude]
+    internal string? Build { get; init; }
 }

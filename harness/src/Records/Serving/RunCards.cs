@@ -1,10 +1,14 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Text;
 using System.Text.Json;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Reports.Html;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -68,8 +72,25 @@ internal sealed class RunCards(RunStore store)
             Defect = Text(Member(settings, "defect")),
             Nodes = Member(settings, "nodes") is { ValueKind: JsonValueKind.Number } nodes && nodes.TryGetInt32(out var count) ? count : null,
             Causes = causes,
+            Build = ReadBuild(run),
             Outcome = mayPass ? ReadOutcome(run)?.Verdict : null,
         };
+    }
+
+    /// <summary>A run records its subject before it starts a node, so the rest of a long timeline is not read.</summary>
+    private static string? ReadBuild(RunFolder run)
+    {
+        const int FirstEvents = 5;
+        try
+        {
+            var lines = File.Exists(run.Timeline) ? File.ReadLines(run.Timeline).Take(FirstEvents) : [];
+            using var head = new MemoryStream(Encoding.UTF8.GetBytes(string.Concat(lines.Select(line => $"{line}\n"))));
+            return RunSubject.In(TimelineReader.Read(head, run.Timeline)) is { } found ? Provenance.Name(found) : null;
+        }
+        catch (Exception e) when (e is MalformedInputException or IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
     }
 
     private static CardCause Cause(JsonElement cause) => new(

@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
@@ -44,6 +45,9 @@ public sealed record StoredRun
 
     /// <summary>The node and the known issues that its replay command names.</summary>
     public RunSubject Subject { get => field ?? RunSubject.In(Timeline) ?? UnrecordedSubject; init; }
+
+    /// <summary>What its reports name as tested.</summary>
+    internal Provenance Tested => new(RunSubject.In(Timeline) is null ? [] : [Subject], Folder.TimeInName);
 
     /// <summary>For an old run that does not name its node. Leaving it out would select the reference node.</summary>
     internal static RunSubject UnrecordedSubject { get; } =

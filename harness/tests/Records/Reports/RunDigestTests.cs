@@ -68,5 +68,21 @@ public sealed class RunDigestTests
         Assert.That(Summary.Of(Run() with { Plan = plan }, Invalid()), Does.Contain(@"a\u001b[31m\u000a::error::b"));
     }
 
+    [TestCase(true, false, "(seed 7)", "elastickv (commit d9a031d)")]
+    [TestCase(true, true, "[not the recorded build]", "elastickv (commit d9a031d)")]
+    [TestCase(false, false, "[reference node]", "Did you forget --node-binary")]
+    [TestCase(false, true, "[reference node, not the recorded build]", "/home/me/elastickv")]
+    public void The_build_stands_beside_the_verdict(bool isNamed, bool isOtherBuild, string end, string notice)
+    {
+        var own = Run().Subject with { KnownIssues = "elastickv" };
+        var run = Run() with { Subject = own with { IsNamed = isNamed, RecordedOn = isOtherBuild ? own : null } };
+
+        var lines = RunDigest.Format(run, Invalid(StaleRead), Verdict.Invalid);
+
+        Assert.That(lines[^1], Does.EndWith(end));
+        Assert.That(lines.TakeLast(3), Has.Some.Contain(notice));
+        Assert.That(Summary.Of(run, Invalid(StaleRead)).Split('\n')[..3], Has.Some.Contain(notice));
+    }
+
     private static IReadOnlyList<string> Format(params Cause[] causes) => RunDigest.Format(Run(), Invalid(causes), Verdict.Invalid);
 }

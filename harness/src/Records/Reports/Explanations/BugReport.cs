@@ -68,10 +68,12 @@ public static class BugReport
             var node = subject.Driver == RunSubject.DockerDriver
                 ? $"image {Markdown.Code(subject.Node)}"
                 : $"binary {Markdown.Code(Path.GetFileName(subject.Node))}";
-            yield return $"Node: {node}{(subject.Digest is null ? "" : $", {Markdown.Code(subject.Digest)}")}";
+            yield return $"Node: {node}{(subject.Digest is null ? "" : $", {Markdown.Code(subject.Digest)}")}"
+                + Markdown.Text(run.Tested.Mark);
         }
 
-        yield return $"Commit: {(subject?.Commit is { } commit ? Markdown.Code(commit) : "not recorded")}";
+        yield return $"Commit: {(subject?.Commit is { } commit ? Markdown.Code(commit) : "not recorded")}"
+            + (subject is { IsModified: true } ? " with local changes" : "");
         if (settings.Defect is { } defect)
             yield return $"Planted defect: {Markdown.Code(defect)}";
         if (subject is { Arguments.IsDefaultOrEmpty: false })

@@ -25,6 +25,11 @@ internal sealed record PageContent
     /// <summary>The run's name and time, as its folder is called.</summary>
     public required string Run { get; init; }
 
+    /// <summary>What stands beside the verdict: the build, and a warning if it may be the wrong one.</summary>
+    public string? Build { get; init; }
+
+    public string? Warning { get; init; }
+
     /// <summary>What kind of run it was, in the lines of the summary.</summary>
     public required IEnumerable<string> About { get; init; }
 
@@ -82,6 +87,8 @@ internal sealed record PageContent
         {
             Verdict = VerdictName.Of(verdict.Verdict),
             Run = string.Join('/', run.Folder.Root.Split(Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries).TakeLast(2)),
+            Build = run.Tested.Build + (run.Subject.RecordedOn is null ? "" : ", not the recorded build"),
+            Warning = run.Tested.Warning,
             About = RunSection.Lines(run),
             Replay = ReplaySection.Lines(run),
             Readable = ReadableSection.Rows(verdict).Select(row => row.AsEnumerable()),

@@ -7,6 +7,7 @@ const Columns = {
   verdict: { name: "Verdict", style: "middle", text: verdictOf },
   causes: { name: "Causes", style: "first", text: causeText },
   run: { name: "Run", style: "middle", text: run => run.scenario ?? run.id.split("/")[0] },
+  build: { name: "Build", style: "middle spare", text: run => run.build ?? "" },
   workload: { name: "Workload", style: "narrow spare", text: run => run.workload ?? "" },
   nodes: { name: "Nodes", style: "narrow first", text: run => [...new Set(run.causes.flatMap(cause => cause.nodes))].toSorted().join(" ") },
   seed: { name: "Seed", style: "narrow spare", text: run => run.seed ?? "", order: run => Number(run.seed) },

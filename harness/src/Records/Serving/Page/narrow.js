@@ -13,7 +13,7 @@ function textOf(run) {
   if (!texts.has(run)) {
     const causes = run.causes.flatMap(cause =>
       [cause.what, cause.mechanism, cause.signature, cause.knownIssue, ...cause.nodes]);
-    texts.set(run, [run.id, `seed ${run.seed}`, run.workload, run.scenario, run.defect, moment(run.started), ...causes].filter(Boolean).join(" ").toLowerCase());
+    texts.set(run, [run.id, `seed ${run.seed}`, run.workload, run.scenario, run.defect, run.build, moment(run.started), ...causes].filter(Boolean).join(" ").toLowerCase());
   }
   return texts.get(run);
 }
