@@ -73,6 +73,7 @@ internal static class CampaignSession
         async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken end)
         {
             var subject = order.Subjects.First(candidate => candidate.DriverName == run.Driver);
+            await using var waiting = Heartbeat.Start($"running {run.Id}", Console.Error, seconds: 45);
             var judged = await launcher.RunAsync(subject, run.Plan, run.Name, end, made => underWay.Begin(run.Id, made));
             ShardFile.KeepVerdict(folder, judged.Folder);
             return judged;

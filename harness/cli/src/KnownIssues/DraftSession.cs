@@ -62,6 +62,9 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
 
     private bool Check(string folder, ImmutableArray<KnownIssue> known, bool mayWiden, CancellationToken cancellationToken)
     {
+        Report($"Checking {folder} with the draft.");
+        using var waiting = Heartbeat.Start("checking", Console.Error);
+
         // An earlier draft in the list may have the same id.
         var drafts = Entries.Select(ConfigFile.Bind<KnownIssue>).Select(issue => issue with { Id = $"draft-{issue.Id}" });
         var run = StoredRun.Load(folder, faults) with { KnownIssues = [.. known, .. drafts] };

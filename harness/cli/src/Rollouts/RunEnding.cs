@@ -45,6 +45,7 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
         if (stored.IsPruned)
             return ReadKeptVerdict();
         await output.WriteLineAsync("judging");
+        await using var progress = output == TextWriter.Null ? null : Heartbeat.Start("judging", Console.Error);
         using var workload = WorkloadCatalogue.Create(stored.Plan, TimeProvider.System);
         var verdict = await Task.Run(() => RunJudge.Judge(stored, workload, cancellationToken), CancellationToken.None);
         await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"judged in {clock.Elapsed.TotalSeconds:0.0} s"));

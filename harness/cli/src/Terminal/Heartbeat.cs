@@ -1,0 +1,30 @@
+using System.Globalization;
+
+namespace Elastickv.Jepsen.Cli.Terminal;
+
+/// <summary>Shows that work goes on which has nothing else to report.</summary>
+internal static class Heartbeat
+{
+    /// <summary>Prints a line at each interval, until the result is disposed.</summary>
+    /// <param name="output">It is written to from another thread.</param>
+    public static ITimer Start(string activity, TextWriter output, int seconds = 10)
+    {
+        var (clock, interval) = (TimeProvider.System, TimeSpan.FromSeconds(seconds));
+        var start = clock.GetTimestamp();
+        return clock.CreateTimer(_ => Print(), state: null, interval, interval);
+
+        void Print()
+        {
+            try
+            {
+                output.WriteLine(ErrorLine.Of(string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"  still {activity} ({clock.GetElapsedTime(start).TotalSeconds:0} s)")));
+            }
+            catch (IOException)
+            {
+                // A closed terminal must not end the work.
+            }
+        }
+    }
+}
