@@ -14,7 +14,7 @@ public sealed class CommandLineTests : IDisposable
 
     [TestCase]
     [TestCase("no-such-command")]
-    [TestCase("judge")]
+    [TestCase("judge", "")]
     [TestCase("judge", "store/latest", "--no-such-option")]
     [TestCase("judge", "no/such/folder")]
     public async Task Bad_input_is_one_line_and_254(params string[] args)
@@ -40,7 +40,7 @@ public sealed class CommandLineTests : IDisposable
     [TestCase("rollout extra", "extra")]
     [TestCase("doctor --frob", "--frob")]
     [TestCase("clean --frob", "--frob")]
-    [TestCase("judge", "judge --help")]
+    [TestCase("scenario", "scenario --help")]
     [TestCase("canary VALUE", "--plan")]
     public async Task A_command_line_that_cannot_be_read_is_answered_in_words_of_its_own(string line, string reason) =>
         (await CommandLineRun.OfAsync(line.Split(' ', StringSplitOptions.RemoveEmptyEntries))).IsBadInput(reason);

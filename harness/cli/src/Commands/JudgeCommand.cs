@@ -1,9 +1,15 @@
 using System.Collections.Immutable;
 using System.CommandLine;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Serving;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
@@ -11,17 +17,28 @@ namespace Elastickv.Jepsen.Cli.Commands;
 /// <summary><c>judge DIRECTORY</c>: judges a stored run again, also one that was cut off.</summary>
 internal static class JudgeCommand
 {
+    private const string Summary = "Check a stored run again, including one that was interrupted. Without "
+        + "--known-issues, the run's own lists and its --accept-known apply. If the result changes, the earlier one is "
+        + "kept in verdict.previous.json and summary.previous.txt.";
+
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var directory = new Argument<string>("directory") { Description = "Folder of a stored run, for example store/latest." };
+        var directory = new RunArgument("Folder of a stored run. Of a campaign, the stored result is shown.");
         var (archive, known, verbose) = (new ArchiveOption(), new KnownIssueOptions(), RunEnding.CreateVerboseOption());
-        var command = new Command("judge", "Check a stored run again, including one that was interrupted.") { directory, archive, verbose };
+        var command = new Command("judge", Summary) { directory, archive, verbose };
         foreach (var option in known.All)
             command.Add(option);
         command.SetAction(async (parsed, cancel) =>
         {
             var folder = new RunFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(parsed.GetRequiredValue(directory))));
-            var issues = known.Read(parsed);
+            if (NewCauses.IsCampaign(folder.Root))
+            {
+                return known.All.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } given
+                    ? throw new BadInputException($"{given.Name} is for a run, not a campaign: {Remedy(folder)}")
+                    : ShowCampaign(folder, parsed.InvocationConfiguration.Output);
+            }
+
+            var issues = known.Read(parsed, folder.ReadSubject());
             var ending = new RunEnding(folder, faults, issues, parsed.InvocationConfiguration.Output)
             {
                 Archive = archive.Read(parsed),
@@ -33,5 +50,26 @@ internal static class JudgeCommand
             return issues.Policy.Decide(verdict).ExitCode;
         });
         return command;
+    }
+
+    /// <summary>A campaign has removed the disks of its valid runs, so it cannot be checked again.</summary>
+    private static int ShowCampaign(RunFolder folder, TextWriter output)
+    {
+        var name = TopLevel.Read(folder.Verdict, "verdict").GetValueOrDefault("verdict").ToString();
+        if (name is not ("valid" or "invalid" or "unknown") || !File.Exists(folder.Summary))
+            throw new BadInputException($"{folder.Root} is a campaign without a result: resume it, or {Remedy(folder)}");
+        output.WriteLine(PrintableText.OfLines(File.ReadAllText(folder.Summary)).TrimEnd());
+        output.WriteLine(PrintableText.Of($"Nothing was checked again. For that, {Remedy(folder)}"));
+        output.WriteLine($"{name.ToUpperInvariant()}: the campaign keeps its stored verdict");
+        return ExitCode.Of(VerdictName.Parse(name));
+    }
+
+    private static string Remedy(RunFolder folder)
+    {
+        var campaign = new CampaignFolder(folder.Target, IsResumed: true);
+        var run = JournalFile.Read<CampaignEntry>(campaign.Journal).Select(entry => entry.Folder).OfType<string>()
+            .Select(path => RunPlaces.Locate(campaign, path))
+            .FirstOrDefault(Directory.Exists);
+        return $"name the folder of one of its runs{(run is null ? "." : $", such as {run}")}";
     }
 }

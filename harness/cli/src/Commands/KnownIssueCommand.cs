@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
@@ -17,7 +18,7 @@ internal static class KnownIssueCommand
     {
         var directories = new Argument<string[]>("directory")
         {
-            Description = "Folders of runs or campaigns, for example store/latest. More runs give a better entry.",
+            Description = "Folders of runs or campaigns. More runs give a better entry. [default: store/latest]",
             Arity = ArgumentArity.ZeroOrMore,
         };
         var addTo = new Option<string?>("--add-to")
@@ -42,16 +43,16 @@ internal static class KnownIssueCommand
         {
             var (output, error) = (parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error);
             var (paths, file) = (parsed.GetValue(directories) ?? [], parsed.GetValue(addTo));
-            if (parsed.GetValue(shipped) ? paths.Length > 0 || file is not null : paths is [] or [""])
+            if (parsed.GetValue(shipped) ? paths.Length > 0 || file is not null : paths.Contains(""))
                 throw new BadInputException("name the folder of a run or a campaign, or give --shipped alone.");
-            if (paths.Length == 0)
+            if (parsed.GetValue(shipped))
             {
                 output.Write(KnownIssueFile.ReadShippedText());
                 return ExitCode.Valid;
             }
 
             var session = new DraftSession(faults, Drafts.ReadLists(parsed.GetValue(lists) ?? [], file), error);
-            AddRuns(session, paths, faults);
+            AddRuns(session, paths.Length > 0 ? paths : [RunArgument.Latest], faults);
             var isAccepted = session.Verify(cancel);
             output.Write(file is null
                 ? KnownIssueAppender.Append(null, session.Entries).Text

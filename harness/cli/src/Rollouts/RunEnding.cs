@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -40,10 +41,10 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     {
         var clock = new RunClock(TimeProvider.System);
         var stored = Load() with { KnownIssues = known.Issues, AcceptsKnown = known.Accepts };
-        if (!known.Sources.IsEmpty)
-            stored = stored with { Subject = known.RecordIn(stored.Subject) };
+        stored = stored with { Subject = known.RecordIn(stored.Subject) };
         if (stored.IsPruned)
-            return ReadKeptVerdict();
+            return ReadKeptVerdict(stored.Tested);
+        var previous = PreviousResult.Read(folder);
         await output.WriteLineAsync("judging");
         await using var progress = output == TextWriter.Null ? null : Heartbeat.Start("judging", Console.Error);
         using var workload = WorkloadCatalogue.Create(stored.Plan, TimeProvider.System);
@@ -52,7 +53,9 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
         if (IsVerbose)
             await output.WriteAsync($"\n{PrintableText.OfLines(await File.ReadAllTextAsync(folder.Summary, cancellationToken))}");
 
-        _lastLines = ["", .. RunDigest.Format(stored, verdict, known.Of(verdict))];
+        var digest = RunDigest.Format(stored, verdict, known.Of(verdict));
+        var change = previous?.KeepIfChanged(StoredOutcome.Decide(stored, verdict).Verdict) ?? [];
+        _lastLines = ["", .. digest.SkipLast(1), .. change, digest[^1]];
 
         // A run without output is part of a campaign or a search, which reports for it.
         if (output != TextWriter.Null)
@@ -82,7 +85,7 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     }
 
     /// <summary>Without its disks a run would be judged unknown, so its stored verdict stands.</summary>
-    private RunVerdict ReadKeptVerdict()
+    private RunVerdict ReadKeptVerdict(Provenance tested)
     {
         using var stream = File.OpenRead(folder.Verdict);
         var verdict = VerdictFile.Read(stream, folder.Verdict);
@@ -90,7 +93,8 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
         [
             "The disks of this run were removed after it was checked, so it cannot be checked again.",
             $"Replay: {ReplayCommand.Rollout(folder.Plan, folder.ReadSubject())}",
-            $"{VerdictName.Of(known.Of(verdict)).ToUpperInvariant()}: the run keeps its stored verdict",
+            PrintableText.Of($"Tested: {tested.Build}"),
+            $"{VerdictName.Of(known.Of(verdict)).ToUpperInvariant()}: the run keeps its stored verdict{tested.Mark}",
         ];
         return verdict;
     }

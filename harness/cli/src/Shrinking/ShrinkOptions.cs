@@ -2,10 +2,12 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -16,7 +18,7 @@ namespace Elastickv.Jepsen.Cli.Shrinking;
 /// <param name="faults">Everything that can go wrong.</param>
 internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
 {
-    private readonly Argument<string> _directory = new("directory") { Description = "Folder of an invalid run, for example store/latest." };
+    private readonly RunArgument _directory = new("Folder of an invalid run, or of a campaign for its first new cause.");
     private readonly Option<string> _budget = new("--budget") { Description = "Time limit, such as 90s, 30m or 1h30m.", DefaultValueFactory = _ => "20m" };
     private readonly Option<string?> _cause = new("--cause")
     {
@@ -38,8 +40,15 @@ internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
     public async Task<ShrinkOrder> ReadAsync(ParseResult parsed, CancellationToken stop)
     {
         var directory = parsed.GetRequiredValue(_directory);
+        if (NewCauses.IsCampaign(directory))
+        {
+            directory = NewCauses.OfCampaign(directory) is [var first, ..]
+                ? first.Run.Root
+                : throw new BadInputException($"{directory} is a campaign without a new cause: name an invalid run.");
+        }
+
         var folder = new RunFolder(Path.GetFullPath(directory));
-        folder = folder with { Root = Directory.ResolveLinkTarget(folder.Root, returnFinalTarget: true)?.FullName ?? folder.Root };
+        folder = new RunFolder(folder.Target);
         if (!File.Exists(folder.Plan) || !File.Exists(folder.Verdict))
             throw new BadInputException($"{directory} holds no judged run: name the folder of one, or judge it first with {Executable.Name} judge {directory}.");
         var plan = PlanFile.Read(folder.Plan, faults);

@@ -37,6 +37,20 @@ public sealed class AcceptKnownTests : IDisposable
         Assert.That(($"{cause["known"]}"[..4], $"{cause["matched-by"]}"), Is.EqualTo((issue, "explanation")));
     }
 
+    [Test]
+    public async Task Judge_uses_the_lists_of_the_run_and_keeps_a_result_that_it_changes()
+    {
+        await UnpackAsync("unregistered-nonce");
+
+        var own = await CommandLineRun.OfAsync("judge", _run);
+        var accepted = await File.ReadAllTextAsync(Path.Combine(_run, "summary.txt"));
+        var without = await CommandLineRun.OfAsync("judge", _run, "--known-issues", "none");
+
+        Assert.That((own.Code, without.Code), Is.EqualTo((0, 1)), own.Output + own.Error);
+        Assert.That(without.Output, Does.Contain("the stored result was valid").And.Not.Contain("--accept-known"));
+        Assert.That(await File.ReadAllTextAsync(Path.Combine(_run, "summary.previous.txt")), Is.EqualTo(accepted));
+    }
+
     [TestCaseSource(nameof(Damages))]
     public async Task Damage_outside_what_the_issues_explain_is_new(string name, Damage damage, int seed)
     {
@@ -58,7 +72,7 @@ public sealed class AcceptKnownTests : IDisposable
     {
         await UnpackAsync(name);
         var file = Path.Combine(_run, "mine.json");
-        await CommandLineRun.OfAsync("judge", _run);
+        await CommandLineRun.OfAsync("judge", _run, "--known-issues", "none");
         await File.WriteAllTextAsync(file, (await CommandLineRun.OfAsync("known-issue", _run)).Output);
 
         var accepted = await JudgeAsync(file);

@@ -43,7 +43,6 @@ public sealed class KnownIssueCommandTests : IDisposable
     [TestCase("judge run --known-issues elastickv --drop-known U-0", "U-0 is in no list")]
     [TestCase("judge run --drop-known U-01", "needs a list")]
     [TestCase("judge run --known-issues", "--known-issues")]
-    [TestCase("known-issue", "--shipped")]
     [TestCase("known-issue --shipped --add-to file", "alone")]
     public async Task Bad_options_are_refused(string line, string reason) =>
         (await CommandLineRun.OfAsync(line.Split(' '))).IsBadInput(reason);
@@ -75,7 +74,10 @@ public sealed class KnownIssueCommandTests : IDisposable
         Assert.That(explained.Output, Does.Contain("## Steps to reproduce").And.Contain(run.Label), explained.Error);
         Assert.That(Choose("--known-issues", mine).Issues, Has.Length.GreaterThan(1), added.Error);
         Assert.That(await File.ReadAllTextAsync(mine), Is.EqualTo(text).And.Contain("/* mine */"));
-        (await CommandLineRun.OfAsync("judge", latest)).IsBadInput("a campaign");
+        (await CommandLineRun.OfAsync("judge", latest)).IsBadInput(run.Label);
+        await File.WriteAllTextAsync(campaign.Verdict, """{"verdict": "unknown"}""");
+        await File.WriteAllTextAsync(campaign.Summary, "the summary");
+        Assert.That((await CommandLineRun.OfAsync("judge", latest)).Code, Is.EqualTo(2));
     }
 
     [Test]

@@ -25,7 +25,7 @@ internal sealed class DocumentedCommandsTests
     [TestCase("    A=1 artifacts/bin/elastickv-jepsen rollout --seed 1 \\\n      --made-up > log  # text", "--made-up")]
     [TestCase("```sh\ncd x && elastickv-jepsen check --model register --made-up FILE\n```", "--made-up")]
     [TestCase("    docker run --rm SUITE_IMAGE rollout --made-up", "--made-up")]
-    [TestCase("    elastickv-jepsen judge", "judge")]
+    [TestCase("    elastickv-jepsen scenario", "scenario")]
     [TestCase("Use `elastickv-jepsen made-up`.", "made-up")]
     [TestCase("| a |\n|---|\n| `judge --made-up` |", "--made-up")]
     [TestCase("Use `make made-up`.", "made-up")]
