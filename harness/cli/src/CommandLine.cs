@@ -75,7 +75,8 @@ public static class CommandLine
         catch (Exception exception) when (exception
             is EngineException or NodeFlagsException or ArchiveException or IOException or UnauthorizedAccessException)
         {
-            await error.WriteLineAsync(ErrorLine.Of(exception.Message));
+            await error.WriteLineAsync(ErrorLine.Of(exception.Message)
+                + (exception is UnauthorizedAccessException ? $" {StoredRun.DeniedRemedy}" : ""));
             return ExitCode.Failure;
         }
         catch (Exception exception)

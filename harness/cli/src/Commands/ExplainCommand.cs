@@ -1,10 +1,14 @@
 using System.Collections.Immutable;
 using System.CommandLine;
+using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -15,24 +19,43 @@ internal static class ExplainCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var directory = new Argument<string>("directory")
-        {
-            Description = "Folder of a run with a verdict, or of a campaign for each of its new causes.",
-            DefaultValueFactory = _ => $"{StoreLocation.Default}/latest",
-        };
+        var directory = new RunArgument(
+            "Folder of a run with a verdict, or of a campaign for each of its new causes; or the id of a known issue.");
         var command = new Command("explain", "Print a bug report in Markdown: build, expected and observed behaviour, proof, and steps to reproduce.") { directory };
         command.SetAction(parsed => parsed.InvocationConfiguration.Output.WriteLine(parsed.GetRequiredValue(directory) switch
         {
-            "" => throw new BadInputException("name the folder of a run or a campaign."),
+            var id when !Path.Exists(id) && FindIssue(id) is { } issue => ExplainIssue(issue),
             var path when NewCauses.IsCampaign(path) => ExplainCampaign(path, faults),
             var path => ExplainRun(path, faults),
         }));
         return command;
     }
 
+    private static KnownIssue? FindIssue(string id) => Drafts.ReadLists([], target: null)
+        .Find(issue => string.Equals(issue.Id, id, StringComparison.OrdinalIgnoreCase));
+
+    private static string ExplainIssue(KnownIssue issue)
+    {
+        var described = IssueDescription.Find(issue.Link ?? "");
+        (string Name, string? Value)[] facts =
+        [
+            ("Trigger", described?.Trigger),
+            ("Effect", described?.Effect),
+            ("Signature", string.Join(", ", issue.Signature.Select(signature => Markdown.Code(signature)))),
+            ("To reproduce it", issue.Scenario is { } scenario ? Markdown.Code(Reproduce(scenario)) : null),
+            ("To treat it as fixed", Markdown.Code($"--drop-known {ShellWords.Quote(issue.Id)}")),
+            ("Link", described is null ? Markdown.Text(issue.Link) : null),
+        ];
+        var lines = facts.Where(fact => fact.Value is { Length: > 0 }).Select(fact => $"- {fact.Name}: {fact.Value}");
+        return $"# {Markdown.Text(issue.Id)}\n\n{Markdown.Text(issue.Summary)}\n\n{string.Join('\n', lines)}";
+
+        string Reproduce(string name) => $"{Executable.Name} scenario {ShellWords.Quote(name)} --node-binary ./elastickv"
+            + (described is null ? "" : $" --known-issues {KnownIssueFile.Shipped}");
+    }
+
     private static string ExplainRun(string directory, ImmutableArray<Fault> faults)
     {
-        var run = StoredRun.Load(directory, faults);
+        var run = StoredRun.LoadWithoutKeys(directory, faults);
         var verdict = StoredVerdict.Read(run.Folder, directory);
         var blamed = StoredOutcome.ReadBlamed(run.Folder);
         verdict = verdict with { Causes = [.. CauseIdentity.Rank(verdict.Causes, CauseIdentity.Of, blamed)] };
@@ -47,7 +70,7 @@ internal static class ExplainCommand
         {
             var causes = verdict.Causes.RemoveAll(cause => !seen.Add(CauseIdentity.Of(cause).Name));
             if (!causes.IsEmpty)
-                reports.Add(BugReport.Of(StoredRun.Load(run.Root, faults), verdict with { Causes = causes }).TrimEnd());
+                reports.Add(BugReport.Of(StoredRun.LoadWithoutKeys(run.Root, faults), verdict with { Causes = causes }).TrimEnd());
         }
 
         return reports.Count == 0

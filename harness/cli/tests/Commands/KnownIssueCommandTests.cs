@@ -48,6 +48,11 @@ public sealed class KnownIssueCommandTests : IDisposable
         (await CommandLineRun.OfAsync(line.Split(' '))).IsBadInput(reason);
 
     [Test]
+    public async Task Explain_describes_a_known_issue_by_its_id() => Assert.That(
+        (await CommandLineRun.OfAsync("explain", "u-07")).Output,
+        Does.Contain("- Trigger: ").And.Contain("scenario stale-leader"));
+
+    [Test]
     public async Task The_printed_list_is_a_valid_file_with_the_shipped_issues() => Assert.That(
         Choose("--known-issues", Write((await CommandLineRun.OfAsync("known-issue", "--shipped")).Output))
             .Issues.Length,

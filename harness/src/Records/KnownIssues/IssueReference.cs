@@ -12,6 +12,9 @@ internal sealed record IssueReference(string Id, string Link)
     /// <summary>What the manual says about it, if that is where the link leads.</summary>
     public IssueDescription? Description => IssueDescription.Find(Link);
 
+    /// <summary>Where a reader in a terminal learns more. The manual's path means nothing in another checkout.</summary>
+    public string Lookup => Description is null ? Link : $"see elastickv-jepsen explain {Id}";
+
     /// <param name="known">The id, a space and the link, as verdicts store them.</param>
     /// <param name="issues">The entries, where they are at hand. Without them, a link is taken to be one word.</param>
     public static IssueReference Parse(string known, IEnumerable<KnownIssue>? issues = null)

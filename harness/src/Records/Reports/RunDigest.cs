@@ -89,7 +89,7 @@ public static class RunDigest
         var listed = known.Length > MaxKnown ? MaxKnown - 1 : known.Length;
         foreach (var (index, cause) in known.Take(listed).Index())
         {
-            var end = PrintableText.Of($" ({TextLayout.Count(cause.Violations, "violation")}) {issues[index].Link}");
+            var end = PrintableText.Of($" ({TextLayout.Count(cause.Violations, "violation")}) {issues[index].Lookup}");
             var title = $"{(index == 0 ? "Known:" : ""),-12}{issues[index].Id}: {cause.What}";
             yield return TextLayout.Clip(title, Math.Max(ShortestTitle, TextLayout.Width - end.Length)) + end.TrimEnd();
         }

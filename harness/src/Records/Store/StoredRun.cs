@@ -15,6 +15,9 @@ namespace Elastickv.Jepsen.Harness.Records.Store;
 /// <summary>What a run left in its folder, also if the suite was killed in the middle of it.</summary>
 public sealed record StoredRun
 {
+    internal const string DeniedRemedy =
+        "If another user made the run, use sudo, or take the store over: sudo chown -R \"$USER\" STORE";
+
     public required RunFolder Folder { get; init; }
 
     public required Plan Plan { get; init; }
@@ -65,11 +68,30 @@ public sealed record StoredRun
     /// <exception cref="Checker.Formats.Json.MalformedInputException">Its history or timeline cannot be read.</exception>
     public static StoredRun Load(string path, ImmutableArray<Fault> faults)
     {
+        try
+        {
+            var run = LoadWithoutKeys(path, faults);
+            return run with
+            {
+                ServiceKeys = UnwrappedKeys.Read(Path.Combine(run.Folder.Root, UnwrappedKeys.FileName)),
+                Kek = File.Exists(run.Folder.Kek) ? File.ReadAllBytes(run.Folder.Kek) : [],
+                NextKek = File.Exists(run.Folder.NextKek) ? File.ReadAllBytes(run.Folder.NextKek) : [],
+            };
+        }
+        catch (UnauthorizedAccessException e)
+        {
+            throw new StoreException($"{e.Message} {DeniedRemedy}", e);
+        }
+    }
+
+    /// <summary>Enough to describe the run, but not to check it. Only the run's owner may read its keys.</summary>
+    internal static StoredRun LoadWithoutKeys(string path, ImmutableArray<Fault> faults)
+    {
         var folder = new RunFolder(Path.GetFullPath(path));
         if (!File.Exists(folder.Plan))
         {
             throw new StoreException(File.Exists(Path.Combine(folder.Root, "order.json"))
-                ? $"{path} holds no run, but a campaign: name one of the runs in its summary.txt."
+                ? $"{path} holds no run, but a campaign: name one of the folders in its runs.jsonl."
                 : $"{path} holds no run: there is no plan.json. "
                     + $"Name the folder of a run, for example {StoreLocation.Default}/latest.");
         }
@@ -85,9 +107,7 @@ public sealed record StoredRun
             TornHistory = history.TornTail,
             Timeline = timeline,
             Disks = StoredDisks.Of(folder, plan, timeline),
-            ServiceKeys = UnwrappedKeys.Read(Path.Combine(folder.Root, UnwrappedKeys.FileName)),
-            Kek = File.Exists(folder.Kek) ? File.ReadAllBytes(folder.Kek) : ReadOnlyMemory<byte>.Empty,
-            NextKek = File.Exists(folder.NextKek) ? File.ReadAllBytes(folder.NextKek) : ReadOnlyMemory<byte>.Empty,
+            Kek = ReadOnlyMemory<byte>.Empty,
         };
     }
 }

@@ -11,7 +11,7 @@ public sealed class RunOverviewTests
     [Test]
     public void Every_text_report_states_the_outcome_of_the_exit_code()
     {
-        Assert.That(Texts(OnlyKnown), Has.All.Match(@"\bVALID: only known").And.All.Contain("findings.md#u-03"));
+        Assert.That(Texts(OnlyKnown), Has.All.Match(@"\bVALID: only known").And.All.Match("explain U-03|md#u-03"));
         Assert.That(Texts(OnlyKnown with { AcceptsKnown = false }), Has.All.Contain("INVALID: only known"));
         Assert.That(
             Texts(WithNewCause), Has.All.Contain("INVALID: 1 new cause").And.All.Match("(?s)n2 returned.*U-03"));
