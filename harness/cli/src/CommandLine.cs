@@ -32,7 +32,12 @@ public static class CommandLine
         string[] args, TextWriter output, TextWriter error, ImmutableArray<Fault> faults, bool? isLinux = null)
     {
         using var signals = new Signals();
-        var parsed = CreateRoot(faults, signals).Parse(args);
+        var parsed = CreateRoot(faults, signals).Parse(args switch
+        {
+            ["help", .. var words] => [.. words, "--help"],
+            ["version"] => ["--version"],
+            _ => args,
+        });
         if (parsed.Errors.Count > 0)
         {
             await error.WriteLineAsync(ParseErrorText.Of(parsed));
@@ -117,6 +122,7 @@ public static class CommandLine
             CleanCommand.Create(),
             PruneCommand.Create(),
             CompactCommand.Create(),
+            CompletionCommand.Create(),
         };
         DetailedHelp.Install(root);
         return root;

@@ -28,8 +28,7 @@ internal sealed class LoadOptions : SettingOptions
         Add(
             "--workload",
             usual.Workload,
-            $"Client workloads: one or more of {string.Join(", ", WorkloadCatalogue.All.Select(kind => kind.Name))}, "
-            + $"separated by commas; {Executable.Name} workloads describes them.",
+            $"Client workloads, separated by commas; {Executable.Name} workloads lists them.",
             (settings, names) => settings with
             {
                 Workload = string.Join(',', WorkloadCatalogue.Find(names).Select(kind => kind.Name)),

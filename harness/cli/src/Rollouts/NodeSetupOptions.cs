@@ -13,7 +13,7 @@ internal sealed class NodeSetupOptions : SettingOptions
     {
         Add<string>(
             "--defect",
-            "Plants a defect in the reference node, to show that it is found; elastickv-node --help lists them.",
+            $"Plants a defect in the reference node, to show that it is found; {Executable.Name} defects lists them.",
             (settings, name) => settings with { Defect = name });
         Add<string[]>(
             "--node-arg",

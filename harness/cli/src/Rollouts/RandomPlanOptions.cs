@@ -28,8 +28,8 @@ internal sealed class RandomPlanOptions(ImmutableArray<Fault> faults)
 
     private readonly Option<string> _faults = new("--faults")
     {
-        Description = $"Faults to inject: all, none, or a list of {FaultNames.List(faults)}, or of their groups; "
-            + $"a leading dash excludes a name. {Executable.Name} faults describes them. "
+        Description = "Faults to inject: all, none, or a list of faults and their groups; "
+            + $"a leading dash excludes a name. {Executable.Name} faults lists all {faults.Length}. "
             + "From all or a group, the plan takes as many as fit the time limit.",
         DefaultValueFactory = _ => FaultNames.Everything,
     };

@@ -25,8 +25,12 @@ internal sealed class DetailedHelp(SynchronousCommandLineAction usual) : Synchro
             return 0;
         }
 
-        var code = usual.Invoke(parseResult);
-        if (parseResult.CommandResult.Command is DetailedCommand { Details: var details })
+        var (command, code) = (parseResult.CommandResult.Command, 0);
+        if (command.Options.Count >= CommandHelp.ManyOptions && command.Parents.All(parent => parent is RootCommand))
+            parseResult.InvocationConfiguration.Output.WriteLine($"{string.Join('\n', CommandHelp.Format(command))}\n");
+        else
+            code = usual.Invoke(parseResult);
+        if (command is DetailedCommand { Details: var details })
             parseResult.InvocationConfiguration.Output.WriteLine(details);
         return code;
     }

@@ -25,7 +25,7 @@ internal static class RootHelp
         ]),
         ("Look into a result",
         [
-            ("explain", "Print a bug report for a run or a campaign"),
+            ("explain", "Print a bug report for a run, campaign or known issue"),
             ("serve", "Browse the stored runs"),
             ("shrink", "Find the smallest plan that shows a bug"),
             ("known-issue", "Add a bug to your list of known issues"),
@@ -55,6 +55,7 @@ internal static class RootHelp
             ("archive", "Add runs to the database that trends reads"),
             ("sensitivity", "Measure how reliably planted bugs are found"),
             ("bench", "Run a benchmark"),
+            ("completion", "Print the script for tab completion in bash"),
             ("docs", "Write the generated pages and schemas of the manual"),
         ]),
     ];

@@ -56,15 +56,15 @@ public sealed class RolloutCommandTests : IDisposable
         Assert.That((await RunAsync("--seed", "77", "--node-binary", "/no/such/node")).Output, Does.StartWith("seed 77"));
 
     [Test]
-    public async Task Help_names_every_fault()
+    public async Task Help_is_wrapped_and_has_the_common_options_first()
     {
-        var run = await CommandLineRun.OfAsync("rollout", "--help");
+        var run = await CommandLineRun.OfAsync("help", "rollout");
 
         Assert.Multiple(() =>
         {
             Assert.That(run.Code, Is.Zero);
-            foreach (var fault in FaultCatalogue.All)
-                Assert.That(run.Output, Does.Contain(fault.Name));
+            Assert.That(run.Output.Split("[options]")[1].Split('\n'), Has.All.Length.AtMost(100));
+            Assert.That(run.Output, Does.Match("(?s)  --node-binary .*  --faults .*  --no-compact "));
         });
     }
 

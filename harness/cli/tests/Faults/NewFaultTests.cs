@@ -25,9 +25,8 @@ public sealed class NewFaultTests : IDisposable
 
     public void Dispose() => Directory.Delete(_run.Root, recursive: true);
 
-    [TestCase("rollout", "--help")]
-    [TestCase("faults")]
-    public async Task It_is_listed(params string[] args) => Assert.That(await PrintAsync(args), Does.Contain("hiccup"));
+    [Test]
+    public async Task It_is_listed() => Assert.That(await PrintAsync("faults"), Does.Contain("hiccup"));
 
     [Test]
     public async Task It_can_be_asked_for_by_name_and_is_named_to_those_who_ask_for_what_there_is_not()

@@ -48,7 +48,7 @@ public static class TextLayout
     /// <summary>Never ends between the halves of a surrogate pair.</summary>
     private static string Head(string text, int length) => text[..(char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)];
 
-    private static List<string> Break(string text, int width)
+    internal static List<string> Break(string text, int width)
     {
         var lines = new List<string>();
         while (text.Length > width)
