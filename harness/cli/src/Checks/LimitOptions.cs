@@ -18,6 +18,8 @@ internal sealed class LimitOptions(double? defaultSeconds, int? defaultMegabytes
     {
         Description = "Time limit in seconds for reading and checking; the verdict is unknown if it is exceeded.",
         DefaultValueFactory = defaultSeconds is null ? null : _ => defaultSeconds,
+        CustomParser = given => Duration.ParseSeconds<double>(given),
+        HelpName = Duration.HelpName,
     };
 
     public Option<int?> Memory { get; } = new("--memory")

@@ -10,11 +10,13 @@ internal sealed class LoadOptions : SettingOptions
     {
         var usual = RandomPlans.Defaults;
         Add("--nodes", usual.Nodes, "Number of nodes, 1 to 9.", (settings, count) => settings with { Nodes = count });
-        Add(
+        var timeLimit = Add<int>(
             "--time-limit",
-            (int)usual.TimeLimit.TotalSeconds,
-            "Duration of the fault phase, in seconds.",
+            "Duration of the fault phase, in seconds or with units, as in 2m.",
             (settings, seconds) => settings with { TimeLimit = TimeSpan.FromSeconds(seconds) });
+        timeLimit.DefaultValueFactory = _ => (int)usual.TimeLimit.TotalSeconds;
+        timeLimit.CustomParser = Duration.ParseSeconds<int>;
+        timeLimit.HelpName = Duration.HelpName;
         Add(
             "--rate",
             usual.Rate,

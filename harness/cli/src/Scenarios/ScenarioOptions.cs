@@ -22,7 +22,9 @@ internal sealed class ScenarioOptions
 
     private readonly Option<int?> _timeLimit = new("--time-limit")
     {
-        Description = "Duration of the scenario soak, in seconds. [default: 2700]",
+        Description = "Duration of the scenario soak, in seconds or with units, as in 2h. [default: 2700]",
+        CustomParser = given => Duration.ParseSeconds<int>(given),
+        HelpName = Duration.HelpName,
     };
 
     public RepeatOption Repeat { get; } = new("Number of runs, each with the next seed.");

@@ -22,11 +22,14 @@ internal static class ParseErrorText
     }
 
     private static string Reason(ParseError error) =>
-        error.SymbolResult is OptionResult { Option: var option, Tokens: [.., var token] } && KindOf(option.ValueType) is { } kind
+        error.SymbolResult is OptionResult { Option: var option, Tokens: [.., var token] } && KindOf(option) is { } kind
             ? $"{option.Name} {token.Value} is not {kind}."
             : ErrorLine.Of(error.Message);
 
     /// <summary>What an option takes, in words; null for texts, which are never misread.</summary>
+    private static string? KindOf(Option option) =>
+        option.HelpName == Duration.HelpName ? "a time such as 90, 90s or 2m" : KindOf(option.ValueType);
+
     private static string? KindOf(Type type) => Type.GetTypeCode(Nullable.GetUnderlyingType(type) ?? type) switch
     {
         TypeCode.Int32 => "a whole number",
