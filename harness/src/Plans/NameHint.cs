@@ -7,10 +7,12 @@ namespace Elastickv.Jepsen.Harness.Plans;
 public static class NameHint
 {
     /// <summary>Returns "did you mean NAME?", or null if no known name is within two typing errors.</summary>
-    public static string? Suggest(string? name, IEnumerable<string> known)
+    public static string? Suggest(string? name, IEnumerable<string> known) => Suggest(name, known, 2);
+
+    internal static string? Suggest(string? name, IEnumerable<string> known, int maxEdits)
     {
         var typed = name ?? "";
-        var allowed = Math.Min(2, typed.Length / 3);
+        var allowed = Math.Min(maxEdits, typed.Length / 3);
         var hints =
             from candidate in known
             where Math.Abs(candidate.Length - typed.Length) <= allowed
@@ -21,9 +23,12 @@ public static class NameHint
         return hints.FirstOrDefault();
     }
 
-    /// <summary>The Levenshtein distance.</summary>
+    /// <summary>The Levenshtein distance, except that two swapped neighbours alone are one error.</summary>
     private static int CountEdits(string typed, string name)
     {
+        var same = typed.AsSpan().CommonPrefixLength(name);
+        if (typed[same..] is [var first, var second, .. var rest] && name[same..] == $"{second}{first}{rest}")
+            return 1;
         var row = Enumerable.Range(0, name.Length + 1).ToArray();
         foreach (var letter in typed)
         {

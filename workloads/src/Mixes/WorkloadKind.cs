@@ -29,10 +29,15 @@ public sealed record WorkloadKind(string Name, char Letter, string Summary, Func
     /// <summary>The ordered pairs of the commands that it must be seen to send.</summary>
     public int CountCommandPairs()
     {
+        var commands = ListCommands().Count;
+        return commands * commands;
+    }
+
+    internal HashSet<string> ListCommands()
+    {
         using var codec = new CanaryCodec(0);
         var workload = Create(new WorkloadTools(this, new SeededRandom(0), codec));
         using var resources = workload as IDisposable;
-        var commands = workload.Witnesses.SelectMany(witness => witness.Commands).ToHashSet(StringComparer.Ordinal);
-        return commands.Count * commands.Count;
+        return workload.Witnesses.SelectMany(witness => witness.Commands).ToHashSet(StringComparer.Ordinal);
     }
 }

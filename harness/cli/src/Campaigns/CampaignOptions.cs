@@ -79,6 +79,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
             [.. named.Select(subject => subject with { Setup = setup, Known = known })];
         var budget = Budget(parsed);
         var order = PlanFor(jobs);
+        Misspellings.CheckWaivers(order.Campaign.Waivers.Names);
         if (!source.NeedsProbe)
             return order;
 

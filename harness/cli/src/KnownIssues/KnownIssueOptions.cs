@@ -87,6 +87,7 @@ internal sealed class KnownIssueOptions
                 IssuePromises.CheckNames(list, source);
                 KnownIssueValidator.CheckNames(list, source, IssueScenarios.AllowedIn(list), FaultCatalogue.All);
                 QuarantineNames.Check(list, source);
+                Misspellings.Check(list, source);
             }
 
             var byId = lists.SelectMany(list => list).GroupBy(issue => issue.Id, StringComparer.Ordinal);

@@ -40,7 +40,7 @@ internal static class QuarantineNames
         }
     }
 
-    private static List<string> FindCheckers()
+    public static List<string> FindCheckers()
     {
         var settings = new PlanSettings
         {

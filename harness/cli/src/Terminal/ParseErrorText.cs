@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
@@ -12,11 +13,29 @@ internal static class ParseErrorText
         var command = parsed.CommandResult.Command;
         if (command.Subcommands.Count > 0 && command.Action is null)
             return $"{Commands(command, parsed.UnmatchedTokens)} See '{HelpOf(parsed)}'.";
-        return $"{Reason(parsed.Errors[0])} See '{HelpOf(parsed)}'.";
+        return $"{FindMisspeltOption(parsed) ?? Reason(parsed.Errors[0])} See '{HelpOf(parsed)}'.";
+    }
+
+    /// <summary>The parser may have taken it for an argument, and then complains of the next word.</summary>
+    private static string? FindMisspeltOption(ParseResult parsed)
+    {
+        var command = parsed.CommandResult.Command;
+        var options = command.Options.Select(option => option.Name).ToList();
+        var errors =
+            from word in parsed.CommandResult.Children.OfType<ArgumentResult>()
+                .SelectMany(argument => argument.Tokens, (_, token) => token.Value).Concat(parsed.UnmatchedTokens)
+            let name = word.Split('=')[0]
+            where name.StartsWith('-') && !options.Contains(name)
+            let hint = NameHint.Suggest(name, options)
+            where hint is not null
+            select ErrorLine.Of($"{name} is not an option of {command.Name}: {hint}");
+        return errors.FirstOrDefault();
     }
 
     private static string Commands(Command command, IReadOnlyList<string> unmatched)
     {
+        if (unmatched is [var typed, ..] && NameHint.Suggest(typed, command.Subcommands.Select(one => one.Name)) is { } hint)
+            return ErrorLine.Of($"{typed} is not a command of {NameOf(command)}: {hint}");
         var known = string.Join(", ", command.Subcommands.Select(subcommand => subcommand.Name));
         return unmatched is [var first, ..] ? $"{first} is not a command of {NameOf(command)}: use {known}." : $"{NameOf(command)} needs a command: use {known}.";
     }

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -24,10 +25,12 @@ internal static class KnownIssueSection
     public static IEnumerable<string> NotExcused(StoredRun run, RunVerdict verdict) =>
         from issue in KnownCauses.Expected(run.KnownIssues, run.Timeline)
         let declined = verdict.Issues.Where(outcome => outcome.Id == issue.Id).SelectMany(outcome => outcome.Declined).ToList()
-        where declined.Count > 0 || IsResembled(issue, verdict)
+        let hint = SuggestSignature(issue, verdict)
+        where declined.Count > 0 || IsResembled(issue, verdict) || hint is not null
         let isAvoided = run.Plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id)
             && !issue.Explanations.Any(explanation => explanation.EvenIfAvoided)
         let reason = declined.Count > 0 ? string.Join("; ", declined)
+            : !IsResembled(issue, verdict) ? $"no cause has its signature; {hint}"
             : isAvoided ? "this run avoided it, so it should not have shown"
             : "a cause has its signature, but lacks its trigger or exceeds its bounds"
         select PrintableText.Of($"{issue.Id}: {reason}");
@@ -40,6 +43,14 @@ internal static class KnownIssueSection
         where outcome.Id == issue.Id && !outcome.Showed && outcome.Triggers >= issue.Tries
         select PrintableText.Of(
             $"{issue} did not show after {TextLayout.Count(outcome.Triggers, "trigger")}, so it may be fixed");
+
+    private static string? SuggestSignature(KnownIssue issue, RunVerdict verdict)
+    {
+        var open = verdict.Causes.Where(cause => cause.Known is null).Select(cause => cause.Signature ?? "");
+        return issue.Signature.Where(signature => verdict.Causes.All(cause => cause.Signature != signature))
+            .Select(signature => NameHint.Suggest(signature, open))
+            .FirstOrDefault(hint => hint is not null);
+    }
 
     private static bool IsResembled(KnownIssue issue, RunVerdict verdict) =>
         verdict.Causes.Any(cause => cause.Known is null && issue.Signature.Contains(cause.Signature ?? ""));

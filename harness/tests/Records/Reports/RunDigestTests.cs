@@ -84,5 +84,15 @@ public sealed class RunDigestTests
         Assert.That(Summary.Of(run, Invalid(StaleRead)).Split('\n')[..3], Has.Some.Contain(notice));
     }
 
+    [Test]
+    public void A_misspelt_signature_is_pointed_out()
+    {
+        var run = Run() with { KnownIssues = [new("EK-2", "") { Signature = ["staleread"] }] };
+
+        Assert.That(
+            RunDigest.Format(run, Invalid(StaleRead with { Signature = "stale-read" }), Verdict.Invalid),
+            Has.One.Match("^No match: +EK-2.*did you mean stale-read"));
+    }
+
     private static IReadOnlyList<string> Format(params Cause[] causes) => RunDigest.Format(Run(), Invalid(causes), Verdict.Invalid);
 }
