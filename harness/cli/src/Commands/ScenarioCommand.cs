@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.CommandLine;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -16,12 +17,25 @@ internal static class ScenarioCommand
     public static Command Create(ImmutableArray<Fault> faults, Signals signals)
     {
         var options = new ScenarioOptions();
-        var command = new Command("scenario", Summary) { options.Argument };
+        var dryRun = new Option<bool>("--dry-run")
+        {
+            Description = "Checks the scenario and the options, and says what would run, without starting a cluster.",
+        };
+        var command = new Command("scenario", Summary) { options.Argument, dryRun };
         var series = new SeriesOptions(options.Repeat);
         foreach (var option in options.All.Concat(series.All))
             command.Add(option);
-        command.SetAction((parsed, stop) =>
-            new SeriesSession(parsed, faults, signals).RunAsync(series, () => options.ReadAsync(parsed, stop)));
+        command.SetAction((parsed, stop) => parsed.GetValue(dryRun)
+            ? DescribeAsync(options, parsed, stop)
+            : new SeriesSession(parsed, faults, signals).RunAsync(series, () => options.ReadAsync(parsed, stop)));
         return command;
+    }
+
+    private static async Task<int> DescribeAsync(ScenarioOptions options, ParseResult parsed, CancellationToken stop)
+    {
+        var plan = (await options.ReadAsync(parsed, stop))[0].Plan;
+        await parsed.InvocationConfiguration.Output.WriteLineAsync(
+            $"{PlanText.Of(plan)}\nThe scenario is well formed. Nothing was run.");
+        return ExitCode.Valid;
     }
 }

@@ -24,7 +24,10 @@ internal static class PlanText
             CultureInfo.InvariantCulture,
             $"{what}: {amount}, about {PlanTimes.Estimate(plan).TotalSeconds:0} s plus start-up, healing and checking");
         var isFile = plan.Scenario is { } card && ScenarioCatalogue.All.All(builtIn => builtIn.Name != card.Name);
-        return string.Join('\n', (isFile ? ExplainAfter(plan) : []).Prepend(line).Select(PrintableText.Of));
+        var notes = isFile ? ExplainAfter(plan) : [];
+        if (AvoidanceForecast.Describe(AvoidanceForecast.Find(plan)) is { } removal)
+            notes = notes.Append($"Warning: {removal}");
+        return string.Join('\n', notes.Prepend(line).Select(PrintableText.Of));
     }
 
     /// <summary>A step that stands below a fault's healing and names the fault may be meant to wait for both.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -93,10 +94,42 @@ public static class PlanFile
             json = json.StartsWith(Encoding.UTF8.Preamble) ? json[Encoding.UTF8.Preamble.Length..] : json;
             return JsonSerializer.Deserialize<Plan>(json, options) ?? throw new PlanException($"{source}: is null and not a plan.");
         }
+        catch (Exception exception) when (exception is JsonException or NotSupportedException && IsScenario(json))
+        {
+            throw new PlanException(
+                $"{source}: this is a scenario, not a plan. Run it with the command scenario, or check it with "
+                    + "scenario --dry-run.",
+                exception);
+        }
+        catch (NotSupportedException exception)
+        {
+            throw new PlanException($"{source}: a step lacks the field \"step\", which names its type. Add it.", exception);
+        }
         catch (JsonException exception)
         {
             var line = exception.LineNumber is { } number ? $", line {number + 1}" : "";
             throw new PlanException($"{source}{line}: {PlanJsonError.Explain(exception)} Correct the file, or make a new plan from a seed.", exception);
+        }
+    }
+
+    /// <summary>Every step of a plan names its type, and no step of a scenario does.</summary>
+    private static bool IsScenario(ReadOnlySpan<byte> json)
+    {
+        var syntax = new JsonDocumentOptions
+        {
+            AllowTrailingCommas = true,
+            AllowDuplicateProperties = false,
+            CommentHandling = JsonCommentHandling.Skip,
+        };
+        try
+        {
+            return JsonNode.Parse(json, documentOptions: syntax) is JsonObject root
+                && root["steps"] is JsonArray { Count: > 0 } steps
+                && steps.All(step => step is JsonObject fields && !fields.ContainsKey("step") && !fields.ContainsKey("when"));
+        }
+        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
+        {
+            return false;
         }
     }
 

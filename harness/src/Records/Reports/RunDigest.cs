@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -42,6 +44,7 @@ public static class RunDigest
             .. Label("No match:", KnownIssueSection.NotExcused(run, verdict), 2),
             .. Label("Fixed?", KnownIssueSection.MayBeFixed(run, verdict), 1),
             .. Label("Checked:", outcome == Verdict.Valid ? [ProofLine.Format(run, verdict)] : [], 1),
+            .. Label("Left out:", FindRemovedFaults(run, verdict), 1),
             .. Label("Not tested:", FindUntested(verdict), 2),
             PrintableText.Of($"Report:     {folder.Report} (as text: summary.txt)"),
             $"Replay:     {ReplayCommand.Rollout(folder.Plan, run.Subject)}",
@@ -148,6 +151,13 @@ public static class RunDigest
             .Select(outcome => outcome.Expectation.Text)
             .Take(1)
         : [];
+
+    private static string[] FindRemovedFaults(StoredRun run, RunVerdict verdict)
+    {
+        var removed = AvoidanceForecast.Find(run.Plan).Where(one =>
+            verdict.Results.Any(result => result.Looked.ContainsKey(CoverageChecker.AvoidedCount(one.Fault))));
+        return AvoidanceForecast.Describe(removed) is { } text ? [text] : [];
+    }
 
     private static IEnumerable<string> FindUntested(RunVerdict verdict)
     {

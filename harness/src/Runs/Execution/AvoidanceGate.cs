@@ -136,24 +136,7 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
 
     /// <summary>Whether no postponement helps: only a later step closes the window, or the fault would last into it.</summary>
     private bool RulesOut(AvoidanceWindow window, FaultBeginStep step) =>
-        window.HasOpened ? !window.IsClosing : LastStepBeforeHealing(step) >= window.Rule.First;
-
-    /// <summary>The position of the last rollout step that the healing of a fault waits for; -1 for none.</summary>
-    private int LastStepBeforeHealing(FaultBeginStep fault)
-    {
-        var needed = new HashSet<string>(StringComparer.Ordinal);
-        for (var index = plan.Steps.Length - 1; index >= 0; index--)
-        {
-            var step = plan.Steps[index];
-            if (!needed.Contains(step.Id) && (step as FaultEndStep)?.Fault != fault.Id)
-                continue;
-            if (step is RolloutStep rollout)
-                return RolloutAction.Position(rollout.Action);
-            needed.UnionWith(step.When.Awaited);
-        }
-
-        return -1;
-    }
+        window.HasOpened ? !window.IsClosing : AvoidanceForecast.LastStepBeforeHealing(plan, step) >= window.Rule.First;
 
     /// <summary>The gate's decision.</summary>
     /// <param name="AvoidedBecause">Why the fault is left out; null if it is admitted.</param>
