@@ -1,5 +1,6 @@
 using System.Globalization;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Clusters.Local;
 
 namespace Elastickv.Jepsen.Harness.Doctor;
@@ -18,7 +19,33 @@ public sealed class MachineExamination(string nodeBinary, string store)
     private const long EnoughMemory = 2L << 30;
     private const int Ports = 4 * 3;
 
-    public IEnumerable<Examination> Examine() => [Binary(), Processors(), Memory(), Disk(), LoopbackPorts()];
+    public IEnumerable<Examination> Examine() =>
+        [Binary(), Processors(), Memory(), Disk(), LoopbackPorts(), .. Enum.GetValues<KeyServiceKind>().Select(KeyService)];
+
+    private static Examination KeyService(KeyServiceKind kind)
+    {
+        var subject = $"key service {kind}".ToLowerInvariant();
+        return KeyServiceHost.FindMissingProgram(kind) is { } program
+            ? new Examination(
+                subject,
+                Grade.Limited,
+                $"{program} is not on the PATH, so a gate cannot test this service",
+                "install it, for example from conda-forge")
+            : new Examination(subject, Grade.Good, "available");
+    }
+
+    private static bool IsWritable(string folder)
+    {
+        try
+        {
+            File.Create(Path.Combine(folder, $".{Path.GetRandomFileName()}"), 1, FileOptions.DeleteOnClose).Dispose();
+            return true;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
 
     private Examination Binary() => File.Exists(nodeBinary)
         ? new Examination("node binary", Grade.Good, nodeBinary)
@@ -34,8 +61,17 @@ public sealed class MachineExamination(string nodeBinary, string store)
     private Examination Disk()
     {
         var folder = Path.GetFullPath(store);
-        while (!Directory.Exists(folder) && Path.GetDirectoryName(folder) is { } parent)
+        while (!Path.Exists(folder) && Path.GetDirectoryName(folder) is { } parent)
             folder = parent;
+        if (!IsWritable(folder))
+        {
+            return new Examination(
+                $"disk of {store}",
+                Grade.Limited,
+                $"no run can be stored, because {folder} is not a folder that you can write to",
+                "work in another folder, or give every command another --store");
+        }
+
         var drive = new DriveInfo(folder);
         return Amount($"disk of {store}", drive.AvailableFreeSpace, DiskForOneRun, EnoughDisk, "remove old runs with elastickv-jepsen prune, or choose another --store");
     }

@@ -25,6 +25,15 @@ public sealed class MachineExaminationTests
     public void A_store_that_does_not_exist_yet_is_judged_by_the_disk_that_it_would_be_on() =>
         Assert.That(Examine("/no/such/node").Select(examination => examination.Subject), Has.Some.EqualTo("disk of /no/such/store"));
 
+    [Test]
+    public void A_store_that_cannot_be_written_and_the_key_services_are_listed()
+    {
+        var found = new MachineExamination("node", "/dev/null/store").Examine().ToDictionary(one => one.Subject);
+
+        Assert.That(found["disk of /dev/null/store"].Finding, Does.StartWith("no run can be stored"));
+        Assert.That(found, Does.ContainKey("key service vault"));
+    }
+
     [TestCase(3L << 30, Grade.Good)]
     [TestCase(1L << 30, Grade.Limited)]
     [TestCase(1L << 20, Grade.Missing)]
