@@ -22,8 +22,16 @@ internal static class FirstStart
         foreach (var node in cluster.Nodes)
             keeper.Record(node, StartReason.First, new NodeStart(node.State == NodeState.Running, node.LastExit));
         if (stopped.Count == cluster.Nodes.Count)
-            throw new ClusterException($"no node started; {stopped[0].Id} failed with: {ReasonOf(stopped[0])}");
+            throw new ClusterException($"no node started; {stopped[0].Id} {Describe(stopped[0])}");
     }
+
+    private static string Describe(INode node) => (node.LastExit?.ExitCode, ReasonOf(node)) switch
+    {
+        (0, _) => "exited with 0 at once. Is it elastickv? A wrapper must end in: exec elastickv \"$@\"",
+        ({ } code, null or "") => $"exited with {code} and printed nothing. Is it elastickv?",
+        (null, null or "") => "neither opened its ports nor exited. Is it elastickv?",
+        (_, var reason) => $"failed with: {reason}",
+    };
 
     /// <summary>Exit code 2 comes with the reason first and a usage text or a stack after it (spec §10.3).</summary>
     private static string? ReasonOf(INode node) => node.LastExit is { ExitCode: 2, Output: [var first, ..] output }

@@ -103,8 +103,22 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
             RunAsync(NodeCommandLine.ResyncProbeArguments, folder, ProbeLimit, cancellationToken));
         var (help, resync) = (answers[0], answers[1]);
         if (help.ExitCode is CannotRun or NotFound)
-            throw new ClusterException($"node binary {path} cannot be run on this machine: {help.Output.TrimEnd()}");
+            throw new ClusterException(
+                $"node binary {path} cannot be run on this machine: {FindScriptError() ?? help.Output.TrimEnd()}");
         return new NodeCommandLine(help.Output, resyncs: resync.ExitCode == 0);
+    }
+
+    /// <summary>The shell reports a script as "not found" when it is the interpreter that is missing.</summary>
+    private string? FindScriptError()
+    {
+        using var file = File.OpenRead(path);
+        var head = new byte[256];
+        if (Encoding.UTF8.GetString(head, 0, file.Read(head)).Split('\n')[0] is not ['#', '!', .. var line])
+            return null;
+        if (line.EndsWith('\r'))
+            return "it has Windows (CRLF) line ends; convert it with dos2unix";
+        var interpreter = line.Trim().Split(' ', '\t')[0];
+        return File.Exists(interpreter) ? null : $"its interpreter {interpreter} does not exist; correct its first line";
     }
 
     private async Task<ChildProcess> SpawnAsync(ImmutableArray<string> arguments, string folder, Action<ReadOnlyMemory<byte>> log)

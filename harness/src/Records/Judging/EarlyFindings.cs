@@ -23,6 +23,11 @@ public sealed class EarlyFindings
         _timeline.Add(happened);
         if (!Telling.Contains(happened.Kind) || _timeline.Exists(earlier => earlier.Data is StoreFull))
             return [];
+
+        // If no node starts at all, the input is wrong, and nothing was found.
+        if (happened.Name == StartReason.First
+            && !_timeline.Exists(earlier => earlier.Data is NodeStarted { Result: StartResult.Ready }))
+            return [];
         var run = new RunRecord { History = new History([]), Timeline = [.. _timeline], Nodes = [], Disks = [] };
         return
         [

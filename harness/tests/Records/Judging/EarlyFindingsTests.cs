@@ -43,5 +43,14 @@ public class EarlyFindingsTests
         Assert.That(early.Add(Start(2, StartReason.WipedSidecar, StartOutcome.Refused + "exit 1: no sidecar")), Is.Empty);
     }
 
+    [Test]
+    public void A_failed_first_start_is_a_finding_only_once_another_node_has_started()
+    {
+        var early = new EarlyFindings();
+
+        Assert.That(early.Add(Start(1, StartReason.First, StartOutcome.Refused + "exit 1: bang")), Is.Empty);
+        Assert.That(early.Add(Start(1, StartReason.First, StartOutcome.Ready) with { Nodes = ["n3"] }), Is.Not.Empty);
+    }
+
     private static RunEvent Start(int second, string reason, string outcome) => new(second * 1_000_000_000L, RunEventKind.NodeStart, reason, ["n2"], outcome);
 }
