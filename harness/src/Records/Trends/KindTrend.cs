@@ -26,9 +26,18 @@ public sealed record KindTrend(string Name, int Runs, int Valid, int Invalid, in
         return new KindTrend(runs.Key, runs.Count(), Count(runs, Verdict.Valid), Count(runs, Verdict.Invalid), Count(runs, Verdict.Unknown))
         {
             Repeated = pairs.Count,
-            Flips = pairs.Count(pair => pair.First.Outcome != pair.Second.Outcome),
+            Flips = pairs.Count(pair => pair.First.Outcome != pair.Second.Outcome
+                && !IsAcceptedIn(pair.First, pair.Second)
+                && !IsAcceptedIn(pair.Second, pair.First)),
         };
     }
+
+    /// <summary>Whether the bugs that failed one run showed in the other too, so that only the lists differ.</summary>
+    private static bool IsAcceptedIn(RunOutline failed, RunOutline other) =>
+        failed is { Outcome: Verdict.Invalid, Causes.IsEmpty: false }
+        && other.Verdict == Verdict.Invalid
+        && failed.Causes.Where(cause => cause.KnownIssue is null).All(cause => other.Causes.Any(same =>
+            (same.Signature ?? same.Mechanism) == (cause.Signature ?? cause.Mechanism)));
 
     private static int Count(IEnumerable<RunOutline> runs, Verdict verdict) => runs.Count(run => run.Outcome == verdict);
 }

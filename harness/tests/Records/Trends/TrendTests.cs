@@ -86,4 +86,18 @@ public class TrendTests
             Is.EqualTo([("new", 1), ("known issue U-11", 3)]));
         Assert.That(KindTrend.Of(runs).Single().Valid, Is.EqualTo(2));
     }
+
+    [TestCase("lost", 0)]
+    [TestCase("another", 1)]
+    public void Adopting_a_bug_is_no_flip(string accepted, int flips)
+    {
+        var before = ArchiveSample.Outline(0, Verdict.Invalid, causes: ["lost"]);
+        var after = before with
+        {
+            Causes = [new(accepted, "", 1) { KnownIssue = "EK-1" }],
+            RecordedOutcome = Verdict.Valid,
+        };
+
+        Assert.That(KindTrend.Of([before, after]).Single().Flips, Is.EqualTo(flips));
+    }
 }
