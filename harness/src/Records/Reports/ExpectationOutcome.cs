@@ -13,6 +13,21 @@ namespace Elastickv.Jepsen.Harness.Records.Reports;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict, ImmutableArray<string> Refuters)
 {
+    /// <summary>For checkers that also count other things: the counter of what could have refuted them.</summary>
+    private static readonly Dictionary<string, string> Evidence = new(StringComparer.Ordinal)
+    {
+        [CoverageChecker.Title] = "faults",
+        ["compaction"] = "replicas",
+        ["envelopes"] = "sealed-rows",
+        ["expiry"] = "seen-ended",
+        ["nonces"] = "nonces",
+        ["sidecars"] = "sidecars",
+        ["writer-registry"] = "registry-rows",
+    };
+
+    /// <summary>The checkers that had nothing to check, if that leaves a part of it unproven.</summary>
+    internal ImmutableArray<string> Idle { get; init; } = [];
+
     /// <summary>What it depends on and the run did not test.</summary>
     public ImmutableArray<Untested> NotTested { get; init; } = [];
 
@@ -21,7 +36,8 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         : NotTested.Any(untested => untested.Reason is UntestedReason.Unsupported or UntestedReason.Unavailable)
             ? ExpectationStatus.Unsupported
         : Verdict == Verdict.Unknown || !NotTested.IsEmpty ? ExpectationStatus.NotReached
-        : ExpectationStatus.Held;
+        : Idle.IsEmpty ? ExpectationStatus.Held
+        : ExpectationStatus.NotExercised;
 
     /// <summary>The status as reports spell it.</summary>
     public string StatusName => Status switch
@@ -29,12 +45,14 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         ExpectationStatus.Held => "held",
         ExpectationStatus.Violated => "violated",
         ExpectationStatus.Unsupported => "unsupported",
+        ExpectationStatus.NotExercised => "not exercised",
         _ => "not reached",
     };
 
     /// <summary>The checkers that refuted it, or else what was not tested or could not be checked.</summary>
-    public ImmutableArray<string> Reasons => Verdict == Verdict.Invalid || NotTested.IsEmpty
-        ? Refuters
+    public ImmutableArray<string> Reasons =>
+        Status == ExpectationStatus.NotExercised ? Idle
+        : Verdict == Verdict.Invalid || NotTested.IsEmpty ? Refuters
         : [.. NotTested.Select(untested => untested.Name).Distinct(StringComparer.Ordinal)];
 
     /// <summary>
@@ -57,14 +75,22 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
                 .Concat(isOwn ? ofPlan : [])
                 .Concat(verdict.NotTested.Where(untested => untested.Name == expectation.Needs));
             var refuters = speakers.Where(result => result.Verdict != Verdict.Valid).Select(result => result.Checker);
+
+            // A common expectation has a clause for each checker. A scenario lists any that might refute its own.
+            var idle = isOwn && !speakers.TrueForAll(IsIdle) ? [] : speakers.FindAll(IsIdle);
             outcomes.Add(new ExpectationOutcome(expectation, speakers.Max(result => result.Verdict), [.. refuters])
             {
                 NotTested = [.. gaps.Distinct()],
+                Idle = [.. idle.Select(result => result.Checker)],
             });
         }
 
         return outcomes.ToImmutable();
     }
+
+    private static bool IsIdle(CheckResult result) => Evidence.TryGetValue(result.Checker, out var counter)
+        ? result.Looked.GetValueOrDefault(counter) == 0
+        : !result.Looked.IsEmpty && result.Looked.Values.All(count => count == 0);
 
     /// <summary>The coverage checker lists all that is avoided; only a fault that was planned leaves a gap.</summary>
     private static IEnumerable<Untested> Gaps(CheckResult result) => result.NotTested.Where(untested => untested.Reason switch

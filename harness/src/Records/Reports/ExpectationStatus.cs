@@ -17,4 +17,7 @@ public enum ExpectationStatus
 
     /// <summary>The node lacks what it is about, or this machine cannot do it.</summary>
     Unsupported,
+
+    /// <summary>The plan has nothing that could refute it, such as an unsafe admin call.</summary>
+    NotExercised,
 }

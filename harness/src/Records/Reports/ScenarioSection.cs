@@ -16,7 +16,7 @@ public static class ScenarioSection
         foreach (var outcome in ExpectationOutcome.Of(scenario, verdict))
         {
             var reasons = outcome.Reasons.IsEmpty ? "" : $" ({string.Join(", ", outcome.Reasons)})";
-            yield return $"{outcome.StatusName,-11} {outcome.Expectation.Text}{reasons}";
+            yield return $"{outcome.StatusName,-13} {outcome.Expectation.Text}{reasons}";
         }
     }
 }

@@ -53,6 +53,20 @@ public class ExpectationOutcomeTests
         Assert.That(outcomes.Single().Status, Is.EqualTo(expected));
     }
 
+    [TestCase("admin", "forbidden-calls", 0, ExpectationStatus.NotExercised)]
+    [TestCase("admin", "forbidden-calls", 1, ExpectationStatus.Held)]
+    [TestCase("coverage", "captures", 3, ExpectationStatus.NotExercised)]
+    [TestCase("coverage", "faults", 1, ExpectationStatus.Held)]
+    [TestCase("nonces", "row-files", 3, ExpectationStatus.NotExercised)]
+    [TestCase("rollout", "steps", 0, ExpectationStatus.NotExercised)]
+    public void What_nothing_exercised_is_not_held(string checker, string counter, int count, ExpectationStatus expected)
+    {
+        var result = Result(checker, Verdict.Valid);
+        var verdict = new RunVerdict([result with { Looked = result.Looked.Add(counter, count) }]);
+
+        Assert.That(ExpectationOutcome.Of(new("s", [], Expectation.Always), verdict).Single().Status, Is.EqualTo(expected));
+    }
+
     private static CheckResult Result(string checker, Verdict verdict) =>
         new(checker, verdict, [], ImmutableSortedDictionary<string, long>.Empty);
 
