@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 
@@ -9,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 /// <summary>When each node was down, paused, hindered or halted, as the timeline tells.</summary>
 internal static class FaultSpans
 {
-    public static IEnumerable<NodeSpan> Of(ImmutableArray<RunEvent> timeline, Plan plan)
+    public static IEnumerable<NodeSpan> Of(ImmutableArray<RunEvent> timeline, Plan plan, IReadOnlyList<Finding> violations)
     {
         var faults = plan.Steps.OfType<FaultBeginStep>().ToDictionary(step => step.Id, step => step.Fault, StringComparer.Ordinal);
         foreach (var begin in timeline.Where(happened => happened.Kind == RunEventKind.FaultBegin))
@@ -23,7 +24,11 @@ internal static class FaultSpans
         foreach (var halt in timeline.Where(IsHalt))
         {
             foreach (var node in halt.Nodes)
-                yield return Span(node, NodeSpanState.Halted, halt, NextStart(timeline, halt, node), halt.Kind == RunEventKind.NodeExit ? "halted" : "refused to start");
+            {
+                var state = IsViolation(timeline, halt, node, violations) ? NodeSpanState.Halted : NodeSpanState.Refused;
+                var text = halt.Kind == RunEventKind.NodeExit ? "halted" : "refused to start";
+                yield return Span(node, state, halt, NextStart(timeline, halt, node), text);
+            }
         }
     }
 
@@ -38,6 +43,15 @@ internal static class FaultSpans
 
     private static RunEvent? NextStart(ImmutableArray<RunEvent> timeline, RunEvent after, string node) =>
         timeline.SkipWhile(happened => happened != after).Skip(1).FirstOrDefault(happened => happened.Kind == RunEventKind.NodeStart && happened.Nodes.Contains(node));
+
+    /// <summary>A node that keeps refusing may be reported only once, at any stop since it last ran.</summary>
+    private static bool IsViolation(
+        ImmutableArray<RunEvent> timeline, RunEvent halt, string node, IReadOnlyList<Finding> violations) =>
+        timeline.Where(earlier => earlier.Time <= halt.Time && earlier.Nodes.Contains(node))
+            .Reverse()
+            .TakeWhile(earlier => earlier.Data is not NodeStarted { Result: StartResult.Ready })
+            .Where(IsHalt)
+            .Any(stop => violations.Any(finding => finding.Node == node && finding.Time == stop.Time));
 
     private static bool IsHalt(RunEvent happened) =>
         happened.Kind == RunEventKind.NodeExit || happened.Data is NodeStarted { Result: StartResult.Refused };

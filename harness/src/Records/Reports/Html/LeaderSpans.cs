@@ -43,7 +43,7 @@ internal static partial class LeaderSpans
         };
 
     private static NodeSpan UntilItStopped(NodeSpan lead, IReadOnlyCollection<NodeSpan> troubles) =>
-        troubles.Where(trouble => trouble.Node == lead.Node && trouble.State is (NodeSpanState.Down or NodeSpanState.Halted) && trouble.From > lead.From).MinBy(trouble => trouble.From) is { } stop
+        troubles.Where(trouble => trouble.Node == lead.Node && trouble.State is (NodeSpanState.Down or NodeSpanState.Halted or NodeSpanState.Refused) && trouble.From > lead.From).MinBy(trouble => trouble.From) is { } stop
             && !(lead.To < stop.From)
             ? lead with { To = stop.From }
             : lead;

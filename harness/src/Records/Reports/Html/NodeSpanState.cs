@@ -15,6 +15,9 @@ internal static class NodeSpanState
     /// <summary>It ended by itself, or refused to start.</summary>
     public const string Halted = "halted";
 
+    /// <summary>The same where that is no violation, as with a damaged sidecar.</summary>
+    public const string Refused = "refused";
+
     /// <summary>It thought that it led.</summary>
     public const string Leader = "leader";
 }

@@ -61,6 +61,8 @@ internal sealed record PageContent
 
     public required IEnumerable<NodeSpan> Spans { get; init; }
 
+    public IEnumerable<RequestGap> Gaps { get; init; } = [];
+
     public IEnumerable<PageSeries> Resources { get; init; } = [];
 
     public required IEnumerable<DataKeyLife> DataKeys { get; init; }
@@ -82,7 +84,8 @@ internal sealed record PageContent
         StoredRun run, RunVerdict verdict, ListedFindings findings, ReportedCalls calls, CallColumns columns)
     {
         var places = new DiskPlaces(run.Disks);
-        var troubles = FaultSpans.Of(run.Timeline, run.Plan).Concat(SilentHalts.Of(run.Timeline, verdict.Causes)).ToList();
+        var troubles = FaultSpans.Of(run.Timeline, run.Plan, [.. verdict.Results.SelectMany(result => result.Violations)])
+            .Concat(SilentHalts.Of(run.Timeline, verdict.Causes)).ToList();
         return new PageContent
         {
             Verdict = VerdictName.Of(verdict.Verdict),
@@ -103,6 +106,7 @@ internal sealed record PageContent
             Events = run.Timeline.Take(MostEvents)
                 .Select(entry => PageEvent.Of(entry) with { Recovery = FaultSection.FindRecovery(verdict, entry) }),
             Spans = [.. troubles, .. LeaderSpans.Of(run, troubles)],
+            Gaps = RequestGap.FindAll(run.History, run.Timeline),
             Resources = PageSeries.Of(run),
             DataKeys = DataKeyLives.Of(run.Timeline, verdict),
             Checkers = verdict.Results.Select(PageChecker.Of),

@@ -19,7 +19,8 @@ public class FaultSpansTests
     public void A_fault_that_leaves_its_node_at_work_is_shown_too() => Assert.That(
         FaultSpans.Of(
             [PageTimeline.At(2, RunEventKind.FaultBegin, "delay", "n2", "f1"), PageTimeline.At(4, RunEventKind.FaultEnd, "delay", "n2", "f1")],
-            PlanSample.Of(PlanSample.Begin("f1", new FakeDelay(), "n2"))),
+            PlanSample.Of(PlanSample.Begin("f1", new FakeDelay(), "n2")),
+            []),
         Is.EqualTo(new[] { new NodeSpan("n2", NodeSpanState.Hindered, 2, 4, "delay") }));
 
     [Test]
@@ -32,5 +33,13 @@ public class FaultSpansTests
         Of(PageTimeline.At(2, RunEventKind.NodeStart, "restart", "n1", StartOutcome.Refused + "exit 1")),
         Is.EqualTo(new[] { new NodeSpan("n1", NodeSpanState.Halted, 2, null, "refused to start") }));
 
-    private static IEnumerable<NodeSpan> Of(params RunEvent[] timeline) => FaultSpans.Of([.. timeline], PlanSample.Of(PlanSample.Kill("f1", "n2")));
+    [Test]
+    public void A_refusal_that_is_no_violation_is_not_shown_as_one() => Assert.That(
+        Of(PageTimeline.At(2, RunEventKind.NodeStart, "restart", "n3", StartOutcome.Refused + "exit 1")).Single().State,
+        Is.EqualTo(NodeSpanState.Refused));
+
+    private static IEnumerable<NodeSpan> Of(params RunEvent[] timeline) => FaultSpans.Of(
+        [.. timeline],
+        PlanSample.Of(PlanSample.Kill("f1", "n2")),
+        [new("died", "") { Node = "n1", Time = 2_000_000_000 }]);
 }

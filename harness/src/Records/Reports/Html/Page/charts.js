@@ -1,6 +1,7 @@
 import { app, look, watch } from "./app.js";
 import { element, place } from "./element.js";
 import { lanes } from "./lanes.js";
+import { nodeLegend } from "./nodes.js";
 import { operations } from "./operations.js";
 import { overview } from "./overview.js";
 import { followPointer } from "./pointer.js";
@@ -18,7 +19,7 @@ export function buildCharts() {
   const step = (label, text, next) => element("button", { type: "button", class: "quiet", "aria-label": label, title: label, onclick: () => look(next()) }, text);
   const { chart, chooser } = resourceParts();
   place("charts",
-    overview.canvas, lanes.canvas, rates.canvas, ...chart,
+    overview.canvas, lanes.canvas, nodeLegend(), rates.canvas, ...chart,
     element("div", { class: "bar" },
       element("div", { class: "modes", role: "group", "aria-label": "How operations are arranged" },
         Object.entries(Modes).map(([mode, name]) => element("button", { type: "button", "data-mode": mode, onclick: () => look({ mode }) }, name))),

@@ -1,4 +1,5 @@
 import { app } from "./app.js";
+import { element } from "./element.js";
 import { colors } from "./theme.js";
 import { placeAt } from "./scale.js";
 import { fitText } from "./surface.js";
@@ -7,7 +8,16 @@ import { moment } from "./words.js";
 /** Stripes need so many pixels to be seen. */
 const Striped = 8;
 
-const Names = { down: "down", paused: "paused", hindered: "degraded", halted: "halted", leader: "leader" };
+const Names = {
+  leader: "leader", down: "down", paused: "paused", hindered: "degraded", refused: "stopped, no violation", halted: "halted, a violation",
+};
+
+/** What the colours in the rows of the nodes mean, as far as this run has them. */
+export function nodeLegend() {
+  const used = Object.entries(Names).filter(([state]) => app.content.spans.some(span => span.state === state));
+  return element("p", { class: "legend" }, [...used, ["accent", "disk captured"]].map(([state, name]) =>
+    element("span", { class: `is-${state}`, style: `--mark: var(--${state})` }, name)));
+}
 
 /** One node: a line while it leads, blocks while something is wrong, small squares where its disk was captured. */
 export function drawNode(context, area, node, y, height) {
@@ -33,7 +43,7 @@ function drawSpan(context, area, span, y, height, troubles) {
   const isLeader = span.state === "leader";
   const line = span.group ? y + 4 * span.group : y + height / 2 - 1;
   const [top, tall] = isLeader ? [line, span.group ? 3 : 4] : [y + 3, height - 6];
-  const isPlain = isLeader || span.state === "down" || span.state === "halted" || width < Striped;
+  const isPlain = !["paused", "hindered"].includes(span.state) || width < Striped;
   context.fillStyle = isPlain ? colors[span.state] : hatch(context, colors[span.state]);
   context.fillRect(x, top, width, tall);
   if (isLeader && !span.group)

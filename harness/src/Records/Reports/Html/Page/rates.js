@@ -1,6 +1,7 @@
 import { app } from "./app.js";
 import { colors } from "./theme.js";
-import { Surface } from "./surface.js";
+import { placeAt } from "./scale.js";
+import { fitText, Surface } from "./surface.js";
 import { partsOf, quantile, survey } from "./survey.js";
 import { duration, grouped, outcomeName } from "./words.js";
 
@@ -33,10 +34,24 @@ export const rates = new Surface("Operations per second by outcome", () => Heigh
     if (Height - line > 30)
       context.fillText(`${rate(below / seconds)}/s`, 0, Height - 12);
   }
+  for (const gap of app.content.gaps.filter(gap => gap.to > from && gap.from < to))
+    drawGap(context, area, gap, line);
   area.surface.tell = x => tell(found, Math.floor((x - area.left) / width), seconds);
 });
 
 const rate = perSecond => perSecond < 10 ? perSecond.toFixed(1) : grouped(Math.round(perSecond));
+
+/** Says why no request was sent. */
+function drawGap(context, area, gap, height) {
+  const x = placeAt(gap.from, area) + 2, width = placeAt(gap.to, area) - x - 2;
+  context.fillStyle = colors.faint;
+  context.fillRect(x, 6, width, height - 6);
+  context.fillStyle = colors.soft;
+  fitText(context, gap.title, x + 4, 14, width - 6);
+  if (height > 34)
+    fitText(context, gap.text, x + 4, 28, width - 6);
+  area.surface.spots.push({ x, y: 6, width, height: height - 6, title: gap.title, text: gap.text, go: gap });
+}
 
 function bar(context, color, x, y, width, height) {
   if (height > 0) {

@@ -3,7 +3,7 @@ import { look } from "./app.js";
 /** The colours of the page for what is drawn on canvases. */
 export const colors = {};
 
-const Names = ["paper", "ink", "soft", "line", "faint", "accent", "ok", "fail", "info", "found", "down", "paused", "hindered", "halted", "leader", "phase", "step"];
+const Names = ["paper", "ink", "soft", "line", "faint", "accent", "ok", "fail", "info", "found", "down", "paused", "hindered", "halted", "refused", "leader", "phase", "step"];
 
 export function setTheme(name) {
   document.documentElement.dataset.theme = name;
