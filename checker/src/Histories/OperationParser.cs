@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Json;
@@ -79,13 +80,23 @@ internal sealed class OperationParser : ILineParser<Operation>
     }
 
     /// <summary>Reads Go's <c>time.Time</c> as nanoseconds since 1970. Its zero value is a missing time.</summary>
-    private static long? ReadDate(ref Utf8JsonReader reader) => !reader.TryGetDateTimeOffset(out var date) ? null
+    private static long? ReadDate(ref Utf8JsonReader reader) => !TryGetDate(ref reader, out var date) ? null
         : date.Year switch
         {
             1 => 0,
             >= 1970 and < 2262 => (date - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick,
             _ => null,
         };
+
+    /// <summary>RFC 3339 allows a space in place of the T.</summary>
+    private static bool TryGetDate(ref Utf8JsonReader reader, out DateTimeOffset date)
+    {
+        const int DayLength = 10;
+        if (reader.TryGetDateTimeOffset(out date))
+            return true;
+        return reader.GetString() is { Length: > DayLength } text && text[DayLength] == ' ' && text[4] == '-'
+            && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out date);
+    }
 
     /// <summary>Another spelling of an optional field may mean something else.</summary>
     private static bool Fits(OperationField field, ref Utf8JsonReader reader) => field switch

@@ -58,6 +58,9 @@ public sealed record Finding(string Kind, string Message)
     /// <summary>What a known issue may require of it, in place of words of its message.</summary>
     internal FindingFact? Fact { get; init; }
 
+    /// <summary>What <c>check</c> prints. It may be plainer than the message, which known issues match.</summary>
+    internal string Text { get => field ?? Message; init; }
+
     /// <summary>Where two replicas differ, the one that is not <see cref="Node"/>.</summary>
     internal string? OtherNode { get; init; }
 

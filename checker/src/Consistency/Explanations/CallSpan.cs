@@ -8,6 +8,9 @@ internal static class CallSpan
 {
     private const double NanosecondsPerSecond = 1e9;
 
+    /// <summary>No test runs for 31 years, so such a time counts from 1970.</summary>
+    private const long FirstDate = 1_000_000_000_000_000_000;
+
     /// <summary>For example <c>from #3 to #5, 0.005000 to 0.008000 s</c>.</summary>
     public static string Of(in Call call)
     {
@@ -22,8 +25,13 @@ internal static class CallSpan
         // Not every history knows the time.
         if (call.InvokeTime == 0 && call.CompleteTime is 0 or long.MaxValue)
             return events;
+        if (call.InvokeTime >= FirstDate)
+            return $"{events}, {Date(call.InvokeTime)}{(call.IsOk ? $" to {Date(call.CompleteTime)}" : "")}";
         return call.IsOk ? $"{events}, {Seconds(call.InvokeTime)} to {Seconds(call.CompleteTime)} s" : $"{events}, {Seconds(call.InvokeTime)} s";
     }
+
+    private static string Date(long nanoseconds) => DateTime.UnixEpoch.AddTicks(nanoseconds / TimeSpan.NanosecondsPerTick)
+        .ToString("yyyy-MM-dd'T'HH:mm:ss.FFFFFF'Z'", CultureInfo.InvariantCulture);
 
     private static string Seconds(long nanoseconds) => (nanoseconds / NanosecondsPerSecond).ToString("0.000000", CultureInfo.InvariantCulture);
 }

@@ -39,7 +39,7 @@ internal sealed class CheckReportText(CheckOrder order, string file, HistoryInpu
             return;
         await output.WriteLineAsync();
         foreach (var finding in result.Findings.Take(MaxFindings))
-            await output.WriteLineAsync(PrintableText.Of($"{finding.Kind}: {finding.Message}"));
+            await output.WriteLineAsync(PrintableText.Of($"{finding.Kind}: {finding.Text}"));
         if (result.Findings.Length > MaxFindings)
             await output.WriteLineAsync(Text($"… and {result.Findings.Length - MaxFindings} more."));
         if (result.Findings.Any(finding => finding.Kind == "not-in-model"))

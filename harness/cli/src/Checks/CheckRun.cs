@@ -52,7 +52,7 @@ internal static class CheckRun
             using var input = Open(order, file);
             var judgement = await JudgeAsync(order, file, input, stop);
             var result = judgement.Report.Result;
-            var reason = result.Findings.IsEmpty ? "" : $"  {result.Findings[0].Kind}: {result.Findings[0].Message}";
+            var reason = result.Findings.IsEmpty ? "" : $"  {result.Findings[0].Kind}: {result.Findings[0].Text}";
             await output.WriteLineAsync(
                 order.IsJson
                     ? CheckReportJson.Of(order, file, input, judgement)
@@ -136,7 +136,7 @@ internal static class CheckRun
         {
             throw new BadInputException($"{e.Message}: {OrderRemedy}", e);
         }
-        catch (MalformedInputException e) when (e.Line > 0 && !e.Reason.Contains("--rename-field", StringComparison.Ordinal))
+        catch (MalformedInputException e) when (MayBeOtherFormat(e, input))
         {
             throw new BadInputException(
                 $"{e.Message}. The file was read as {CheckOptions.NameOf(input.Format)}; if that is wrong, set "
@@ -156,6 +156,11 @@ internal static class CheckRun
             throw new BadInputException($"{file}: {failure.Message}.", e);
         }
     }
+
+    /// <summary>A line of JSON with a wrong field is still JSON.</summary>
+    private static bool MayBeOtherFormat(MalformedInputException error, HistoryInput input) => error.Line > 0
+        && !error.Reason.Contains("--rename-field", StringComparison.Ordinal)
+        && !(input.Format == HistoryFormat.JsonLines && error.InnerException is FormatException);
 
     /// <summary>The verdict stands, whether there is a picture of it or not.</summary>
     private static async Task WritePictureAsync(CheckOrder order, string picture, TextWriter output)

@@ -41,13 +41,23 @@ internal static class ZoneFinding
 
         // The wrong call is the one that still saw the older value.
         var (older, newer) = one.FirstEnd < other.FirstEnd ? (one, other) : (other, one);
-        return partition.FindingOf(
+        var finding = partition.FindingOf(
             isStale ? HistoryKinds.StaleRead : HistoryKinds.NotLinearizable,
             message,
             older.FirstToEnd,
             newer.LastToStart,
             newer.FirstToEnd,
             older.LastToStart);
+        if (!partition.Calls[older.LastToStart].IsRead || newer.FirstToEnd < 0)
+            return finding;
+        var age = older.FirstToEnd < 0
+            ? ""
+            : $" That value is newer because {Order(partition, older.FirstToEnd, newer.LastToStart)}.";
+        return finding with
+        {
+            Text = $"{partition.Name}: {Text(partition, older.LastToStart)} returned an old value, although "
+                + $"{Text(partition, newer.FirstToEnd)} had completed with a newer one before it began.{age}",
+        };
     }
 
     private static string Order(Partition partition, int first, int second) => first < 0
