@@ -35,7 +35,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
             CheckCluster(cluster, written, ledger, wraps, notes, cancellationToken);
 
         // Copies are checked only for reuse: their writers need not be in any registry that is left.
-        var copies = new NonceCollector(keys, new KnownWriters(), new Origins(keys, written), ledger, notes);
+        var copies = new NonceCollector(run, keys, new KnownWriters(), new Origins(keys, written), ledger, notes);
         foreach (var (image, file) in run.Disks.SelectMany(image => image.Files, (image, file) => (image, file)))
             DiskWalk.Guard(image, notes, file.Path, () => copies.Copy(image, file, cancellationToken));
         foreach (var image in run.Disks.Where(ClusterDisks.IsBackup))
@@ -65,7 +65,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
         JudgeKeys(keys, notes);
         var groups = new RaftGroups(run);
         var writers = KnownWriters.Of(groups.DefaultRun, keys);
-        var collector = new NonceCollector(keys, writers, new Origins(keys, written), ledger, notes);
+        var collector = new NonceCollector(run, keys, writers, new Origins(keys, written), ledger, notes);
         var resting = new RestingCaptures(run);
 
         // One ledger serves all groups, because they share keys and each node's counter.

@@ -1,7 +1,9 @@
+using System.Runtime.InteropServices;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Registry;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
@@ -13,8 +15,13 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 
 /// <summary>Takes the nonces out of rows and entries, and reports each that was used twice.</summary>
-internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origins origins, NonceLedger ledger, AuditNotes notes)
+internal sealed class NonceCollector(
+    RunRecord run, DiskKeys keys, KnownWriters writers, Origins origins, NonceLedger ledger, AuditNotes notes)
 {
+    /// <summary>Tracing a reuse to its operations reads two files again, so only this many of a file are traced.</summary>
+    private const int MaxTraced = 20;
+
+    private readonly Dictionary<(string Node, string Capture, string File), int> _reuses = [];
     private readonly Dictionary<(uint KeyId, ushort Node, ushort Epoch), NonceUse> _writers = [];
     private readonly Dictionary<DiskImage, CounterWatch> _counters = new(ReferenceEqualityComparer.Instance);
 
@@ -125,7 +132,7 @@ internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origin
         _writers.TryAdd((envelope.KeyId, nonce.Node, nonce.Epoch), use);
         if (Ledger.Add(key.Fingerprint, nonce, use) is { } before)
         {
-            notes.Violation(ExposureKinds.NonceReused, image.Node, kind => WithOrigin(
+            notes.Violation(ExposureKinds.NonceReused, image.Node, kind => TraceReuse(
                 About(kind,
                     $"nonce {nonce} was used twice with key {envelope.KeyId}: in {before} and in {use}",
                     image, file, offset, rowKey), before, use));
@@ -134,26 +141,38 @@ internal sealed class NonceCollector(DiskKeys keys, KnownWriters writers, Origin
         return nonce;
     }
 
-    /// <summary>A finding about uses of nonces, with the key of the last and the operations of all. What stands there is read once more.</summary>
-    public Finding WithOrigin(Finding finding, params ReadOnlySpan<NonceUse> uses)
-    {
-        var operations = new SortedSet<long>();
-        foreach (var use in uses)
-        {
-            if (use.Row() is { } row)
-            {
-                operations.UnionWith(origins.Of(row));
-                finding = finding with { Key = PrintableKey.Of(row.UserKey.Span) };
-            }
-            else if (use.Entry() is { } entry)
-            {
-                var carried = origins.WithOrigin(finding, entry);
-                operations.UnionWith(carried.Operations);
-                finding = carried;
-            }
-        }
+    /// <summary>Adds the key and the operations of a use of a nonce. What stands there is read once more.</summary>
+    public Finding WithOrigin(Finding finding, NonceUse use) =>
+        use.Row() is { } row
+            ? finding with { Key = PrintableKey.Of(row.UserKey.Span), Operations = [.. origins.Of(row).Order()] }
+            : use.Entry() is { } entry ? origins.WithOrigin(finding, entry) : finding;
 
-        return finding with { Operations = [.. operations] };
+    /// <summary>
+    /// The first use is legal, so operations date a reuse only if those of both uses are known. Nor do they if the node
+    /// was captured after them without the reuse: it applied them later, as after a restart. Then the capture dates it.
+    /// </summary>
+    private Finding TraceReuse(Finding finding, NonceUse before, NonceUse use)
+    {
+        var (node, label) = (use.Image.Node, use.Image.Label);
+        var captures = run.Timeline.Where(entry => entry.Kind == RunEventKind.Capture).ToList();
+        finding = finding with { Time = captures.FindLast(capture => capture.Name == label)?.Time };
+        if (++CollectionsMarshal.GetValueRefOrAddDefault(_reuses, (node, label, use.File), out _) > MaxTraced)
+            return finding;
+
+        var (first, second) = (WithOrigin(finding, before), WithOrigin(finding, use));
+        var operations = first.Operations.Union(second.Operations).Order().ToList();
+        var written = operations.Where(index => index >= 0 && index < run.History.Count)
+            .Max(index => (long?)run.History[(int)index].Time);
+        var previous = captures.TakeWhile(capture => capture.Name != label)
+            .LastOrDefault(capture => capture.Nodes.Contains(node));
+        var isDated = !first.Operations.IsEmpty && !second.Operations.IsEmpty
+            && written > (previous?.Time ?? 0) && written <= finding.Time;
+        return finding with
+        {
+            Key = finding.Key ?? first.Key ?? second.Key,
+            Operations = [.. operations],
+            Time = isDated ? null : finding.Time,
+        };
     }
 
     private static Finding About(string kind, string message, DiskImage image, string file, long offset, string? key) =>

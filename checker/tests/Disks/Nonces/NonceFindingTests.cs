@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Nonces;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -36,6 +37,27 @@ public sealed class NonceFindingTests
         Assert.That(found.Message, Does.Match($@"^nonce {Id("n2")}\.1\.\d+ was used twice with key 1: in {Snapshot} of n2 \(final\) at offset \d+ and in {Snapshot} of n2 \(final\) at offset {found.Offset}$"));
         Assert.That((found.Kind, found.Node, found.Capture, found.File, found.Key), Is.EqualTo(("nonce-reused", "n2", "final", Snapshot, "!redis|str|k0221")));
         Assert.That(found.Operations, Is.EqualTo(new[] { _cluster.OperationAt(220), _cluster.OperationAt(221) }));
+    }
+
+    [TestCase(4, null)]
+    [TestCase(6, 9L)]
+    public void A_reuse_is_not_dated_before_a_capture_that_lacks_it(long captured, long? time)
+    {
+        Reseal(221, NonceOf(220));
+        var run = _cluster.Run();
+        var write = new Operation { Index = 0, Time = 5, Process = 0, Type = OperationType.Invoke, Function = "write" };
+        var indices = Enumerable.Range(0, (int)_cluster.OperationAt(221) + 1);
+        run = run with
+        {
+            History = new([.. indices.Select(index => write with { Index = index, Process = index })]),
+            Timeline =
+            [
+                new(captured, RunEventKind.Capture, "f1-kill", ["n2"], null),
+                new(9, RunEventKind.Capture, "final", ["n2"], null),
+            ],
+        };
+
+        Assert.That(new NonceChecker().Check(run, CancellationToken.None).Findings.Single().Time, Is.EqualTo(time));
     }
 
     [Test]

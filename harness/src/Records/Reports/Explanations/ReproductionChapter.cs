@@ -67,8 +67,9 @@ internal static class ReproductionChapter
             + $"{TextLayout.Count(settings.Concurrency, "client")} running the workload {Markdown.Code(settings.Workload)} "
             + $"at up to {settings.Rate} operations a second.";
 
+        var end = FindEnd(run, cause);
         var actions = run.Timeline
-            .TakeWhile(happened => cause.Time is { } time
+            .TakeWhile(happened => end is { } time
                 ? happened.Time <= time
                 : happened.Kind != RunEventKind.Capture || happened.Name != cause.First.Capture)
             .Select(happened => (Event: happened, Text: Describe(happened)))
@@ -82,6 +83,18 @@ internal static class ReproductionChapter
             if (happened.Kind == RunEventKind.RolloutBegin || surplus-- <= 0)
                 yield return string.Create(CultureInfo.InvariantCulture, $"At {happened.Time / 1e9:0.0} s, {description}.");
         }
+    }
+
+    /// <summary>A node that is down when a value is written stores it only after its next start.</summary>
+    private static long? FindEnd(StoredRun run, Cause cause)
+    {
+        if (cause is not { Time: { } time, First: { Capture: not null, Time: null, Node: { } node } })
+            return cause.Time;
+        return run.Timeline
+            .Where(begin => begin.Kind == RunEventKind.FaultBegin && begin.Time <= time && begin.Nodes.Contains(node))
+            .Select(begin => FaultSection.EndOf(run.Timeline, begin)?.Time)
+            .Append(time)
+            .Max();
     }
 
     private static string? Describe(RunEvent happened)

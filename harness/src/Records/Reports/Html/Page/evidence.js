@@ -12,6 +12,8 @@ export function evidenceSpan(finding) {
 
 /** When a finding shows: at its last operation, at the capture of its disk, or at the moment that its text names. */
 export function findingTime(finding) {
+  if (finding.capture && finding.at !== undefined)
+    return finding.at;
   const span = evidenceSpan(finding);
   if (span)
     return span.to;

@@ -14,6 +14,9 @@ export function openFinding(number) {
 }
 
 function where(finding) {
+  // A finding on a disk has a time of its own only if its operations do not tell when it happened.
+  if (finding.capture && finding.at !== undefined)
+    return windowOf(finding.at - 2, finding.at + 2);
   const span = evidenceSpan(finding), time = findingTime(finding);
   if (span) {
     const room = Math.max(0.005, (span.to - span.from) * 0.25);
