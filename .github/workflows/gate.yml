@@ -68,6 +68,10 @@ on:
         description: By how many percent a measure of cost may be worse, one on each line, such as small-write-throughput=15
         type: string
         default: ""
+      admin-binary:
+        description: The path of elastickv-admin in the artifact. The default is the one beside the binary.
+        type: string
+        default: ""
       kek-service:
         description: The key service that holds the KEK, such as vault
         type: string
@@ -182,6 +186,7 @@ jobs:
       node-env: ${{ inputs.node-env }}
       no-encryption: ${{ inputs.no-encryption || false }}
       groups: ${{ inputs.groups }}
+      admin-binary: ${{ inputs.admin-binary }}
       kek-service: ${{ inputs.kek-service }}
       cost-budgets: ${{ inputs.cost-budgets }}
       allow-skip: ${{ inputs.allow-skip }}

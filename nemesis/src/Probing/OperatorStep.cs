@@ -47,7 +47,7 @@ internal sealed record OperatorStep : ProbeFault
         if (prober.Scene.Cluster.Abilities.AdminTool is not { } tool)
         {
             prober.RecordUnsupported(
-                Probes.ChangeCommand, $"{AdminTool.Name} is not beside the node; pass --admin-binary");
+                Probes.ChangeCommand, $"no executable {AdminTool.Name} is beside the node; pass --admin-binary");
             Acknowledge(Probes.AppliedIndex, await change.SendAsync());
             return;
         }

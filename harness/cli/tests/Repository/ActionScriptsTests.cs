@@ -69,6 +69,16 @@ internal sealed class ActionScriptsTests
     }
 
     [Test]
+    public async Task The_admin_tool_beside_a_downloaded_binary_becomes_executable()
+    {
+        await ShellAsync("mkdir out; touch out/elastickv out/elastickv-admin");
+
+        await ArgumentsAsync("INPUT_CAMPAIGN=gate", "INPUT_BINARY=out/elastickv");
+
+        await ShellAsync("test -x out/elastickv-admin");
+    }
+
+    [Test]
     public async Task A_misspelled_switch_is_refused() =>
         Assert.That((await StepAsync("run", "INPUT_CAMPAIGN=gate", "INPUT_FAIL_ON_VERDICT=ture")).Code, Is.EqualTo(254));
 
