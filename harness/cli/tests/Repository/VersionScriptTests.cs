@@ -13,7 +13,12 @@ internal sealed class VersionScriptTests
     [TestCase("git tag v1.2.3; commit; git clone -q --depth 1 \"file://$PWD\" clone; cd clone", $@"0\.0\.0-{Build}")]
     [TestCase("git tag v1.2.3; mkdir copy; cd copy", @"0\.0\.0-unknown")]
     [TestCase("export ELASTICKV_JEPSEN_VERSION=4.5.6", @"4\.5\.6")]
-    public async Task The_version_comes_from_the_last_tag(string steps, string expected)
+    [TestCase("list 1.4.0", $@"1\.4\.1-{Build}")]
+    [TestCase("list 1.4.0; git tag v1.2.3; commit", $@"1\.4\.1-{Build}")]
+    [TestCase("list 1.4.0; git tag v1.10.0; commit", $@"1\.10\.1-{Build}")]
+    [TestCase("list 1.4.0; git tag v1.5.0", @"1\.5\.0")]
+    [TestCase("mkdir copy; cd copy; list 1.4.0", @"1\.4\.1-unknown")]
+    public async Task The_version_comes_from_the_last_tag_or_listed_release(string steps, string expected)
     {
         var (code, output) = await Checkout.RunAsync("bash", "-euc", $$"""
             script=$PWD/harness/packaging/version folder=$(mktemp -d)
@@ -21,6 +26,7 @@ internal sealed class VersionScriptTests
             unset ELASTICKV_JEPSEN_VERSION
             export GIT_CONFIG_GLOBAL=/dev/null GIT_{AUTHOR,COMMITTER}_NAME=test GIT_{AUTHOR,COMMITTER}_EMAIL=test@example.com
             commit() { git commit -q --allow-empty -m test; }
+            list() { mkdir -p harness/packaging; echo "$1 abc" >harness/packaging/releases; }
             cd "$folder"; git init -q -b main; touch file; git add file; commit
             {{steps}}
             "$script" .
