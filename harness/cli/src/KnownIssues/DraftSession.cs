@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Workloads;
 
@@ -70,10 +71,16 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
         var run = StoredRun.Load(folder, faults) with { KnownIssues = [.. known, .. drafts] };
         using var workload = WorkloadCatalogue.Create(run.Plan, TimeProvider.System);
         var verdict = RunJudge.Evaluate(run, workload, cancellationToken);
-        var accepted = KnownCauses.Accept(verdict);
-        if (accepted != Verdict.Invalid)
+        var outcome = new OutcomePolicy { AcceptsKnown = true }.Decide(verdict);
+        if (outcome.Verdict != Verdict.Invalid)
         {
-            Report($"The draft accepts {folder}{(accepted == Verdict.Valid ? "" : ", but some checks are inconclusive")}.");
+            var isValid = outcome.Verdict == Verdict.Valid;
+            Report($"The draft accepts {folder}{(isValid ? "" : ", but the run then exits with 2")}.");
+            var drafted = verdict.Causes.Where(cause => drafts.Any(issue => Names(cause, issue)));
+            foreach (var line in isValid ? [] : DraftAdvice.ExplainUndecided(run, outcome, drafted))
+                Report(line);
+            if (_runs.Count == 1)
+                Report(DraftAdvice.MoreRuns);
             return true;
         }
 
