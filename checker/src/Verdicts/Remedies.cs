@@ -18,7 +18,7 @@ internal static class Remedies
         "Test a build that has this feature, or choose a scenario or faults that do not need it.";
 
     public const string RunDoctor = "Run the doctor command to see what this machine lacks.";
-    public const string DropKnown = "The fault was left out because of a known issue. To inject it, use --drop-known.";
+    public const string DropKnown = "The fault was left out because of a known issue. To inject it, give its id to --drop-known.";
 
     public const string ReadNodeLog =
         "Read the node's log in the report to see why it was down or behind. If it was only slow, replay the run.";
