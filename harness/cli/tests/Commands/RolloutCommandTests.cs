@@ -1,7 +1,6 @@
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Generation;
-using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
