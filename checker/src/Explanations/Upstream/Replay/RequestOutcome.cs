@@ -8,6 +8,6 @@ internal enum RequestOutcome
     /// <summary>It succeeded without writing, because all its rows had a version at its timestamp.</summary>
     Skipped,
 
-    /// <summary>It is a retry, and the attempt that it names had been applied.</summary>
+    /// <summary>It is a retry, and its primary key has a version at the timestamp of its previous attempt.</summary>
     AlreadyDone,
 }

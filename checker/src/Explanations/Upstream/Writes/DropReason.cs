@@ -16,7 +16,7 @@ public enum DropReason
     [JsonStringEnumMemberName("lock-aborted")]
     LockAborted,
 
-    /// <summary>It is taken for a repeat of another write that has the same commit timestamp.</summary>
+    /// <summary>It is taken for a repeat of another write that has its commit timestamp, or its previous one.</summary>
     [JsonStringEnumMemberName("same-timestamp")]
     SameTimestamp,
 }

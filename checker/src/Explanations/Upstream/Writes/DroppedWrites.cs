@@ -33,13 +33,28 @@ internal sealed class DroppedWrites(Corrections corrections)
         return drops;
     }
 
-    private static DropReason? ReasonOf(LoggedRequest request) => (request.Phase, request.Outcome) switch
+    private DropReason? ReasonOf(LoggedRequest request) => (request.Phase, request.Outcome) switch
     {
         (RequestPhase.OnePhase, RequestOutcome.Skipped) => DropReason.SameTimestamp,
+        (RequestPhase.OnePhase, RequestOutcome.AlreadyDone) when HasRival(request) => DropReason.SameTimestamp,
         (RequestPhase.Prepare, RequestOutcome.Skipped) => DropReason.PrepareSkipped,
         (RequestPhase.Prepare, RequestOutcome.Applied) => DropReason.LockAborted,
         _ => null,
     };
+
+    /// <summary>
+    /// Whether the version that a retry took for its own may be another operation's: that one wrote other data, or two
+    /// requests had its timestamp.
+    /// </summary>
+    private bool HasRival(LoggedRequest retry)
+    {
+        var group = corrections.Replay.GroupOf(retry);
+        var found = group.Rules.VersionsOf(retry.Primary).Last(one => one.Timestamp == retry.PreviousCommit).Writer;
+        return retry.Rows.Exists(row => RowName.Of(row).IsData
+                && !found.Rows.Exists(other => other.Key == row.Key && other.HasValue(row.Value)))
+            || group.Requests.Take(retry.Order).Any(other =>
+                other != found && (other.Primary, other.Commit) == (retry.Primary, retry.PreviousCommit));
+    }
 
     private void Correct(LoggedRequest request, Mutation row)
     {
@@ -47,8 +62,9 @@ internal sealed class DroppedWrites(Corrections corrections)
         var name = RowName.Of(row);
         if (!name.IsData && name.Family != RowFamily.Size)
             return;
+        var shared = request.Outcome == RequestOutcome.AlreadyDone ? request.PreviousCommit : request.Commit;
         var stored = corrections.Replay.GroupOf(request).Rules.VersionsOf(row.Key)
-            .FirstOrDefault(version => version.Writer.Order < request.Order && version.Timestamp <= request.Commit);
+            .FirstOrDefault(version => version.Writer.Order < request.Order && version.Timestamp <= shared);
         var canaries = Log.CanariesIn(row);
         var lost = canaries.FindAll(canary => !Log.Versions.Contains(canary));
         if (row.HasValue(stored?.Row.Value))
