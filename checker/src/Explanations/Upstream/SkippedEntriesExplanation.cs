@@ -1,7 +1,5 @@
-using System.Globalization;
 using System.Text;
 using System.Text.Json.Serialization;
-using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
@@ -16,7 +14,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// Explains the entries that one replica lacks because they were committed but not yet applied when it started. Its own
 /// log must name that backlog, and another replica must hold their rows.
 /// </summary>
-public sealed partial record SkippedEntriesExplanation : IssueExplanation
+public sealed record SkippedEntriesExplanation : IssueExplanation
 {
     /// <summary>A new leader may serve for so many nanoseconds before the suite sees it.</summary>
     private const long PollingDelay = 500_000_000;
@@ -42,14 +40,9 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
 
     private static void ExplainBacklogs(ExplanationContext context)
     {
-        var backlogs = (
-            from node in context.Run.Nodes
-            from line in context.Evidence.Logs.ReadLines(node)
-            let start = RaftStart().Match(line.Text)
-            where start.Success
-            let backlog = (Node: node, Applied: Number(start, "applied"), Commit: Number(start, "commit"))
-            where backlog.Applied < backlog.Commit
-            select backlog).Distinct().ToList();
+        var backlogs = RaftStart.FindAll(context.Evidence).Where(start => start.Applied < start.Commit)
+            .DistinctBy(start => (start.Node, start.Applied, start.Commit))
+            .ToList();
         if (backlogs.Count > 0)
             LogProofs.Apply(context, proof => Explain(context, proof, [.. FindExposed(proof.Replay)]));
 
@@ -73,9 +66,6 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
                select (node, requests);
     }
 
-    private static ulong Number(Match match, string name) =>
-        ulong.Parse(match.Groups[name].ValueSpan, CultureInfo.InvariantCulture);
-
     /// <summary>Takes the requests that each node could skip, and returns how often a node had that chance.</summary>
     private static int Explain(
         ExplanationContext context, Corrections corrections, List<(string Node, List<LoggedRequest> Requests)> exposed)
@@ -89,7 +79,12 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
             corrections.Replay.Requests, [.. exposed.SelectMany(one => one.Requests)]);
         foreach (var (node, requests) in skipped)
         {
-            var damage = new SkippedWrites(corrections, node, [.. requests.Where(one => corrections.Confirm(one))]);
+            var held = ReadVersions(context.Run, node);
+            var replica = new DivergedReplica(
+                corrections.Replay,
+                [.. requests.Where(one => corrections.Confirm(one))],
+                request => request.Rows.TrueForAll(row => held.Contains((row.Key, request.Commit))));
+            var damage = new SkippedWrites(corrections, node, replica);
             CorrectReads(damage, context.Evidence.Leadership, corrections.Replay, node);
             context.Excuse(finding => damage.Explains(finding) && !independent.Contains((finding.Key, finding.Version)));
         }
@@ -143,9 +138,7 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
             var images = group.Run.Disks.RemoveAll(image => image.Node != node);
             foreach (var state in images.SelectMany(image => ReplicaStates.Of(image, new AuditNotes())))
             {
-                var held = state.Read().Where(row => row.Kind == RowKind.Version)
-                    .Select(row => (Encoding.Latin1.GetString(row.UserKey.Span), row.CommitTimestamp))
-                    .ToHashSet();
+                var held = VersionsIn(state.Read()).ToHashSet();
                 var isLast = !state.IsSnapshot && state.Label == images[^1].Label;
                 skipped.AddRange(exposed.Where(request => replay.GroupOf(request).Id == group.Id
                     && (request.Index <= state.Index || isLast)
@@ -157,10 +150,16 @@ public sealed partial record SkippedEntriesExplanation : IssueExplanation
         return skipped;
     }
 
-    /// <summary>What etcd's Raft library logs when a group starts.</summary>
-    [GeneratedRegex(
-        @"INFO: newRaft .*, commit: (?<commit>[0-9]{1,18}), applied: (?<applied>[0-9]{1,18})\b",
-        RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 60_000)]
-    private static partial Regex RaftStart();
+    /// <summary>Every version that any captured file of a node holds.</summary>
+    private static HashSet<(string Key, ulong Timestamp)> ReadVersions(RunRecord run, string node)
+    {
+        var held = new HashSet<(string Key, ulong Timestamp)>();
+        foreach (var image in run.Disks.Where(image => image.Node == node))
+            DiskWalk.Rows(image, new AuditNotes(), source => held.UnionWith(VersionsIn(source.Read())));
+        return held;
+    }
+
+    private static IEnumerable<(string Key, ulong Timestamp)> VersionsIn(IEnumerable<StoredRow> rows) => rows
+        .Where(row => row.Kind == RowKind.Version)
+        .Select(row => (Encoding.Latin1.GetString(row.UserKey.Span), row.CommitTimestamp));
 }

@@ -43,5 +43,13 @@ internal sealed class LoggedRequest
     public RequestOutcome Outcome { get; set; }
 
     /// <summary>The versions that it wrote, without locks and other transaction records.</summary>
-    public List<RowVersion> Written { get; } = [];
+    public List<RowVersion> Written { get; private set; } = [];
+
+    /// <summary>The same request, for another replay.</summary>
+    public LoggedRequest Copy()
+    {
+        var copy = (LoggedRequest)MemberwiseClone();
+        copy.Written = [];
+        return copy;
+    }
 }

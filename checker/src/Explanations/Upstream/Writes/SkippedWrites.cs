@@ -17,38 +17,39 @@ internal sealed class SkippedWrites
     private readonly HashSet<string> _keys;
     private readonly HashSet<long> _lost;
     private readonly HashSet<long> _unopposed;
+    private readonly HashSet<long> _acknowledgedAlone;
+    private readonly HashSet<long> _refusedAlone;
 
-    public SkippedWrites(Corrections corrections, string node, HashSet<LoggedRequest> skipped)
+    public SkippedWrites(Corrections corrections, string node, DivergedReplica replica)
     {
-        (_corrections, _node, _skipped) = (corrections, node, skipped);
-        _versions = [.. skipped.SelectMany(request => request.Written)];
-
-        // The replica applies the later requests that the others refuse for a conflict with a skipped one.
-        var byRow = _versions.ToLookup(version => version.Row.Key, StringComparer.Ordinal);
-        var extra = corrections.Replay.Requests
-            .Where(request => request.Outcome != RequestOutcome.Applied && request.Rows.Exists(row =>
-                byRow[row.Key].Any(version =>
-                    version.Writer.Order < request.Order && version.Timestamp > request.Start)))
-            .SelectMany(request => request.Rows)
-            .ToList();
-        var missing = _versions.ConvertAll(version => version.Row);
+        (_corrections, _node, _versions) = (corrections, node, replica.Missing);
+        _skipped = [.. _versions.Select(version => version.Writer)];
+        var (missing, extra) = (_versions.ConvertAll(version => version.Row), replica.Extra.ConvertAll(one => one.Row));
         _rows = [.. missing.Concat(extra).Select(row => PrintableKey.Of(Encoding.Latin1.GetBytes(row.Key)))];
         _keys = [.. missing.Select(row => RowName.Of(row).Name)];
         (_lost, _unopposed) = (InvocationsOf(missing), InvocationsOf(extra));
+
+        // While it leads, clients get its decisions, so the other disks contradict them.
+        _acknowledgedAlone = InvocationsOf([.. replica.Extra.Where(one => Led(one.Request)).Select(one => one.Row)]);
+        _refusedAlone = InvocationsOf([.. _versions.Where(one => Led(one.Writer)).Select(one => one.Row)]);
+
+        bool Led(LoggedRequest request) =>
+            corrections.Replay.GroupOf(request).Leaders.GetValueOrDefault(request.Term) == node;
     }
 
     private LoggedWrites Log => _corrections.Log;
 
-    /// <summary>Whether a finding on a disk is about these rows of this replica.</summary>
+    /// <summary>Whether a finding on a disk follows from the rows in which this replica differs.</summary>
     public bool Explains(Finding finding) =>
         finding is { Capture: not null, Key: { } key }
-        && (finding.Node == _node || finding.OtherNode == _node)
-        && finding.Kind switch
+        && (finding.Kind, IsOwn: finding.Node == _node || finding.OtherNode == _node) switch
         {
-            "replica-differs" or "log-not-applied" => _rows.Contains(key),
-            "lost-version" => finding.Operations.Any(_lost.Contains),
-            "lost-value" or "stale-value" => _keys.Contains(key) && finding.Operations.Any(_lost.Contains),
-            "value-twice" => finding.Operations.Any(_unopposed.Contains),
+            ("replica-differs" or "log-not-applied", true) => _rows.Contains(key),
+            ("lost-version", true) => finding.Operations.Any(_lost.Contains),
+            ("lost-value" or "stale-value", true) => _keys.Contains(key) && finding.Operations.Any(_lost.Contains),
+            ("value-twice" or "failed-value", true) => finding.Operations.Any(_unopposed.Contains),
+            ("lost-version" or "stale-value", false) => finding.Operations.Any(_acknowledgedAlone.Contains),
+            ("value-twice" or "failed-value", false) => finding.Operations.Any(_refusedAlone.Contains),
             _ => false,
         };
 

@@ -1,0 +1,38 @@
+namespace Elastickv.Jepsen.Checker.Explanations.Replay;
+
+/// <summary>
+/// The replay of a replica that skipped some requests. It decides later conflicts differently from the others, and each
+/// such decision can change the next.
+/// </summary>
+internal sealed class DivergedReplica
+{
+    /// <param name="replay">What the other replicas did.</param>
+    /// <param name="skipped">The requests that only they applied.</param>
+    /// <param name="holds">Whether it holds the rows of a request. It may have skipped a refused one too.</param>
+    public DivergedReplica(LogReplay replay, HashSet<LoggedRequest> skipped, Func<LoggedRequest, bool> holds)
+    {
+        foreach (var group in replay.Groups.Where(group => group.Requests.Exists(skipped.Contains)))
+        {
+            var rules = new TransactionRules();
+            foreach (var request in group.Requests)
+            {
+                var own = request.Copy();
+                var isSkipped = skipped.Contains(request)
+                    || (request is { Phase: RequestPhase.OnePhase, Written.Count: 0 } && !holds(request));
+                if (!isSkipped)
+                    rules.Apply(own);
+                Missing.AddRange(Subtract(request, own));
+                Extra.AddRange(Subtract(own, request).Select(version => (version.Row, request)));
+            }
+        }
+    }
+
+    /// <summary>The versions that only the others wrote.</summary>
+    public List<RowVersion> Missing { get; } = [];
+
+    /// <summary>The rows that only this replica wrote.</summary>
+    public List<(Mutation Row, LoggedRequest Request)> Extra { get; } = [];
+
+    private static IEnumerable<RowVersion> Subtract(LoggedRequest one, LoggedRequest other) => one.Written.ExceptBy(
+        other.Written.Select(version => version.Row.Key), version => version.Row.Key, StringComparer.Ordinal);
+}
