@@ -72,7 +72,12 @@ public sealed class RefusalChecker : IChecker
 
         // A start without several flags does not tell which check is missing.
         var isTelling = start.Name != StartReason.DroppedFlags || way?.Contains("--", StringComparison.Ordinal) == true;
-        return finding is null ? null : finding with { Time = start.Time, Variant = Signatures.Join(start.Name, isTelling ? way : null) };
+        return finding is null ? null : finding with
+        {
+            Time = start.Time,
+            Variant = Signatures.Join(start.Name, isTelling ? way : null),
+            Fact = TamperedPhase.Find(run, start),
+        };
     }
 
     private static Finding? FindInNote(RunEvent note) => note.Name switch

@@ -13,4 +13,12 @@ public enum FindingFact
     /// <summary>The writer of the unregistered nonce has registered an earlier epoch under that key.</summary>
     [JsonStringEnumMemberName("earlier-epoch-registered")]
     EarlierEpochRegistered,
+
+    /// <summary>The node had not applied the raft cutover when its sidecar was changed.</summary>
+    [JsonStringEnumMemberName("before-raft-cutover")]
+    BeforeRaftCutover,
+
+    /// <summary>The last key change in the replaced sidecar was a storage rotation above the raft cutover.</summary>
+    [JsonStringEnumMemberName("encrypted-storage-rotation")]
+    EncryptedStorageRotation,
 }
