@@ -26,9 +26,12 @@ internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, stri
 
     private Cause Describe(ExplanationContext context)
     {
+        var shown = context.Diagnoses.Count == 0
+            ? context.Explained
+            : context.Diagnoses.ConvertAll(finding => finding with { Checker = context.Explained[0].Checker });
         ImmutableArray<CheckResult> results =
         [
-            .. context.Explained.GroupBy(
+            .. shown.GroupBy(
                 finding => finding.Checker!,
                 (checker, findings) =>
                     new CheckResult(

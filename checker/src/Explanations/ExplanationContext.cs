@@ -25,6 +25,9 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     /// <summary>The violations that this issue has removed.</summary>
     public List<Finding> Explained { get; } = [];
 
+    /// <summary>What those violations turned out to be. If there are any, the cause shows them instead.</summary>
+    public List<Finding> Diagnoses { get; } = [];
+
     public IssueOutcome Outcome => new(issue.Id)
     {
         Triggers = _triggers,

@@ -18,6 +18,10 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 [JsonDerivedType(typeof(DroppedWritesExplanation), "dropped-writes")]
 [JsonDerivedType(typeof(RepeatedWritesExplanation), "repeated-writes")]
 [JsonDerivedType(typeof(SkippedEntriesExplanation), "skipped-entries")]
+[JsonDerivedType(typeof(ReplayedBootstrapExplanation), "replayed-bootstrap")]
+[JsonDerivedType(typeof(OrphanedLocksExplanation), "orphaned-locks")]
+[JsonDerivedType(typeof(UncheckedReadsExplanation), "unchecked-reads")]
+[JsonDerivedType(typeof(DestroyedObjectsExplanation), "destroyed-objects")]
 public abstract record IssueExplanation
 {
     /// <summary>Whether it also applies in runs that avoid its issue, because only a part can be avoided.</summary>

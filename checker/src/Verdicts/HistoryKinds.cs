@@ -9,6 +9,11 @@ internal static class HistoryKinds
     public static readonly FindingKind G1a = new("G1a", RankedMechanisms.FailedWriteApplied);
     public static readonly FindingKind DirtyUpdate = new("dirty-update", RankedMechanisms.FailedWriteApplied);
     public static readonly FindingKind LostWrite = new("lost-write", RankedMechanisms.WriteLost);
+
+    public static readonly FindingKind ObjectLost = new(
+        "object-lost",
+        "an object has lost its contents",
+        "after a failed write, an object has its old or its new contents");
     public static readonly FindingKind Lost = new("lost", RankedMechanisms.WriteLost);
     public static readonly FindingKind FutureRead = new("future-read", RankedMechanisms.FutureValue);
     public static readonly FindingKind GarbageRead = new("garbage-read", RankedMechanisms.FutureValue);

@@ -20,6 +20,8 @@ internal sealed partial class LoggedRun
 
     public List<Group> Groups { get; init; } = [new([], null, new() { [1] = "n1" })];
 
+    public Func<Operation, ClientRequest> RequestOf { get; init; } = ClientRequest.Of;
+
     public List<LoggedRequest> Log => Groups[0].Requests;
 
     /// <summary>The entries, rows and operations of a few keys in a run of elastickv d9a031d.</summary>
@@ -58,6 +60,21 @@ internal sealed partial class LoggedRun
         }
 
         return this;
+    }
+
+    /// <summary>Adds an operation that ends with an error and an unknown outcome.</summary>
+    public LoggedRun Fails(string call, string error)
+    {
+        Calls(call);
+        History[^1] = History[^1] with { Type = OperationType.Info, Error = error };
+        return this;
+    }
+
+    public bool ExcusesLastFailure(IssueExplanation explanation)
+    {
+        var context = CreateContext(explanation);
+        explanation.Apply(context);
+        return context.History.ApplyTo(context.Run).ExcusedFailures.Contains(History[^1].Index);
     }
 
     /// <summary>Adds a one-phase entry. A row is "key=value", or only a key for a deletion.</summary>
@@ -105,8 +122,14 @@ internal sealed partial class LoggedRun
             select new Canary(
                 "", "", Encoding.Latin1.GetBytes(match.Value), Acked: false)
             { Operation = operation.Index };
-        var run = new RunRecord { History = new History(History), Canaries = [.. canaries], Timeline = [.. Timeline] };
-        var evidence = new RunEvidence(run, [], ClientRequest.Of, CancellationToken.None);
+        var run = new RunRecord
+        {
+            History = new History(History),
+            Canaries = [.. canaries],
+            Timeline = [.. Timeline],
+            Nodes = ["n1", "n2"],
+        };
+        var evidence = new RunEvidence(run, [], RequestOf, CancellationToken.None);
         evidence.Share(() => new LogReplay(Groups.ConvertAll(Replay), []));
         return new ExplanationContext(evidence, new ExplainedIssue("K-1", "K-1", [explanation]));
     }
@@ -114,7 +137,7 @@ internal sealed partial class LoggedRun
     private static OperationValue Unanswered(string function, OperationValue value) => function switch
     {
         "drain" => default,
-        "txn" or "command" or "read" => OperationValue.Of([.. value.Items!.Value.Select(step =>
+        "txn" or "script" or "multi" or "command" or "read" => OperationValue.Of([.. value.Items!.Value.Select(step =>
             function != "txn"
                 || ReadingCalls.IsRead(step) ? OperationValue.Of([.. step.Items!.Value[..^1], default]) : step)]),
         _ => value,

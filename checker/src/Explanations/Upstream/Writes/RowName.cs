@@ -54,6 +54,15 @@ internal readonly record struct RowName(RowFamily Family, string Name, string Pa
         return row.Key.StartsWith('!') ? new RowName(RowFamily.Other, "") : new RowName(RowFamily.RawValue, row.Key);
     }
 
+    /// <summary>The client's key of any row, including a fence, a deadline or the header of a collection.</summary>
+    public static string OwnerOf(string key)
+    {
+        if (Of(new Mutation(key, null)) is { Family: not RowFamily.Other } known)
+            return known.Name;
+        var rest = key.Split('|', 3)[^1];
+        return Sized(rest) is ({ Length: > 0 } name, _) ? name : rest;
+    }
+
     private static (string Head, string Tail) SplitAt(string text, int at) =>
         at >= 0 && at <= text.Length ? (text[..at], text[at..]) : ("", "");
 

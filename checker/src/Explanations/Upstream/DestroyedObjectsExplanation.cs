@@ -1,0 +1,106 @@
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>
+/// Explains the reads of an S3 object that break off because a PutObject of unknown outcome committed it, and then
+/// deleted its chunks. They are reported as lost data.
+/// </summary>
+internal sealed record DestroyedObjectsExplanation : IssueExplanation
+{
+    private const string Head = "!s3|obj|head|", Chunk = "!s3|blob|";
+
+    internal override ExplanationStage Stage => ExplanationStage.Weaken;
+
+    internal override void Apply(ExplanationContext context)
+    {
+        if (context.Evidence.Attempts.Exists(BreaksOff))
+            LogProofs.Apply(context, proof => Explain(context, proof));
+    }
+
+    private static bool BreaksOff(Attempt read) =>
+        read.Completion.Error?.Contains("response ended prematurely", StringComparison.Ordinal) == true
+        && read.Sends(["GetObject"]);
+
+    private static bool IsUnansweredPut(Attempt put) =>
+        put.Completion.Type == OperationType.Info && put.Sends(["PutObject"]);
+
+    private static int Explain(ExplanationContext context, Corrections proof)
+    {
+        var losses = FindInReplay(proof).ToList();
+        if (proof.Replay.Gaps.Count > 0)
+            losses.AddRange(FindInOutput(context.Evidence, proof.Log));
+        foreach (var (name, put, span, isProven) in losses)
+        {
+            var reads = proof.Log.OperationsOn(put.Key!)
+                .Where(read => BreaksOff(read) && span.Overlaps(read) && Names(read, name))
+                .Where(context.History.ExcuseFailure)
+                .ToList();
+            if (reads.Count == 0)
+                continue;
+            context.Count(reads.Count, context.Evidence.Attempts.Count, "requests");
+            var message = $"object {name} lost its contents: after the PutObject #{put.Invocation.Index} failed, "
+                + $"{reads.Count} of its reads got no body";
+            context.Diagnoses.Add(new Finding(HistoryKinds.ObjectLost, message)
+            {
+                Key = name,
+                Node = put.Node,
+                Operations = [put.Invocation.Index],
+            });
+            if (isProven)
+                continue;
+            var why = $"it looks like {context.Issue.Id}, but no captured Raft log shows what deleted its chunks";
+            context.Evidence.NotTested.Add(new Untested(UntestedReason.NotReached, $"the loss of {name}", why));
+        }
+
+        return losses.Count;
+    }
+
+    /// <summary>A model's request has a group of objects as its key, and names the object in its JSON.</summary>
+    private static bool Names(Attempt attempt, string name) =>
+        attempt.Key == name || attempt.Invocation.Value.ToString().Contains($"\"{name}\"", StringComparison.Ordinal);
+
+    /// <summary>The deletion can also come first, if the commit was still on its way.</summary>
+    private static IEnumerable<Loss> FindInReplay(Corrections proof)
+    {
+        var (log, versions) = (proof.Log, proof.Replay.Requests.SelectMany(request => request.Written).ToList());
+        var deleted = versions.FindAll(one => one is { Row.Value: null, Previous: not null } && Is(one, Chunk));
+        foreach (var head in versions.Where(one => one.Row.Value is not null && Is(one, Head)))
+        {
+            var (name, span) = (RowName.Of(head.Row).Name, log.SpanOf(head.Writer));
+            var upload = Chunk + head.Row.Key[Head.Length..] + RowValues.Member(head.Row, "upload_id");
+            if (deleted.Find(one => Is(one, upload) && !(one.Writer.Order > head.Next?.Writer.Order)) is not { } chunk)
+                continue;
+            var writers = log.OperationOf(chunk.Previous!.Writer) is { } known
+                ? [known]
+                : log.OperationsOn(head.Row).Where(one => span.Overlaps(one) && Names(one, name));
+            var until = head.Next is { } next ? log.SpanOf(next.Writer).Before : long.MaxValue;
+            if (writers.FirstOrDefault(IsUnansweredPut) is { } put && proof.Confirm(head.Writer, chunk.Writer))
+                yield return new Loss(name, put, span with { Before = until }, IsProven: true);
+        }
+
+        static bool Is(RowVersion version, string prefix) =>
+            version.Row.Key.StartsWith(prefix, StringComparison.Ordinal);
+    }
+
+    /// <summary>Without a Raft log: a node missed a chunk, and no write had yet replaced the failed one.</summary>
+    private static IEnumerable<Loss> FindInOutput(RunEvidence evidence, LoggedWrites log)
+    {
+        var line = new IssueTrigger(TriggerEvent.Log)
+        {
+            Line = @"read chunk failed .*object_key=(?<key>\S+) err=""?not found",
+        };
+        return
+            from name in line.FindWindows(evidence).Select(window => window.Key!).Distinct(StringComparer.Ordinal)
+            let calls = log.OperationsOn(new Mutation(name, null)).Where(one => Names(one, name)).ToList()
+            from put in calls.Where(IsUnansweredPut).Reverse()
+            let next = calls.Find(one => one.IsOk && one.Request.Writes && one.Invocation.Index > put.Completion.Index)
+            let span = new HistorySpan(put.Invocation.Index, next?.Completion.Index ?? long.MaxValue)
+            select new Loss(name, put, span, IsProven: false);
+    }
+
+    private sealed record Loss(string Name, Attempt Put, HistorySpan Span, bool IsProven);
+}

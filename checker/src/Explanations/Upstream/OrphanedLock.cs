@@ -1,0 +1,52 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>A lock on a client's key that its coordinator left behind. Times are nanoseconds of the run.</summary>
+internal sealed record OrphanedLock(string Key, long Begin, long End)
+{
+    /// <summary>No other transaction may roll a lock back for so long.</summary>
+    public const long Lifetime = 30_000_000_000;
+
+    /// <summary>A lock that was older than this at a change of leader was left behind for another reason.</summary>
+    private const long CommitTime = 5_000_000_000;
+
+    /// <summary>The locks that were taken just before a change of leader, until the log resolves each.</summary>
+    public static List<OrphanedLock> FindInReplay(RunRecord run, LoggedWrites log)
+    {
+        var changes = run.Timeline.Where(Leadership.IsChange).Select(change => change.Time).ToList();
+        var locks =
+            from raft in log.Replay.Groups
+            from prepare in raft.Requests
+            where prepare is { Phase: RequestPhase.Prepare, Outcome: RequestOutcome.Applied }
+            let taken = log.SpanOf(prepare)
+            from row in prepare.Rows
+            let unlocker = raft.Rules.UnlockerOf(prepare, row.Key)
+            let end = unlocker is null ? long.MaxValue : TimeAt(log.SpanOf(unlocker).Before)
+            where changes.Exists(time =>
+                time >= TimeAt(taken.After) && time <= Math.Min(end, TimeAt(taken.Before) + CommitTime))
+            select new OrphanedLock(RowName.OwnerOf(row.Key), TimeAt(taken.After), end);
+        return [.. locks.Distinct()];
+
+        long TimeAt(long index) => run.History[(int)Math.Min(index, run.History.Count - 1)].Time;
+    }
+
+    /// <summary>Without a Raft log: the keys on which a node gave up a script, after retrying it.</summary>
+    public static IEnumerable<OrphanedLock> FindInOutput(RunEvidence evidence) =>
+        new IssueTrigger(TriggerEvent.Log) { Line = @"retry limit exceeded: key: (?<key>[\w.]+): txn locked" }
+            .FindWindows(evidence)
+            .Select(line => new OrphanedLock(line.Key!, line.Begin - Lifetime, line.End + Lifetime));
+
+    public bool Blocks(Attempt attempt) =>
+        attempt.Invocation.Time <= End && attempt.Completion.Time >= Begin
+        && (attempt.Key == Key || IsIn(attempt.Invocation.Value) || IsInBank(attempt.Invocation));
+
+    private bool IsIn(OperationValue value) => value.Text == Key || value.Items?.Any(IsIn) == true;
+
+    /// <summary>A read of the bank <c>b</c> reads its accounts <c>b0</c>, <c>b1</c> and so on.</summary>
+    private bool IsInBank(Operation read) =>
+        read.Function == FunctionName.Read && read.Key == Key.AsSpan().TrimEnd("0123456789").ToString();
+}

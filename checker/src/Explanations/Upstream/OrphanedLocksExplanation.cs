@@ -1,0 +1,59 @@
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>
+/// Explains the requests that fail on a key whose lock has outlived its coordinator, and those that a node turns away
+/// while scripts that wait for such keys can fill its slots.
+/// </summary>
+/// <param name="When">For how long a lock may remain. One that stays longer is another bug.</param>
+internal sealed record OrphanedLocksExplanation(IssueTrigger When) : IssueExplanation
+{
+    /// <summary>A node has two slots for each core.</summary>
+    private const int FewestSlots = 2;
+
+    private const string Locked = "txn locked", Waiting = Locked + "|timeout|deadline exceeded", Busy = @"\bBUSY\b";
+
+    internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(When);
+
+    internal override ExplanationStage Stage => ExplanationStage.Weaken;
+
+    internal override void Apply(ExplanationContext context)
+    {
+        if (context.FindWindows(When) is [_, ..] windows)
+            LogProofs.Apply(context, proof => Explain(context, proof.Log, windows));
+    }
+
+    private static int Explain(ExplanationContext context, LoggedWrites log, List<TriggerWindow> windows)
+    {
+        var attempts = context.Evidence.Attempts;
+        var locks = OrphanedLock.FindInReplay(context.Run, log);
+        var isProven = log.Replay.Gaps.Count == 0;
+        if (!isProven)
+            locks.AddRange(OrphanedLock.FindInOutput(context.Evidence));
+
+        // A script keeps its slot after its client has given up.
+        var slots = (
+            from script in attempts
+            where script.Sends(["EVAL", "EVALSHA"]) && (!script.HasFailed || Says(script, Waiting))
+            let released = locks.Where(held => held.Blocks(script)).Max(held => (long?)held.End)
+            where released is not null
+            let end = script.Completion.Time + (script.HasFailed && !Says(script, Locked) ? OrphanedLock.Lifetime : 0)
+            select (Begin: script.Invocation.Time, End: Math.Min(released.Value, end))).ToList();
+        var excused = attempts
+            .Where(one => one.HasFailed && !DecryptionFailures.IsOne(one.Completion.Error))
+            .Where(one => windows.Exists(window => window.Covers(one.Node, one.Completion.Time)) && Follows(one))
+            .Count(context.History.ExcuseFailure);
+        context.Count(excused, attempts.Count, "requests");
+        return locks.Count;
+
+        bool Follows(Attempt failed) => Says(failed, Busy)
+            ? slots.Count(slot => slot.Begin <= failed.Completion.Time && slot.End >= failed.Invocation.Time)
+                >= FewestSlots
+            : (!isProven && Says(failed, Locked)) || (Says(failed, Waiting) && locks.Exists(one => one.Blocks(failed)));
+    }
+
+    private static bool Says(Attempt attempt, string pattern) => Parameters.Matches(pattern, attempt.Completion.Error);
+}
