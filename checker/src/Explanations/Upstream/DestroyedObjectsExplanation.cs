@@ -15,6 +15,8 @@ internal sealed record DestroyedObjectsExplanation : IssueExplanation
 
     internal override ExplanationStage Stage => ExplanationStage.Weaken;
 
+    internal override bool ExplainsFailures => true;
+
     internal override void Apply(ExplanationContext context)
     {
         if (context.Evidence.Attempts.Exists(BreaksOff))

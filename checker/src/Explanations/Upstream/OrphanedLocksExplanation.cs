@@ -20,6 +20,8 @@ internal sealed record OrphanedLocksExplanation(IssueTrigger When) : IssueExplan
 
     internal override ExplanationStage Stage => ExplanationStage.Weaken;
 
+    internal override bool ExplainsFailures => true;
+
     internal override void Apply(ExplanationContext context)
     {
         if (context.FindWindows(When) is [_, ..] windows)
