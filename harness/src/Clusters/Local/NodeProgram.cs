@@ -64,9 +64,19 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
     public NodeProgram With(IEnumerable<KeyValuePair<string, string>> variables) =>
         new(path, registry, environment.SetItems(variables), time) { _folders = _folders };
 
-    /// <summary>The same with those of the variables that the user has not set for the nodes.</summary>
+    /// <summary>
+    /// The same with those of the variables that the user has not set for the nodes. A wrapper script keeps the user's
+    /// home, where it may look for the binary or for its interpreter.
+    /// </summary>
     public NodeProgram WithDefaults(IEnumerable<KeyValuePair<string, string>> variables) =>
-        With(variables.Where(variable => !environment.ContainsKey(variable.Key)));
+        With(variables.Where(variable => !environment.ContainsKey(variable.Key)
+            && !(variable.Key.EndsWith("HOME", StringComparison.Ordinal) && IsScript())));
+
+    private bool IsScript()
+    {
+        using var file = File.Exists(path) ? File.OpenRead(path) : Stream.Null;
+        return (file.ReadByte(), file.ReadByte()) is ('#', '!');
+    }
 
     /// <summary>The working folder of the process that opened a connection; null if it is none of this program.</summary>
     public async Task<string?> FindOpenerAsync(Socket accepted) =>
