@@ -12,6 +12,9 @@ internal sealed record AccountEntry(Attempt Attempt, ErrorMeaning? Meaning, Reas
     /// <summary>Whether it has no reason, but waited while the nodes themselves kept the processors busy.</summary>
     public bool WaitedForCpu { get; init; }
 
+    /// <summary>Whether it is part of a <see cref="Blockages">blockage</see>.</summary>
+    public bool IsBlocked { get; init; }
+
     public long Time => Attempt.Completion.Time;
 
     public string Error => Attempt.Completion.Error ?? "";

@@ -9,25 +9,42 @@ namespace Elastickv.Jepsen.Checker.Runs.Requests;
 /// </summary>
 internal static class Blockages
 {
-    /// <summary>At how many moments in a row requests must fail; twice as many on a starved machine.</summary>
-    private const int Moments = 5;
+    private const long Second = 1_000_000_000;
+
+    /// <summary>Requests must fail in a row for so many seconds, and at so many moments.</summary>
+    private const int Seconds = 10, Moments = 3;
 
     /// <summary>Returns the entries, with those of blocked requests unexplained.</summary>
-    public static List<AccountEntry> Mark(List<AccountEntry> entries, List<Attempt> attempts)
+    public static List<AccountEntry> Mark(List<AccountEntry> entries, List<Attempt> attempts, RunRecord run)
     {
-        var transient = entries.Where(IsTransient).DistinctBy(IndexOf).ToDictionary(IndexOf);
+        var stalls = SuiteStalls.Find(run).ToList();
+        var transient = entries.Where(IsTransient)
+            .Where(one => !stalls.Exists(stall => stall.Begin < one.Time && one.Attempt.Invocation.Time < stall.End))
+            .DistinctBy(IndexOf).ToDictionary(IndexOf);
         if (transient.Count < Moments)
             return entries;
         var blocked = attempts.GroupBy(one => (one.Node, one.Command)).AsEnumerable<IEnumerable<Attempt>>()
             .Concat(attempts.GroupBy(one => (one.Key, one.Request.Writes)))
             .SelectMany(route => FindStreaks(route, transient))
-            .Where(streak => Tolerance.CountMoments(streak)
-                >= Moments * (streak.Exists(entry => entry.Reason == Reason.StarvedMachine) ? 2 : 1))
+            .Where(streak => Tolerance.CountMoments(streak) >= Moments && Measure(streak) >= Seconds * Second)
             .SelectMany(streak => streak.Select(IndexOf))
             .ToHashSet();
         return entries.ConvertAll(entry => blocked.Contains(IndexOf(entry))
-            ? entry with { Reason = Reason.Unexplained, Detail = "none got through", WaitedForCpu = false }
+            ? entry with { Reason = Reason.Unexplained, Detail = "none got through", IsBlocked = true }
             : entry);
+    }
+
+    /// <summary>The time in which they were open. A quick refusal stands for the second before it.</summary>
+    private static long Measure(List<AccountEntry> streak)
+    {
+        var (total, until) = (0L, long.MinValue);
+        foreach (var entry in streak)
+        {
+            total += entry.Time - Math.Max(until, Math.Min(entry.Attempt.Invocation.Time, entry.Time - Second));
+            until = entry.Time;
+        }
+
+        return total;
     }
 
     private static long IndexOf(AccountEntry entry) => entry.Attempt.Completion.Index;

@@ -22,14 +22,16 @@ internal sealed class RequestAccount
         Disturbances = Requests.Disturbances.Find(run, Attempts);
         var reasons = new ReasonFinder(run, Traffic, Disturbances);
         var troubled = Attempts.FindAll(one => one.HasFailed || one.Completion.Time - one.Invocation.Time >= SlowTime);
-        Entries = Blockages.Mark(troubled.ConvertAll(reasons.Explain), Attempts);
+        Entries = Blockages.Mark(troubled.ConvertAll(reasons.Explain), Attempts, run);
         Unexplained = Entries.FindAll(entry => entry is { Reason: Reason.Unexplained, Attempt.HasFailed: true });
         if (!Tolerance.AreMany(Unexplained.FindAll(entry => entry.WaitedForCpu), this))
-            Unexplained.RemoveAll(entry => entry.WaitedForCpu);
+            Unexplained.RemoveAll(entry => entry is { WaitedForCpu: true, IsBlocked: false });
+        var blockedWith = Unexplained.Where(entry => entry.IsBlocked)
+            .GroupBy(entry => entry.Signature, StringComparer.Ordinal).MaxBy(same => same.Count())?.Key;
         Ongoing =
         [
             .. Unexplained.GroupBy(entry => entry.Signature, (_, same) => same.ToList(), StringComparer.Ordinal)
-                .Where(same => Tolerance.GoOn(same, this)),
+                .Where(same => same[0].Signature == blockedWith || Tolerance.GoOn(same, this)),
         ];
     }
 

@@ -99,6 +99,17 @@ public sealed class RequestAccountTests
         return Judge(run with { Load = LoadOf(cpu, cores) }).Verdict;
     }
 
+    [TestCase(2, ExpectedResult = Verdict.Valid)]
+    [TestCase(4, ExpectedResult = Verdict.Invalid)]
+    public Verdict Load_does_not_explain_a_key_that_never_answers(int tries)
+    {
+        var sketch = new RunSketch();
+        for (var attempt = 1; attempt <= tries; attempt++)
+            sketch.Call(4 * attempt, "n1", "write", "k", value: "1");
+
+        return Judge(Fail(sketch.Run, TimedOut, _ => true, wait: 4) with { Load = LoadOf(1, 0.2) }).Verdict;
+    }
+
     [TestCase(true, false, "reads-stalled")]
     [TestCase(false, false, "writes-stalled")]
     [TestCase(true, true, null)]

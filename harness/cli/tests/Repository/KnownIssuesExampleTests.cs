@@ -27,13 +27,12 @@ internal sealed class KnownIssuesExampleTests
         var bugs = KnownIssueFile.ReadShipped().RemoveAll(issue => issue.Id[0] != 'U');
 
         // No run decodes a snapshot, sends FLUSHLEGACY, or has a table whose name begins with another's.
-        var numbers = Enumerable.Range(1, 65).Append(68).Except([28, 29, 31, 48, 60]);
+        var numbers = Enumerable.Range(1, 65).Concat([68, 69, 82, 83]).Except([28, 29, 31, 48, 60]);
         Assert.That(bugs.Select(bug => bug.Id), Is.EquivalentTo(numbers.Select(number => $"U-{number:00}")));
         Assert.That(
             bugs.Where(bug => bug.Scenario is null).Select(bug => bug.Id),
             Is.EquivalentTo(["U-43", "U-44", "U-46", "U-47", "U-49", "U-50", "U-51", "U-52", "U-53", "U-54",
-                "U-59", "U-61",
-                "U-62", "U-63", "U-64", "U-65"]));
+                "U-59", "U-61", "U-62", "U-63", "U-64", "U-65", "U-69", "U-82", "U-83"]));
         Assert.That(bugs.Where(bug => bug.Signature.IsEmpty && bug.Quarantine is null), Is.Empty);
     }
 
