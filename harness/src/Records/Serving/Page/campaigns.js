@@ -16,7 +16,8 @@ function chapter({ id, name, shard, started, isOver, runs, result }) {
   const told = ["invalid", "unknown", "valid", "unjudged"].filter(verdict => counts.has(verdict)).map(verdict => `${counts.get(verdict).length} ${verdictName(verdict).toLowerCase()}`);
   return element("section", null,
     element("h2", null, name, shard !== "1/1" && `, shard ${shard}`),
-    element("p", { class: "soft" }, `${moment(started)} · ${plural(runs.length, "run")}${told.length ? `: ${told.join(", ")}` : ""}`,
+    element("p", { class: "soft" }, `${moment(started)} · ${plural(runs.length, "run")}`,
+      told.length > 0 && !(isOver && result) && `: ${told.join(", ")}`,
       !isOver && " · unfinished; repeat its command to resume it"),
     result && conclusion(id, result),
     element("table", null, [...Map.groupBy(runs, subject)].map(([what, attempts]) => element("tr", null,
