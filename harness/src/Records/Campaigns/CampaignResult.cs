@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Costs;
@@ -12,6 +13,9 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <param name="Outcomes">Every attempt, in the order of time.</param>
 public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOutcome> Outcomes)
 {
+    /// <summary>The reports ask dozens of times. A field would be copied into a changed result.</summary>
+    private static readonly ConditionalWeakTable<CampaignResult, List<CampaignGap>> KnownGaps = [];
+
     /// <summary>Every attempt, in the order of time.</summary>
     public ImmutableArray<CampaignOutcome> Outcomes { get; init; } = CampaignPolicy.Relate(Outcomes);
 
@@ -50,7 +54,8 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     internal IEnumerable<Situation> Situations => Outcomes.SelectMany(outcome => outcome.Judgement?.Situations ?? []).Distinct();
 
     /// <summary>What no run tested.</summary>
-    public ImmutableArray<CampaignGap> Gaps => CampaignGap.Of(Campaign, Outcomes);
+    public ImmutableArray<CampaignGap> Gaps =>
+        [.. KnownGaps.GetValue(this, result => [.. CampaignGap.Of(result.Campaign, result.Outcomes)])];
 
     /// <summary>
     /// The worst verdict of all runs. A campaign without any run is unknown. So is one that lacks a run which it
