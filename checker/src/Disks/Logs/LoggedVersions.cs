@@ -28,7 +28,7 @@ internal sealed class LoggedVersions
     /// <summary>Keys with their versions, of requests that tell all that they write.</summary>
     private readonly HashSet<(ulong Commit, UInt128 UserKey)> _rows = [];
 
-    /// <summary>Versions of requests that do not tell, and may have got a later one: the next of the store, if their clock was behind.</summary>
+    /// <summary>The timestamps of all requests. A command that was overtaken gets a version just above one.</summary>
     private readonly SortedSet<ulong> _open = [];
     private ulong _requests;
 
@@ -61,7 +61,7 @@ internal sealed class LoggedVersions
     public ulong Last => _entries.Keys.LastOrDefault();
 
     /// <summary>Whether versions can only be told by a log that is held from its beginning.</summary>
-    public bool NeedsBeginning => _open.Count > 0;
+    public bool NeedsBeginning { get; private set; }
 
     /// <summary>Whether any of the entries may have written a version.</summary>
     public bool MayHaveWritten(StoredRow row)
@@ -96,8 +96,8 @@ internal sealed class LoggedVersions
         foreach (var request in requests)
         {
             _requests++;
-            if (request.MayRise)
-                _open.Add(request.Commit);
+            NeedsBeginning |= request.MayRise;
+            _open.Add(request.Commit);
             foreach (var row in request.Rows)
                 _rows.Add((request.Commit, RowDigest.Of(row.UserKey.Span)));
         }
