@@ -38,9 +38,12 @@ internal sealed class LateExit() : Plantable("U-50")
             ExitDelay = error =>
             {
                 failure.TrySetResult(error);
-                return hasLed && !leads && error is IOException or UnauthorizedAccessException
-                    ? IdleStreams
-                    : UsualLimit * Random.Shared.NextDouble();
+                var isOfDisk = error is IOException or UnauthorizedAccessException;
+
+                // Other errors, such as a row that does not decrypt, would not stop upstream's engine.
+                if (!isOfDisk && !(error is EncryptionException halt && UpstreamErrorText.IsHalt(halt)))
+                    return TimeSpan.Zero;
+                return isOfDisk && hasLed && !leads ? IdleStreams : UsualLimit * Random.Shared.NextDouble();
             },
         };
     }
