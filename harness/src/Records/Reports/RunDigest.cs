@@ -49,7 +49,7 @@ public static class RunDigest
             PrintableText.Of($"Report:     {folder.Report} (as text: summary.txt)"),
             $"Replay:     {ReplayCommand.Rollout(folder.Plan, run.Subject)}",
             .. Label("Tested:", DescribeBuild(run), 1),
-            .. Label("Warning:", run.Tested.Warning is { } warning ? [warning] : [], 2),
+            .. Label("Warning:", run.Tested.Warning is { } warning ? [warning] : [], 4),
             $"{overview.Conclusion} (seed {run.Plan.Seed}){run.Tested.Mark}",
         ];
         var room = MaxLines - ending.Count;
