@@ -56,7 +56,11 @@ internal static class CampaignSession
         var launcher = new CampaignLauncher(order.Store, order.Archive, faults);
         var estimate = CampaignEstimate.Create(order, Environment.ProcessorCount);
         var progress = new CampaignProgress(campaign, journal.Entries, estimate, output);
-        var runner = new CampaignRunner(CarryOutAsync, journal, progress, TimeProvider.System) { Jobs = order.Jobs };
+        var runner = new CampaignRunner(CarryOutAsync, journal, progress, TimeProvider.System)
+        {
+            Jobs = order.Jobs,
+            WriteLatency = order.Subjects.Max(one => one.Support?.Profile.WriteLatency) ?? TimeSpan.Zero,
+        };
         var result = await runner.RunAsync(campaign, order.Budget, signals.Stop);
         if (campaign.FillsBudget)
             ShardFile.Write(folder, result.Campaign, order.Shard, shared);

@@ -29,6 +29,9 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
     /// <summary>How many runs go on at the same time. An undecided run is always repeated alone.</summary>
     public int Jobs { get; init; } = 1;
 
+    /// <inheritdoc cref="CampaignTimes.WriteLatency"/>
+    internal TimeSpan WriteLatency { get => _times.WriteLatency; init => _times.WriteLatency = value; }
+
     /// <summary>Until all is done, the budget is spent or a person stops it.</summary>
     public async Task<CampaignResult> RunAsync(Campaign campaign, TimeSpan budget, CancellationToken stop)
     {

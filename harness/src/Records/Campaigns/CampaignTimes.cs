@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -5,6 +6,12 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <summary>How long runs take, learnt from those that are over.</summary>
 public sealed class CampaignTimes
 {
+    /// <summary>A step of a scenario takes about as long as so many writes, with the waits around it.</summary>
+    private const int WritesPerStep = 30;
+
+    /// <summary>One slow moment of the probe must not keep runs out of the budget.</summary>
+    private const double MaxDelaySeconds = 0.04;
+
     /// <summary>To make a cluster, to heal, read back and capture it, and to judge.</summary>
     private static readonly TimeSpan UsualRest = TimeSpan.FromSeconds(15);
 
@@ -12,12 +19,28 @@ public sealed class CampaignTimes
     private readonly List<double> _generated = [UsualRest.TotalSeconds];
     private readonly List<double> _scenarios = [UsualRest.TotalSeconds];
 
+    /// <summary>How long one write takes on the node; zero if that was not measured.</summary>
+    internal TimeSpan WriteLatency { get; set; }
+
     /// <summary>Before anything is known about the machine.</summary>
     public static TimeSpan Usual(Plan plan) => PlanTimes.Estimate(plan) + UsualRest;
 
-    public TimeSpan Expect(Plan plan) => PlanTimes.Estimate(plan) + TimeSpan.FromSeconds(RestsOf(plan).Average());
+    public TimeSpan Expect(Plan plan) => Estimate(plan) + TimeSpan.FromSeconds(RestsOf(plan).Average());
 
-    public void Learn(Plan plan, TimeSpan took) => RestsOf(plan).Add((took - PlanTimes.Estimate(plan)).TotalSeconds);
+    public void Learn(Plan plan, TimeSpan took)
+    {
+        // A delay that was overestimated for one plan does not shorten the others.
+        var planned = Math.Clamp(took.TotalSeconds, PlanTimes.Estimate(plan).TotalSeconds, Estimate(plan).TotalSeconds);
+        RestsOf(plan).Add(took.TotalSeconds - planned);
+    }
+
+    /// <summary>A generated plan follows the clock, but a scenario waits for the node.</summary>
+    private TimeSpan Estimate(Plan plan)
+    {
+        var delay = Math.Clamp((WriteLatency - NodeProfile.Assumed.WriteLatency).TotalSeconds, 0, MaxDelaySeconds);
+        var writes = plan.Scenario is null ? 0 : plan.Steps.Sum(step => (double)step.When.Entries + WritesPerStep);
+        return PlanTimes.Estimate(plan) + TimeSpan.FromSeconds(delay * writes);
+    }
 
     private List<double> RestsOf(Plan plan) => plan.Scenario is null ? _generated : _scenarios;
 }
