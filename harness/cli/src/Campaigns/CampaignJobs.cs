@@ -14,12 +14,12 @@ internal static class CampaignJobs
 
     /// <summary>
     /// A cluster keeps about two thirds of a core busy. The shards of a nightly do not follow the machine,
-    /// because they must all choose the same runs.
+    /// because they must all choose the same runs. A pull request has little time to repeat a starved run.
     /// </summary>
     public static int ChooseDefault(string campaign, Shard shard, int cores) =>
         campaign == CampaignCatalogue.Gate || (campaign == CampaignCatalogue.Nightly && shard.Count == 1)
             ? Math.Min(cores * 3 / 2, MaxByDefault)
-            : 1;
+            : campaign == CampaignCatalogue.PullRequest ? Math.Min(cores, MaxByDefault) : 1;
 
     /// <exception cref="BadInputException">The number is out of range.</exception>
     public static int Check(int jobs) => jobs is >= 1 and <= Max

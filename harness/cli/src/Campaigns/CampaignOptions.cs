@@ -4,6 +4,7 @@ using System.Globalization;
 using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Swarms;
@@ -33,7 +34,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     {
         Description = "How many clusters run at the same time. "
             + "[default: for gate, and nightly without shards, three for every two cores, "
-            + $"up to {CampaignJobs.MaxByDefault}; otherwise 1]",
+            + $"and for pull-request one for each core, up to {CampaignJobs.MaxByDefault}; otherwise 1]",
     };
 
     private readonly GeneratorOption _generator = new(
@@ -50,17 +51,19 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly ArchiveOption _archive = new();
     private readonly BaselineOption _baseline = new();
     private readonly RequiredPromisesOption _required = new();
+    private readonly AgainstOptions _against = new();
 
     public Argument<string> Argument => _campaign;
 
     public IEnumerable<Option> All =>
     [
         _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, .. _setup.All, _allowSkip,
-        .. _known.All, _required, _baseline, _archive, _store,
+        .. _known.All, _required, _baseline, _archive, _store, .. _against.All,
     ];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
-    public async Task<CampaignOrder> ReadAsync(ParseResult parsed, CancellationToken stop)
+    public async Task<CampaignOrder> ReadAsync(
+        ParseResult parsed, CancellationToken stop, Action<CampaignOrder>? validate = null)
     {
         var shard = ReadShard(parsed.GetRequiredValue(_shard));
         var archive = _archive.Read(parsed);
@@ -78,12 +81,21 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         ImmutableArray<CampaignSubject> subjects =
             [.. named.Select(subject => subject with { Setup = setup, Known = known })];
         var budget = Budget(parsed);
+        var against = _against.Read(parsed, [.. named.Select(one => one.Driver.Driver)], repeats: false);
         var order = PlanFor(jobs);
         Misspellings.CheckWaivers(order.Campaign.Waivers.Names);
+        validate?.Invoke(order);
         if (!source.NeedsProbe)
             return order;
 
         // Planning came first so that bad input is refused before anything starts.
+        if (against is not null && source.Name == CampaignCatalogue.PullRequest && !IsListChosen(parsed, known))
+        {
+            var output = parsed.InvocationConfiguration.Output;
+            known = await BaseRecognition.ChooseListAsync(against, subjects[0], order.Store, output, stop);
+            subjects = [subjects[0] with { Known = known }];
+        }
+
         foreach (var (index, subject) in subjects.Index())
             subjects = subjects.SetItem(index, await CampaignPreflight.ProbeAsync(subject, order.Store, parsed.InvocationConfiguration.Output, stop));
         return PlanFor(jobs);
@@ -118,6 +130,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 Subjects = subjects,
                 KnownIssues = known,
                 Archive = archive,
+                Against = against,
                 Baseline = baseline,
                 Store = parsed.GetRequiredValue(_store),
             };
@@ -126,6 +139,9 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
 
     private static Waivers ReadWaivers(IEnumerable<string> lists) =>
         new([.. lists.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))]);
+
+    private bool IsListChosen(ParseResult parsed, KnownIssueChoice known) =>
+        !known.Sources.IsEmpty || _known.All.Any(option => parsed.GetResult(option) is { Implicit: false });
 
     private CampaignSource Source(ParseResult parsed)
     {
@@ -137,7 +153,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         if (name == CampaignCatalogue.Gate)
             return new CampaignSource(name, (planner, _) => CampaignCatalogue.GateOf(planner)) { NeedsProbe = true };
         if (name == CampaignCatalogue.PullRequest)
-            return new CampaignSource(name, (planner, _) => CampaignCatalogue.PullRequestOf(planner));
+            return new(name, (planner, _) => CampaignCatalogue.PullRequestOf(planner)) { NeedsProbe = true };
         if (name == CampaignCatalogue.Soak)
             return new CampaignSource(name, (_, _) => CampaignCatalogue.SoakAlone);
         var definition = CampaignFile.Read(name);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -35,6 +36,9 @@ internal sealed record CampaignOrder
 
     /// <summary>The earlier campaign that the reports compare it with; null for none.</summary>
     public Baseline? Baseline { get; init; }
+
+    /// <summary>The build that its violations are compared with; null for none.</summary>
+    public BaseBuild? Against { get; init; }
 
     /// <summary>How long the measurements after its runs take.</summary>
     public TimeSpan Afterwards { get; init; }

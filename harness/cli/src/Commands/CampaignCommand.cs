@@ -37,26 +37,27 @@ internal static class CampaignCommand
     {
         var options = new CampaignOptions(faults);
         var command = new DetailedCommand("campaign", Summary, Details) { options.Argument };
-        var against = new AgainstOptions();
         var (budgets, duration) = (new CostBudgetOption("--cost-budget"), new CostDurationOption("--cost-duration"));
-        foreach (var option in options.All.Concat(against.All).Append(budgets).Append(duration))
+        foreach (var option in options.All.Append(budgets).Append(duration))
             command.Add(option);
         command.SetAction(async (parsed, stop) =>
         {
-            var (order, output) = (await options.ReadAsync(parsed, stop), parsed.InvocationConfiguration.Output);
-            var other = against.Read(parsed, [.. order.Subjects.Select(one => one.Driver.Driver)], repeats: false);
-            var comparison = new CampaignComparison(order, faults, output, signals);
-            var cost = new CampaignCost(parsed.GetRequiredValue(options.Argument), order, other?.Node, output)
-            {
-                SetBudgets = defaults => budgets.Read(parsed, defaults),
-                Duration = duration.Read(parsed),
-            };
+            var output = parsed.InvocationConfiguration.Output;
+            var order = await options.ReadAsync(parsed, stop, validate: planned => ReadCost(planned).Choose());
+            var (comparison, cost) = (new CampaignComparison(order, faults, output, signals), ReadCost(order));
             order = order with { Afterwards = cost.Choose()?.Duration ?? TimeSpan.Zero };
             return await CampaignSession.RunAsync(order, CompareAsync, faults, output, signals);
 
+            CampaignCost ReadCost(CampaignOrder planned) =>
+                new(parsed.GetRequiredValue(options.Argument), planned, planned.Against?.Node, output)
+                {
+                    SetBudgets = defaults => budgets.Read(parsed, defaults),
+                    Duration = duration.Read(parsed),
+                };
+
             async Task CompareAsync(CampaignResult result, CampaignFolder folder)
             {
-                await comparison.RunAsync(other, result, folder);
+                await comparison.RunAsync(order.Against, result, folder);
                 await cost.RunAsync(result, folder, signals.Stop);
             }
         });

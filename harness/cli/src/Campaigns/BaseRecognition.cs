@@ -1,0 +1,47 @@
+using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Series;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Campaigns;
+
+/// <summary>
+/// Gives a pull request of elastickv the shipped list, whose workarounds keep its nodes alive. What the list accepts is
+/// still compared with the base.
+/// </summary>
+internal static class BaseRecognition
+{
+    /// <summary>Flags of elastickv for features that the suite does not need, so that no other node has them.</summary>
+    private static readonly string[] OwnFlags = ["keyvizEnabled", "filesystemMount", "leaderBalance"];
+
+    /// <summary>Reads the base's <c>--help</c>, and starts no cluster.</summary>
+    public static async Task<KnownIssueChoice> ChooseListAsync(
+        BaseBuild against, CampaignSubject subject, string store, TextWriter output, CancellationToken stop)
+    {
+        var plan = NodeSupport.EmptyPlan(subject.Setup.ApplyTo(RandomPlans.Defaults));
+        var folder = new RunStore(store).Create(NodeSupport.FolderName, DateTimeOffset.UtcNow);
+        var request = against.Repeat(
+            new CampaignLauncher(store, archive: null, []).Request(subject, plan, NodeSupport.FolderName, folder));
+        try
+        {
+            await using var cluster = await ClusterFactory.CreateAsync(request, folder, _ => { }, stop);
+            if (OwnFlags.Count(cluster.Flags.Contains) * 2 < OwnFlags.Length)
+                return KnownIssueChoice.Nothing;
+        }
+        catch (Exception failure) when (QuietRuns.IsUnusableBuild(failure))
+        {
+            // The comparison meets the same problem, and reports it.
+            return KnownIssueChoice.Nothing;
+        }
+        finally
+        {
+            if (Directory.Exists(folder.Root))
+                RunStore.Discard(folder);
+        }
+
+        await output.WriteLineAsync("the base is elastickv, so the runs use "
+            + $"--known-issues {KnownIssueFile.Shipped} --accept-known; --known-issues none turns that off");
+        return new KnownIssueChoice(KnownIssueFile.ReadShipped(), Accepts: true) { Sources = [KnownIssueFile.Shipped] };
+    }
+}
