@@ -7,11 +7,13 @@ using Elastickv.Jepsen.Harness.Plans.Files;
 namespace Elastickv.Jepsen.Cli.Series;
 
 /// <summary>
-/// The results of earlier runs of a base, in <c>base-results/DIGEST/</c> of the store. There is a file for each plan
-/// and way of running and checking it. One comparison uses each result once.
+/// The results of earlier runs of a base, in <c>base-results/DIGEST/</c> of the store. There is a folder for each way
+/// of starting and checking it, with a file for each plan. One comparison uses each result once.
 /// </summary>
 internal sealed class BaseResults(string digest)
 {
+    private const int MaxOtherPlans = 1000;
+
     private readonly Dictionary<string, Queue<RunSample>> _unused = new(StringComparer.Ordinal);
 
     /// <summary>Null if none is left.</summary>
@@ -23,34 +25,62 @@ internal sealed class BaseResults(string digest)
         return results.TryDequeue(out var result) ? result : null;
     }
 
-    /// <summary>An undecided run is not kept, because a busy machine may be its reason.</summary>
+    /// <summary>The results under the newest other plans, where nodes were started and checked as in these.</summary>
+    public List<RunSample> ReadOthers(IReadOnlyCollection<RolloutRequest> requests) =>
+    [
+        .. requests.Select(FolderOf).Distinct(StringComparer.Ordinal).Where(Directory.Exists)
+            .SelectMany(folder => Directory.GetFiles(folder, "*.jsonl"))
+            .Except(requests.Select(PathOf), StringComparer.Ordinal)
+            .OrderByDescending(File.GetLastWriteTimeUtc)
+            .Take(MaxOtherPlans)
+            .SelectMany(CacheFile.Read<RunSample>),
+    ];
+
+    /// <summary>
+    /// Keeps a run once. An undecided run is not kept, because a busy machine may be its reason.
+    /// </summary>
     public void Keep(RolloutRequest request, RunSample result)
     {
-        if (result.Verdict != Verdict.Unknown)
-            CacheFile.Append(PathOf(request), result);
+        var path = PathOf(request);
+        var isKept = result.Folder is not null
+            && CacheFile.Read<RunSample>(path).Exists(earlier => earlier.Folder == result.Folder);
+        if (result.Verdict != Verdict.Unknown && !isKept)
+            CacheFile.Append(path, result);
     }
+
+    private static string Hash(object conditions) =>
+        Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(conditions)));
 
     private string PathOf(RolloutRequest request)
     {
-        var conditions = JsonSerializer.SerializeToUtf8Bytes(new
+        var conditions = Hash(new
         {
-            // Results without the counts of their findings would make every kind look new.
-            HasCounts = true,
             Plan = PlanFile.Bytes(request.Plan),
-            Subjects.SuiteVersion,
-            request.Subject.Driver,
-            request.Subject.Previous,
             request.Client,
             Hosts = request.Engines.Count,
+            Environment.ProcessorCount,
+        });
+        return Path.Combine(FolderOf(request), $"{conditions}.jsonl");
+    }
+
+    private string FolderOf(RolloutRequest request)
+    {
+        var settings = request.Plan.Settings;
+        var conditions = Hash(new
+        {
+            Subjects.SuiteVersion,
+            request.Subject.Driver,
+            Previous = settings.Upgrades ? request.Subject.Previous : null,
+            settings.Defect,
+            settings.NodeArgs,
+            settings.NodeEnv,
             request.KnownIssues.Accepts,
             request.KnownIssues.Issues,
-            Environment.ProcessorCount,
             Variables = Environment.GetEnvironmentVariables().Keys.Cast<string>()
                 .Where(name => name.StartsWith("ELASTICKV_", StringComparison.Ordinal))
                 .Order(StringComparer.Ordinal)
                 .Select(name => $"{name}={Environment.GetEnvironmentVariable(name)}"),
         });
-        var file = $"{Convert.ToHexStringLower(SHA256.HashData(conditions))}.jsonl";
-        return Path.Combine(request.Store, "base-results", digest.Split(':')[^1], file);
+        return Path.Combine(request.Store, "base-results", digest.Split(':')[^1], conditions);
     }
 }

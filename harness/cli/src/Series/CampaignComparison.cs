@@ -35,11 +35,13 @@ internal sealed class CampaignComparison(
                 .Select(one => one.Id));
         var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
         ComparisonFile.WriteAll(folder.Root, done);
+        if (against is null)
+            KeepAsBase(result);
         if (against is null || open.IsEmpty)
             return;
 
         var group = new ComparisonGroup(shown.Length * order.Shard.Count);
-        using var comparer = new BuildComparer(against, faults, output, signals);
+        using var comparer = new BuildComparer(against, faults, output, signals) { Jobs = order.Jobs };
         await output.WriteLineAsync();
         var plans = open.Select(one => Begin(group, one.Id, one.Attempt)).ToList();
         await foreach (var (id, comparison) in comparer.CompareAsync(group, plans))
@@ -73,9 +75,23 @@ internal sealed class CampaignComparison(
         var first = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
         var runs = group.Begin(RunSample.Of(first, outcome.Policy), outcome.Entry.Seconds);
         runs.IsTestedElsewhere = id != outcome.Run.Id || outcome.IsTestedBy(first.Verdict);
-        var request = new CampaignLauncher(order.Store, order.Archive, faults)
-            .Request(order.Subjects[0], outcome.Run.Plan, outcome.Run.Name, folder: null);
-        return new PlanComparison(first, runs, [request], outcome.Policy, id);
+        return new PlanComparison(first, runs, [CreateRequest(order.Subjects[0], outcome.Run)], outcome.Policy, id);
+    }
+
+    private RolloutRequest CreateRequest(CampaignSubject subject, CampaignRun run) =>
+        new CampaignLauncher(order.Store, order.Archive, faults).Request(subject, run.Plan, run.Name, folder: null);
+
+    /// <summary>The build of a nightly is the base of the next day's pull requests.</summary>
+    private void KeepAsBase(CampaignResult result)
+    {
+        foreach (var outcome in result.Outcomes.Where(one => one.Judgement is not null))
+        {
+            var run = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
+            if (run.Folder.ReadSubject() is not { IsNamed: true, Digest: { } digest })
+                continue;
+            var subject = order.Subjects.First(one => one.DriverName == outcome.Run.Driver);
+            new BaseResults(digest).Keep(CreateRequest(subject, outcome.Run), RunSample.Of(run, outcome.Policy));
+        }
     }
 
     private async Task<ImmutableDictionary<string, BuildComparison>> ReadDecidedAsync(

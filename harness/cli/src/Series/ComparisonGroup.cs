@@ -4,7 +4,18 @@ namespace Elastickv.Jepsen.Cli.Series;
 /// <param name="shares">Into how many parts the error rate is divided: one for each plan of each shard.</param>
 internal sealed class ComparisonGroup(int shares)
 {
-    private readonly List<(PairedRuns Runs, double Seconds)> _plans = [];
+    private readonly List<PairedRuns> _plans = [];
+
+    /// <summary>The seconds that all comparisons may take.</summary>
+    public double Budget { get; set; } = double.PositiveInfinity;
+
+    /// <summary>The seconds that they have taken.</summary>
+    public double Elapsed { get; set; }
+
+    /// <summary>Earlier runs of the base under other plans, such as those of its nightly.</summary>
+    public IReadOnlyList<RunSample> Stored { get; set; } = [];
+
+    public bool IsWorse => _plans.Exists(plan => plan.IsWorse);
 
     /// <summary>How often the comparison of one plan may blame an unchanged build.</summary>
     public double Significance => DecisionRule.Significance / shares;
@@ -16,32 +27,38 @@ internal sealed class ComparisonGroup(int shares)
     /// <param name="fix">The cause that the candidate is meant to fix; null for none.</param>
     public PairedRuns Begin(RunSample first, double seconds = 1, int repeat = 1, SoughtCause? fix = null)
     {
-        var runs = new PairedRuns(this, repeat, fix);
-        _plans.Add((runs, seconds));
-        runs.Add(first);
+        var runs = new PairedRuns(this, repeat, fix) { Seconds = seconds };
+        _plans.Add(runs);
+        runs.Add(first, isBase: false);
         return runs;
     }
 
-    /// <summary>Whether the base has shown a cause under a plan other than this one.</summary>
-    public bool IsShownElsewhere(SoughtCause cause, PairedRuns asking) =>
-        _plans.Exists(plan => plan.Runs != asking && plan.Runs.Base.Any(cause.IsShownBy));
+    /// <summary>The runs of the base under all plans but this one.</summary>
+    public List<RunSample> ListOtherRuns(PairedRuns asking) =>
+        [.. Stored, .. _plans.Where(plan => plan != asking).SelectMany(plan => plan.Base)];
 
     /// <summary>
-    /// The comparison that gets the next run; null if none does. The base runs every plan once. The quickest likely
-    /// regression follows, because one decides the command. The rest get equal time, so a rare bug starves no other.
+    /// The run to begin next; null if there is none now. The base first runs each open plan once, the short ones first,
+    /// since they may settle the others. The quickest likely regression follows, because one decides the command. The
+    /// rest get equal time, so a rare bug starves no other.
     /// </summary>
-    public PairedRuns? Next()
+    /// <param name="running">The runs under way. A spare job runs the same plan on the other build.</param>
+    public ComparisonTurn? Next(params IReadOnlyCollection<ComparisonTurn> running)
     {
         // A run under one plan may have settled a question of another.
-        _plans.ForEach(plan => plan.Runs.Decide());
-        if (_plans.Exists(plan => plan.Runs.IsWorse))
+        _plans.ForEach(plan => plan.Decide());
+        if (IsWorse)
             return null;
-        return _plans.Where(plan => !plan.Runs.IsDone)
-            .OrderBy(plan => plan.Runs.Base.Count > 0)
-            .ThenBy(plan => !plan.Runs.SeemsWorse)
-            .ThenBy(plan =>
-                plan.Seconds * (plan.Runs.SeemsWorse ? 1 : plan.Runs.Base.Count + plan.Runs.Candidate.Count))
-            .Select(plan => plan.Runs)
-            .FirstOrDefault();
+        var turns =
+            from plan in _plans
+            where !plan.IsDone
+            let seemsWorse = plan.SeemsWorse
+            let spent = plan.Seconds * (seemsWorse ? 1 : plan.Base.Count + plan.Candidate.Count)
+            from isBase in (bool[])[true, false]
+            let isDue = isBase == plan.IsTurnOfBase
+            where isDue || plan.MayRunAhead(isBase)
+            orderby !isDue, plan.Base.Count > 0, !seemsWorse, spent
+            select new ComparisonTurn(plan, isBase);
+        return turns.Except(running).FirstOrDefault();
     }
 }

@@ -18,15 +18,23 @@ internal static class DecisionRule
 
     private const int DamageFactor = 3;
 
+    /// <summary>A known race easily leaves one finding in one run and several in the next.</summary>
+    private const int KnownDamageNoise = 10;
+
+    /// <summary>A known race is suspect if it has become certain, and the base shows it once in so many runs.</summary>
+    private const int KnownRateFactor = 3;
+
     /// <param name="first">The run that was selected for showing it. It raises a suspicion, but proves none.</param>
     /// <param name="candidateRuns">The candidate's other runs.</param>
     /// <param name="significance">The share of the error rate for this cause.</param>
+    /// <param name="isListed">Whether known issues explain it.</param>
     public static ComparedCause Compare(
         SoughtCause cause,
         RunSample first,
         IReadOnlyCollection<RunSample> candidateRuns,
         IReadOnlyCollection<RunSample> baseRuns,
-        double significance)
+        double significance,
+        bool isListed)
     {
         var (ours, theirs) = (cause.Count(candidateRuns), cause.Count(baseRuns));
         var status = Decide();
@@ -40,16 +48,23 @@ internal static class DecisionRule
                 return CauseStatus.MoreFrequent;
             IReadOnlyCollection<RunSample> suspects = candidateRuns.Count == 0 ? [first] : candidateRuns;
             var seen = cause.Count(suspects);
-            var seemsWorse = seen.Findings / DamageFactor >= theirs.Findings
+            var seemsWorse = IsFarMoreDamage(seen.Findings, theirs.Findings, isListed)
                 && cause.MeasureDamage(suspects)[0] > cause.MeasureDamage(baseRuns)[^1];
             if (seemsWorse && Statistics.Separation(ours.Shown, theirs.Shown) <= significance * SharedShare)
                 return CauseStatus.MoreDamage;
 
             // The pairs would not suffice to prove a smaller difference, or the damage of a rare cause.
-            var isSuspect = IsFarMoreFrequent(seen, theirs) || (seemsWorse && seen.Shown * 2 >= suspects.Count);
+            var seemsFrequent = isListed
+                ? seen.Shown > 0 && seen.Shown == seen.Runs && theirs.Shown * KnownRateFactor <= theirs.Runs
+                : IsFarMoreFrequent(seen, theirs);
+            var isSuspect = seemsFrequent || (seemsWorse && seen.Shown * 2 >= suspects.Count);
             return isSuspect ? CauseStatus.Undecided : CauseStatus.Shared;
         }
     }
+
+    /// <summary>Compares the numbers of findings of one cause.</summary>
+    public static bool IsFarMoreDamage(int ours, int theirs, bool isListed) =>
+        ours / DamageFactor >= theirs && (!isListed || ours - theirs >= KnownDamageNoise);
 
     /// <summary>Whether the candidate's rate is at least 50 percentage points above the base's.</summary>
     public static bool IsFarMoreFrequent(Tally ours, Tally theirs) =>

@@ -25,6 +25,12 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// <summary>How many runs the candidate gets to decide every check.</summary>
     private const int RunsToTest = 3;
 
+    /// <summary>A cause that the candidate has not shown again in so many runs will hardly be proven new.</summary>
+    private const int RunsToRecur = 6, LateRunsToRecur = 2;
+
+    /// <summary>The parts of the budget after which runs go only to what the candidate keeps showing.</summary>
+    private const double AcceptedShare = 0.1, OtherShare = 0.3;
+
     private const int MaxListedDetails = 5;
 
     private readonly List<RunSample> _candidate = [];
@@ -41,9 +47,14 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// <summary>Why no more runs can be made; null while they can.</summary>
     public string? Interruption { get; set; }
 
-    public bool IsTurnOfBase => _base.Count < repeat
+    /// <summary>How long the first run took.</summary>
+    public double Seconds { get; init; }
+
+    public bool IsTurnOfBase => LacksRepeats
         ? _base.Count < _candidate.Count
-        : Open.Any() && _base.Count < Math.Max(FirstBaseRuns, Pairs * (Open.All(IsRare) ? SearchFactor : 1));
+        : Open.Any() && _base.Count < Math.Max(
+            Open.All(question => question.Seen.IsAccepted) ? 1 : FirstBaseRuns,
+            Pairs * (Open.All(IsRare) ? SearchFactor : 1));
 
     public bool IsWorse => _questions.Exists(question => question.Answer.Verdict == Verdict.Invalid);
 
@@ -51,8 +62,13 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     public bool SeemsWorse => Open.Any(question => _candidate.TrueForAll(question.Cause.IsShownBy)
         || DecisionRule.IsFarMoreFrequent(question.Answer.Candidate, question.Answer.Base));
 
-    public bool IsDone => Interruption is not null || (_base.Count >= repeat
-        && (IsLast || IsWorse || fix?.Count(_candidate).Shown > 0 || (Open.All(IsOutOfReach) && !NeedsTestedRun)));
+    public bool IsDone => Interruption is not null || (!LacksRepeats
+        && (IsLast || IsWorse || fix?.Count(_candidate).Shown > 0 || (Open.All(IsGivenUp) && !NeedsTestedRun)));
+
+    /// <summary>Whether it is done with no question left open.</summary>
+    public bool IsDecided => IsDone && !Open.Any();
+
+    private bool LacksRepeats => repeat > 1 && _base.Count < repeat;
 
     /// <summary>A single run that began the comparison has no partner.</summary>
     private int Pairs => _candidate.Count - (repeat == 1 ? 1 : 0);
@@ -66,10 +82,13 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     private IEnumerable<Question> Open => _questions.Where(question => question.Answer.Verdict == Verdict.Unknown);
 
-    /// <summary>Adds a run of the build whose turn it is.</summary>
-    public void Add(RunSample run)
+    /// <summary>Whether a build may run beside the one whose turn it is. One run of the base often suffices.</summary>
+    public bool MayRunAhead(bool isBase) =>
+        !LacksRepeats && Open.Any() && (isBase ? _base.Count <= Pairs : _base.Count > Pairs);
+
+    public void Add(RunSample run, bool isBase)
     {
-        if (IsTurnOfBase)
+        if (isBase)
         {
             _base.Add(run);
             return;
@@ -90,7 +109,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// <summary>Answers the questions that the runs so far decide.</summary>
     public void Decide()
     {
-        foreach (var question in Open.Where(_ => _base.Count >= repeat))
+        foreach (var question in Open.Where(_ => !LacksRepeats))
         {
             if (_base.Count >= FirstBaseRuns || question.Seen.IsAccepted || IsShownElsewhere(question))
                 question.Answer = Answer(question);
@@ -130,9 +149,11 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         { Verdict: Verdict.Invalid } => (Verdict.Invalid, "the candidate is worse than the base"),
         _ when _candidate.Exists(run => run.Verdict == Verdict.Invalid && run.Symptoms.All(one => one.IsAccepted)) =>
             (Verdict.Invalid, "a run is invalid without a cause that could be compared"),
-        _ when Interruption is not null && (Open.Any() || _base.Count < repeat) => (Verdict.Unknown, Interruption),
+        _ when Interruption is not null && (Open.Any() || LacksRepeats) => (Verdict.Unknown, Interruption),
         _ when Open.FirstOrDefault(IsOutOfReach) is { } open =>
             (Verdict.Unknown, $"the base does not reach {open.Cause.FindMissing(_base[^1]).First()}"),
+        _ when Open.Any() && Open.All(question => CountRecurrences(question) == 0) =>
+            (Verdict.Unknown, "the candidate showed a violation once, and neither build has shown it since"),
         { Verdict: Verdict.Unknown } =>
             (Verdict.Unknown, $"{_base.Count + _candidate.Count} runs are too few to decide"),
         _ when _candidate.Exists(run => run.HasHung) =>
@@ -146,19 +167,29 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     {
         var (first, others) = (_candidate[question.FirstRun], _candidate.ToList());
         others.RemoveAt(question.FirstRun);
-        var answer = DecisionRule.Compare(question.Cause, first, others, _base, group.Significance);
+        var answer = Compare(group.Significance);
         if (answer.Verdict == Verdict.Invalid)
-            answer = DecisionRule.Compare(question.Cause, first, others, _base, group.Significance / CountTests());
-        var status = answer switch
+            answer = Compare(group.Significance / CountTests());
+        if (answer.Status != CauseStatus.Undecided)
+            return answer;
+        var isFading = IsLate(question) && !KeepsShowing(question);
+        if (answer.Base.Shown > 0)
+            return IsLast || isFading ? answer with { Status = CauseStatus.Shared } : answer;
+
+        var isRare = isFading || IsRare(question);
+        var otherRuns = group.ListOtherRuns(this);
+        if (question.Cause.MeasureDamage(otherRuns) is [.., var most] && (isRare || IsKnownAlike(question, most)))
         {
-            { Status: not CauseStatus.Undecided } => answer.Status,
-            { Base.Shown: > 0 } => IsLast ? CauseStatus.Shared : CauseStatus.Undecided,
-            _ when question.Seen.IsAccepted && IsRare(question) => CauseStatus.Accepted,
-            _ when IsListed(question) && IsOutOfReach(question) => CauseStatus.Accepted,
-            _ when IsRare(question) && IsShownElsewhere(question) => CauseStatus.SharedElsewhere,
-            _ => CauseStatus.Undecided,
-        };
-        return answer with { Status = status };
+            var rate = question.Cause.Count(otherRuns) with { Runs = otherRuns.Count + answer.Base.Runs };
+            return answer with { Status = CauseStatus.SharedElsewhere, Base = rate };
+        }
+
+        return (question.Seen.IsAccepted && isRare) || (IsListed(question) && IsOutOfReach(question))
+            ? answer with { Status = CauseStatus.Accepted }
+            : answer;
+
+        ComparedCause Compare(double significance) =>
+            DecisionRule.Compare(question.Cause, first, others, _base, significance, IsListed(question));
     }
 
     /// <summary>
@@ -184,10 +215,27 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         ? _candidate[question.FirstRun].Symptoms.All(symptom => symptom.IsAccepted)
         : question.Seen.IsAccepted;
 
-    private bool IsShownElsewhere(Question question) => group.IsShownElsewhere(question.Cause, this);
+    private bool IsShownElsewhere(Question question) => group.ListOtherRuns(this).Exists(question.Cause.IsShownBy);
+
+    /// <summary>Whether it is a known issue, with not far more findings than the base has shown of it.</summary>
+    private bool IsKnownAlike(Question question, int findingsOfBase) => IsListed(question)
+        && !DecisionRule.IsFarMoreDamage(question.Cause.Count(_candidate).Findings, findingsOfBase, isListed: true);
+
+    private int CountRecurrences(Question question) => _candidate.Count(question.Cause.IsShownBy) - 1;
+
+    /// <summary>Whether two of three other runs showed it again, or none has been made yet.</summary>
+    private bool KeepsShowing(Question question) => 3 * CountRecurrences(question) >= 2 * (_candidate.Count - 1);
+
+    /// <summary>Whether another run would end after the part of the budget that such a question may use.</summary>
+    private bool IsLate(Question question) =>
+        group.Elapsed + Seconds > group.Budget * (question.Seen.IsAccepted ? AcceptedShare : OtherShare);
+
+    /// <summary>Whether it gets no more runs. It stays undecided, unless the base shows it under another plan.</summary>
+    private bool IsGivenUp(Question question) => IsOutOfReach(question)
+        || (CountRecurrences(question) == 0 && _candidate.Count > (IsLate(question) ? LateRunsToRecur : RunsToRecur));
 
     private bool IsRare(Question question) => DecisionRule.IsRare(
-        _candidate.Count(question.Cause.IsShownBy) - 1,
+        CountRecurrences(question),
         _candidate.Count(question.Cause.Counts) - 1,
         question.Seen.IsAccepted);
 

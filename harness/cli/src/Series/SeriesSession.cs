@@ -77,14 +77,20 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
 
     private async Task<Verdict> CompareAsync(SeriesRequest series, BaseBuild against)
     {
+        var began = TimeProvider.System.GetTimestamp();
         var (first, policy) = (await LaunchAsync(series.Runs[0]), series.Runs[0].KnownIssues.Policy);
         if (series.Runs.Count == 1 && first.Verdict.Verdict != Verdict.Invalid)
             return policy.Decide(first.Verdict).Verdict;
 
         await _output.WriteLineAsync();
         var group = new ComparisonGroup(shares: 1);
-        var runs = group.Begin(RunSample.Of(first, policy), repeat: series.Runs.Count, fix: series.Sought);
-        using var comparer = new BuildComparer(against, faults, _output, signals);
+        var seconds = TimeProvider.System.GetElapsedTime(began).TotalSeconds;
+        var runs = group.Begin(RunSample.Of(first, policy), seconds, series.Runs.Count, series.Sought);
+        using var comparer = new BuildComparer(against, faults, _output, signals)
+        {
+            // Two clusters cannot share fixed ports.
+            Jobs = series.Runs[0] is { BasePort: null, Engines.Count: 0 } ? Math.Min(2, Environment.ProcessorCount) : 1,
+        };
         var (_, comparison) = await comparer.CompareAsync(group, [new PlanComparison(first, runs, series.Runs, policy)])
             .SingleAsync(CancellationToken.None);
         series.RecordRate(runs.Candidate);

@@ -25,9 +25,12 @@ internal static class SeriesText
         }
         finally
         {
-            await output.WriteLineAsync(TextLayout.Clip(result?.ToString() ?? "not finished", ResultWidth));
+            await output.WriteLineAsync(Describe(result));
         }
     }
+
+    public static string Describe(RunSample? result) =>
+        TextLayout.Clip(result?.ToString() ?? "not finished", ResultWidth);
 
     /// <summary>The last lines of repeated runs. The very last ends in "N of M invalid".</summary>
     /// <param name="sought">The cause that the plan once showed; null for none.</param>

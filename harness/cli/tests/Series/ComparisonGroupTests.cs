@@ -9,54 +9,75 @@ internal sealed class ComparisonGroupTests
 {
     private const int Campaigns = 200;
     private const double Budget = 1800;
+    private const int Jobs = 2;
 
     /// <summary>The seconds of each plan.</summary>
-    private static readonly int[] Plans = [90, 45, 15, 30, 20, 35, 25, 20, 20, 25, 40];
+    private static readonly int[] Plans = [90, 45, 15, 30, 20, 35, 25, 20, 20, 25, 170];
 
-    /// <summary>The rate of each bug in the plans that can show it. No list has the last three.</summary>
+    /// <summary>The rate of each bug in the plans that can show it.</summary>
     private static readonly (double Rate, int[] Plans)[] Bugs =
     [
         (1, [0, 3, 9, 10]), (1, [0, 7]), (1, [6]), (1, [7]), (0.9, [3]), (0.7, [5]), (0.5, [0, 6]), (0.5, [0, 1, 8]),
         (0.3, [10]), (0.1, [0, 4]), (1, [1]), (0.8, [0, 2, 4]), (0.05, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]),
     ];
 
-    [Test]
-    public void A_build_mostly_passes_against_itself([Values] bool hasList)
+    [TestCase(0, 1, 360)]
+    [TestCase(3, 0.7, 900)]
+    [TestCase(13, 0.6, 1200)]
+    public void A_build_passes_against_itself_in_time(int unlisted, double passing, double seconds)
     {
-        var verdicts = Simulate(hasList, addedRate: 0);
+        var results = Simulate(unlisted, addedRate: 0, isAddedListed: false);
 
-        Assert.That(verdicts.Count(verdict => verdict == Verdict.Invalid), Is.AtMost(0.01 * Campaigns));
-        Assert.That(
-            verdicts.Count(verdict => verdict == Verdict.Valid), Is.AtLeast((hasList ? 0.8 : 0.7) * Campaigns));
+        Assert.That(results.Count(one => one.Verdict == Verdict.Invalid), Is.AtMost(0.01 * Campaigns));
+        Assert.That(results.Count(one => one.Verdict == Verdict.Valid), Is.AtLeast(passing * Campaigns));
+        Assert.That(results.Count(one => one.Seconds <= seconds), Is.AtLeast(0.8 * Campaigns));
     }
 
-    [TestCase(1, 0.98)]
-    [TestCase(0.7, 0.5)]
-    public void A_further_bug_in_one_plan_is_blamed(double rate, double least) => Assert.That(
-        Simulate(hasList: false, rate).Count(verdict => verdict == Verdict.Invalid), Is.AtLeast(least * Campaigns));
+    [TestCase(13, 1, false, 0.98)]
+    [TestCase(13, 0.7, false, 0.5)]
+    [TestCase(0, 1, true, 0.98)]
+    public void A_further_bug_in_one_plan_is_blamed(int unlisted, double rate, bool isListed, double least) =>
+        Assert.That(
+            Simulate(unlisted, rate, isListed).Count(one => one.Verdict == Verdict.Invalid),
+            Is.AtLeast(least * Campaigns));
 
-    private static List<Verdict> Simulate(bool hasList, double addedRate)
+    /// <summary>The verdict of each campaign, and the simulated length of its comparisons.</summary>
+    /// <param name="unlisted">How many of the bugs, from the last, are in no list.</param>
+    /// <param name="addedRate">The rate of a bug that only the candidate has.</param>
+    /// <param name="isAddedListed">Whether the list still has that bug.</param>
+    private static List<(Verdict Verdict, double Seconds)> Simulate(int unlisted, double addedRate, bool isAddedListed)
     {
-        var (random, verdicts, extraRuns) = (new Random(64), new List<Verdict>(), 0);
-        while (verdicts.Count < Campaigns)
+        var (random, results) = (new Random(64), new List<(Verdict Verdict, double Seconds)>());
+        while (results.Count < Campaigns)
         {
             var shown = Plans.Select((_, plan) => (Plan: plan, Run: Draw(plan, isBase: false)))
                 .Where(first => !first.Run.Symptoms.IsEmpty)
                 .ToList();
-            var group = new ComparisonGroup(shown.Count);
+            var group = new ComparisonGroup(shown.Count) { Budget = Budget };
             var plans = shown.ToDictionary(first => group.Begin(first.Run, Plans[first.Plan]), first => first.Plan);
-            for (var left = Budget; group.Next() is { } runs && left >= Plans[plans[runs]]; extraRuns++)
+            var ends = new Dictionary<ComparisonTurn, double>();
+            while (group.Elapsed < Budget)
             {
-                left -= Plans[plans[runs]];
-                runs.Add(Draw(plans[runs], runs.IsTurnOfBase));
+                while (group.Next(ends.Keys) is { } next && ends.Count < Jobs)
+                    ends[next] = group.Elapsed + next.Runs.Seconds;
+                if (ends.Count == 0 || group.IsWorse)
+                    break;
+                var turn = ends.Keys.MinBy(one => one.Runs.IsDecided ? 0 : ends[one])!;
+                ends.Remove(turn, out var end);
+                if (turn.Runs.IsDecided)
+                    continue;
+                group.Elapsed = end;
+                turn.Runs.Add(Draw(plans[turn.Runs], turn.IsBase), turn.IsBase);
             }
 
-            verdicts.Add(plans.Keys.Max(runs => runs.Conclude().Verdict));
+            results.Add((plans.Keys.Max(runs => runs.Conclude().Verdict), group.Elapsed));
         }
 
-        var counts = string.Join(' ', verdicts.CountBy(verdict => verdict));
-        TestContext.Out.WriteLine($"list {hasList}, added {addedRate}: {counts}, {extraRuns / Campaigns} extra runs");
-        return verdicts;
+        var times = results.Select(one => one.Seconds).Order().ToList();
+        TestContext.Out.WriteLine($"unlisted {unlisted}, added {addedRate}: "
+            + $"{string.Join(' ', results.CountBy(one => one.Verdict))}; "
+            + $"median {times[Campaigns / 2]} s, p95 {times[Campaigns * 95 / 100]} s");
+        return results;
 
         // The damage of a bug varies fourfold.
         RunSample Draw(int plan, bool isBase) => Clean with
@@ -65,7 +86,7 @@ internal sealed class ComparisonGroupTests
             [
                 .. from bug in Bugs.Append((Rate: isBase ? 0 : addedRate, Plans: (int[])[5])).Index()
                    where bug.Item.Plans.Contains(plan) && random.NextDouble() < bug.Item.Rate
-                   let isListed = hasList && bug.Index < Bugs.Length - 3
+                   let isListed = bug.Index == Bugs.Length ? isAddedListed : bug.Index < Bugs.Length - unlisted
                    let cause = Stale with { Signature = $"{bug.Index}", IsAccepted = isListed }
                    from symptom in (Symptom[])[cause, Count($"kind {bug.Index}", random.Next(10, 40))]
                    select symptom,

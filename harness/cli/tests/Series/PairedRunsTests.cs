@@ -52,7 +52,7 @@ internal sealed class PairedRunsTests
     [TestCase(true, "", CauseStatus.New, 4)]
     [TestCase(true, "U-2", CauseStatus.New, 4)]
     [TestCase(true, "U-1", CauseStatus.Shared, 1)]
-    [TestCase(false, "", CauseStatus.Accepted, 2)]
+    [TestCase(false, "", CauseStatus.Accepted, 1)]
     public void A_known_issue_is_blamed_if_it_keeps_showing_and_the_base_lacks_it(
         bool returns, string issueOfBase, CauseStatus status, int baseRuns)
     {
@@ -109,10 +109,44 @@ internal sealed class PairedRunsTests
         Is.EqualTo(Verdict.Invalid));
 
     [Test]
-    public void A_cause_that_never_returns_is_undecided()
+    public void A_cause_that_never_returns_is_undecided_and_given_up()
     {
         var result = Compare(run => run == 0 ? Showing(Stale) : Clean, _ => Clean);
-        Assert.That((result.Verdict, $"{result.Causes[0].Base}"), Is.EqualTo((Verdict.Unknown, "0 of 40")));
+        Assert.That((result.Verdict, $"{result.Causes[0].Base}"), Is.EqualTo((Verdict.Unknown, "0 of 15")));
+    }
+
+    [TestCase(true, 9, CauseStatus.SharedElsewhere, 0)]
+    [TestCase(true, 300, CauseStatus.New, 4)]
+    [TestCase(false, 3, CauseStatus.New, 4)]
+    public void A_nightly_of_the_base_settles_only_a_known_issue_with_like_damage(
+        bool isListed, int findings, CauseStatus status, int baseRuns)
+    {
+        var cause = Stale with { IsAccepted = isListed };
+        var shown = Clean with { Symptoms = [cause with { Findings = findings }] };
+        var group = new ComparisonGroup(shares: 1) { Stored = [Clean, Showing(cause)] };
+        var runs = group.Begin(shown);
+
+        while (group.Next() is { } turn)
+            runs.Add(turn.IsBase ? Clean : shown, turn.IsBase);
+
+        Assert.That((runs.Conclude().Causes.Single().Status, runs.Base.Count), Is.EqualTo((status, baseRuns)));
+    }
+
+    [TestCase(true, true, ExpectedResult = CauseStatus.New)]
+    [TestCase(true, false, ExpectedResult = CauseStatus.Accepted)]
+    [TestCase(false, true, ExpectedResult = CauseStatus.New)]
+    [TestCase(false, false, ExpectedResult = CauseStatus.Undecided)]
+    public CauseStatus Lack_of_time_passes_only_a_known_issue_that_does_not_recur(bool isListed, bool recurs)
+    {
+        var shown = Clean with { Symptoms = [Stale with { IsAccepted = isListed }] };
+        var group = new ComparisonGroup(shares: 1) { Budget = 100, Elapsed = 50 };
+        var runs = group.Begin(shown);
+
+        while (group.Next() is { } turn)
+            runs.Add(recurs && !turn.IsBase ? shown : Clean, turn.IsBase);
+
+        Assert.That(runs.Candidate, Has.Count.AtMost(recurs ? 5 : 3));
+        return runs.Conclude().Causes.Single().Status;
     }
 
     [Test]
@@ -128,7 +162,7 @@ internal sealed class PairedRunsTests
     {
         var runs = new ComparisonGroup(shares: 1).Begin(Showing(Stale));
         for (var run = 0; run < count; run++)
-            runs.Add(Showing(Stale));
+            runs.Add(Showing(Stale), isBase: true);
         runs.Interruption = "the budget ended";
         Assert.That(runs.Conclude().Verdict, Is.EqualTo(verdict));
     }
@@ -173,8 +207,8 @@ internal sealed class PairedRunsTests
     {
         var group = new ComparisonGroup(shares: 1);
         var runs = group.Begin(candidate(0), repeat: repeat, fix: fix);
-        while (group.Next() is not null)
-            runs.Add(runs.IsTurnOfBase ? other(runs.Base.Count) : candidate(runs.Candidate.Count));
+        while (group.Next() is { } turn)
+            runs.Add(turn.IsBase ? other(runs.Base.Count) : candidate(runs.Candidate.Count), turn.IsBase);
         return runs.Conclude();
     }
 }

@@ -99,6 +99,38 @@ internal sealed class SeriesTests : IDisposable
         Assert.That(stored.Take(request), Is.Null);
     }
 
+    [Test]
+    public void Results_under_other_plans_count_once_and_only_for_nodes_that_were_started_alike()
+    {
+        var (stored, other) = (new BaseResults("sha256:aa"), Request.Plan with { Seed = 2 });
+        var planted = other with { Settings = other.Settings with { Defect = "stale-read" } };
+        var tuned = other with { Settings = other.Settings with { NodeArgs = ["--fast"] } };
+
+        foreach (var plan in new[] { Request.Plan, other, other, planted, tuned })
+            stored.Keep(Request with { Plan = plan }, Showing(Stale) with { Folder = $"seed {plan.Seed}" });
+
+        Assert.That(stored.ReadOthers([Request]).Select(run => run.Folder), Is.EqualTo(["seed 2"]));
+    }
+
+    [TestCase("reference", ExpectedResult = false)]
+    [TestCase("upstream", ExpectedResult = true)]
+    public async Task<bool> Only_a_base_with_the_flags_of_elastickv_gets_the_shipped_list(string profile)
+    {
+        var binary = _folder.At("base");
+        await File.WriteAllTextAsync(
+            binary, $"#!/bin/sh\nELASTICKV_PROFILE={profile} exec '{BuiltPrograms.Node}' \"$@\"\n");
+        File.SetUnixFileMode(binary, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+
+        var known = await BaseRecognition.ChooseListAsync(
+            new BaseBuild(new RunSubject("process", binary), TimeSpan.Zero),
+            new CampaignSubject(Request.Driver, MachineAbilities.OfProcesses, Request.Subject),
+            _folder.At("runs"),
+            TextWriter.Null,
+            CancellationToken.None);
+
+        return known is { Accepts: true, Issues.IsEmpty: false };
+    }
+
     [TestCase(CauseStatus.New, Verdict.Invalid)]
     [TestCase(CauseStatus.Shared, Verdict.Valid)]
     [TestCase(CauseStatus.Undecided, Verdict.Unknown)]

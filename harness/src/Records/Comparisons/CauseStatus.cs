@@ -24,7 +24,7 @@ public enum CauseStatus
     /// <summary>The base shows it too.</summary>
     Shared,
 
-    /// <summary>The candidate shows it rarely, and the base showed it under another plan of the campaign.</summary>
+    /// <summary>It is known or rare, and the base showed it under another plan.</summary>
     SharedElsewhere,
 
     /// <summary>It is accepted, and too rare to compare or out of the base's reach.</summary>

@@ -24,7 +24,7 @@ public sealed record ComparedCause(string Signature, CauseStatus Status, Tally C
         CauseStatus.NotFixed => "not fixed",
         CauseStatus.Fixed => "fixed",
         CauseStatus.Shared => "also in the base",
-        CauseStatus.SharedElsewhere => "rare, and in the base under another plan",
+        CauseStatus.SharedElsewhere => "in the base under another plan",
         CauseStatus.Accepted => "known, and not shown to be worse",
         _ => "undecided",
     };
