@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Text;
 using Elastickv.Jepsen.Checker.Histories;
@@ -14,6 +15,12 @@ public sealed record IssueTry
     /// <summary>A regular expression for a completed operation: its type, function, value and error.</summary>
     public string? Operation { get; init; }
 
+    /// <summary>The commands, of which that operation must send one; empty for any.</summary>
+    public ImmutableArray<string> Commands { get; init; } = [];
+
+    /// <summary>The role of the node that must get that operation.</summary>
+    public NodeRole Through { get; init; }
+
     /// <summary>The event that is a try.</summary>
     public IssueTrigger? When { get; init; }
 
@@ -26,6 +33,10 @@ public sealed record IssueTry
         Parameters.Require(
             Operation is null ? When is not null : When is null && NoWriteSince is null,
             "\"try\" takes either \"operation\", or \"when\" with an optional \"no-write-since\"");
+        Parameters.CheckTexts(Commands, "commands");
+        Parameters.Require(
+            Operation is not null || (Commands.IsEmpty && Through == default),
+            "\"commands\" and \"through\" of a \"try\" need its \"operation\"");
         Parameters.CheckPattern(Operation, "operation");
         foreach (var trigger in IssueTrigger.Flatten(When).Concat(IssueTrigger.Flatten(NoWriteSince)))
             trigger.Validate(namesOf);
@@ -34,7 +45,12 @@ public sealed record IssueTry
     internal int Count(RunEvidence evidence)
     {
         if (When is null)
-            return evidence.Attempts.Count(attempt => Parameters.Matches(Operation, Format(attempt.Completion)));
+        {
+            return evidence.Attempts.Count(attempt => attempt.Sends(Commands)
+                && evidence.Leadership.MayHave(Through, attempt.Node, attempt.Invocation.Time)
+                && Parameters.Matches(Operation, Format(attempt.Completion)));
+        }
+
         var earlier = NoWriteSince?.FindWindows(evidence);
         var writes =
             evidence.Attempts.Where(one => one.Request.Writes && one.Completion.Type != OperationType.Fail).ToList();

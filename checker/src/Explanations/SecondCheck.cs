@@ -69,8 +69,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         return
         [
             .. from context in contexts
-               let outcome = context.Outcome
-               where outcome.Showed || context.Issue.IsProvoked || (isInvalid && !outcome.Declined.IsEmpty)
+               let outcome = context.Outcome with { HasSigns = IssueSigns.Exist(context) }
+               where outcome.HasSigns || context.Issue.IsProvoked || (isInvalid && !outcome.Declined.IsEmpty)
                select outcome with
                {
                    Triggers = context.Issue is { IsProvoked: true, Try: { } real }

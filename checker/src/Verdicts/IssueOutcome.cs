@@ -12,6 +12,9 @@ public sealed record IssueOutcome(string Id)
     /// <summary>Whether it explained a violation.</summary>
     public bool Showed { get; init; }
 
+    /// <summary>Whether the run has any sign of it, such as one matching error, even without a violation.</summary>
+    public bool HasSigns { get => field || Showed; init; }
+
     /// <summary>The evidence that it weakened or corrected.</summary>
     public ImmutableArray<ExcusedEvidence> Excused { get; init; } = [];
 

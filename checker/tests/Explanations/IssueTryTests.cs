@@ -29,6 +29,27 @@ public sealed class IssueTryTests
         });
     }
 
+    [TestCase("read", NodeRole.Follower, ExpectedResult = 10)]
+    [TestCase("read", NodeRole.Leader, ExpectedResult = 20)]
+    [TestCase("write", NodeRole.Follower, ExpectedResult = 0)]
+    public int A_try_needs_its_command_and_role(string command, NodeRole role) => Count(
+        new RunSketch().Elect(1, "n1").Calls(20, 22, "n1", "read").Calls(22, 23, "n2", "read"),
+        new IssueTry { Operation = "^ok ", Commands = [command], Through = role });
+
+    [TestCase("read", "invalid request", ExpectedResult = true)]
+    [TestCase("read", "timeout", ExpectedResult = false)]
+    [TestCase("write", "invalid request", ExpectedResult = false)]
+    public bool One_matching_error_is_a_sign_even_in_a_run_that_avoids_the_issue(string function, string error)
+    {
+        var sketch = new RunSketch().Calls(1, 5, "n1", "read");
+        sketch.Call(5, "n1", function, "x", error);
+        var failures = new FailuresExplanation("invalid request$") { Commands = ["read"] };
+
+        var verdict = Explaining.Explain(sketch.Run, new("K-1", "K-1 link", [failures]) { IsAvoided = true });
+
+        return verdict.Issues is [{ HasSigns: true, Showed: false }];
+    }
+
     [Test]
     public void An_empty_try_is_refused() =>
         Assert.That(() => new IssueTry().Validate(_ => []), Throws.TypeOf<FormatException>());

@@ -56,8 +56,19 @@ public sealed record RogueClient : NodeFault
     {
         var avoided = SkipsSubscribe ? scene.AvoidedCommands.Add("SUBSCRIBE") : scene.AvoidedCommands;
         var abuses = Array.FindAll(Abuses, abuse => abuse.Command is null || !avoided.Contains(abuse.Command));
-        var sent = await Task.WhenAll(
-            abuses.Select(abuse => AbuseAsync(scene.Node(node).Redis, abuse.Bytes, scene.Time, cancellationToken)));
+        var sending = new List<Task<bool>>();
+        foreach (var abuse in abuses)
+        {
+            sending.Add(AbuseAsync(scene.Node(node).Redis, abuse.Bytes, scene.Time, cancellationToken));
+            if (abuse.Command != "SUBSCRIBE")
+                continue;
+
+            // The subscriber goes first and alone: another command can hide a crash at its disconnect.
+            await sending[^1];
+            await Task.Delay(Stay, scene.Time, cancellationToken);
+        }
+
+        var sent = await Task.WhenAll(sending);
         EffectWitness.Record(scene, this, node, Effect.RequestsTaken, sent.Count(wasTaken => wasTaken));
         var unsent = abuses.Where((_, number) => !sent[number]).Select(abuse => abuse.Name).ToList();
         return unsent.Count == 0 ? null : $"could not send to {node}: {string.Join(", ", unsent)}";

@@ -26,8 +26,15 @@ public sealed class RogueClients : Scenario
         new("A node survives any client input and keeps serving other clients.", ["refusals", "live"]),
     ];
 
-    public override void Write(Script script) => script
-        .Do(new RogueClient(), 0, FaultTarget.Follower(1)).Grow(30)
-        .Do(new RogueClient(), 0, FaultTarget.Leader).Grow(30)
-        .RollOut();
+    /// <summary>Other clients are held, because their commands can hide a crash that a disconnect causes.</summary>
+    public override void Write(Script script)
+    {
+        foreach (var target in new[] { FaultTarget.Follower(1), FaultTarget.Leader })
+        {
+            var idle = script.Begin(new Idle(), script.Everyone);
+            script.Do(new RogueClient(), 0.5, target).End(idle).Grow(30);
+        }
+
+        script.RollOut();
+    }
 }

@@ -90,7 +90,7 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
             foreach (var found in verdict.Issues.Where(found => found.Id == issue.Id))
             {
                 // What it declined to explain may be the same bug, beyond its bounds.
-                if (found.Showed || !found.Declined.IsEmpty)
+                if (found.HasSigns || !found.Declined.IsEmpty)
                     return false;
                 if (outcome.Run.Name == issue.Scenario
                     && outcome.Outcome is { NewCauses.IsEmpty: true, Undecided.IsEmpty: true })

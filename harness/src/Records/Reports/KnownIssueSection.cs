@@ -40,7 +40,7 @@ internal static class KnownIssueSection
         where issue.Scenario is { } scenario && scenario == run.Plan.Scenario?.Name
         where KnownCauses.Accept(verdict) == Verdict.Valid
         from outcome in verdict.Issues
-        where outcome.Id == issue.Id && !outcome.Showed && outcome.Triggers >= issue.Tries
+        where outcome.Id == issue.Id && !outcome.HasSigns && outcome.Triggers >= issue.Tries
         select PrintableText.Of(
             $"{issue} did not show after {TextLayout.Count(outcome.Triggers, "trigger")}, so it may be fixed");
 

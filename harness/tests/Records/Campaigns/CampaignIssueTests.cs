@@ -29,7 +29,7 @@ internal sealed class CampaignIssueTests
     {
         var result = Result(
             Outcome("race", 1, Verdict.Valid, new(Race.Id) { Triggers = 99 }),
-            Outcome("other", 1, Verdict.Invalid, new(Race.Id) { Showed = showed, Declined = showed ? [] : ["late"] }));
+            Outcome("other", 1, Verdict.Invalid, new(Race.Id) { HasSigns = showed, Declined = showed ? [] : ["late"] }));
 
         Assert.That(result.Mended, Is.Empty);
     }
