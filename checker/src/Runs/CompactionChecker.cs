@@ -32,7 +32,7 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var replicas = run.Timeline.Where(happened => happened.Data is ReplicaObserved).ToList();
-        var images = run.Disks.Where(new RestingCaptures(run).Contains).ToList();
+        var images = run.Disks.Where(NodeDuties.Of(run).IsSettled).ToList();
         ImmutableArray<Finding> findings =
         [
             .. replicas.Select(FindMissingSnapshot).OfType<Finding>(),

@@ -33,7 +33,8 @@ public sealed class ProgressChecker : IChecker
                let replica = (ReplicaObserved)happened.Data!
                where replica.Applied < replica.Committed && replica.IdleSeconds >= StalledSeconds
                where !NodeStops.HasSpoiltDisk(run, happened.Nodes[0], happened.Time)
-               select CheckRedial(run, happened, replica) ?? Explain(happened, replica),
+               select CheckMajority(run, happened, replica) ?? CheckRedial(run, happened, replica)
+                   ?? Explain(happened, replica),
             .. replicas.GroupBy(happened => PlaceOf((ReplicaObserved)happened.Data!)).SelectMany(CompareMembers),
             .. run.Timeline.Select(CheckQuorum).OfType<Finding>(),
             .. run.Timeline.Select(CheckStepDown).OfType<Finding>(),
@@ -43,6 +44,16 @@ public sealed class ProgressChecker : IChecker
             : findings.All(finding => finding.IsDoubt) ? Verdict.Unknown
             : Verdict.Invalid;
         return new CheckResult(Name, verdict, findings, looked);
+    }
+
+    /// <summary>Null unless too many nodes stopped for the replica to have a leader to follow.</summary>
+    private static Finding? CheckMajority(RunRecord run, RunEvent entry, ReplicaObserved replica)
+    {
+        var (node, idleSince) = (entry.Nodes[0], entry.Time - (long)(replica.IdleSeconds * 1e9));
+        if (NodeDuties.Of(run).HadMajority(idleSince, idleSince + (long)(StalledSeconds * 1e9)))
+            return null;
+        var message = $"{node} did not catch up{replica.InGroup}, but a majority of the nodes was not running.";
+        return new Finding(CoverageKinds.NotCaughtUp, message) { Node = node, Time = entry.Time, IsDoubt = true };
     }
 
     /// <summary>Null unless the leader may have redialled the replica too late for it to move.</summary>

@@ -56,7 +56,7 @@ internal sealed class BackupChecker : IChecker
         var none = run with { Disks = [] };
         var retired = new RetiredKeys(none, keys, Rotations.Of(none, keys, CommittedLog.Of(none)));
         return new RowAuditor(
-            keys, new RestingCaptures(none), written, new Origins(keys, written), retired, new LogWrites(), notes);
+            keys, NodeDuties.Of(none), written, new Origins(keys, written), retired, new LogWrites(), notes);
     }
 
     private static void CheckSnapshot(

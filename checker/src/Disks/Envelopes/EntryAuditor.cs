@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 /// Judges the entries of the Raft log by spec §3: in clear up to the cutover, sealed above it, bound to their purpose, not nested.
 /// What a leader that was cut off before it got the cutover has left above that index can never be committed and is not judged.
 /// </summary>
-internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotations rotations, RestingCaptures resting, Origins origins, RetiredKeys retired, RotationEffect effect, AuditNotes notes)
+internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotations rotations, NodeDuties duties, Origins origins, RetiredKeys retired, RotationEffect effect, AuditNotes notes)
 {
     private const byte LastOpcode = 5;
     private const byte FirstReserved = 6;
@@ -99,7 +99,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             return;
         }
 
-        if (!keys.IsListed(image, key.Id) && resting.Contains(image))
+        if (!keys.IsListed(image, key.Id) && duties.IsSettled(image))
             Found(image, entry, EnvelopeKinds.KeyMissing,
                 $"is encrypted with key {key.Id}, which the node's own sidecar does not list");
         if (key.Purpose != KeyPurpose.Raft)

@@ -64,8 +64,8 @@ public sealed class EnvelopeChecker : IChecker
     private static long LiveRows(AuditNotes notes) => notes.Counted("clear-rows") + notes.Counted("sealed-rows");
 
     /// <summary>A member that has replaced another may be captured during the run before it has got any data.</summary>
-    private static bool MayBeEmpty(RunRecord run, RestingCaptures resting, DiskImage image) =>
-        !resting.IsOfRest(image) && run.Timeline.Any(happened =>
+    private static bool MayBeEmpty(RunRecord run, NodeDuties duties, DiskImage image) =>
+        !duties.IsAfterHealing(image) && run.Timeline.Any(happened =>
             happened is { Kind: RunEventKind.NodeStart, Name: StartReason.Newcomer } && happened.Nodes.Contains(image.Node));
 
     /// <summary>Checks the rows, snapshots and log entries of one group, and returns the rotations in its log.</summary>
@@ -79,13 +79,13 @@ public sealed class EnvelopeChecker : IChecker
     {
         var origins = new Origins(keys, written);
         var committed = CommittedLog.Of(run);
-        var resting = new RestingCaptures(run);
+        var duties = NodeDuties.Of(run);
         var rotations = Rotations.Of(run, keys, committed);
         var retired = new RetiredKeys(run, keys, rotations);
         var writes = LogWrites.Of(run, keys, committed, versions: null);
-        var rows = new RowAuditor(keys, resting, written, origins, retired, writes, notes);
+        var rows = new RowAuditor(keys, duties, written, origins, retired, writes, notes);
         var effect = new RotationEffect(keys, rotations, notes);
-        var entries = new EntryAuditor(keys, committed, rotations, resting, origins, retired, effect, notes);
+        var entries = new EntryAuditor(keys, committed, rotations, duties, origins, retired, effect, notes);
         var placed = new PlacedRows(
             run,
             keys,
@@ -95,7 +95,7 @@ public sealed class EnvelopeChecker : IChecker
             isRewritten,
             rows);
         var snapshots = new SnapshotRules(keys, notes);
-        var missing = new MissingParts(keys, resting, new CaptureMoments(run), notes, writes);
+        var missing = new MissingParts(keys, duties, new CaptureMoments(run), notes, writes);
         foreach (var image in run.Disks)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -115,7 +115,7 @@ public sealed class EnvelopeChecker : IChecker
                 new WriteOrderRules(keys, rows).Judge(image);
             DiskWalk.Guard(image, notes, "snap", () => snapshots.JudgeTokens(image));
             DiskWalk.Guard(image, notes, "data", () => missing.Judge(image, entries.Judge(image), applied, snapshotted));
-            if (notes.Counted("rows") + notes.Counted("wal-entries") == before && !MayBeEmpty(run, resting, image))
+            if (notes.Counted("rows") + notes.Counted("wal-entries") == before && !MayBeEmpty(run, duties, image))
                 notes.Doubt(new Finding(EvidenceKinds.NothingRead, $"the disk of {image.Node} has no store rows and no Raft log entries, so nothing was checked on it") { Node = image.Node, Capture = image.Label });
         }
 

@@ -18,7 +18,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 /// </summary>
 internal sealed class MissingParts(
     DiskKeys keys,
-    RestingCaptures resting,
+    NodeDuties duties,
     CaptureMoments moments,
     AuditNotes notes,
     LogWrites? writes = null)
@@ -64,7 +64,7 @@ internal sealed class MissingParts(
         var reached = Math.Max(Math.Max(applied, known), keys.AppliedIndexOf(image));
         if (log.Files.Count > 0 && Math.Max(last, Received(image, log, applied)) < reached)
             Missing(image, $"entries {last + 1} to {reached} of its Raft log, which it has applied");
-        if (resting.Contains(image) && applied > 0 && applied + InFlight + (writes?.IdleBetween(applied, known) ?? 0) < known)
+        if (duties.IsSettled(image) && applied > 0 && applied + InFlight + (writes?.IdleBetween(applied, known) ?? 0) < known)
             Missing(image,
                 $"its store's writes after index {applied} (its committed log or its snapshots reach index {known})");
         if (log.NewestSnapshot > 1 && !image.Files.Any(file => SnapshotToken.Of(file)?.Index == log.NewestSnapshot))

@@ -12,7 +12,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>Judges one row after the other by spec §2: flags, envelope, key, binding, nesting, and whether it holds what a client wrote.</summary>
-internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, WrittenValues written, Origins origins, RetiredKeys retired, LogWrites writes, AuditNotes notes)
+internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues written, Origins origins, RetiredKeys retired, LogWrites writes, AuditNotes notes)
 {
     public void Judge(RowSource source, StoredRow row)
     {
@@ -81,7 +81,7 @@ internal sealed class RowAuditor(DiskKeys keys, RestingCaptures resting, Written
 
     private void Open(RowSource source, StoredRow row, Envelope envelope, KnownKey key)
     {
-        if (!keys.IsListed(source.Image, key.Id) && resting.Contains(source.Image))
+        if (!keys.IsListed(source.Image, key.Id) && duties.IsSettled(source.Image))
             Found(source, row, EnvelopeKinds.KeyMissing,
                 $"is encrypted with key {key.Id}, which the node's own sidecar does not list");
         if (key.Purpose != KeyPurpose.Storage)

@@ -32,8 +32,8 @@ internal sealed class DiskKeys : IDisposable
                 _isOneMissing |= SidecarFile.Of(image) is { } unread && SidecarReader.IsOfLaterVersion(unread);
         }
 
-        var resting = new RestingCaptures(run);
-        _isOneMissing |= run.Disks.Any(image => _moments.IsLast(image) && !resting.Contains(image) && !_sidecars.ContainsKey(image));
+        var duties = NodeDuties.Of(run);
+        _isOneMissing |= run.Disks.Any(image => _moments.IsLast(image) && !duties.IsSettled(image) && !_sidecars.ContainsKey(image));
     }
 
     /// <summary>Every key that could be unwrapped.</summary>

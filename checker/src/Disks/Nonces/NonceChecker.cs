@@ -66,7 +66,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
         var groups = new RaftGroups(run);
         var writers = KnownWriters.Of(groups.DefaultRun, keys);
         var collector = new NonceCollector(run, keys, writers, new Origins(keys, written), ledger, notes);
-        var resting = new RestingCaptures(run);
+        var duties = NodeDuties.Of(run);
 
         // One ledger serves all groups, because they share keys and each node's counter.
         groups.CheckEach(notes, (group, groupKeys) =>
@@ -74,7 +74,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
             foreach (var (whole, image) in run.Disks.Zip(group.Run.Disks))
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                Collect(image, keys.IdentityOf(whole), collector, groupKeys, notes, resting.Contains(image));
+                Collect(image, keys.IdentityOf(whole), collector, groupKeys, notes, duties.IsSettled(image));
             }
         });
         JudgeWriters(collector, writers, keys, notes);

@@ -59,7 +59,7 @@ public sealed class RegistryChecker : IChecker
         rules.JudgeUnlogged(states, writers, LoggedVersions.Of(run, keys, CommittedLog.Of(run)));
         foreach (var image in run.Disks)
             rules.JudgeLog(image);
-        JudgeRest(run, writers, rules, notes);
+        JudgeRest(run, keys, writers, rules, notes);
         foreach (var finding in KeptEpochs.Check(run.Timeline))
             notes.Violation(finding);
         if (run.PhasesReached.Contains(Phase.Bootstrapped) && notes.Counted("registry-rows") == 0)
@@ -92,14 +92,22 @@ public sealed class RegistryChecker : IChecker
         return [.. first.Values.OrderBy(writer => writer.Index)];
     }
 
-    private static void JudgeRest(RunRecord run, KnownWriters writers, RegistryRules rules, AuditNotes notes)
+    private static void JudgeRest(
+        RunRecord run, DiskKeys keys, KnownWriters writers, RegistryRules rules, AuditNotes notes)
     {
         if (run.Disks.IsEmpty || !run.PhasesReached.Contains(Phase.Bootstrapped))
             return;
-        var resting = new RestingCaptures(run);
-        var time = new RegistrationTime(run);
-        foreach (var image in run.Disks.Where(resting.Contains))
-            rules.JudgeRest(image, writers, time.WasEnough(image), time.HasPassed(image));
+        var duties = NodeDuties.Of(run);
+        foreach (var image in run.Disks.Where(duties.OwnsSidecar))
+        {
+            var hadTime = duties.HadTimeToRegister(image);
+            rules.JudgeRest(
+                image, writers, hadTime || duties.WasSeenRegistered(image.Node), hadTime, duties.IsSettled(image));
+        }
+
+        // Earlier releases waited for registrations before any was due.
+        if (!run.Disks.Any(image => keys.SidecarOf(image) is { StorageEnvelopeActive: true } or { RaftCutover: > 0 }))
+            return;
         foreach (var late in run.Timeline.Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.NotRegistered }))
             notes.Doubt(
                 new Finding(EvidenceKinds.RegistryLate,

@@ -157,12 +157,14 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     /// <param name="writers">All that registered.</param>
     /// <param name="hadTime">Whether the node had the time to register under its newest key.</param>
     /// <param name="hadTimeAgain">The same for a node that an earlier epoch has registered; by default the same answer.</param>
-    public void JudgeRest(DiskImage image, KnownWriters writers, bool hadTime, bool? hadTimeAgain = null)
+    /// <param name="isSettled">If not, it owes no registration, but its epochs still must not have fallen.</param>
+    public void JudgeRest(
+        DiskImage image, KnownWriters writers, bool hadTime, bool? hadTimeAgain = null, bool isSettled = true)
     {
         if (keys.SidecarOf(image) is not { } sidecar)
             return;
         var identity = keys.IdentityOf(image);
-        if (identity.Doubt is { } doubt)
+        if (isSettled && identity.Doubt is { } doubt)
             notes.Doubt(new Finding(EvidenceKinds.NodeUnknown, doubt) { Node = image.Node, Capture = image.Label });
         if (!identity.IsKnown)
             return;
@@ -172,10 +174,10 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             if (writers.LastSeen(id, node) is not { } lastSeen)
             {
                 // Without any registry to look into, nothing is known to be missing from it.
-                if (writers.Count > 0 && IsActive(sidecar, id))
+                if (writers.Count > 0 && isSettled && IsInUse(sidecar, id))
                     Unregistered(image, raftId, id, hadTime, $"{raftId} is not registered as a writer under the active key {id}");
             }
-            else if (lastSeen < key.LocalEpoch && IsActive(sidecar, id))
+            else if (lastSeen < key.LocalEpoch && isSettled && IsInUse(sidecar, id))
             {
                 Unregistered(
                     image,
@@ -193,8 +195,10 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         }
     }
 
-    /// <summary>Nodes write under the raft key once the log is sealed.</summary>
-    private static bool IsActive(Sidecar sidecar, uint id) => id == sidecar.ActiveStorage || (sidecar.RaftCutover != 0 && id == sidecar.ActiveRaft);
+    /// <summary>Registration under an active key is due once its envelope is on.</summary>
+    private static bool IsInUse(Sidecar sidecar, uint id) =>
+        (sidecar.StorageEnvelopeActive && id == sidecar.ActiveStorage)
+        || (sidecar.RaftCutover != 0 && id == sidecar.ActiveRaft);
 
     private void Unregistered(DiskImage image, string raftId, uint id, bool hadTime, string message)
     {

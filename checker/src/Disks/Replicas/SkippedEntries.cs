@@ -38,7 +38,7 @@ internal sealed class SkippedEntries(
     /// <param name="stores">The stores of the last capture.</param>
     public void Check(IReadOnlyList<ReplicaState> stores)
     {
-        foreach (var image in run.Disks.Where(new RestingCaptures(run).Contains))
+        foreach (var image in run.Disks.Where(NodeDuties.Of(run).IsSettled))
         {
             if (stores.FirstOrDefault(state => state.Node == image.Node) is not { } store)
                 continue;

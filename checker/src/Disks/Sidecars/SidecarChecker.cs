@@ -33,7 +33,7 @@ public sealed class SidecarChecker : IChecker
         var read = ReadAll(run, findings);
         findings.AddRange(run.Disks.Where(image => SidecarFile.Candidates(image).Count > 1).Select(Ambiguous));
         findings.AddRange(RebuiltSidecars.Judge(run.Timeline));
-        var rest = new RestingCaptures(run);
+        var duties = NodeDuties.Of(run);
         var last = run.Disks.Where(image => image.Label == run.Disks[^1].Label).ToList();
         var bootstrapped = run.PhasesReached.Contains(Phase.Bootstrapped);
         var looked = Looked(run, read);
@@ -41,7 +41,7 @@ public sealed class SidecarChecker : IChecker
             return new CheckResult(Name, Verdict.Unknown, [new Finding(EvidenceKinds.NoSidecar, "no disk has a sidecar, although keys were bootstrapped") { IsDoubt = true }], looked);
 
         // A node that is down or behind may lawfully differ; only nodes that had come to rest must agree.
-        var excuses = last.Select(image => (Image: image, Why: rest.WhyNot(image) ?? WhyBehind(run, image))).ToList();
+        var excuses = last.Select(image => (Image: image, Why: duties.WhyUnsettled(image) ?? WhyBehind(run, image))).ToList();
         findings.AddRange(Disagreements(run, read, [.. excuses.Where(node => node.Why is null).Select(node => node.Image)], bootstrapped));
         var doubts = findings.Where(finding => finding.IsDoubt).ToList();
         findings.RemoveAll(finding => finding.IsDoubt);
@@ -72,6 +72,7 @@ public sealed class SidecarChecker : IChecker
     private static IEnumerable<Finding> Disagreements(RunRecord run, List<FoundSidecar> read, List<DiskImage> resting, bool bootstrapped)
     {
         var last = read.Where(found => resting.Contains(found.Image)).ToList();
+        var own = read.FindAll(found => NodeDuties.Of(run).OwnsSidecar(found.Image));
         using var keys = new DiskKeys(run);
         var expected = ExpectedSidecar.Of(run, keys);
         var mayRetire = Retirements.AreIn(run, keys);
@@ -81,25 +82,35 @@ public sealed class SidecarChecker : IChecker
             .. bootstrapped ? resting.Where(image => !HasSidecar(image)).Select(Missing) : [],
             .. last.SelectMany(found => SidecarAgreement.WithPhases(found, run.PhasesReached)),
             .. SidecarAgreement.Between(last, run.Kek, found => HasRebuiltIndex(run, expected, found)),
-            .. AgainstLog(expected, last),
+            .. own.SelectMany(found => AgainstLog(found, Differences(found))),
             .. KeptSidecars.Check(run, expected, mayRetire),
-            .. last.SelectMany(found =>
+            .. own.SelectMany(found =>
                 Earlier(read, found)
                     .Select(earlier => WithOwnIndex(run, earlier))
                     .SelectMany(earlier =>
                         SidecarHistory.Judge(earlier, found, mayRetire, WasRebuilt(run, earlier.Image), wasRewrapped))),
         ];
+
+        IEnumerable<(string What, string[] Path)> Differences(FoundSidecar found)
+        {
+            if (last.Contains(found))
+                return expected.Differences(found.Sidecar);
+            var applied = Math.Max(CommittedLog.Of(run).AppliedBy(found.Image), found.Sidecar.RaftAppliedIndex);
+            return expected.DifferencesAt(applied, found.Sidecar, mayRetire)
+                .Select(difference => (difference.What, difference.Field.Split('.')));
+        }
     }
 
     /// <summary>Nodes may agree with each other, and not with what was committed.</summary>
-    private static IEnumerable<Finding> AgainstLog(ExpectedSidecar expected, List<FoundSidecar> last) =>
-        last.SelectMany(found => expected.Differences(found.Sidecar).Select(difference =>
+    private static IEnumerable<Finding> AgainstLog(
+        FoundSidecar found, IEnumerable<(string What, string[] Path)> differences) =>
+        differences.Select(difference =>
             About(
                 found.Image,
                 found.File,
                 ReplicaKinds.SidecarNotAsLogged,
                 $"the sidecar of {found.Image.Node} {difference.What}",
-                difference.Path)));
+                difference.Path));
 
     /// <summary>
     /// A sidecar that is rebuilt by hand gets its leader's applied index, which is above the last change of keys. When

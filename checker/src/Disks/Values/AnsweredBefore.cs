@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Values;
 /// </summary>
 internal sealed class AnsweredBefore(RunRecord run, DiskKeys? keys = null)
 {
-    private readonly RestingCaptures _resting = new(run);
+    private readonly NodeDuties _duties = NodeDuties.Of(run);
     private readonly Dictionary<string, ulong> _lastProposal = new(StringComparer.Ordinal);
 
     /// <summary>The place, or null when nothing but the state itself tells.</summary>
@@ -31,7 +31,7 @@ internal sealed class AnsweredBefore(RunRecord run, DiskKeys? keys = null)
     private bool HasEnoughLogs(string label)
     {
         var logs = run.Disks.Where(image => image.Label == label).DistinctBy(image => image.Node).ToList();
-        return logs.Count >= run.Nodes.Length - (run.Nodes.Length / 2) && logs.TrueForAll(image => _resting.IsOfRest(image));
+        return logs.Count >= run.Nodes.Length - (run.Nodes.Length / 2) && logs.TrueForAll(image => _duties.IsAfterHealing(image));
     }
 
     /// <summary>Clock leases go on after the last write, and a store need not note them as applied.</summary>

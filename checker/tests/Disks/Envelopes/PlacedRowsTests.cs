@@ -69,7 +69,7 @@ public sealed class PlacedRowsTests
         using var keys = new DiskKeys(run);
         var (committed, written) = (CommittedLog.Of(run), new WrittenValues(run));
         var (rotations, writes) = (Rotations.Of(run, keys, committed), LogWrites.Of(run, keys, committed, versions: null));
-        var rows = new RowAuditor(keys, new RestingCaptures(run), written, new Origins(keys, written), new RetiredKeys(run, keys, rotations), writes, _notes);
+        var rows = new RowAuditor(keys, NodeDuties.Of(run), written, new Origins(keys, written), new RetiredKeys(run, keys, rotations), writes, _notes);
         var placed = new PlacedRows(run, keys, writes, rotations, new Lazy<KnownWriters>(KnownWriters.Of(run, keys)), isRewritten, rows);
         return [.. RowSources.Of(run.Disks[0]).SelectMany(source => source.Read().Select(row => placed.TryJudge(source, row)))];
     }

@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Checker.Disks.Registry;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
@@ -31,5 +30,9 @@ public sealed class RegistrationTimeTests
 
     private static RunEvent At(int second, string kind, string name = "", string node = "n1") => new(second * 1_000_000_000L, kind, name, [node], null);
 
-    private static bool WasEnough(params RunEvent[] events) => new RegistrationTime(Sketch.Run() with { Timeline = [.. events] }).WasEnough(new Disk("n1").Image);
+    private static bool WasEnough(params RunEvent[] events)
+    {
+        var duties = NodeDuties.Of(Sketch.Run() with { Timeline = [.. events] });
+        return duties.HadTimeToRegister(new Disk("n1").Image) || duties.WasSeenRegistered("n1");
+    }
 }

@@ -34,7 +34,10 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
     /// <returns>The nodes that run and did not come up.</returns>
     public async Task<ImmutableArray<string>> WaitAsync(Func<INode, bool> isOutside, CancellationToken cancellationToken)
     {
-        if (await CommittedAsync(cancellationToken) is not { } committed)
+        // A node counts as settled only if its position is recorded, so one slow answer must not end the wait.
+        var target = await Repeat.UntilAsync(
+            CommittedAsync, index => index is not null, Pause, LeaderLimit, time, cancellationToken);
+        if (target is not { } committed)
             return [];
         var running = cluster.Nodes.Where(node => node.State == NodeState.Running).ToList();
         var areUp = await Task.WhenAll(running.Select(node => WaitAsync(node, isOutside(node) ? TimeSpan.Zero : Limit, committed, cancellationToken)));

@@ -47,14 +47,17 @@ public sealed class WriterRegistrations(ICluster cluster, IClusterControl contro
             timeline.Record(RunEventKind.Note, RunNote.WritersRegistered, registered.ToImmutable(), string.Create(CultureInfo.InvariantCulture, $"after {time.GetElapsedTime(start).TotalSeconds:0.0} s"));
     }
 
-    /// <summary>Whether the leader knows the node as a writer; null if there is nobody who could tell, which other checks say.</summary>
+    /// <summary>Whether the leader knows the node as a writer; null if none can tell, or no envelope is on.</summary>
     private async Task<bool?> IsRegisteredAsync(INode node, CancellationToken cancellationToken)
     {
         if (await control.FindLeaderAsync(LeaderLimit, cancellationToken) is not { } leader)
             return null;
         try
         {
-            return await control.IsRegisteredAsync(leader, node, AskLimit, cancellationToken);
+            if (await control.IsRegisteredAsync(leader, node, AskLimit, cancellationToken))
+                return true;
+            var state = await control.GetSidecarStateAsync(leader, AskLimit, cancellationToken);
+            return state.StorageEnvelopeActive || state.RaftEnvelopeCutoverIndex != 0 ? false : null;
         }
         catch (GrpcException exception)
         {

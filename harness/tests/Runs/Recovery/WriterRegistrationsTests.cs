@@ -17,10 +17,22 @@ public class WriterRegistrationsTests
     {
         _control = new MemoryControl(_cluster);
         _events = new EventList(_time);
+        _cluster.Apply(sidecar => sidecar with { StorageEnvelope = true });
     }
 
     [SetUp]
     public Task StartAsync() => _cluster.StartAsync(default);
+
+    [Test]
+    public async Task No_registration_is_due_before_an_envelope_is_on()
+    {
+        _cluster.Apply(sidecar => sidecar with { StorageEnvelope = false });
+        _control.IsRegistered = _ => false;
+
+        await Wait();
+
+        Assert.That(_events.All, Is.Empty);
+    }
 
     [Test]
     public async Task A_node_that_has_yet_to_register_is_waited_for()

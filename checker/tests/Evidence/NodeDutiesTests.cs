@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-public sealed class RestingCapturesTests
+public sealed class NodeDutiesTests
 {
     private const string CutOff = "the run ended before its faults were healed or its nodes had settled";
     private static readonly DiskImage Final = new("n1", CaptureLabel.Final, []);
@@ -13,9 +13,9 @@ public sealed class RestingCapturesTests
     [Test]
     public void Without_a_timeline_the_last_images_are_at_rest()
     {
-        Assert.That(Of().Contains(Final), Is.True);
-        Assert.That(Of().WhyNot(Final with { Label = "early" }), Does.Contain("not the last"));
-        Assert.That(Of().IsOfRest(Final with { Label = "early" }), Is.False);
+        Assert.That(Of().IsSettled(Final), Is.True);
+        Assert.That(Of().WhyUnsettled(Final with { Label = "early" }), Does.Contain("not the last"));
+        Assert.That(Of().IsAfterHealing(Final with { Label = "early" }), Is.False);
     }
 
     [Test]
@@ -23,8 +23,8 @@ public sealed class RestingCapturesTests
     {
         var left = Final with { Label = CaptureLabel.LeftBehind };
 
-        Assert.That(new RestingCaptures(TestRun.Of([left], [])).WhyNot(left), Is.EqualTo(CutOff));
-        Assert.That(Of(Healed with { Kind = RunEventKind.Note }).WhyNot(Final), Is.EqualTo(CutOff));
+        Assert.That(NodeDuties.Of(TestRun.Of([left], [])).WhyUnsettled(left), Is.EqualTo(CutOff));
+        Assert.That(Of(Healed with { Kind = RunEventKind.Note }).WhyUnsettled(Final), Is.EqualTo(CutOff));
     }
 
     [TestCase(9, RunEventKind.Capture, "final", "n1", CutOff)]
@@ -37,12 +37,13 @@ public sealed class RestingCapturesTests
     [TestCase(9, RunEventKind.Note, RunNote.NotCaughtUp, "n1", null)]
     [TestCase(11, RunEventKind.Note, RunNote.NotCaughtUp, "n2", null)]
     public void Only_what_happened_to_its_node_excuses_an_image(long time, string kind, string name, string? node, string? why) =>
-        Assert.That(Of(Healed with { Time = 1 }, new(time, kind, name, node is null ? [] : [node], null), Healed).WhyNot(Final), Is.EqualTo(why));
+        Assert.That(Of(Healed with { Time = 1 }, new(time, kind, name, node is null ? [] : [node], null), Healed).WhyUnsettled(Final), Is.EqualTo(why));
 
     [TestCase("n1", null)]
     [TestCase("n2", "the node was not running when all faults were healed")]
     public void A_node_at_rest_ran_when_everything_was_healed(string running, string? why) =>
-        Assert.That(Of(Healed with { Nodes = [running] }).WhyNot(Final), Is.EqualTo(why));
+        Assert.That(Of(Healed with { Nodes = [running] }).WhyUnsettled(Final), Is.EqualTo(why));
 
-    private static RestingCaptures Of(params RunEvent[] timeline) => new(TestRun.Of([Final], []) with { Timeline = [.. timeline] });
+    private static NodeDuties Of(params RunEvent[] timeline) =>
+        NodeDuties.Of(TestRun.Of([Final], []) with { Timeline = [.. timeline] });
 }
