@@ -82,9 +82,12 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     private IEnumerable<Question> Open => _questions.Where(question => question.Answer.Verdict == Verdict.Unknown);
 
-    /// <summary>Whether a build may run beside the one whose turn it is. One run of the base often suffices.</summary>
-    public bool MayRunAhead(bool isBase) =>
-        !LacksRepeats && Open.Any() && (isBase ? _base.Count <= Pairs : _base.Count > Pairs);
+    /// <summary>
+    /// Whether a build may run beside the one whose turn it is. The base's first run often suffices, so the candidate
+    /// waits for it while there is time.
+    /// </summary>
+    public bool MayRunAhead(bool isBase) => !LacksRepeats && Open.Any()
+        && (isBase ? _base.Count <= Pairs : _base.Count + (Open.Any(IsLate) ? 1 : 0) > Pairs);
 
     public void Add(RunSample run, bool isBase)
     {

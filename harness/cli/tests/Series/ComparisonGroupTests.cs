@@ -12,7 +12,7 @@ internal sealed class ComparisonGroupTests
     private const int Jobs = 2;
 
     /// <summary>The seconds of each plan.</summary>
-    private static readonly int[] Plans = [90, 45, 15, 30, 20, 35, 25, 20, 20, 25, 170];
+    private static readonly int[] Plans = [90, 45, 15, 30, 20, 35, 25, 20, 20, 25, 40];
 
     /// <summary>The rate of each bug in the plans that can show it.</summary>
     private static readonly (double Rate, int[] Plans)[] Bugs =
@@ -21,7 +21,7 @@ internal sealed class ComparisonGroupTests
         (0.3, [10]), (0.1, [0, 4]), (1, [1]), (0.8, [0, 2, 4]), (0.05, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]),
     ];
 
-    [TestCase(0, 1, 360)]
+    [TestCase(0, 1, 300)]
     [TestCase(3, 0.7, 900)]
     [TestCase(13, 0.6, 1200)]
     public void A_build_passes_against_itself_in_time(int unlisted, double passing, double seconds)
