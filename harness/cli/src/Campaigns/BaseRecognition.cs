@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Series;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -29,7 +29,7 @@ internal static class BaseRecognition
             if (OwnFlags.Count(cluster.Flags.Contains) * 2 < OwnFlags.Length)
                 return KnownIssueChoice.Nothing;
         }
-        catch (Exception failure) when (QuietRuns.IsUnusableBuild(failure))
+        catch (Exception failure) when (failure is ClusterException or NodeFlagsException)
         {
             // The comparison meets the same problem, and reports it.
             return KnownIssueChoice.Nothing;

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Rollouts;
 
 namespace Elastickv.Jepsen.Cli.Series;

@@ -22,8 +22,8 @@ internal sealed class ComparisonGroupTests
     ];
 
     [TestCase(0, 1, 300)]
-    [TestCase(3, 0.7, 900)]
-    [TestCase(13, 0.6, 1200)]
+    [TestCase(3, 0.8, 900)]
+    [TestCase(13, 0.65, 1200)]
     public void A_build_passes_against_itself_in_time(int unlisted, double passing, double seconds)
     {
         var results = Simulate(unlisted, addedRate: 0, isAddedListed: false);

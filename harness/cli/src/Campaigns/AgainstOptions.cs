@@ -1,9 +1,8 @@
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 
-namespace Elastickv.Jepsen.Cli.Series;
+namespace Elastickv.Jepsen.Cli.Campaigns;
 
 /// <summary><c>--against</c> and its budget.</summary>
 internal sealed class AgainstOptions

@@ -1,7 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Rollouts;
 
-namespace Elastickv.Jepsen.Cli.Series;
+namespace Elastickv.Jepsen.Cli.Campaigns;
 
 /// <summary>The build that a candidate is compared with.</summary>
 /// <param name="Node">Its binary or image.</param>
