@@ -88,15 +88,10 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
             return order;
 
         // Planning came first so that bad input is refused before anything starts.
-        if (against is not null && source.Name == CampaignCatalogue.PullRequest && !IsListChosen(parsed, known))
-        {
-            var output = parsed.InvocationConfiguration.Output;
-            known = await BaseRecognition.ChooseListAsync(against, subjects[0], order.Store, output, stop);
-            subjects = [subjects[0] with { Known = known }];
-        }
-
+        known = await ChooseListAsync(parsed, order, stop);
         foreach (var (index, subject) in subjects.Index())
-            subjects = subjects.SetItem(index, await CampaignPreflight.ProbeAsync(subject, order.Store, parsed.InvocationConfiguration.Output, stop));
+            subjects = subjects.SetItem(index, await CampaignPreflight.ProbeAsync(
+                subject with { Known = known }, order.Store, parsed.InvocationConfiguration.Output, stop));
         return PlanFor(jobs);
 
         CampaignOrder PlanFor(int plannedJobs)
@@ -139,8 +134,15 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private static Waivers ReadWaivers(IEnumerable<string> lists) =>
         new([.. lists.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))]);
 
-    private bool IsListChosen(ParseResult parsed, KnownIssueChoice known) =>
-        !known.Sources.IsEmpty || _known.All.Any(option => parsed.GetResult(option) is { Implicit: false });
+    /// <summary>The base of a pull request decides on the known issues, unless the user has.</summary>
+    private async Task<KnownIssueChoice> ChooseListAsync(
+        ParseResult parsed, CampaignOrder order, CancellationToken stop) =>
+        order is { Against: { } against, KnownIssues.Sources.IsEmpty: true }
+        && parsed.GetRequiredValue(_campaign) == CampaignCatalogue.PullRequest
+        && !_known.All.Any(option => parsed.GetResult(option) is { Implicit: false })
+            ? await BaseRecognition.ChooseListAsync(
+                against, order.Subjects[0], order.Store, parsed.InvocationConfiguration.Output, stop)
+            : order.KnownIssues;
 
     private CampaignSource Source(ParseResult parsed)
     {
