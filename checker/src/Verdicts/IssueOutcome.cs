@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
@@ -13,6 +14,7 @@ public sealed record IssueOutcome(string Id)
     public bool Showed { get; init; }
 
     /// <summary>Whether the run has any sign of it, such as one matching error, even without a violation.</summary>
+    [JsonPropertyName("has-signs")]
     public bool HasSigns { get => field || Showed; init; }
 
     /// <summary>The evidence that it weakened or corrected.</summary>
