@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using System.Text;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+
+namespace Elastickv.Jepsen.Workloads.Names;
+
+/// <summary>Names and values that stores tend to get wrong. Text protocols use those that are valid UTF-8.</summary>
+internal static class Awkward
+{
+    /// <summary>Names that begin with each other. Row keys end with a timestamp, so the longer sorts first.</summary>
+    public static ImmutableArray<byte[]> Prefixes { get; } = Encode("1", "10", "100", "2");
+
+    /// <summary>
+    /// How elastickv's rows of user data begin. Its routes, locks and key registry are left out, because a client can
+    /// destroy a cluster through those (U-73, U-74).
+    /// </summary>
+    public static ImmutableArray<byte[]> InternalPrefixes { get; } = Encode(
+        "!redis|str|", "!redis|ttl|", "!redis|hll|", "!lst|meta|", "!hs|fld|", "!st|mem|", "!zs|scr|", "!stream|meta|");
+
+    /// <summary>For keys, fields and members: empty, separators, wildcards, and bytes that begin a timestamp.</summary>
+    public static ImmutableArray<byte[]> Names { get; } =
+    [
+        .. Prefixes,
+        .. Encode("", "|", "1|", "d|1", "1/", "1/0", "1 0", "1+0", "%31", "*", "A", "a", "é", "日本", "1\0", "<&\"'\\"),
+        [(byte)'1', 0xFE], [(byte)'1', 0xFF], [0xFF, 0xFF], [0, 0, 0, 1],
+    ];
+
+    /// <summary>Short values, of which some look like protocol frames, stored headers or envelopes.</summary>
+    public static ImmutableArray<byte[]> Values { get; } =
+    [
+        .. Encode("", " ", "0", "-1", "007", "1.5", "null", "\0", "a\r\n+OK\r\n", "<&\"'\\", "é日本😀"),
+        [0xFF], [0xFF, 1, 0], [0xFF, 1, 1, .. new byte[8]], [1, .. new byte[33]], [2, 1, .. new byte[40]],
+    ];
+
+    /// <summary>Lengths on each side of a cipher block, a length byte and a page.</summary>
+    public static ImmutableArray<int> Sizes { get; } = [.. new[] { 16, 128, 256, 4096 }.SelectMany(Around)];
+
+    public static IEnumerable<int> Around(int limit) => [limit - 1, limit, limit + 1];
+
+    /// <summary>Letters and digits that depend only on the length.</summary>
+    public static string Fill(int length, bool isCompressible)
+    {
+        const string Letters = "abcdefghijklmnopqrsuvxyz0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+        return string.Create(length, new SeededRandom((ulong)length), (text, random) =>
+        {
+            for (var at = 0; at < text.Length; at++)
+                text[at] = Letters[isCompressible ? at % 7 : random.Next(Letters.Length)];
+        });
+    }
+
+    private static ImmutableArray<byte[]> Encode(params string[] texts) => [.. texts.Select(Encoding.UTF8.GetBytes)];
+}
