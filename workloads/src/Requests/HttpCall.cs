@@ -1,0 +1,124 @@
+using System.Net;
+using System.Text;
+using System.Text.Json.Nodes;
+using System.Xml.Linq;
+
+namespace Elastickv.Jepsen.Workloads.Requests;
+
+/// <summary>A request to DynamoDB, SQS or S3 as HTTP. An SDK would refuse to send the invalid ones.</summary>
+internal sealed record HttpCall(string Method, string Path, List<(string Name, string Value)> Headers, string Body)
+{
+    private static readonly Dictionary<string, (string Method, string? Query)> S3Calls = new(StringComparer.Ordinal)
+    {
+        ["ListBuckets"] = ("GET", null),
+        ["CreateBucket"] = ("PUT", null),
+        ["HeadBucket"] = ("HEAD", null),
+        ["DeleteBucket"] = ("DELETE", null),
+        ["GetBucketAcl"] = ("GET", "acl"),
+        ["PutBucketAcl"] = ("PUT", "acl"),
+        ["ListObjects"] = ("GET", null),
+        ["ListObjectsV2"] = ("GET", "list-type=2"),
+        ["PutObject"] = ("PUT", null),
+        ["CopyObject"] = ("PUT", null),
+        ["GetObject"] = ("GET", null),
+        ["HeadObject"] = ("HEAD", null),
+        ["DeleteObject"] = ("DELETE", null),
+        ["CreateMultipartUpload"] = ("POST", "uploads"),
+        ["UploadPart"] = ("PUT", null),
+        ["ListParts"] = ("GET", null),
+        ["CompleteMultipartUpload"] = ("POST", null),
+        ["AbortMultipartUpload"] = ("DELETE", null),
+    };
+
+    /// <summary>The header of each parameter, or after a question mark its name in the query.</summary>
+    private static readonly Dictionary<string, string> S3Parameters = new(StringComparer.Ordinal)
+    {
+        ["ACL"] = "x-amz-acl",
+        ["CacheControl"] = "Cache-Control",
+        ["ContentDisposition"] = "Content-Disposition",
+        ["ContentEncoding"] = "Content-Encoding",
+        ["ContentType"] = "Content-Type",
+        ["CopySource"] = "x-amz-copy-source",
+        ["IfMatch"] = "If-Match",
+        ["IfNoneMatch"] = "If-None-Match",
+        ["Range"] = "Range",
+        ["ContinuationToken"] = "?continuation-token",
+        ["Delimiter"] = "?delimiter",
+        ["MaxKeys"] = "?max-keys",
+        ["MaxParts"] = "?max-parts",
+        ["PartNumber"] = "?partNumber",
+        ["PartNumberMarker"] = "?part-number-marker",
+        ["Prefix"] = "?prefix",
+        ["StartAfter"] = "?start-after",
+        ["UploadId"] = "?uploadId",
+    };
+
+    /// <exception cref="FormatException">The request cannot be expressed.</exception>
+    public static HttpCall Create(string protocol, Request request)
+    {
+        var json = ReplyJson.Parse(request.Arguments) as JsonObject ?? throw new FormatException(
+            $"the arguments of {request.Operation} are not a JSON object: correct them, or send them in an HTTP row");
+        if (!request.IsRawHttp && protocol != RequestTable.S3)
+        {
+            var target = $"{(protocol == RequestTable.Sqs ? "AmazonSQS" : "DynamoDB_20120810")}.{request.Operation}";
+            var type = ("Content-Type", "application/x-amz-json-1.0");
+            return new("POST", "/", [("X-Amz-Target", target), type], request.Arguments);
+        }
+
+        var call = request.IsRawHttp
+            ? new($"{json["Method"] ?? "GET"}", $"{json["Path"]}", [.. List(json["Headers"], "")], $"{json["Body"]}")
+            : CreateS3(request.Operation, json);
+        return call is { Method: not "", Path: ['/', ..] } && call.Method.All(char.IsAsciiLetter)
+            && call.Path.All(letter => letter is > ' ' and <= '~')
+            && call.Headers.TrueForAll(header => header.Value.All(letter => letter is >= ' ' and <= '~'))
+                ? call
+                : throw new FormatException("the row is not valid HTTP: begin Path with /, and use printable ASCII");
+    }
+
+    public HttpRequestMessage CreateMessage(IPEndPoint server)
+    {
+        var verbatim = new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true };
+        var message = new HttpRequestMessage(new HttpMethod(Method), new Uri($"http://{server}{Path}", verbatim));
+        if (Body.Length > 0 || Method is "PUT" or "POST")
+            message.Content = new ByteArrayContent(Encoding.UTF8.GetBytes(Body));
+        foreach (var (name, value) in Headers)
+        {
+            if (!message.Headers.TryAddWithoutValidation(name, value))
+                message.Content?.Headers.TryAddWithoutValidation(name, value);
+        }
+
+        return message;
+    }
+
+    private static IEnumerable<(string Name, string Value)> List(JsonNode? members, string prefix) =>
+        (members as JsonObject ?? []).Select(member => (prefix + member.Key, $"{member.Value}"));
+
+    private static HttpCall CreateS3(string operation, JsonObject json)
+    {
+        if (!S3Calls.TryGetValue(operation, out var form))
+            throw new FormatException($"the S3 operation {operation} is unknown: send it in an HTTP row");
+        List<string> query = form.Query is null ? [] : [form.Query];
+        var headers = List(json["Metadata"], "x-amz-meta-").ToList();
+        foreach (var (name, value) in List(json, ""))
+        {
+            if (name is "Bucket" or "Key" or "Body" or "Metadata" or "MultipartUpload")
+                continue;
+            if (!S3Parameters.TryGetValue(name, out var place))
+                throw new FormatException($"the S3 parameter {name} is unknown: send it in an HTTP row");
+            if (place[0] == '?')
+                query.Add($"{place[1..]}={Uri.EscapeDataString(value)}");
+            else
+                headers.Add((place, value));
+        }
+
+        var path = json["Key"] is { } key ? $"/{json["Bucket"]}/{key}" : $"/{json["Bucket"]}";
+        path = string.Join('/', path.Split('/').Select(segment => Uri.EscapeDataString(segment)));
+        var body = (json["MultipartUpload"] as JsonObject)?["Parts"] is JsonArray parts
+            ? new XElement("CompleteMultipartUpload", parts.OfType<JsonObject>().Select(FormatPart)).ToString()
+            : $"{json["Body"]}";
+        return new(form.Method, query.Count == 0 ? path : $"{path}?{string.Join('&', query)}", headers, body);
+    }
+
+    private static XElement FormatPart(JsonObject part) =>
+        new("Part", new XElement("PartNumber", $"{part["PartNumber"]}"), new XElement("ETag", $"{part["ETag"]}"));
+}

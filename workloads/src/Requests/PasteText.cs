@@ -1,0 +1,71 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Harness.Records.Replay;
+
+namespace Elastickv.Jepsen.Workloads.Requests;
+
+/// <summary>Writes a sequence as lines for <c>redis-cli</c>, or as shell commands with the AWS CLI.</summary>
+internal static class PasteText
+{
+    /// <summary>Fails if the variable is unset, so that a pasted command never goes to AWS itself.</summary>
+    private const string Endpoint = "\"${ENDPOINT:?}\"";
+
+    /// <summary>Linux takes at most 128 KiB in one argument of a program.</summary>
+    private const int MaxArgument = 30_000;
+
+    public static IEnumerable<string> Format(RequestSequence sequence)
+    {
+        const string Space = Placeholders.ShownNamespace;
+        var requests =
+            sequence.Requests.Select(row => Placeholders.Fill(row, Space, (name, _) => $"PASTE-{name}-HERE"));
+        return sequence.Table.Protocol != RequestTable.Redis
+            ? requests.Select(request => FormatShell(sequence.Table.Protocol, request))
+            : Request.Group(requests)
+                .SelectMany(group => group[0].IsSleep
+                    ? [["BZPOPMIN", $"{Space}pause", FormatSeconds(group[0])]]
+                    : RedisWords.Wrap(group, Space))
+                .Select(words => string.Join(' ', words.Select(RedisWords.Quote)));
+    }
+
+    private static string FormatSeconds(Request sleep) =>
+        (Math.Max(1, int.Parse(sleep.Arguments, CultureInfo.InvariantCulture)) / 1000m)
+        .ToString(CultureInfo.InvariantCulture);
+
+    private static string FormatShell(string protocol, Request request)
+    {
+        if (request.IsSleep)
+            return $"sleep {FormatSeconds(request)}";
+        if (request.IsRawHttp)
+            return FormatCurl(HttpCall.Create(protocol, request));
+        var operation = JsonNamingPolicy.KebabCaseLower.ConvertName(request.Operation);
+        var command = $"aws --endpoint-url {Endpoint} {(protocol == RequestTable.S3 ? "s3api" : protocol)} {operation}";
+        if (protocol != RequestTable.S3 || ReplyJson.Parse(request.Arguments) is not JsonObject json)
+        {
+            return request.Arguments.Length > MaxArgument
+                ? $"{Print(request.Arguments)} | {command} --cli-input-json file:///dev/stdin"
+                : $"{command} --cli-input-json {ShellWords.Quote(request.Arguments)}";
+        }
+
+        // Operations that stream an object do not all take --cli-input-json.
+        var options = json.Where(one => one.Key != "Body").Select(one =>
+            $"--{JsonNamingPolicy.KebabCaseLower.ConvertName(one.Key)}="
+            + ShellWords.Quote(one.Value is JsonValue ? $"{one.Value}" : ReplyJson.Format(one.Value)));
+        command = string.Join(' ', options.Prepend(command));
+        if (json["Body"] is { } body)
+            return $"{Print($"{body}")} > twins-body && {command} --body twins-body";
+        return request.Operation == "GetObject" ? $"{command} /dev/stdout" : command;
+    }
+
+    private static string FormatCurl(HttpCall call)
+    {
+        string[] method = call.Method == "HEAD" ? ["-I"] : ["-X", call.Method];
+        var headers = call.Headers.SelectMany(header => new[] { "-H", $"{header.Name}: {header.Value}" });
+        var command = $"curl -gi {ShellWords.Join(method.Concat(headers))} {Endpoint}{ShellWords.Quote(call.Path)}";
+        return call.Body is "" ? command : $"{Print(call.Body)} | {command} --data-binary @-";
+    }
+
+    /// <summary>A shell word cannot hold a zero byte, so <c>printf</c> gets it as an escape.</summary>
+    private static string Print(string text) => "printf %b " + ShellWords.Quote(
+        text.Replace(@"\", @"\\", StringComparison.Ordinal).Replace("\0", @"\0000", StringComparison.Ordinal));
+}

@@ -1,0 +1,58 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Workloads.Names;
+
+namespace Elastickv.Jepsen.Workloads.Requests;
+
+/// <summary>
+/// Fills <c>${…}</c>. The namespace, long values and fields of earlier replies are filled late, on sending, so that a
+/// sequence can be replayed on unused names and on any cluster.
+/// </summary>
+internal static partial class Placeholders
+{
+    /// <summary>Stands for the namespace in replies and reports. All namespaces have its length.</summary>
+    public const string ShownNamespace = "tw0000000";
+
+    [GeneratedRegex("tw(?!0{7})[0-9]{7}", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    public static partial Regex OtherNamespace { get; }
+
+    [GeneratedRegex(@"\$\{(?<name>[^{}]*)\}", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Any { get; }
+
+    [GeneratedRegex(
+        @"^(ns|(fill|noise):[0-9]{1,7}|count:[0-9]{1,4}|reply:[\w-]+(:[1-9])?)$",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Late { get; }
+
+    public static string FormatNamespace(int number) => $"tw{number:0000000}";
+
+    public static bool IsLate(string name) => Late.IsMatch(name);
+
+    public static IEnumerable<string> List(string text) => Any.Matches(text).Select(one => one.Groups["name"].Value);
+
+    /// <summary>Leaves a placeholder for which there is no value.</summary>
+    public static string Replace(string text, Func<string, string?> find) =>
+        Any.Replace(text, match => find(match.Groups["name"].Value) ?? match.Value);
+
+    /// <summary>The lookup gets a field's name, and 1 for its latest value or 2 for the one before.</summary>
+    public static Request Fill(Request request, string space, Func<string, int, string?> findField) => request with
+    {
+        Arguments = Replace(request.Arguments, name => name.Split(':') switch
+        {
+            ["ns"] => space,
+            ["fill", var size] => Awkward.Fill(Parse(size), isCompressible: true),
+            ["noise", var size] => Awkward.Fill(Parse(size), isCompressible: false),
+            ["count", var count] => string.Join(' ', Enumerable.Range(1, Parse(count))),
+            ["reply", var member] => findField(member, 1),
+            ["reply", var member, var age] => findField(member, Parse(age)),
+            _ => null,
+        }),
+    };
+
+    /// <summary>Enough to check a row's syntax.</summary>
+    public static Request FillSample(Request request) =>
+        request with { Arguments = Replace(request.Arguments, _ => "1") };
+
+    private static int Parse(string digits) => int.Parse(digits, CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,98 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
+namespace Elastickv.Jepsen.Workloads.Requests;
+
+/// <summary>Removes ids, times, addresses and arbitrary order from the replies of one sequence.</summary>
+internal sealed partial class ReplyFilter(RequestTable table, string space, string address)
+{
+    private const string Ignored = "*";
+    private const int MinIdLength = 8;
+
+    private readonly List<(string Name, JsonNode Value)> _fields = [];
+
+    /// <summary>Pointers and timestamps in the text of an error.</summary>
+    [GeneratedRegex("0x[0-9a-f]{6,}|[0-9]{13,}", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Incidental { get; }
+
+    public Reply Accept(Request sent, JsonNode? raw)
+    {
+        if (table.Protocol != RequestTable.Redis)
+            Remember("", raw);
+        var reply = new Reply(sent, raw, Value: null);
+        return reply with
+        {
+            Value = sent.Varies && !reply.IsError
+                ? $"any {raw?.GetValueKind() ?? JsonValueKind.Null}"
+                : Normalize(sent.Operation, raw, isError: false),
+        };
+    }
+
+    /// <summary>A field of an earlier reply, as it is written in JSON but without quotes.</summary>
+    public string FindField(string name, int age)
+    {
+        var found = _fields.FindAll(one => one.Name == name).ElementAtOrDefault(^age).Value;
+        return found is JsonValue ? ReplyJson.Escape($"{found}") : ReplyJson.Format(found);
+    }
+
+    private void Remember(string name, JsonNode? json)
+    {
+        if (json is JsonArray items)
+        {
+            foreach (var item in items.OrderBy(SortKey, StringComparer.Ordinal))
+                Remember(name, item);
+        }
+        else if (json is not null && name != ReplyJson.Error)
+        {
+            _fields.Add((name, json));
+            foreach (var (key, value) in json as JsonObject ?? [])
+                Remember(key, value);
+        }
+
+        string SortKey(JsonNode? item) =>
+            table.Has("sort", name) ? ReplyJson.Format(Normalize("", item, isError: false)) : "";
+    }
+
+    private JsonNode? Normalize(string name, JsonNode? json, bool isError)
+    {
+        switch (json)
+        {
+            case not null when table.Has("ignore", name):
+                return Ignored;
+            case JsonObject pair when pair["Name"] is JsonValue key && table.Has("ignore", $"{key}"):
+                return $"{key}={Ignored}";
+            case JsonObject members:
+                return new JsonObject(members.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one =>
+                    KeyValuePair.Create(
+                        Rename(one.Key), Normalize(one.Key, one.Value, isError || one.Key == ReplyJson.Error))));
+            case JsonArray array:
+                var items = array.Select(item => Normalize("", item, isError));
+                if (table.Has("shared", name))
+                    items = items.Where(item => !Placeholders.OtherNamespace.IsMatch(ReplyJson.Format(item)));
+                if (table.Has("sort", name))
+                    items = items.OrderBy(ReplyJson.Format, StringComparer.Ordinal);
+                if (table.Has("sort-pairs", name))
+                    items = items.Chunk(2).OrderBy(two => $"{two[0]}", StringComparer.Ordinal).SelectMany(two => two);
+                return new JsonArray([.. items]);
+            case JsonValue value when value.TryGetValue(out string? text):
+                return isError ? Incidental.Replace(Rename(HideIds(text)), Ignored) : Rename(text);
+            case JsonValue value when table.Has("round", name) && value.TryGetValue(out long number):
+                return double.Parse(number.ToString("E1", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+            default:
+                return json?.DeepClone();
+        }
+    }
+
+    /// <summary>An error may quote an id that the node gave out earlier.</summary>
+    private string HideIds(string text) => _fields
+        .Where(one => table.Has("ignore", one.Name))
+        .Select(one => $"{one.Value}")
+        .Where(id => id.Length >= MinIdLength)
+        .Aggregate(text, (rest, id) => rest.Replace(id, Ignored, StringComparison.Ordinal));
+
+    private string Rename(string text) => text
+        .Replace(space, Placeholders.ShownNamespace, StringComparison.OrdinalIgnoreCase)
+        .Replace(address, "localhost", StringComparison.Ordinal);
+}

@@ -1,0 +1,41 @@
+namespace Elastickv.Jepsen.Workloads.Requests;
+
+/// <summary>A row of a table, or a request drawn from it.</summary>
+/// <param name="Operation">The Redis command or AWS operation.</param>
+/// <param name="Arguments">Words for Redis, and else JSON. <see cref="Placeholders"/> are filled on sending.</param>
+internal sealed record Request(string Operation, string Arguments)
+{
+    public const string Multi = "MULTI", Script = "EVAL", Sleep = "SLEEP";
+
+    /// <summary>Whether the reply varies by design, so that only its type is compared.</summary>
+    public bool Varies { get; init; }
+
+    /// <summary><see cref="Multi"/> or <see cref="Script"/> if it is sent inside one.</summary>
+    public string? Inside { get; init; }
+
+    /// <summary>Neighbours with the same number share their transaction or script.</summary>
+    public int Batch { get; init; }
+
+    public string Name => Inside is null ? Operation : $"{Operation} in {Inside}";
+
+    public bool IsSleep => Operation == Sleep;
+
+    /// <summary>Whether the arguments are a method, path, headers and body.</summary>
+    public bool IsRawHttp => Operation.Split(':')[0] == "HTTP";
+
+    /// <summary>Splits a sequence into what is sent at once.</summary>
+    public static List<List<Request>> Group(IEnumerable<Request> requests)
+    {
+        var groups = new List<List<Request>>();
+        foreach (var request in requests)
+        {
+            if (groups is [.., [{ Inside: not null } open, ..]]
+                && open.Inside == request.Inside && open.Batch == request.Batch)
+                groups[^1].Add(request);
+            else
+                groups.Add([request]);
+        }
+
+        return groups;
+    }
+}

@@ -1,0 +1,14 @@
+namespace Elastickv.Jepsen.Workloads.Requests;
+
+/// <summary>Rows that work on the same data.</summary>
+internal sealed class RequestSection
+{
+    /// <summary>Sent in order at the start of every sequence.</summary>
+    public List<Request> First { get; } = [];
+
+    /// <summary>Shuffled, and dealt out to the sequences.</summary>
+    public List<Request> Any { get; } = [];
+
+    /// <summary>The reads of the final contents.</summary>
+    public List<Request> Last { get; } = [];
+}

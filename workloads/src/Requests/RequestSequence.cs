@@ -1,0 +1,60 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+
+namespace Elastickv.Jepsen.Workloads.Requests;
+
+/// <summary>Requests that one client sends in order, on names that nothing else uses.</summary>
+internal sealed record RequestSequence(RequestTable Table, ImmutableArray<Request> Requests)
+{
+    private const int DrawnRows = 20;
+
+    /// <summary>The reads of the final contents, with which a whole sequence ends.</summary>
+    public ImmutableArray<Request> FinalReads { get; init; } = [];
+
+    /// <summary>Draws sequences that together send every row, also in a transaction and a script if allowed.</summary>
+    public static List<RequestSequence> DrawPass(IEnumerable<RequestTable> tables, SeededRandom random)
+    {
+        var sequences = new List<RequestSequence>();
+        foreach (var table in tables)
+        {
+            foreach (var section in table.Sections.Values)
+            {
+                var hands = Deal(table, section, random).Chunk(DrawnRows).DefaultIfEmpty([]);
+                foreach (var hand in hands)
+                {
+                    var draw = new RequestDraw(table, random);
+                    ImmutableArray<Request> reads = [.. section.Last.Select(draw.Fill)];
+                    var rows = section.First.Concat(hand.SelectMany(batch => batch));
+                    sequences.Add(new(table, [.. rows.Select(draw.Fill), .. reads]) { FinalReads = reads });
+                }
+            }
+        }
+
+        random.Shuffle(sequences);
+        return sequences;
+    }
+
+    public RequestSequence Take(int count) => this with { Requests = Requests[..count] };
+
+    public RequestSequence Without(Predicate<Request> isLeftOut) =>
+        this with { Requests = Requests.RemoveAll(isLeftOut), FinalReads = FinalReads.RemoveAll(isLeftOut) };
+
+    private static List<Request[]> Deal(RequestTable table, RequestSection section, SeededRandom random)
+    {
+        var batches = section.Any.ConvertAll(row => new[] { row });
+        foreach (var (keyword, inside) in new[] { ("multi", Request.Multi), ("script", Request.Script) })
+        {
+            var rows = section.Any.FindAll(row => table.Has(keyword, row.Operation));
+            random.Shuffle(rows);
+            while (rows.Count > 0)
+            {
+                var count = Math.Min(rows.Count, 1 + random.Next(4));
+                batches.Add([.. rows[..count].Select(row => row with { Inside = inside, Batch = batches.Count })]);
+                rows.RemoveRange(0, count);
+            }
+        }
+
+        random.Shuffle(batches);
+        return batches;
+    }
+}

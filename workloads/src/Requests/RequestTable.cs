@@ -1,0 +1,46 @@
+using System.Text;
+using System.Text.Unicode;
+using Elastickv.Jepsen.Workloads.Names;
+
+namespace Elastickv.Jepsen.Workloads.Requests;
+
+/// <summary>The requests of one protocol, and how its replies are compared. The format is in docs/twins.md.</summary>
+internal sealed class RequestTable
+{
+    public const string Redis = "redis", Dynamo = "dynamodb", Sqs = "sqs", S3 = "s3";
+
+    /// <summary>A value that every table writes and reads back, to show that data was compared.</summary>
+    public const string Marker = "needle";
+
+    public RequestTable(string protocol)
+    {
+        Protocol = protocol;
+        Choices = new(StringComparer.Ordinal)
+        {
+            ["prefixes"] = Escape(Awkward.Prefixes),
+            ["internal"] = Escape(Awkward.InternalPrefixes),
+            ["name"] = Escape(Awkward.Names),
+            ["value"] = Escape(Awkward.Values),
+            ["base64"] = [.. Awkward.Values.Select(bytes => Convert.ToBase64String(bytes))],
+            ["sized"] = [.. Awkward.Sizes.SelectMany(size => new[] { $"${{fill:{size}}}", $"${{noise:{size}}}" })],
+        };
+    }
+
+    public static IReadOnlyList<string> Protocols { get; } = [Redis, Dynamo, Sqs, S3];
+
+    public string Protocol { get; }
+
+    public OrderedDictionary<string, RequestSection> Sections { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>What each variable may stand for.</summary>
+    public Dictionary<string, string[]> Choices { get; }
+
+    /// <summary>Pairs such as <c>(sort, SMEMBERS)</c>: a keyword with a command, field or variable.</summary>
+    public HashSet<(string Keyword, string Name)> Rules { get; } = [];
+
+    public bool Has(string keyword, string name) => Rules.Contains((keyword, name));
+
+    private string[] Escape(IEnumerable<byte[]> texts) => Protocol == Redis
+        ? [.. texts.Select(bytes => RedisWords.Quote(Encoding.Latin1.GetString(bytes)))]
+        : [.. texts.Where(bytes => Utf8.IsValid(bytes)).Select(Encoding.UTF8.GetString).Select(ReplyJson.Escape)];
+}

@@ -1,0 +1,87 @@
+using System.Globalization;
+using System.Net;
+using System.Text;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Workloads.Aws;
+using Elastickv.Jepsen.Workloads.Redis;
+
+namespace Elastickv.Jepsen.Workloads.Requests;
+
+/// <summary>Sends one sequence to one node, without retries.</summary>
+internal sealed class SequenceSender(RequestSequence sequence, string space, IPEndPoint server, TimeProvider time)
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
+
+    /// <summary>elastickv orders the messages of one millisecond by their random ids (U-90).</summary>
+    private static readonly TimeSpan MessageGap = TimeSpan.FromMilliseconds(2);
+
+    private readonly ReplyFilter _filter = new(sequence.Table, space, $"{server}");
+
+    /// <summary>Returns a reply for each request, up to the first that got none.</summary>
+    public async Task<List<Reply>> SendAsync(CancellationToken stop)
+    {
+        await using var redis = new RespClient(server, time);
+        var replies = new List<Reply>();
+        foreach (var rows in Request.Group(sequence.Requests))
+        {
+            var group = rows.ConvertAll(row => Placeholders.Fill(row, space, _filter.FindField));
+            if (group[0].IsSleep)
+            {
+                var pause = int.Parse(group[0].Arguments, CultureInfo.InvariantCulture);
+                await Task.Delay(TimeSpan.FromMilliseconds(pause), time, stop);
+                replies.Add(new Reply(group[0], Raw: null, Value: null));
+            }
+            else if (sequence.Table.Protocol == RequestTable.Redis)
+            {
+                replies.AddRange(await SendRedisAsync(redis, group, stop));
+            }
+            else
+            {
+                replies.Add(await SendHttpAsync(group[0], stop));
+            }
+
+            stop.ThrowIfCancellationRequested();
+            if (replies[^1].IsLost)
+                break;
+        }
+
+        return replies;
+    }
+
+    private async Task<IEnumerable<Reply>> SendRedisAsync(RespClient redis, List<Request> group, CancellationToken stop)
+    {
+        var commands = RedisWords.Wrap(group, space).ConvertAll(words =>
+            new RespCommand([.. words.Select(word => new ReadOnlyMemory<byte>(Encoding.Latin1.GetBytes(word)))]));
+        var exchange = await redis.ExchangeAsync(commands, Timeout, stop);
+        if (exchange is not RespExchange.Answered { Reply: var whole })
+            return group.Select(one => Reply.Lose(one, (exchange as RespExchange.NoAnswer)?.Reason ?? "no connection"));
+        var isSplit = group[0].Inside is not null && whole.Items.Length == group.Count;
+        return group.Select((one, at) => _filter.Accept(one, ReplyJson.From(isSplit ? whole.Items[at] : whole)));
+    }
+
+    private async Task<Reply> SendHttpAsync(Request request, CancellationToken stop)
+    {
+        var began = time.GetTimestamp();
+        while (sequence.Table.Protocol == RequestTable.Sqs && time.GetElapsedTime(began) < MessageGap)
+            await Task.Delay(MessageGap, time, stop);
+        using var deadline = new CancellationTokenSource(Timeout, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, stop);
+        try
+        {
+            using var message = HttpCall.Create(sequence.Table.Protocol, request).CreateMessage(server);
+            using var response = await DirectHttp.Client.SendAsync(message, either.Token);
+            var body = await response.Content.ReadAsByteArrayAsync(either.Token);
+            var isObject = request.Operation is "GetObject" or "HeadObject";
+            return _filter.Accept(request, ReplyJson.From(response, body, isObject));
+        }
+        catch (FormatException failure)
+        {
+            // A field of an earlier reply does not fit where the row puts it.
+            return _filter.Accept(request, new JsonObject { [ReplyJson.Error] = $"not sent: {failure.Message}" });
+        }
+        catch (Exception failure) when (failure is HttpRequestException or IOException or OperationCanceledException)
+        {
+            return Reply.Lose(request, deadline.IsCancellationRequested ? "timeout" : "the connection failed");
+        }
+    }
+}
