@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Harness.Records.Twins;
+
+/// <summary>A confirmed difference between two clusters.</summary>
+/// <param name="Cause">The protocol, and what differs.</param>
+/// <param name="Requests">Lines for <c>redis-cli</c> or a shell that show it on an empty node.</param>
+/// <param name="Operation">The request whose replies differ.</param>
+/// <param name="Baseline">The reply of the clear cluster or the base build.</param>
+/// <param name="Candidate">The other reply.</param>
+internal sealed record TwinDifference(
+    string Cause, ImmutableArray<string> Requests, string Operation, string Baseline, string Candidate)
+{
+    private const int MaxShown = 600, Context = 100;
+
+    /// <summary>Why the candidate's reply cannot be an intended change; null if it can.</summary>
+    public string? Wrong { get; init; }
+
+    /// <summary>Cuts two long replies down to the place where they part.</summary>
+    public static (string One, string Other) Excerpt(string one, string other)
+    {
+        var start = Math.Max(one.Length, other.Length) <= MaxShown
+            ? 0
+            : Math.Max(0, one.AsSpan().CommonPrefixLength(other) - Context);
+        var gap = start == 0 ? "" : $"({start} equal characters) …";
+        return (gap + Shorten(one[start..]), gap + Shorten(other[start..]));
+    }
+
+    public static string Shorten(string text) =>
+        text.Length <= MaxShown ? text : $"{text[..MaxShown]}… ({text.Length - MaxShown} more characters)";
+}

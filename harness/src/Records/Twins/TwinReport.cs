@@ -1,0 +1,111 @@
+using System.Collections.Immutable;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Harness.Records.Twins;
+
+/// <summary><c>twins.json</c>: whether encryption, or a change, alters any answer.</summary>
+/// <param name="Baseline"><see cref="Clear"/> or <c>base</c>.</param>
+/// <param name="Candidate"><c>encrypted</c> or <c>candidate</c>.</param>
+/// <param name="Seed">Decides the requests.</param>
+internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
+{
+    public const string FileName = "twins.json", TextFileName = "twins.txt", Clear = "clear";
+
+    private static readonly JsonSerializerOptions Json = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        RespectRequiredConstructorParameters = true,
+        RespectNullableAnnotations = true,
+        WriteIndented = true,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
+    };
+
+    public int Version { get; init; } = 1;
+
+    /// <summary>Whether a difference passes unless it is shown to be wrong.</summary>
+    public bool AllowsChanges { get; init; }
+
+    public ImmutableArray<TwinProtocol> Protocols { get; init; } = [];
+
+    public ImmutableArray<TwinDifference> Differences { get; init; } = [];
+
+    /// <summary>What keeps the comparison from passing, though it proves no difference.</summary>
+    public ImmutableArray<string> Doubts { get; init; } = [];
+
+    public ImmutableArray<string> NotCompared { get; init; } = [];
+
+    public Verdict Verdict => (Differences.Any(Fails), ListDoubts().Count) switch
+    {
+        (true, _) => Verdict.Invalid,
+        (_, 0) => Verdict.Valid,
+        _ => Verdict.Unknown,
+    };
+
+    public int Equal => Protocols.Sum(protocol => protocol.Equal);
+
+    /// <summary>Reads the report in a folder; null if there is none.</summary>
+    /// <exception cref="StoreException">The file is damaged.</exception>
+    public static TwinReport? Read(string folder)
+    {
+        var path = Path.Combine(folder, FileName);
+        try
+        {
+            return File.Exists(path) ? JsonSerializer.Deserialize<TwinReport>(File.ReadAllText(path), Json) : null;
+        }
+        catch (JsonException failure)
+        {
+            throw new StoreException($"{path} is damaged: remove it, or compare again.", failure);
+        }
+    }
+
+    public void Write(string folder)
+    {
+        AtomicFile.Write(Path.Combine(folder, FileName), stream => JsonSerializer.Serialize(stream, this, Json));
+        var text = string.Join('\n', ListDetails(isWhole: true).Prepend(Describe()).Append(""));
+        AtomicFile.Write(Path.Combine(folder, TextFileName), stream => stream.Write(Encoding.UTF8.GetBytes(text)));
+    }
+
+    /// <summary>The result in one line.</summary>
+    public string Describe()
+    {
+        var subject = Baseline == Clear ? "encryption" : "the candidate";
+        var more = Differences.Length > 1 ? $", and {Differences.Length - 1} more" : "";
+        return PrintableText.Of(Verdict switch
+        {
+            Verdict.Invalid => $"{subject} changes answers: {Differences.First(Fails).Cause}{more}",
+            Verdict.Unknown => $"the comparison of answers is undecided: {string.Join("; ", ListDoubts())}",
+            _ when Differences.IsEmpty => $"{subject} changes none of {Equal} answers",
+            _ => $"{subject} changes answers, which no model shows to be wrong: {Differences[0].Cause}{more}",
+        });
+    }
+
+    /// <summary>What was compared, and each difference. Long lines are cut unless it is whole.</summary>
+    public IEnumerable<string> ListDetails(bool isWhole = false) => Protocols.Select(protocol => protocol.Describe())
+        .Concat(NotCompared.Select(what => $"Not compared: {what}"))
+        .Concat(Differences.SelectMany(difference => Format(difference, isWhole)))
+        .Select(line => PrintableText.Of(line));
+
+    private bool Fails(TwinDifference difference) => !AllowsChanges || difference.Wrong is not null;
+
+    private List<string> ListDoubts() => Protocols.IsEmpty && Doubts.IsEmpty
+        ? ["nothing was compared"]
+        : [.. Doubts, .. Protocols.Where(one => one.ReadBack == 0).Select(one => $"no {one.Name} value was read back")];
+
+    private IEnumerable<string> Format(TwinDifference difference, bool isWhole)
+    {
+        yield return "";
+        yield return $"{(Fails(difference) ? "FAILED" : "CHANGED")} {difference.Cause}";
+        foreach (var request in difference.Requests)
+            yield return $"    {(isWhole ? request : TwinDifference.Shorten(request))}";
+        yield return $"  {difference.Operation}, {Baseline}: {difference.Baseline}";
+        yield return $"  {difference.Operation}, {Candidate}: {difference.Candidate}";
+        if (difference.Wrong is not null)
+            yield return $"  This is wrong, because {difference.Wrong}";
+    }
+}

@@ -1,0 +1,107 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Consistency.Limits;
+using Elastickv.Jepsen.Checker.Consistency.Models;
+using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Workloads.Twins;
+
+/// <summary>Asks the model of a protocol whether it sides with the baseline.</summary>
+internal static class ModelOpinion
+{
+    /// <summary>The S3 model knows longer bodies only if it has generated them.</summary>
+    private const int MaxBody = 128;
+
+    /// <summary>The AWS models do not validate requests, so they judge only refusals that follow from data.</summary>
+    private static readonly string[] ModelledErrors =
+        ["ConditionalCheckFailedException", "TransactionCanceledException", "NoSuchKey", "PreconditionFailed"];
+
+    /// <summary>What the candidate violates, if the model accepts all replies of the baseline; else null.</summary>
+    public static string? FindViolation(Suspect suspect)
+    {
+        var (protocol, trial) = (suspect.Sequence.Table.Protocol, suspect.Trial);
+        if (trial.Baseline.Concat(trial.Candidate).Any(reply => reply.IsLost || reply.Sent.IsSleep)
+            || Check(protocol, trial.Baseline)?.Verdict != Verdict.Valid
+            || Check(protocol, trial.Candidate) is not { Verdict: Verdict.Invalid } result)
+            return null;
+        var message = result.Findings.First(finding => !finding.IsDoubt).Message;
+        return $"the {protocol} model rejects it: "
+            + Placeholders.OtherNamespace.Replace(message, Placeholders.ShownNamespace);
+    }
+
+    private static CheckResult? Check(string protocol, List<Reply> replies)
+    {
+        var check = HistoryModelCatalogue.Find(protocol)!.Begin(new CheckRequest { All = true });
+        var (next, index) = (0, 0);
+        foreach (var group in Request.Group(replies.Select(reply => reply.Sent)))
+        {
+            var steps = replies.GetRange(next, group.Count).ConvertAll(reply => CreateStep(protocol, reply));
+            next += group.Count;
+            if (group[0].Operation == "CreateBucket")
+                continue;
+            if (steps.Exists(step => step.Length == 0))
+                return null;
+            var function = group[0].Inside switch
+            {
+                Request.Multi => RedisHistory.Multi,
+                Request.Script => RedisHistory.Script,
+                _ => RedisHistory.Sequence,
+            };
+            Add(OperationType.Invoke, steps.Select(step => OperationValue.Of([.. step[..^1], OperationValue.Nil])));
+            Add(OperationType.Ok, steps.Select(step => OperationValue.Of(step)));
+
+            void Add(OperationType type, IEnumerable<OperationValue> value) => check.Add(new Operation
+            {
+                Index = index,
+                Time = ++index,
+                Process = 0,
+                Type = type,
+                Function = function,
+                Value = OperationValue.Of([.. value]),
+            });
+        }
+
+        return check.Decide(SearchLimits.Default, CancellationToken.None).Result;
+    }
+
+    /// <summary>Empty if the history format cannot express the exchange.</summary>
+    private static OperationValue[] CreateStep(string protocol, Reply reply)
+    {
+        if (protocol == RequestTable.Redis)
+            return [.. RedisWords.List(reply.Sent).Select(word => OperationValue.Of(word)), ConvertRedis(reply.Raw)];
+        if (ReplyJson.Parse(reply.Sent.Arguments) is not JsonObject request)
+            return [];
+        var body = reply.Raw?[ReplyJson.Body];
+        var answer = (reply.IsError, protocol, reply.Sent.Operation) switch
+        {
+            (true, _, _) => ModelledErrors.Contains(Trial.ReadCode(reply))
+                ? ServiceHistory.Error(Trial.ReadCode(reply))
+                : null,
+            (_, not RequestTable.S3, _) => body as JsonObject,
+            (_, _, "PutObject" or "CopyObject" or "DeleteObject") => new JsonObject(),
+            (_, _, "GetObject") => new JsonObject { ["Body"] = $"{body}" },
+            (_, _, "HeadObject") => new JsonObject { ["Size"] = reply.Raw?["content-length"]?.DeepClone() },
+            _ => null,
+        };
+        if (request.Remove("Bucket") && request["CopySource"] is { } source)
+            request["CopySource"] = $"{source}".Split('/', 2)[^1];
+        var written = $"{request["Body"]}";
+        return answer is null || written.Length > MaxBody || !Ascii.IsValid(written)
+            ? []
+            : [OperationValue.Of(reply.Sent.Operation), ServiceHistory.Format(request), ServiceHistory.Format(answer)];
+    }
+
+    private static OperationValue ConvertRedis(JsonNode? reply) => reply switch
+    {
+        null => OperationValue.Nil,
+        JsonArray items => OperationValue.Of([.. items.Select(ConvertRedis)]),
+        JsonObject tagged when tagged[ReplyJson.Error] is { } error => RedisHistory.Error($"{error}"),
+        JsonObject tagged => ConvertRedis(tagged[ReplyJson.Status]),
+        JsonValue value when value.TryGetValue(out long number) => OperationValue.Of(number),
+        _ => OperationValue.Of($"{reply}"),
+    };
+}

@@ -1,0 +1,156 @@
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Workloads.Twins;
+
+/// <summary>Sends the tables to two clusters, and reports the differences that two new clusters repeat.</summary>
+internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> tables, TimeProvider time)
+{
+    /// <summary>Together, a chance of one in a million for a reply that is random on both sides.</summary>
+    private const int FirstReplays = 4, FinalReplays = 16;
+
+    /// <summary>Each replay of a crash or a hang takes seconds.</summary>
+    private const int FirstLossReplays = 1, FinalLossReplays = 2;
+
+    private const int MaxCausesPerSymptom = 3;
+
+    private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(10);
+
+    private readonly List<Suspect> _suspects = [];
+    private readonly HashSet<Request> _unanswered = [];
+    private readonly TwinLedger _ledger = new(tables);
+
+    /// <summary>Operations that are never sent, with the known issue that says so.</summary>
+    public ILookup<string, string> Avoided { get; init; } = Array.Empty<string>().ToLookup(name => name);
+
+    public Action<string> Progress { get; init; } = _ => { };
+
+    /// <summary>Sends every row once, and then goes on until the time is up.</summary>
+    public async Task<TwinReport> RunAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
+    {
+        var doubts = new List<string>();
+        if (!await ExploreAsync(new SeededRandom(report.Seed), duration, stop))
+            doubts.Add("the time ran out before every row was sent");
+        if (_suspects.Count > 0)
+        {
+            Progress($"Replaying on two new clusters; differences: {_suspects.Count}");
+            await pair.RenewAsync();
+        }
+
+        var differences = new List<TwinDifference>();
+        foreach (var suspect in _suspects)
+        {
+            var replays = suspect.Actual.IsLost ? FinalLossReplays : FinalReplays;
+            var result = await pair.ReplayAsync(suspect, replays, stop);
+            if (result == ReplayResult.Repeated)
+                differences.Add(Describe(suspect));
+            else if (result == ReplayResult.NotRepeated && !suspect.Actual.IsLost)
+                doubts.Add($"{suspect.Cause}, repeatedly, but not on new clusters");
+            else
+                _ledger.Dismiss(suspect, result);
+        }
+
+        if (_ledger.IsCandidateErratic)
+            doubts.Add($"the {report.Candidate} node often gave other answers that replays did not repeat");
+        return report with
+        {
+            Protocols = [.. _ledger.ListProtocols()],
+            Differences = [.. differences.OrderByDescending(one => one.Wrong is not null).DistinctBy(one => one.Cause)],
+            Doubts = [.. doubts],
+            NotCompared = [.. _ledger.Omissions],
+        };
+    }
+
+    private static TwinDifference Describe(Suspect suspect)
+    {
+        var (expected, actual) = TwinDifference.Excerpt(suspect.Expected.Text, suspect.Actual.Text);
+        return new(suspect.Cause, [.. PasteText.Format(suspect.Sequence)], suspect.Actual.Sent.Name, expected, actual)
+        {
+            Wrong = suspect.Actual.IsLost ? "the node does not answer" : ModelOpinion.FindViolation(suspect),
+        };
+    }
+
+    private async Task<bool> ExploreAsync(SeededRandom random, TimeSpan duration, CancellationToken stop)
+    {
+        var (began, nextProgress) = (time.GetTimestamp(), ProgressInterval);
+        for (var pass = 1; tables.Count > 0; pass++)
+        {
+            foreach (var sequence in RequestSequence.DrawPass(tables, random))
+            {
+                var elapsed = time.GetElapsedTime(began);
+                if (elapsed >= (pass == 1 ? duration + MaxOvertime : duration))
+                    return pass > 1;
+                if (elapsed >= nextProgress)
+                {
+                    nextProgress = elapsed + ProgressInterval;
+                    Progress($"{elapsed.TotalSeconds:0} s: pass {pass}, {_ledger.Equal} equal replies");
+                }
+
+                await CompareAsync(sequence, stop);
+            }
+        }
+
+        return true;
+    }
+
+    private async Task CompareAsync(RequestSequence sequence, CancellationToken stop)
+    {
+        var trial = await pair.SendAsync(sequence.Without(IsLeftOut), stop);
+
+        // The cause may be a busy machine, or a crash that the previous sequence set off.
+        if (trial.Baseline is [.., { IsLost: true }])
+            trial = await pair.SendAsync(trial.Sequence, stop);
+        _ledger.Count(trial);
+        foreach (var at in Enumerable.Range(0, trial.Comparable).Where(trial.Differs))
+        {
+            var end = 0;
+            foreach (var group in Request.Group(trial.Sequence.Requests).TakeWhile(_ => end <= at))
+                end += group.Count;
+            var suspect = new Suspect(trial with { Sequence = trial.Sequence.Take(end) }, at);
+            if (!IsKnown(suspect) && await ExamineAsync(suspect, stop) == ReplayResult.NotRepeated)
+                break;
+
+            // After a request that only one side carried out, further differences say nothing new.
+            if (suspect.Expected.IsError != suspect.Actual.IsError || suspect.Actual.IsLost)
+                break;
+        }
+
+        if (trial.Baseline.FindIndex(reply => reply.IsLost) is >= 0 and var lost)
+        {
+            _unanswered.Add(trial.Sequence.Requests[lost]);
+            _ledger.Omit($"{sequence.Table.Protocol}: the rest of a sequence after {trial.Baseline[lost].Sent.Name}, "
+                + $"to which the baseline gave {trial.Baseline[lost].Text}");
+        }
+    }
+
+    private bool IsLeftOut(Request request)
+    {
+        var reason = Avoided[request.Operation].Concat(Avoided[request.Name]).FirstOrDefault();
+        if (reason is not null)
+            _ledger.Omit($"{request.Name}: avoided for {reason}");
+        return reason is not null || _unanswered.Contains(request)
+            || _suspects.Exists(one => one.Actual.IsLost && one.Actual.Sent.Name == request.Name);
+    }
+
+    private bool IsKnown(Suspect suspect) => _suspects.Exists(one => one.Explains(suspect))
+        || _suspects.Count(one => one.Sequence.Table == suspect.Sequence.Table && one.Symptom == suspect.Symptom)
+            >= MaxCausesPerSymptom;
+
+    private async Task<ReplayResult> ExamineAsync(Suspect suspect, CancellationToken stop)
+    {
+        var result = await pair.ReplayAsync(suspect, suspect.Actual.IsLost ? FirstLossReplays : FirstReplays, stop);
+        if (result != ReplayResult.Repeated)
+        {
+            _ledger.Dismiss(suspect, result);
+            return result;
+        }
+
+        Progress($"Shrinking: {suspect.Symptom}");
+        var shrunk = await pair.ShrinkAsync(suspect, stop);
+        var writer = shrunk.Actual.IsLost ? null : await pair.FindWriterAsync(shrunk, _suspects, stop);
+        _suspects.Add(shrunk with { Writer = writer });
+        return result;
+    }
+}
