@@ -101,6 +101,7 @@ public static class CommandLine
             ScenarioCommand.Create(faults, signals),
             ScenariosCommand.Create(),
             CampaignCommand.Create(faults, signals),
+            TwinsCommand.Create(),
             MergeCommand.Create(faults),
             CoverageCommand.Create(signals),
             ShrinkCommand.Create(faults, signals),

@@ -56,7 +56,8 @@ internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOpti
             throw new BadInputException("--no-encryption leaves nothing to compare: add --against, or leave it out.");
         if (parsed.GetValue(_image) is { } image)
             await DriverFinder.FindAsync(new DriverRequest(Driver: null, binary, image), stop);
-        var (folder, output) = (CreateFolder(parsed), parsed.InvocationConfiguration.Output);
+        var folder = OutputFolder.CreateNamed(parsed.GetValue(_output) ?? "jepsen-cost");
+        var output = parsed.InvocationConfiguration.Output;
         var report = await new CostComparison(request, output).RunAsync(folder, stop);
         await output.WriteLineAsync($"Details: cost.json, cost.svg and cost.bench in {folder}");
         await output.WriteLineAsync($"{report.Status.ToString().ToUpperInvariant()}: {report.Describe()}.");
@@ -83,18 +84,5 @@ internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOpti
             Duration = _duration.Read(parsed),
             Measures = _budgets.Read(parsed, request.Measures),
         };
-    }
-
-    private string CreateFolder(ParseResult parsed)
-    {
-        var folder = parsed.GetValue(_output) ?? "jepsen-cost";
-        try
-        {
-            return OutputFolder.Create(folder);
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            throw new BadInputException($"--output {folder} cannot be created: name another folder.", failure);
-        }
     }
 }

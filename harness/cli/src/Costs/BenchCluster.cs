@@ -31,11 +31,21 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
 
     private readonly ClusterControl _control = new(cluster, TimeProvider.System);
 
-    public static async Task<BenchCluster> StartAsync(
+    public ICluster Cluster => cluster;
+
+    /// <summary>Starts three nodes whose speed is to be measured.</summary>
+    public static Task<BenchCluster> StartAsync(
         RunSubject node, NodeTuning tuning, string? defect, string folder, CancellationToken cancellationToken)
     {
-        Directory.CreateDirectory(folder);
         tuning = tuning with { ExtraVariables = EarlyOptimization.SetItems(tuning.ExtraVariables) };
+        return StartAsync(node, 3, tuning, defect, folder, cancellationToken);
+    }
+
+    public static async Task<BenchCluster> StartAsync(
+        RunSubject node, int size, NodeTuning tuning, string? defect, string folder,
+        CancellationToken cancellationToken)
+    {
+        Directory.CreateDirectory(folder);
         ICluster cluster = node.Driver == RunSubject.DockerDriver
             ? await DockerCluster.CreateAsync(Containers(), TimeProvider.System, cancellationToken)
             : await ProcessCluster.CreateAsync(Processes(), TimeProvider.System, cancellationToken);
@@ -52,13 +62,21 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
             throw;
         }
 
-        ProcessClusterOptions Processes() =>
-            new() { NodeBinary = node.Node, RunDirectory = folder, Tuning = tuning, Defect = defect, HasLinks = false };
+        ProcessClusterOptions Processes() => new()
+        {
+            NodeBinary = node.Node,
+            NodeCount = size,
+            RunDirectory = folder,
+            Tuning = tuning,
+            Defect = defect,
+            HasLinks = false,
+        };
 
         DockerClusterOptions Containers() => new()
         {
             Engine = EngineAddress.FromEnvironment(),
             Image = node.Node,
+            NodeCount = size,
             RunDirectory = folder,
             Tuning = tuning,
             Defect = defect,

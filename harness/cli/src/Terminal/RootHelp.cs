@@ -21,6 +21,7 @@ internal static class RootHelp
             ("rollout", "Run the encryption rollout under load and random faults"),
             ("scenario", "Run one fixed sequence of faults, built in or from a file"),
             ("campaign", "Run many tests for one verdict: pull-request, nightly or gate"),
+            ("twins", "Compare the answers of encrypted and clear, or of two builds"),
             ("doctor", "Check that this machine can run a cluster"),
         ]),
         ("Look into a result",

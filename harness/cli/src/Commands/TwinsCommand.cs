@@ -1,0 +1,109 @@
+using System.CommandLine;
+using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Twins;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Cli.Commands;
+
+/// <summary><c>twins</c>: the same requests to two clusters.</summary>
+internal sealed class TwinsCommand
+{
+    private const string Summary = "Send the same Redis, DynamoDB, SQS and S3 requests to an encrypted and a clear "
+        + "cluster, or to two builds, and compare the answers.";
+
+    private const string Details = """
+        Each difference is shrunk to a few requests, and confirmed on two new clusters. Encryption may change no answer.
+        A candidate may, unless it stops answering or a model sides with the base.
+        Exit codes: 0 no difference fails, 1 one does, 2 undecided.
+        """;
+
+    private readonly Option<string?> _binary = new("--node-binary")
+    {
+        Description = "The binary to test. [default: the reference node]",
+    };
+
+    private readonly Option<string?> _image = new("--image") { Description = "The image to test." };
+
+    private readonly Option<string?> _against = new(DriverRequest.AgainstOption)
+    {
+        Description = "Compares the node with this base build. Both are encrypted.",
+        HelpName = "BINARY|IMAGE",
+    };
+
+    private readonly Option<string?> _protocols = new("--protocol")
+    {
+        Description = $"Some of {string.Join(',', RequestTable.Protocols)}. [default: all]",
+    };
+
+    private readonly Option<string?> _duration = new("--duration")
+    {
+        Description = "How long to send requests. Every row is sent once, even if that takes longer. [default: 25s]",
+    };
+
+    private readonly Option<ulong?> _seed = new("--seed") { Description = "Decides the requests. [default: 1]" };
+
+    private readonly Option<string?> _output = new("--output")
+    {
+        Description = "Folder for twins.txt and twins.json. [default: jepsen-twins]",
+    };
+
+    private readonly TwinOptions _twins = new();
+    private readonly NodeSetupOptions _setup = new();
+    private readonly KnownIssueOptions _known = new();
+
+    private IEnumerable<Option> All =>
+    [
+        _binary, _image, _against, _protocols, _duration, _seed, _output, .. _twins.All,
+        .. _known.All.Where(option => option.Name is "--known-issues" or "--drop-known"),
+        .. _setup.All.Where(option => option.Name is "--defect" or "--node-arg" or "--node-env" or "--no-encryption"),
+    ];
+
+    public static DetailedCommand Create()
+    {
+        var (twins, command) = (new TwinsCommand(), new DetailedCommand("twins", Summary, Details));
+        foreach (var option in twins.All)
+            command.Add(option);
+        command.SetAction(twins.RunAsync);
+        return command;
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
+    {
+        var (request, output) = (Read(parsed), parsed.InvocationConfiguration.Output);
+        if (request is { Base: null, Settings.Unencrypted: true })
+            throw new BadInputException("--no-encryption leaves nothing to compare: add --against, or leave it out.");
+        if (parsed.GetValue(_image) is { } image)
+            await DriverFinder.FindAsync(new DriverRequest(Driver: null, parsed.GetValue(_binary), image), stop);
+        var folder = OutputFolder.CreateNamed(parsed.GetValue(_output) ?? "jepsen-twins");
+        var report = await TwinSession.RunAsync(request, folder, output, stop);
+        await output.WriteLineAsync($"{report.Verdict.ToString().ToUpperInvariant()}: {report.Describe()}.");
+        return ExitCode.Of(report.Verdict);
+    }
+
+    private TwinRequest Read(ParseResult parsed)
+    {
+        var (image, against) = (parsed.GetValue(_image), parsed.GetValue(_against));
+        var driver = image is null ? Driver.Process : Driver.Docker;
+        if (against is not null && File.Exists(against) != (driver == Driver.Process))
+            throw new BadInputException($"--against {against} must be an image with --image, and else a file.");
+        var protocols = parsed.GetValue(_protocols)?.Split(',') ?? RequestTable.Protocols;
+        if (protocols.Except(RequestTable.Protocols).FirstOrDefault() is { } unknown)
+            throw new BadInputException($"--protocol {unknown} is unknown: use redis, dynamodb, sqs or s3.");
+        var node = Subjects.Name(driver, parsed.GetValue(_binary), image, commit: null);
+        var request = _twins.Read(
+            parsed,
+            node,
+            against is null ? null : Subjects.Name(driver, against, against, commit: null),
+            _setup.Read(parsed).Avoiding(KnownCauses.Avoidances(_known.Read(parsed).Issues, node, null)));
+        return request with
+        {
+            Tables = [.. request.Tables.Where(table => protocols.Contains(table.Protocol))],
+            Duration = parsed.GetValue(_duration) is { } text ? Budget.Parse(text, _duration.Name) : request.Duration,
+            Seed = parsed.GetValue(_seed) ?? request.Seed,
+        };
+    }
+}

@@ -1,0 +1,69 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Costs;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Twins;
+
+namespace Elastickv.Jepsen.Cli.Twins;
+
+/// <summary>A cluster of one node, so that no reply depends on an election or on forwarding.</summary>
+internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, string folder) : ITwin, IAsyncDisposable
+{
+    private static readonly TimeSpan ReadyTimeout = TimeSpan.FromSeconds(40), Pause = TimeSpan.FromMilliseconds(500);
+
+    private BenchCluster? _cluster;
+
+    /// <summary>Returns a cluster that has acknowledged a write.</summary>
+    /// <exception cref="ClusterException">None can be started.</exception>
+    public async Task<ICluster> OpenAsync(CancellationToken stop)
+    {
+        if (_cluster?.Cluster is { Nodes: [{ State: NodeState.Running }] } running)
+            return running;
+        await DiscardAsync();
+        if (Directory.Exists(folder))
+            Directory.Delete(folder, recursive: true);
+        _cluster = await BenchCluster.StartAsync(subject, 1, settings.Tuning, settings.Defect, folder, stop);
+        var redis = await _cluster.FindLeaderAsync(stop);
+        if (!settings.Unencrypted)
+            await _cluster.EncryptAsync(stop);
+        var (time, began) = (TimeProvider.System, TimeProvider.System.GetTimestamp());
+        while (await ProbeWrite.TimeAsync(redis, ProbeWrite.Key, ReadyTimeout, time, stop) is null)
+        {
+            if (time.GetElapsedTime(began) > ReadyTimeout)
+                throw new ClusterException($"{subject.Node} takes no writes: investigate with rollout --faults none.");
+            await Task.Delay(Pause, time, stop);
+        }
+
+        return _cluster.Cluster;
+    }
+
+    public async Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop)
+    {
+        var node = (await OpenAsync(stop)).Nodes[0];
+        var server = sequence.Table.Protocol switch
+        {
+            RequestTable.Redis => node.Redis,
+            RequestTable.Dynamo => node.Dynamo,
+            RequestTable.Sqs => node.Sqs,
+            _ => node.S3,
+        };
+        var replies = await new SequenceSender(sequence, space, server, TimeProvider.System).SendAsync(stop);
+        if (replies is not [.., { IsLost: true }])
+            return replies;
+
+        // A dying node closes its connections before its exit is seen.
+        await Task.Delay(Pause, TimeProvider.System, stop);
+        var hasExited = node.State != NodeState.Running;
+        return replies.ConvertAll(one => one.IsLost && hasExited ? one with { Loss = "the node exited" } : one);
+    }
+
+    public async Task DiscardAsync()
+    {
+        if (Interlocked.Exchange(ref _cluster, null) is { } cluster)
+            await cluster.DisposeAsync();
+    }
+
+    public async ValueTask DisposeAsync() => await DiscardAsync();
+}

@@ -1,0 +1,35 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Cli.Twins;
+
+/// <summary>Whose answers are compared, and how.</summary>
+/// <param name="Node">The build under test.</param>
+/// <param name="Base">The build to compare it with; null to compare it with itself without encryption.</param>
+/// <param name="Setup">How the nodes are started, and what is avoided.</param>
+internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides Setup)
+{
+    public required IReadOnlyList<RequestTable> Tables { get; init; }
+
+    public required TimeSpan Duration { get; init; }
+
+    public ulong Seed { get; init; } = 1;
+
+    /// <summary>Whether any difference from the base fails.</summary>
+    public bool NeedsSameAnswers { get; init; }
+
+    /// <summary>The Raft envelope needs a single group. Snapshots would only take time.</summary>
+    public PlanSettings Settings =>
+        Setup.ApplyTo(RandomPlans.Defaults with { SnapshotCount = 200_000 }) with { Groups = null };
+
+    /// <summary>A planted defect stands for the change, so the base does not get it.</summary>
+    public PlanSettings BaselineSettings =>
+        Base is null ? Settings with { Unencrypted = true } : Settings with { Defect = null };
+
+    public TwinReport BeginReport() => Base is null
+        ? new(TwinReport.Clear, "encrypted", Seed)
+        : new("base", "candidate", Seed) { AllowsChanges = !NeedsSameAnswers };
+}
