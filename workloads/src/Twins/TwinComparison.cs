@@ -100,8 +100,12 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         var trial = await pair.SendAsync(sequence.Without(IsLeftOut), stop);
 
         // The cause may be a busy machine, or a crash that the previous sequence set off.
-        if (trial.Baseline is [.., { IsLost: true }])
+        if (trial.Baseline is [.., { IsLost: true } silent])
+        {
+            Progress($"{silent.Sent.Name} got {silent.Text}. Trying again on new clusters");
             trial = await pair.SendAsync(trial.Sequence, stop);
+        }
+
         _ledger.Count(trial);
         foreach (var at in Enumerable.Range(0, trial.Comparable).Where(trial.Differs))
         {
