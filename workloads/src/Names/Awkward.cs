@@ -33,7 +33,7 @@ internal static class Awkward
     ];
 
     /// <summary>Lengths on each side of a cipher block, a length byte and a page.</summary>
-    public static ImmutableArray<int> Sizes { get; } = [.. new[] { 16, 128, 256, 4096 }.SelectMany(Around)];
+    public static ImmutableArray<int> Sizes { get; } = [.. Around(16), .. Around(128), .. Around(256), .. Around(4096)];
 
     public static IEnumerable<int> Around(int limit) => [limit - 1, limit, limit + 1];
 
