@@ -92,6 +92,7 @@ repro-%: build ## Run one scenario, or one planted defect in its scenario; NODE_
 # Options of a campaign: SEED, GENERATOR and NO_SCENARIOS are for nightly only.
 campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) \
   $(call option,--jobs,JOBS) $(call option,--baseline,BASELINE) $(call each,--cost-budget,$(value COST_BUDGET)) \
+  $(call option,--requests,REQUESTS) $(call switch,--same-answers,SAME_ANSWERS) \
   $(call option,--cost-duration,COST_DURATION) $(call option,--require-promises,REQUIRE_PROMISES) $(subject)
 
 .PHONY: nightly gate pull-request

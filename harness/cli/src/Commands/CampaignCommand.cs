@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Costs;
 using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Twins;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -21,6 +22,7 @@ internal static class CampaignCommand
         soak          The scenario soak, which takes 45 minutes.
 
         The gate, a nightly of 20m or more, and pull-request --against then measure cost for 2 more minutes.
+        They also compare answers for 30 seconds, as the command twins does; a nightly from 10m on.
         A pull-request or gate is unknown if the budget leaves out a run.
         The gate, and a file with "complete": true, is also unknown while anything is untested, unless --allow-skip or
         "allow-skip" in the file names it. An undecided run is repeated once. The disks of valid runs are removed.
@@ -38,15 +40,24 @@ internal static class CampaignCommand
         var options = new CampaignOptions(faults);
         var command = new DetailedCommand("campaign", Summary, Details) { options.Argument };
         var (budgets, duration) = (new CostBudgetOption("--cost-budget"), new CostDurationOption("--cost-duration"));
-        foreach (var option in options.All.Append(budgets).Append(duration))
+        var answers = new TwinOptions();
+        foreach (var option in options.All.Concat(answers.All).Append(budgets).Append(duration))
             command.Add(option);
         command.SetAction(async (parsed, stop) =>
         {
             var output = parsed.InvocationConfiguration.Output;
-            var order = await options.ReadAsync(parsed, stop, validate: planned => ReadCost(planned).Choose());
+            var order = await options.ReadAsync(parsed, stop, validate: planned =>
+            {
+                ReadCost(planned).Choose();
+                ReadTwins(planned);
+            });
+            var twins = ReadTwins(order);
             var (comparison, cost) = (new CampaignComparison(order, faults, output, signals), ReadCost(order));
-            order = order with { Afterwards = cost.Choose()?.Duration ?? TimeSpan.Zero };
+            order = order with { Afterwards = twins.Duration + (cost.Choose()?.Duration ?? TimeSpan.Zero) };
             return await CampaignSession.RunAsync(order, CompareAsync, faults, output, signals);
+
+            CampaignTwins ReadTwins(CampaignOrder planned) =>
+                CampaignTwins.Read(parsed, answers, parsed.GetRequiredValue(options.Argument), planned);
 
             CampaignCost ReadCost(CampaignOrder planned) =>
                 new(parsed.GetRequiredValue(options.Argument), planned, planned.Against?.Node, output)
@@ -58,6 +69,7 @@ internal static class CampaignCommand
             async Task CompareAsync(CampaignResult result, CampaignFolder folder)
             {
                 await comparison.RunAsync(order.Against, result, folder);
+                await twins.RunAsync(result, folder, signals.Stop);
                 await cost.RunAsync(result, folder, signals.Stop);
             }
         });

@@ -29,7 +29,7 @@ internal sealed class TwinOptions
     public TwinRequest Read(ParseResult parsed, RunSubject node, RunSubject? against, Overrides setup)
     {
         if (parsed.GetValue(_same) && against is null)
-            throw new BadInputException($"{_same.Name} needs a base: add --against.");
+            throw new BadInputException($"{_same.Name} needs a base: use twins or pull-request with --against.");
         var reader = TableReader.ReadShipped();
         foreach (var path in parsed.GetValue(_requests) ?? [])
             reader.Add(path, ReadFile(path));

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -15,6 +16,7 @@ internal static class CampaignPolicy
         .. result.Final.Where(outcome => outcome.Verdict == Verdict.Invalid)
             .Select(outcome => new CampaignObjection(Verdict.Invalid, $"{outcome.Run.Id} is invalid")),
         .. FindExceeded(result.Cost),
+        .. FindChanged(result.Twins),
         .. PromiseRow.ListUnmet(result).Select(row => new CampaignObjection(
             row.IsBroken ? Verdict.Invalid : Verdict.Unknown, $"the required promise {row.Promise.Id} is {row.Label}")),
         .. FindMissing(result).Select(reason => new CampaignObjection(Verdict.Unknown, reason)),
@@ -42,6 +44,9 @@ internal static class CampaignPolicy
 
     private static IEnumerable<CampaignObjection> FindExceeded(CostReport? cost) =>
         cost is { Status: BudgetStatus.Exceeded } ? [new CampaignObjection(Verdict.Invalid, cost.Describe())] : [];
+
+    private static IEnumerable<CampaignObjection> FindChanged(TwinReport? twins) =>
+        twins is { Verdict: not Verdict.Valid } ? [new CampaignObjection(twins.Verdict, twins.Describe())] : [];
 
     private static List<string> FindMissing(CampaignResult result)
     {

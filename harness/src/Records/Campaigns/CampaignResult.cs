@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -30,6 +31,9 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
 
     /// <summary>What encryption or the change costs; null if the campaign does not measure that.</summary>
     internal CostReport? Cost { get; init; }
+
+    /// <summary>Whether encryption or the change alters answers; null if the campaign does not compare them.</summary>
+    internal TwinReport? Twins { get; init; }
 
     /// <summary>How much of the code of a coverage build was executed, as lines of the summaries.</summary>
     public ImmutableArray<string> CodeCoverage { get; init; } = [];
@@ -70,7 +74,11 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     public CampaignResult WithComparisons(CampaignFolder folder)
     {
         var comparisons = ComparisonFile.ReadAll(folder.Root);
-        return new CampaignResult(Campaign, [.. Outcomes.Select(Compare)]) { Cost = CostReport.Read(folder.Root) };
+        return new CampaignResult(Campaign, [.. Outcomes.Select(Compare)])
+        {
+            Cost = CostReport.Read(folder.Root),
+            Twins = TwinReport.Read(folder.Root),
+        };
 
         CampaignOutcome Compare(CampaignOutcome outcome)
         {

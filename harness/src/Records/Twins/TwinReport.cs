@@ -91,7 +91,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         .Concat(Differences.SelectMany(difference => Format(difference, isWhole)))
         .Select(line => PrintableText.Of(line));
 
-    private bool Fails(TwinDifference difference) => !AllowsChanges || difference.Wrong is not null;
+    public bool Fails(TwinDifference difference) => !AllowsChanges || difference.Wrong is not null;
 
     private List<string> ListDoubts() => Protocols.IsEmpty && Doubts.IsEmpty
         ? ["nothing was compared"]

@@ -44,6 +44,7 @@ public static class CampaignMerge
         {
             Incomplete = [.. missing, .. copies.SelectMany(Unfinished)],
             Cost = shards.Select(shard => shard.Result.Cost).LastOrDefault(cost => cost is not null),
+            Twins = shards.Select(shard => shard.Result.Twins).LastOrDefault(twins => twins is not null),
             Sources = [.. shards.Select(shard => (shard.Origin.Shard, shard.Folder.Root))],
         };
     }

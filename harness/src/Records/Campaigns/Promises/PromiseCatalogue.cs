@@ -12,6 +12,7 @@ internal static class PromiseCatalogue
         .. DataPromises.All,
         .. StartPromises.All,
         .. AdminPromises.All,
+        AnswerPromise.Unchanged,
         .. CostPromises.All,
     ];
 

@@ -62,8 +62,8 @@ internal sealed record PromiseRow(
     private static PromiseRow Create(Promise promise, CampaignResult result)
     {
         var runs = result.Outcomes.Where(run => run.Judgement is not null && promise.AppliesTo(run.Run.Plan)).ToList();
-        var row = promise == CostPromises.Overhead
-            ? CostPromises.CreateOverheadRow(result.Cost)
+        var row = promise == CostPromises.Overhead ? CostPromises.CreateOverheadRow(result.Cost)
+            : promise == AnswerPromise.Unchanged ? AnswerPromise.CreateRow(result.Twins)
             : WeighEvidence(promise, runs, result);
         return row.AddBreaks(runs, result.Campaign.KnownIssues);
     }

@@ -32,6 +32,8 @@ internal static class CampaignHeadline
             (Verdict.Unknown, List("not tested", open)),
             (Verdict.Unknown, List("required but not shown to be kept", [.. unmet[false]])),
             (ofRuns, Runs(result) + (result.Campaign.Tested.IsReference ? " on the reference node" : "")),
+            (result.Twins?.Verdict ?? Verdict.Valid,
+                result.Twins is { Verdict: Verdict.Valid, Differences: [] } ? null : result.Twins?.Describe()),
             (ofCost, result.Cost?.FormatBriefly()),
             (Verdict.Valid, gaps.Length == open.Count
                 ? null

@@ -69,6 +69,7 @@ public static class CampaignVerdictFile
                 outcome.Comparison,
             }),
             result.Cost,
+            result.Twins,
             result.Situations,
             Promises = PromiseReport.ToJson(result),
             UncheckedPromises = PromiseCatalogue.Unchecked,

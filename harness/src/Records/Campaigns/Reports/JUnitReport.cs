@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -43,6 +44,7 @@ public static class JUnitReport
             skipped,
             gaps.Count > 0 ? Suite("not tested", gaps, 0) : null,
             Cost(result.Cost),
+            Twins(result.Twins),
             RequiredPromises(result),
             Completeness(result),
             Changes(result));
@@ -77,6 +79,17 @@ public static class JUnitReport
         return result.Campaign.RequiredPromises is { IsEmpty: false } ids
             ? Suite(Subject, [.. ids.Select(id => Named(Subject, id, problems.GetValueOrDefault(id)))], 0)
             : null;
+    }
+
+    private static XElement? Twins(TwinReport? twins)
+    {
+        if (twins is null)
+            return null;
+        var problem = twins.Verdict == Verdict.Valid ? null : new XElement(
+            twins.Verdict == Verdict.Invalid ? "failure" : "error",
+            new XAttribute("message", Legal(twins.Describe())),
+            Legal(string.Join('\n', twins.ListDetails())));
+        return Suite("twins", [Named("twins", "same-answers", problem)], 0);
     }
 
     private static XElement? Cost(CostReport? cost)

@@ -11,6 +11,7 @@ internal static class SummarySections
     {
         (string Title, List<string> Lines)[] sections =
         [
+            ("Answers", result.Twins is { } twins ? [twins.Describe(), .. twins.ListDetails()] : []),
             ("Cost", result.Cost?.ListLines() ?? []),
             .. ListChanges(result, isBrief: false),
             ("Not tested", [.. GapText.Lines(result)]),

@@ -31,7 +31,7 @@ public sealed class PromiseRowTests
         Assert.That(ids, Is.Unique.And.SupersetOf(probed));
         Assert.That(Probes.All.Select(probe => probe.Name), Is.Unique);
         Assert.That(
-            PromiseCatalogue.All.Remove(CostPromises.Overhead).Where(
+            PromiseCatalogue.All.Remove(CostPromises.Overhead).Remove(AnswerPromise.Unchanged).Where(
                 one => !probed.Contains(one.Id) && (one.Evidence.IsEmpty || one.BrokenBy.IsEmpty)),
             Is.Empty);
         Assert.That(

@@ -29,6 +29,7 @@ internal sealed class CampaignDocument(CampaignResult result)
         [
             .. PromiseSections.List(Campaign, Promises),
             .. BugSections.List(result),
+            .. TwinSections.List(result.Twins),
             DescribeCost(result.Cost),
             .. SummarySections.ListChanges(result, isBrief: true).Select(Describe),
             new("untested", "Not tested", [.. gaps.Where(gap => !gap.IsWaived).Select(Describe)])

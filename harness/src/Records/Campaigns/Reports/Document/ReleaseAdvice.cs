@@ -46,6 +46,8 @@ internal sealed record ReleaseAdvice(string Title, string Reason, Tone Tone)
     {
         if (result.Final.All(run => run.Verdict != Verdict.Invalid))
         {
+            if (result.Twins is { Verdict: Verdict.Invalid } twins)
+                return $"The tests found that {twins.Describe()}.";
             return result.Cost?.Status == BudgetStatus.Exceeded
                 ? "The build is slower than its budget allows."
                 : "A promise that this release requires is broken.";

@@ -1,0 +1,64 @@
+using System.CommandLine;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Twins;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Twins;
+
+namespace Elastickv.Jepsen.Cli.Campaigns;
+
+/// <summary>Compares answers after the runs of a campaign's last shard.</summary>
+internal sealed class CampaignTwins(TwinRequest? request, TextWriter output)
+{
+    private static readonly TimeSpan MinNightlyBudget = TimeSpan.FromMinutes(10);
+
+    public TimeSpan Duration => request?.Duration ?? TimeSpan.Zero;
+
+    /// <exception cref="BadInputException">An option is wrong, or is given to a campaign without twins.</exception>
+    public static CampaignTwins Read(ParseResult parsed, TwinOptions options, string name, CampaignOrder order)
+    {
+        var (subject, against) = (order.Subjects[0], name == CampaignCatalogue.PullRequest ? order.Against : null);
+        var asked = options.Read(parsed, subject.Node, against?.Node, subject.SetupFor(scenario: null));
+        var chosen = name switch
+        {
+            _ when against is not null => asked,
+            _ when asked.Settings.Unencrypted => null,
+            CampaignCatalogue.Gate => asked,
+            CampaignCatalogue.Nightly when order.Budget >= MinNightlyBudget =>
+                asked with { Seed = order.AllRuns.Select(run => run.Plan.Seed).DefaultIfEmpty().Max() },
+            _ => null,
+        };
+        if (chosen is null && options.All.Any(option => parsed.GetResult(option) is { Implicit: false }))
+            throw new BadInputException("this campaign compares no answers: leave out --requests, or run twins.");
+        return new(order.Shard.Number < order.Shard.Count ? null : chosen, parsed.InvocationConfiguration.Output);
+    }
+
+    /// <summary>A gate that must be resumed compares when its runs are done.</summary>
+    public async Task RunAsync(CampaignResult result, CampaignFolder folder, CancellationToken stop)
+    {
+        File.Delete(Path.Combine(folder.Root, TwinReport.FileName));
+        File.Delete(Path.Combine(folder.Root, TwinReport.TextFileName));
+        if (request is null || result.IsFailure
+            || (!result.Left.IsEmpty
+                && (stop.IsCancellationRequested || (request.Base is null && result.Campaign.NeedsEveryRun))))
+        {
+            return;
+        }
+
+        // This stays if the suite is stopped or killed meanwhile, so that a merge cannot pass without the comparison.
+        (request.BeginReport() with { Doubts = ["it was interrupted"] }).Write(folder.Root);
+        try
+        {
+            stop.ThrowIfCancellationRequested();
+            await output.WriteLineAsync();
+            await TwinSession.RunAsync(request, folder.Root, output, stop);
+        }
+        catch (Exception failure) when (failure
+            is ClusterException or NodeFlagsException or EngineException or IOException or OperationCanceledException)
+        {
+            if (!stop.IsCancellationRequested)
+                (request.BeginReport() with { Doubts = [ErrorLine.Of(failure.Message)] }).Write(folder.Root);
+        }
+    }
+}

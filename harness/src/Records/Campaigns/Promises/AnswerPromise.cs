@@ -1,0 +1,28 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Twins;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+
+/// <summary>The promise that the campaign's comparison of answers decides, and no run.</summary>
+internal static class AnswerPromise
+{
+    public static Promise Unchanged { get; } = new("answers-unchanged", "§2.7", "Encryption changes no answer.")
+    {
+        Risk = "Applications can behave differently once encryption is on.",
+        Limit = "Compared on one node, with one client and no faults.",
+        Defect = "compressed-value-cut",
+    };
+
+    public static PromiseRow CreateRow(TwinReport? twins)
+    {
+        if (twins is not { Baseline: TwinReport.Clear })
+            return new PromiseRow(Unchanged, PromiseStatus.NotTested, "this campaign did not compare them", [], []);
+        var status = twins.Verdict switch
+        {
+            Verdict.Valid => PromiseStatus.Kept,
+            Verdict.Invalid => PromiseStatus.Broken,
+            _ => PromiseStatus.NotTested,
+        };
+        return new PromiseRow(Unchanged, status, twins.Describe(), [], [("equal replies", twins.Equal)]);
+    }
+}

@@ -1,0 +1,32 @@
+using Elastickv.Jepsen.Harness.Records.Twins;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+
+/// <summary>The part of a campaign's report about the comparison of answers.</summary>
+internal static class TwinSections
+{
+    public static IEnumerable<ReportSection> List(TwinReport? twins)
+    {
+        if (twins is null)
+            yield break;
+        yield return new("answers", "Answers", [.. twins.Differences.SelectMany(one => Describe(twins, one))])
+        {
+            Lead = $"Two clusters got the same requests, of seed {twins.Seed}: {twins.Describe()}.",
+        };
+        var scope = twins.Protocols.Select(protocol => new ReportItem("compared", protocol.Describe()))
+            .Concat(twins.NotCompared.Select(what => new ReportItem("not compared", what)));
+        yield return new("answers-compared", "What was compared", [.. scope]) { IsFolded = true };
+    }
+
+    private static IEnumerable<ReportItem> Describe(TwinReport twins, TwinDifference difference)
+    {
+        var (label, tone) = twins.Fails(difference) ? ("failed", Tone.Bad) : ("changed", Tone.Warning);
+        yield return new(label, difference.Cause, tone)
+        {
+            Meaning = difference.Wrong is null ? null : $"This is wrong, because {difference.Wrong}",
+            Notes = [$"{twins.Baseline}: {difference.Baseline}", $"{twins.Candidate}: {difference.Candidate}"],
+        };
+        foreach (var (at, request) in difference.Requests.Index())
+            yield return new("request", $"{at + 1}") { Command = TwinDifference.Shorten(request) };
+    }
+}
