@@ -25,7 +25,7 @@ internal static class TwinSession
         {
             Avoided = request.Settings.Avoid
                 .SelectMany(avoided => avoided.Commands, (avoided, command) => (avoided.Issue, Command: command))
-                .ToLookup(one => one.Command, one => one.Issue, StringComparer.OrdinalIgnoreCase),
+                .ToLookup(one => one.Command, one => one.Issue, StringComparer.Ordinal),
             Progress = line => output.WriteLine($"  {ErrorLine.Of(line)}"),
         };
         report = await comparison.RunAsync(report, request.Duration, stop);
