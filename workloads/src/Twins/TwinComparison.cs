@@ -127,6 +127,11 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             _ledger.Omit($"{sequence.Table.Protocol}: the rest of a sequence after {trial.Baseline[lost].Sent.Name}, "
                 + $"to which the baseline gave {trial.Baseline[lost].Text}");
         }
+
+        // A write that is known to differ would hide the other causes in its sequence.
+        var rest = sequence.Without(request => _suspects.Exists(one => one.Writer == request.Operation));
+        if (rest.Requests.Length < sequence.Requests.Length && Enumerable.Range(0, trial.Comparable).Any(trial.Differs))
+            await CompareAsync(rest, stop);
     }
 
     private bool IsLeftOut(Request request)
