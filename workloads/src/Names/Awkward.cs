@@ -12,7 +12,7 @@ internal static class Awkward
 
     /// <summary>
     /// How elastickv's rows of user data begin. Its routes, locks and key registry are left out, because a client can
-    /// destroy a cluster through those (U-73, U-74).
+    /// destroy a cluster through those.
     /// </summary>
     public static ImmutableArray<byte[]> InternalPrefixes { get; } = Encode(
         "!redis|str|", "!redis|ttl|", "!redis|hll|", "!lst|meta|", "!hs|fld|", "!st|mem|", "!zs|scr|", "!stream|meta|");

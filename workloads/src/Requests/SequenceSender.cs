@@ -12,7 +12,7 @@ internal sealed class SequenceSender(RequestSequence sequence, string space, IPE
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
-    /// <summary>elastickv orders the messages of one millisecond by their random ids (U-90).</summary>
+    /// <summary>elastickv orders the messages of one millisecond by their random ids.</summary>
     private static readonly TimeSpan MessageGap = TimeSpan.FromMilliseconds(2);
 
     private readonly ReplyFilter _filter = new(sequence.Table, space, $"{server}");
