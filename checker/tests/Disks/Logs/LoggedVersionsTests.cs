@@ -63,6 +63,16 @@ public sealed class LoggedVersionsTests
     }
 
     [Test]
+    public void The_version_of_a_command_may_rise_above_a_transaction_that_overtook_it()
+    {
+        byte[] command = [0, .. ForgedWal.Field(1, Sketch.Version(2) - 100)];
+
+        var log = Of(Sketch.Node("n1", Sketch.Put(2, "a", [1]), Sketch.Entry(3, command)));
+
+        Assert.That(log.MayHaveWritten(Sealer.Clear("any", Sketch.Version(2) + 1, []).Stored()), Is.True);
+    }
+
+    [Test]
     public void Nor_is_one_without_a_framing() => Assert.That(Of(Sketch.Node("n1", new ForgedEntry(2, 2, [0]))).HasAll(2, 2), Is.False);
 
     private static LoggedVersions Of(params ForgedNode[] nodes)
