@@ -28,8 +28,8 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     /// <summary>What those violations turned out to be. If there are any, the cause shows them instead.</summary>
     public List<Finding> Diagnoses { get; } = [];
 
-    /// <summary>Whether the disks proved that the bug changed an operation, with or without a violation.</summary>
-    public bool HasCorrected { get; private set; }
+    /// <summary>Whether the disks proved that the bug took effect, with or without a violation.</summary>
+    public bool HasSign { get; set; }
 
     public IssueOutcome Outcome => new(issue.Id)
     {
@@ -56,7 +56,7 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
         _exposures = FindExposures(explanation);
         var version = History.Version;
         explanation.Apply(this);
-        HasCorrected |= explanation.Stage < ExplanationStage.Weaken && History.Version != version;
+        HasSign |= explanation.Stage < ExplanationStage.Weaken && History.Version != version;
     }
 
     /// <summary>Records how often the bug had the chance to show.</summary>

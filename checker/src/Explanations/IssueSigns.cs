@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 internal static class IssueSigns
 {
     public static bool Exist(ExplanationContext context) =>
-        context.HasCorrected || context.Issue.Explains.Any(explanation => explanation switch
+        context.HasSign || context.Issue.Explains.Any(explanation => explanation switch
         {
             FailuresExplanation failures => HasFailure(failures, context.Evidence),
             NodeDownExplanation down => HasStop(down, context.Evidence),

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Entries;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -29,12 +30,14 @@ internal sealed record ReplayedBootstrapExplanation : IssueExplanation
     {
         var evidence = context.Evidence;
         var stops = evidence.Stops.FindAll(stop => Refusal.Contains(evidence.SignatureOf(stop)));
-        if (stops.Count == 0 && !evidence.Violations.Exists(IsAboutEpoch))
+        if (stops.Count == 0 && !evidence.Violations.Exists(IsAboutEpoch) && !context.Issue.IsProvoked)
             return;
         var (index, keys) = FindBootstrap(evidence.Share(() => new RaftGroups(context.Run)).DefaultRun);
         if (index == 0)
             context.Decline("no captured Raft log holds the bootstrap");
         var replays = RaftStart.FindAll(evidence).FindAll(start => start.Applied < index && index <= start.Last);
+        context.HasSign |= context.Run.Disks.Any(disk => keys.Any(key => EpochOf(disk, key) == 0)
+            && replays.Exists(start => start.Node == disk.Node && start.Time < evidence.TimeOfCapture(disk.Label)));
         context.Excuse(finding => IsAboutEpoch(finding)
             && replays.Exists(start =>
                 start.Node == finding.Node && start.Time - CauseFinder.LogPrecision <= evidence.TimeOf(finding))
@@ -86,12 +89,12 @@ internal sealed record ReplayedBootstrapExplanation : IssueExplanation
     private static long? EpochOf(RunRecord run, Finding finding, uint key)
     {
         if (run.Disks.FirstOrDefault(image => (image.Node, image.Label) == (finding.Node, finding.Capture)) is { } disk)
-        {
-            var sidecar = SidecarFile.Of(disk) is { } file ? SidecarReader.Read(file, out _) : null;
-            return sidecar?.Keys.GetValueOrDefault(key)?.LocalEpoch;
-        }
-
+            return EpochOf(disk, key);
         return run.Timeline.Where(entry => entry.Time == finding.Time).Select(entry => entry.Data)
             .OfType<EpochsKept>().FirstOrDefault()?.Sidecar.GetValueOrDefault(key);
     }
+
+    private static long? EpochOf(DiskImage disk, uint key) => SidecarFile.Of(disk) is { } file
+        ? SidecarReader.Read(file, out _)?.Keys.GetValueOrDefault(key)?.LocalEpoch
+        : null;
 }
