@@ -1,4 +1,4 @@
-# The release gate: every scenario, workload and fault. A release workflow calls it with the image that it is about to
+# The release gate: scenarios, workloads, most faults. A release workflow calls it with the image that it is about to
 # publish, and continues only if it succeeds. If the budget runs out, the gate fails. See docs/ci.md.
 name: gate
 on:

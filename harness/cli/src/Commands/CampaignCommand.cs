@@ -16,9 +16,9 @@ internal static class CampaignCommand
         + "The same command resumes an interrupted campaign.";
 
     private const string Details = $"""
-        pull-request  Two rollouts, over all protocols, and the scenarios that find the most bugs, in at most 10 minutes.
+        pull-request  Two rollouts, over all protocols, and the scenarios that find the most bugs.
         nightly       Swarm plans and scenarios, new every day, as many as fit the budget.
-        gate          Every scenario, workload and fault, always the same.
+        gate          Every scenario but soak, every workload, most faults, always the same.
         soak          The scenario soak, which takes 45 minutes.
 
         The gate, a nightly of 20m or more, and pull-request --against then measure cost for 2 more minutes.
