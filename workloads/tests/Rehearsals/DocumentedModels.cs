@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
-/// <summary>By which models <c>check</c> judges the history of each workload, as <c>docs/histories.md</c> tells people: <c>| queues | `queue` |</c>.</summary>
+/// <summary>By which models <c>check</c> judges the history of each workload, as <c>docs/reference/histories.md</c> tells people: <c>| queues | `queue` |</c>.</summary>
 internal static partial class DocumentedModels
 {
     /// <summary>The root of the repository.</summary>
@@ -12,7 +12,7 @@ internal static partial class DocumentedModels
     /// <summary>What stands behind <c>--model</c>: a name, and options that belong to it.</summary>
     public static IReadOnlyList<string[]> Of(string workload) =>
     [
-        .. File.ReadLines(Path.Combine(Root, "docs/histories.md")).Select(line => Row().Match(line))
+        .. File.ReadLines(Path.Combine(Root, "docs/reference/histories.md")).Select(line => Row().Match(line))
             .Where(row => row.Groups["workloads"].Value.Split(", ").Contains(workload, StringComparer.Ordinal))
             .SelectMany(row => row.Groups["model"].Captures.Select(model => model.Value.Split(' '))),
     ];

@@ -22,7 +22,10 @@ internal sealed class ManualPage(string name, string text)
         "README.md",
         "docker/node/README.md",
         "checker/mutants/README.md",
-        .. Directory.GetFiles(Path.Combine(Checkout.Root, "docs"), "*.md")
+        "checker/README.md",
+        "harness/README.md",
+        "harness/packaging/README.md",
+        .. Directory.GetFiles(Path.Combine(Checkout.Root, "docs"), "*.md", SearchOption.AllDirectories)
             .Select(file => Path.GetRelativePath(Checkout.Root, file)).Order(StringComparer.Ordinal),
     ];
 

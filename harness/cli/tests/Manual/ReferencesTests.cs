@@ -74,7 +74,7 @@ internal sealed partial class ReferencesTests
     /// <summary>A section with three numbers, or after the name of another document, is not one of the specification.</summary>
     [GeneratedRegex(
         @"§(?<!(Raft|dissertation|Ongaro 2014,|file format) §)(?<id>\d+(\.\d+)?)(?!\.?\d)"
-            + @"|\b(?<id>[DHU]-\d+)\b|(?<![\w/])(?<id>docs/[a-z-]+\.md)",
+            + @"|\b(?<id>[DHU]-\d+)\b|(?<![\w/])(?<id>docs/[a-z/-]+\.md)",
         Options,
         matchTimeoutMilliseconds: 5000)]
     private static partial Regex Citation();
