@@ -51,7 +51,7 @@ internal class WriterChecks(IConsensus consensus, IEncryptionState state)
 
     public bool IsSelf(Registration writer) => writer.FullNodeId == state.Identity.FullId;
 
-    private int RegisteredEpoch(uint dekId, Registration writer) =>
+    protected int RegisteredEpoch(uint dekId, Registration writer) =>
         state.FindWriter(dekId, writer.NodeId16) is { } row && row.FullNodeId == writer.FullNodeId ? row.LastSeenEpoch : 0;
 
     private static RpcException Refuse(Registration writer, int lowest, int highest) => Refusals.FailedPrecondition(

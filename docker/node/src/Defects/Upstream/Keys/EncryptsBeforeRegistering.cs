@@ -1,4 +1,9 @@
+using Elastickv.Node.Admin;
+using Elastickv.Node.Admin.Services;
+using Elastickv.Node.Consensus;
+using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.Seams;
+using Elastickv.Node.StateMachine.Writers;
 
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
@@ -16,7 +21,8 @@ internal sealed class EncryptsBeforeRegistering() : Defect("encrypts-before-regi
 
     public override Detector FoundBy => new("unregistered-epoch", "nonces");
 
-    public override IEnumerable<string> Wraps => [nameof(NodeSeams.Registrations), nameof(NodeSeams.Cipher)];
+    public override IEnumerable<string> Wraps =>
+        [nameof(NodeSeams.Registrations), nameof(NodeSeams.Cipher), nameof(AdminSteps.Writers)];
 
     public override NodeSeams Plant(NodeSeams seams)
     {
@@ -24,6 +30,10 @@ internal sealed class EncryptsBeforeRegistering() : Defect("encrypts-before-regi
         return seams with
         {
             Cipher = parts => seams.Cipher(parts with { RegistersEarly = false }),
+            Admin = seams.Admin with
+            {
+                Writers = (group, state) => new Unregistered(seams.Admin.Writers(group, state), group, state),
+            },
             Registrations = (cipher, status, now) =>
             {
                 var sidecar = cipher.Sidecar;
@@ -33,5 +43,23 @@ internal sealed class EncryptsBeforeRegistering() : Defect("encrypts-before-regi
                     .Where(writer => isDue || writer.DekId != sidecar.ActiveStorage);
             },
         };
+    }
+
+    /// <summary>
+    /// Before a cutover, the registry still has the leader's old epoch, and an operator knows no other.
+    /// </summary>
+    private sealed class Unregistered(WriterChecks inner, IConsensus group, IEncryptionState state)
+        : WriterChecks(group, state)
+    {
+        public override void RequireProposer(Registration proposer, Sidecar sidecar, uint active)
+        {
+            var isOn = active == sidecar.ActiveStorage
+                ? sidecar.StorageEnvelopeActive
+                : sidecar.RaftEnvelopeCutoverIndex != 0;
+            if (isOn || !IsSelf(proposer) || proposer.LocalEpoch != RegisteredEpoch(active, proposer))
+                inner.RequireProposer(proposer, sidecar, active);
+        }
+
+        public override void RequireEpoch(Registration writer, int realEpoch) => inner.RequireEpoch(writer, realEpoch);
     }
 }
