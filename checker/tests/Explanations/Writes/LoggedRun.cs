@@ -74,7 +74,7 @@ internal sealed partial class LoggedRun
     {
         var context = CreateContext(explanation);
         explanation.Apply(context);
-        return context.History.ApplyTo(context.Run).ExcusedFailures.Contains(History[^1].Index);
+        return context.History.ApplyTo(context.Run).ExcusedFailures.ContainsKey(History[^1].Index);
     }
 
     /// <summary>Adds a one-phase entry. A row is "key=value", or only a key for a deletion.</summary>
