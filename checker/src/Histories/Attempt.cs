@@ -9,6 +9,9 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
 
     public string Command => Request.Commands[0];
 
+    /// <summary>In nanoseconds.</summary>
+    public long Latency => Completion.Time - Invocation.Time;
+
     public bool IsOk => Completion.Type == OperationType.Ok;
 
     /// <summary>Whether the node gave no answer to the request. A comparison that does not hold is an answer.</summary>

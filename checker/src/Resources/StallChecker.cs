@@ -137,7 +137,7 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
         var others = account.Traffic.Between(gap.Begin, gap.End)
             .Where(other => other.Request.Writes != gap.Writes)
             .ToList();
-        var prompt = others.Count(other => !other.HasFailed && other.Completion.Time - other.Invocation.Time < Prompt);
+        var prompt = others.Count(other => !other.HasFailed && other.Latency < Prompt);
         return prompt >= Witnesses && prompt * 10 >= others.Count * 9;
     }
 

@@ -15,10 +15,11 @@ internal static class Blockages
     private const int Seconds = 10, Moments = 3;
 
     /// <summary>Returns the entries, with those of blocked requests unexplained.</summary>
-    public static List<AccountEntry> Mark(List<AccountEntry> entries, List<Attempt> attempts, RunRecord run)
+    public static List<AccountEntry> Mark(List<AccountEntry> entries, RequestAccount account, RunRecord run)
     {
+        var attempts = account.Attempts;
         var stalls = SuiteStalls.Find(run).ToList();
-        var transient = entries.Where(IsTransient)
+        var transient = entries.Where(one => IsTransient(one) && !IsOneOfManySlow(one, account.Traffic))
             .Where(one => !stalls.Exists(stall => stall.Begin < one.Time && one.Attempt.Invocation.Time < stall.End))
             .DistinctBy(IndexOf).ToDictionary(IndexOf);
         if (transient.Count < Moments)
@@ -46,6 +47,11 @@ internal static class Blockages
 
         return total;
     }
+
+    /// <summary>Where most answers take a quarter of the timeout, the same key can miss it again and again.</summary>
+    private static bool IsOneOfManySlow(AccountEntry entry, Traffic traffic) => entry.Reason != Reason.Lawful
+        && traffic.Beside(entry.Attempt).Where(other => other.IsOk)
+            .Sum(other => other.Latency * 4 >= entry.Attempt.Latency ? 1 : -1) > 0;
 
     private static long IndexOf(AccountEntry entry) => entry.Attempt.Completion.Index;
 

@@ -46,7 +46,7 @@ internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturba
         ErrorMeaning.Answer => (Reason.Lawful, "an answer"),
         ErrorMeaning.Conflict => Rival(one) ?? Disturbed(one),
         ErrorMeaning.Busy => Disturbed(one) ?? Crowd(one) ?? Step(one) ?? Starved(one),
-        ErrorMeaning.Timeout => Disturbed(one) ?? LongRequest(one) ?? Step(one) ?? Starved(one),
+        ErrorMeaning.Timeout => Disturbed(one) ?? LongRequest(one) ?? Step(one) ?? Starved(one) ?? CutOff(one),
         ErrorMeaning.NoLeader => Disturbed(one) ?? Follower(one) ?? Starved(one),
         ErrorMeaning.Disconnected => Disturbed(one) ?? OldConnection(one) ?? Starved(one),
         ErrorMeaning.NotReady => Step(one) ?? Disturbed(one),
@@ -121,7 +121,7 @@ internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturba
         : null;
 
     private Why? Crowd(Attempt one) => FindOpen(one)
-        .Where(other => other.Completion.Time - other.Invocation.Time >= Heavy && MeaningOf(other) != ErrorMeaning.Busy)
+        .Where(other => other.Latency >= Heavy && MeaningOf(other) != ErrorMeaning.Busy)
         .Skip(FewestSlots - 1).Any()
         ? (Reason.Lawful, "busy with other requests")
         : null;
@@ -140,7 +140,13 @@ internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturba
         : Starvation.Find(run, one.Invocation.Time, one.Completion.Time) is { } load ? (Reason.StarvedMachine, load)
         : null;
 
-    private static bool HasWaited(Attempt one) => one.Completion.Time - one.Invocation.Time >= Second / 2;
+    /// <summary>When its time is up, the suite gives up the final reads that are still open.</summary>
+    private Why? CutOff(Attempt one) => one.Completion.Time + Second >= run.History[^1].Time
+        && run.Timeline.Any(entry => entry.Kind == RunEventKind.FinalReads && entry.Time <= one.Invocation.Time)
+        ? (Reason.Lawful, "the run ended")
+        : null;
+
+    private static bool HasWaited(Attempt one) => one.Latency >= Second / 2;
 
     /// <summary>The other requests that a node may have been working on.</summary>
     private IEnumerable<Attempt> FindOpen(Attempt one) => traffic.Beside(one).Concat(

@@ -21,8 +21,8 @@ internal sealed class RequestAccount
         Traffic = new Traffic(Attempts);
         Disturbances = Requests.Disturbances.Find(run, Attempts);
         var reasons = new ReasonFinder(run, Traffic, Disturbances);
-        var troubled = Attempts.FindAll(one => one.HasFailed || one.Completion.Time - one.Invocation.Time >= SlowTime);
-        Entries = Blockages.Mark(troubled.ConvertAll(reasons.Explain), Attempts, run);
+        var troubled = Attempts.FindAll(one => one.HasFailed || one.Latency >= SlowTime);
+        Entries = Blockages.Mark(troubled.ConvertAll(reasons.Explain), this, run);
         Unexplained = Entries.FindAll(entry => entry is { Reason: Reason.Unexplained, Attempt.HasFailed: true });
         if (!Tolerance.AreMany(Unexplained.FindAll(entry => entry.WaitedForCpu), this))
             Unexplained.RemoveAll(entry => entry is { WaitedForCpu: true, IsBlocked: false });

@@ -110,6 +110,19 @@ public sealed class RequestAccountTests
         return Judge(Fail(sketch.Run, TimedOut, _ => true, wait: 4) with { Load = LoadOf(1, 0.2) }).Verdict;
     }
 
+    [Test]
+    public void A_key_is_not_blocked_while_every_answer_is_slow()
+    {
+        var sketch = new RunSketch();
+        for (var attempt = 1; attempt <= 8; attempt++)
+            sketch.Call(2 * attempt, "n1", "read", $"k{attempt % 2}", attempt % 2 == 0 ? TimedOut : null);
+        var late = sketch.Run.History.Select(one => one with { Time = one.Time + RunSketch.At(one.Index % 2 * 4) });
+
+        var run = sketch.Run with { History = new History([.. late]), Load = LoadOf(1, 0.2) };
+
+        Assert.That(Judge(run).Verdict, Is.EqualTo(Verdict.Valid));
+    }
+
     [TestCase(true, false, "reads-stalled")]
     [TestCase(false, false, "writes-stalled")]
     [TestCase(true, true, null)]
