@@ -66,7 +66,11 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
         }
 
         var call = request.IsRawHttp
-            ? new($"{json["Method"] ?? "GET"}", $"{json["Path"]}", [.. List(json["Headers"], "")], $"{json["Body"]}")
+            ? new(
+                $"{json[nameof(Method)] ?? "GET"}",
+                $"{json[nameof(Path)]}",
+                [.. List(json[nameof(Headers)], "")],
+                $"{json[nameof(Body)]}")
             : CreateS3(request.Operation, json);
         return call is { Method: not "", Path: ['/', ..] } && call.Method.All(char.IsAsciiLetter)
             && call.Path.All(letter => letter is > ' ' and <= '~')
@@ -115,7 +119,7 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
         path = string.Join('/', path.Split('/').Select(segment => Uri.EscapeDataString(segment)));
         var body = (json["MultipartUpload"] as JsonObject)?["Parts"] is JsonArray parts
             ? new XElement("CompleteMultipartUpload", parts.OfType<JsonObject>().Select(FormatPart)).ToString()
-            : $"{json["Body"]}";
+            : $"{json[nameof(Body)]}";
         return new(form.Method, query.Count == 0 ? path : $"{path}?{string.Join('&', query)}", headers, body);
     }
 
