@@ -85,6 +85,21 @@ public sealed class RequestAccountTests
         return Judge(sketch.Run).Results[0].Requests.Single().Reason;
     }
 
+    [TestCase("EXEC", "k", ExpectedResult = "lawful")]
+    [TestCase("EXEC", "other", ExpectedResult = "unexplained")]
+    [TestCase("read", "k", ExpectedResult = "unexplained")]
+    public string Only_a_transaction_may_time_out_behind_writes_of_its_key(string command, string written)
+    {
+        var sketch = new RunSketch();
+        sketch.Call(9, "n1", command, "k");
+        sketch.Call(9.2, "n1", "write", written, value: "1");
+        sketch.Call(9.4, "n1", "write", written, value: "2");
+
+        var run = Fail(sketch.Run, TimedOut, one => one.Function == command, wait: 1) with { Load = LoadOf(0, 0) };
+
+        return Judge(run).Results[0].Requests.Single().Reason;
+    }
+
     [TestCase(1, 0.4, 40, ExpectedResult = Verdict.Valid)]
     [TestCase(1, 0.4, 3, ExpectedResult = Verdict.Unknown)]
     [TestCase(1, 0.4, 1, ExpectedResult = Verdict.Invalid)]
