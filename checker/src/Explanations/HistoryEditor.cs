@@ -18,12 +18,16 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
     private readonly HashSet<long> _removed = [];
     private readonly HashSet<string> _unacknowledged = new(StringComparer.Ordinal);
     private readonly List<(string Canary, long Invocation)> _repeats = [];
+    private int _excuses;
 
     /// <summary>The id of the known issue that is making corrections.</summary>
     public string Issue { get; set; } = "";
 
     /// <summary>Grows with every correction.</summary>
     public int Version { get; private set; }
+
+    /// <summary>Grows with those that do more than excuse a failure.</summary>
+    public int Edits => Version - _excuses;
 
     /// <summary>The completions of the operations that no longer prove what they did.</summary>
     public HashSet<long> Weakened { get; } = [];
@@ -89,6 +93,7 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
     {
         Weakened.Add(attempt.Completion.Index);
         Version++;
+        _excuses++;
         return _failures.TryAdd(attempt.Completion.Index, Issue);
     }
 

@@ -88,6 +88,10 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         result.Violations.Any(finding => !finding.Operations.IsEmpty && (finding.Capture is null
             || MechanismCatalogue.Of(finding.Kind).Scope == MechanismScope.Key));
 
+    private static bool IsAboutFailures(Finding finding) =>
+        finding.Is(RunKinds.Unavailable, RunKinds.KeepsFailing, RunKinds.WritesKeepFailing, RunKinds.NotLive)
+        || finding.Is(ResourceKinds.WritesStalled, ResourceKinds.ReadsStalled);
+
     private static bool HasOpenFailures(CheckResult result) => result.Requests.Any(row => row.IsOpen);
 
     private static (string, string?, string?, string?) Identify(Finding finding) =>
@@ -102,7 +106,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
             DependsOnHistory(result) || explanations.Exists(one => result.Violations.Any(one.MayExcuse))));
         if (!isNeeded && !(explanations.Exists(one => one.ExplainsFailures) && Array.Exists(results, HasOpenFailures)))
             return;
-        var version = context.History.Version;
+        var (version, edits) = (context.History.Version, context.History.Edits);
         context.History.Issue = context.Issue.Id;
         explanations.ForEach(context.Apply);
         if (context.History.Version == version)
@@ -112,6 +116,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         {
             var before = results[place];
             if (!DependsOnHistory(before) && !HasOpenFailures(before))
+                continue;
+            if (context.History.Edits == edits && !HasOpenFailures(before) && !before.Violations.Any(IsAboutFailures))
                 continue;
             var after = check(place, corrected);
             if (after.Verdict == Verdict.Unknown && after.Findings.FirstOrDefault(IsNewDoubt) is { } doubt)
