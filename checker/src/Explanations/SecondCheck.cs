@@ -108,7 +108,12 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
             return;
         var (version, edits) = (context.History.Version, context.History.Edits);
         context.History.Issue = context.Issue.Id;
+        var weakened = context.History.Weakened.ToList();
         explanations.ForEach(context.Apply);
+
+        // Without a violation, naming the reason of a failure takes no evidence away.
+        if (!isNeeded)
+            context.History.Weakened.IntersectWith(weakened);
         if (context.History.Version == version)
             return;
         var corrected = context.History.ApplyTo(run);
