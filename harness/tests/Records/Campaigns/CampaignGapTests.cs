@@ -250,5 +250,8 @@ public class CampaignGapTests
         };
 
     private static RunVerdict Judgement(Verdict verdict, ImmutableArray<Untested> untested, ImmutableArray<Finding> findings) =>
-        new([new CheckResult("coverage", verdict, findings, ImmutableSortedDictionary<string, long>.Empty) { NotTested = untested }]);
+        new([new CheckResult("coverage", verdict, findings, OneFault) { NotTested = untested }]);
+
+    private static ImmutableSortedDictionary<string, long> OneFault =>
+        ImmutableSortedDictionary<string, long>.Empty.Add("faults", 1);
 }
