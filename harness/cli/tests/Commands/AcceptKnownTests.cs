@@ -24,17 +24,18 @@ public sealed class AcceptKnownTests : IDisposable
     [TestCase("wiped-sidecar", 2, "U-12")]
     [TestCase("scan-panic", 2, "U-01")]
     [TestCase("double-bootstrap", 2, "U-10")]
-    [TestCase("groups-lost-write", 2, "U-37")]
-    public async Task A_known_bug_is_one_explained_cause(string name, int code, string issue)
+    [TestCase("groups-lost-write", 2, "U-37 U-44")]
+    public async Task A_known_bug_is_one_explained_cause(string name, int code, string issues)
     {
         await UnpackAsync(name);
 
         var judged = await JudgeAsync("elastickv");
 
-        var cause = JsonNode.Parse(
-            await File.ReadAllTextAsync(Path.Combine(_run, "verdict.json")))!["causes"]!.AsArray().Single()!;
+        var causes = JsonNode.Parse(
+            await File.ReadAllTextAsync(Path.Combine(_run, "verdict.json")))!["causes"]!.AsArray();
         Assert.That(judged.Code, Is.EqualTo(code), judged.Output);
-        Assert.That(($"{cause["known"]}"[..4], $"{cause["matched-by"]}"), Is.EqualTo((issue, "explanation")));
+        Assert.That(causes.Select(cause => $"{cause!["known"]}"[..4]), Is.EquivalentTo(issues.Split(' ')));
+        Assert.That(causes.Select(cause => $"{cause!["matched-by"]}"), Is.All.EqualTo("explanation"));
     }
 
     [Test]

@@ -20,7 +20,8 @@ public sealed class QuarantineCommandTests : IDisposable
         var archive = Path.Combine(Checkout.Root, "harness/cli/tests/Fixtures/upstream-groups-lost-write.tar.xz");
         await Checkout.RunAsync("tar", "-xf", archive, "-C", _run, "--strip-components=1");
 
-        var judged = await JudgeAsync($"{plans}, 'checkers': ['linearizable', 'durable', 'envelopes', 'bank']");
+        var judged = await JudgeAsync(
+            $"{plans}, 'checkers': ['linearizable', 'durable', 'envelopes', 'bank', 'persistent-errors']");
 
         Assert.That(judged.Code, Is.EqualTo(code), judged.Output + judged.Error);
     }
