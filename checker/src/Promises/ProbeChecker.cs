@@ -51,7 +51,8 @@ public sealed class ProbeChecker : IChecker
                 untested.Add(new Untested(UntestedReason.NotReached, probe.Promise, why));
                 findings.Add(
                     new(CoverageKinds.ProbeNotReached,
-                        $"Not tested: {why}.") { IsDoubt = true, Subject = probe.Promise });
+                        $"Not tested: {why}.")
+                    { IsDoubt = true, Subject = probe.Promise });
             }
             else if (FindViolation(probe, answer, node) is { } violation)
             {

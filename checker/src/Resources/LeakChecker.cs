@@ -53,7 +53,8 @@ public sealed class LeakChecker : IChecker
                     + (rule.Profile is not null && series.Count == 0 ? "; it served no profile" : "");
                 untested.Add(new Untested(UntestedReason.NotReached, Title, why));
                 findings.Add(new Finding(
-                    ResourceKinds.TooFewCheckpoints, $"{why}.") { IsDoubt = true, Subject = Title });
+                    ResourceKinds.TooFewCheckpoints, $"{why}.")
+                { IsDoubt = true, Subject = Title });
             }
         }
 

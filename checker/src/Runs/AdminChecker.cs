@@ -64,6 +64,7 @@ public sealed class AdminChecker : IChecker
             CultureInfo.InvariantCulture,
             $"{node} accepted an admin call at {call.Time / 1e9:0.0} s that it should have refused: {call.Name}.");
         return new Finding(
-            RunKinds.Accepted, message) { Node = node, Time = call.Time, Variant = FindFault(call, faults) };
+            RunKinds.Accepted, message)
+        { Node = node, Time = call.Time, Variant = FindFault(call, faults) };
     }
 }

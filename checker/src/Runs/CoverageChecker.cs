@@ -65,7 +65,8 @@ public sealed class CoverageChecker : IChecker
 
     private static Finding Doubt(RunEvent unseen) =>
         new(EvidenceKinds.NotCaptured,
-            $"Not captured: {unseen.Detail}.") { Node = unseen.Nodes.FirstOrDefault(), IsDoubt = true };
+            $"Not captured: {unseen.Detail}.")
+        { Node = unseen.Nodes.FirstOrDefault(), IsDoubt = true };
 
     private static Finding? Stopped(RunEvent happened) => happened switch
     {

@@ -106,7 +106,8 @@ public sealed class ProgressChecker : IChecker
         entry is { Data: QuorumObserved seen, Nodes: [var node] }
         && seen.Logged.Count(logged => logged >= seen.Committed) * 2 <= seen.Logged.Length
             ? new Finding(
-                RunKinds.CommittedWithoutQuorum, $"{node} {seen.Describe()}.") { Node = node, Time = entry.Time }
+                RunKinds.CommittedWithoutQuorum, $"{node} {seen.Describe()}.")
+            { Node = node, Time = entry.Time }
             : null;
 
     private static Finding? CheckStepDown(RunEvent entry) =>

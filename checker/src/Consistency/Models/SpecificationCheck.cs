@@ -117,7 +117,8 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
         List<Finding> doubts = [.. _uncovered.DistinctBy(finding => finding.Subject)];
         if (linearizability is null && _compared == 0)
             doubts.Add(new Finding(
-                CoverageKinds.NoReads, $"No reply could be compared with {store}.") { IsDoubt = true });
+                CoverageKinds.NoReads, $"No reply could be compared with {store}.")
+            { IsDoubt = true });
         var verdict = _differences.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
         var looked = (linearizability?.Looked ?? ImmutableSortedDictionary<string, long>.Empty)
             .SetItem("operations", _table.Count)

@@ -72,7 +72,8 @@ public sealed class CanaryScanChecker : IConcurrentChecker
             .Except(file.First.Select(sighting => sighting.Marker))
         group marker by FindingCount.Generalize(marker.Canary?.Key) into same
         let like = new Finding(same.Key is null ? ExposureKinds.KeyLeak : ExposureKinds.CanaryLeak,
-            "") { Key = same.Key, File = file.Path }
+            "")
+        { Key = same.Key, File = file.Path }
         select (like, same.LongCount());
 
     private static Finding Leak(Sighting leak, CanaryScan scan, WrittenValues writers)

@@ -51,7 +51,8 @@ public sealed class SidecarChecker : IChecker
                 .Select(Unrested));
         if (read.Count > 0 && !run.CanUnwrap)
             doubts.Add(new Finding(
-                EvidenceKinds.NoKek, "the data keys cannot be unwrapped without the KEK") { IsDoubt = true });
+                EvidenceKinds.NoKek, "the data keys cannot be unwrapped without the KEK")
+            { IsDoubt = true });
         var verdict = findings.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
         return new CheckResult(Name, verdict, [.. findings, .. doubts], looked);
     }
