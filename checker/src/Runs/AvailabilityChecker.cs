@@ -57,7 +57,7 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
             yield return Doubt(RunKinds.UnexplainedRequests, lawful, "failed for no known reason");
         if (Tolerance.AreMany(slow, account))
             yield return Doubt(RunKinds.UnexplainedRequests, slow, "took over a second for no known reason");
-        if (Tolerance.AreMany(starved, account))
+        if (Tolerance.AreMany(starved, account) || starved.Exists(entry => entry.IsBlocked))
             yield return Doubt(RunKinds.Starved, starved, $"failed on a starved machine ({starved[0].Detail})");
     }
 

@@ -28,11 +28,16 @@ internal static class Blockages
             .Concat(attempts.GroupBy(one => (one.Key, one.Request.Writes)))
             .SelectMany(route => FindStreaks(route, transient))
             .Where(streak => Tolerance.CountMoments(streak) >= Moments && Measure(streak) >= Seconds * Second)
+            .ToList();
+        var suspected = blocked.SelectMany(streak => streak.Select(IndexOf)).ToHashSet();
+
+        // A heavy request can time out again and again on a starved machine, so timeouts alone prove nothing there.
+        var proven = blocked.Where(streak => streak.Exists(entry => entry.Reason != Reason.StarvedMachine))
             .SelectMany(streak => streak.Select(IndexOf))
             .ToHashSet();
-        return entries.ConvertAll(entry => blocked.Contains(IndexOf(entry))
+        return entries.ConvertAll(entry => proven.Contains(IndexOf(entry))
             ? entry with { Reason = Reason.Unexplained, Detail = "none got through", IsBlocked = true }
-            : entry);
+            : entry with { IsBlocked = suspected.Contains(IndexOf(entry)) });
     }
 
     /// <summary>The time in which they were open. A quick refusal stands for the second before it.</summary>

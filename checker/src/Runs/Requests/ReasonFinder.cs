@@ -46,8 +46,7 @@ internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturba
         ErrorMeaning.Answer => (Reason.Lawful, "an answer"),
         ErrorMeaning.Conflict => Rival(one) ?? Disturbed(one),
         ErrorMeaning.Busy => Disturbed(one) ?? Crowd(one) ?? Step(one) ?? Starved(one),
-        ErrorMeaning.Timeout =>
-            Disturbed(one) ?? LongRequest(one) ?? Step(one) ?? Retried(one) ?? Starved(one) ?? CutOff(one),
+        ErrorMeaning.Timeout => Disturbed(one) ?? LongRequest(one) ?? Step(one) ?? Starved(one) ?? CutOff(one),
         ErrorMeaning.NoLeader => Disturbed(one) ?? Follower(one) ?? Starved(one),
         ErrorMeaning.Disconnected => Disturbed(one) ?? OldConnection(one) ?? Starved(one),
         ErrorMeaning.NotReady => Step(one) ?? Disturbed(one),
@@ -119,12 +118,6 @@ internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturba
         && (one.Invocation.Key is null || other.Invocation.Key is null || other.Key == one.Key)
         && MeaningOf(other) != ErrorMeaning.Conflict)
         ? (Reason.Lawful, "conflict with another write")
-        : null;
-
-    /// <summary>A node runs a transaction again whenever another write has changed one of its keys.</summary>
-    private Why? Retried(Attempt one) => one.Command == "EXEC" && HasWaited(one)
-        && traffic.Beside(one).Where(other => other.HasCommitted && other.Key == one.Key).Skip(1).Any()
-        ? (Reason.Lawful, "transaction overtaken by other writes")
         : null;
 
     private Why? Crowd(Attempt one) => FindOpen(one)

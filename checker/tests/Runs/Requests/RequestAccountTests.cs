@@ -85,24 +85,9 @@ public sealed class RequestAccountTests
         return Judge(sketch.Run).Results[0].Requests.Single().Reason;
     }
 
-    [TestCase("EXEC", "k", ExpectedResult = "lawful")]
-    [TestCase("EXEC", "other", ExpectedResult = "unexplained")]
-    [TestCase("read", "k", ExpectedResult = "unexplained")]
-    public string Only_a_transaction_may_time_out_behind_writes_of_its_key(string command, string written)
-    {
-        var sketch = new RunSketch();
-        sketch.Call(9, "n1", command, "k");
-        sketch.Call(9.2, "n1", "write", written, value: "1");
-        sketch.Call(9.4, "n1", "write", written, value: "2");
-
-        var run = Fail(sketch.Run, TimedOut, one => one.Function == command, wait: 1) with { Load = LoadOf(0, 0) };
-
-        return Judge(run).Results[0].Requests.Single().Reason;
-    }
-
     [TestCase(1, 0.4, 40, ExpectedResult = Verdict.Valid)]
     [TestCase(1, 0.4, 3, ExpectedResult = Verdict.Unknown)]
-    [TestCase(1, 0.4, 1, ExpectedResult = Verdict.Invalid)]
+    [TestCase(1, 0.4, 1, ExpectedResult = Verdict.Unknown)]
     [TestCase(1, 1.9, 3, ExpectedResult = Verdict.Invalid)]
     [TestCase(0, 0.4, 40, ExpectedResult = Verdict.Invalid)]
     [TestCase(0, 0.4, 400, ExpectedResult = Verdict.Valid)]
@@ -114,15 +99,16 @@ public sealed class RequestAccountTests
         return Judge(run with { Load = LoadOf(cpu, cores) }).Verdict;
     }
 
-    [TestCase(2, ExpectedResult = Verdict.Valid)]
-    [TestCase(4, ExpectedResult = Verdict.Invalid)]
-    public Verdict Load_does_not_explain_a_key_that_never_answers(int tries)
+    [TestCase(2, 0.2, ExpectedResult = Verdict.Valid)]
+    [TestCase(4, 0.2, ExpectedResult = Verdict.Unknown)]
+    [TestCase(4, 1.9, ExpectedResult = Verdict.Invalid)]
+    public Verdict A_key_that_never_answers_does_not_pass_under_load(int tries, double cores)
     {
         var sketch = new RunSketch();
         for (var attempt = 1; attempt <= tries; attempt++)
             sketch.Call(4 * attempt, "n1", "write", "k", value: "1");
 
-        return Judge(Fail(sketch.Run, TimedOut, _ => true, wait: 4) with { Load = LoadOf(1, 0.2) }).Verdict;
+        return Judge(Fail(sketch.Run, TimedOut, _ => true, wait: 4) with { Load = LoadOf(1, cores) }).Verdict;
     }
 
     [Test]
