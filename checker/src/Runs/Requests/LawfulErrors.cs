@@ -16,6 +16,7 @@ internal static class LawfulErrors
             "^ERR un(supported|known) command .*",
             "^DELETE was acknowledged, but its receipt may have been replaced",
             "^(ReceiptHandleIsInvalid|InvalidReceiptHandle|MessageNotInflight|NoSuchKey|EntityTooSmall): .*",
+            @"^InvalidParameterValue: The receipt handle has expired\.",
             "^LIST returned the ETag .*",
             "^another process is draining the queue",
             "^the drain did not reach an empty queue",

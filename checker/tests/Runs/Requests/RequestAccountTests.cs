@@ -65,6 +65,7 @@ public sealed class RequestAccountTests
     [TestCase(31, "n2", "InternalServerError: the response has no message", ExpectedResult = "election")]
     [TestCase(45, "n2", NoLeader, ExpectedResult = "unexplained")]
     [TestCase(45, "n2", "ERR unsupported command 'X'", ExpectedResult = "lawful")]
+    [TestCase(45, "n2", "InvalidParameterValue: The receipt handle has expired.", ExpectedResult = "lawful")]
     public string A_failure_gets_the_reason_that_reaches_it(int time, string node, string error)
     {
         var sketch = CreateTimeline().Calls(1, time, "n2", "read");
