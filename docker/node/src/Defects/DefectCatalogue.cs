@@ -21,6 +21,7 @@ using Elastickv.Node.Defects.Unscripted;
 using Elastickv.Node.Defects.Upstream;
 using Elastickv.Node.Defects.Upstream.Clients;
 using Elastickv.Node.Logging;
+using Elastickv.Node.Points;
 using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects;
@@ -191,6 +192,8 @@ internal static class DefectCatalogue
             .. All.Where(defect => defect.Name == name || IsUpstreamBug(defect, name)),
             .. UpstreamNodeDefects.WithoutScenario.Where(defect =>
                 name == AllOfUpstream || defect.Name.Equals(name, StringComparison.OrdinalIgnoreCase)),
+            .. UpstreamNodeDefects.AtPoints.Where(defect => (name == AllOfUpstream && EmbeddedTable.Exists)
+                || defect.Name.Equals(name, StringComparison.OrdinalIgnoreCase)),
             .. unscripted.Concat<Plantable>([new SlowWrites(), new GroupAheadOfKeys(), new UnknownCommitAborted()])
                 .Where(defect => defect.Name == name),
         ];

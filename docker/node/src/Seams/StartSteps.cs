@@ -11,6 +11,15 @@ internal sealed record StartSteps
     /// <summary>What of the log the node goes on from.</summary>
     public Func<WalReplay, NodeOptions, WalReplay> Log { get; init; } = (replay, _) => replay;
 
+    /// <summary>Whether a founding member founds its group even if it finds an empty log.</summary>
+    public bool FoundsOnEmptyLog { get; init; } = true;
+
+    /// <summary>A guard on the folder of the store, before that is opened.</summary>
+    public Action<string, NodeOptions> CheckStore { get; init; } = (_, _) => { };
+
+    /// <summary>Repairs what an interrupted <c>PrepareStore</c> has done to that folder.</summary>
+    public Action<string> RecoverStore { get; init; } = _ => { };
+
     /// <summary>Replaces rows that are behind the newest snapshot by those of its file.</summary>
     public Action<FsmSnapshot, RowStore> RestoreRows { get; init; } = FsmSnapshotReader.Restore;
 

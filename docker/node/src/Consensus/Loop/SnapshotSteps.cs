@@ -15,6 +15,12 @@ internal sealed record SnapshotSteps
     /// <summary>What keeps this node from using a leader's snapshot; null if nothing does.</summary>
     public Func<FsmSnapshot, NodeCipher?, EncryptionException?> Judge { get; init; } = SnapshotGuard.Complaint;
 
+    /// <summary>Runs with the folder of the store once a leader's snapshot is durable.</summary>
+    public Action<FsmSnapshot, string> PrepareStore { get; init; } = (_, _) => { };
+
+    /// <summary>Runs after that, before the log has the snapshot.</summary>
+    public Action<FsmSnapshot, RowStore> BeforeRecord { get; init; } = (_, _) => { };
+
     /// <summary>Replaces all rows by those of a file.</summary>
     public Action<FsmSnapshot, RowStore> Restore { get; init; } = FsmSnapshotReader.Restore;
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Node.Defects.Upstream.Clients;
+using Elastickv.Node.Defects.Upstream.Crashes;
 using Elastickv.Node.Defects.Upstream.Keys;
 using Elastickv.Node.Defects.Upstream.Leaders;
 using Elastickv.Node.Defects.Upstream.Restarts;
@@ -41,6 +42,10 @@ internal static class UpstreamNodeDefects
         new LoggedCutoverUnchecked(),
         new CollidingMembersUnchecked(),
     ];
+
+    /// <summary>Bugs that only a kill at a point is sure to show. Their names are their U-numbers.</summary>
+    public static ImmutableArray<Plantable> AtPoints { get; } =
+        [new GuardBeforeStoreRecovery(), new StoreAheadOfLog(), new TemporaryStoreKept(), new EmptyLogNotFounded()];
 
     /// <summary>Bugs that no scenario is sure to show. Their names are their U-numbers.</summary>
     public static ImmutableArray<Plantable> WithoutScenario { get; } =

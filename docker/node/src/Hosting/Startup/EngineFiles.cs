@@ -5,4 +5,5 @@ using Elastickv.Node.Wal;
 namespace Elastickv.Node.Hosting.Startup;
 
 /// <summary>The opened files of a group and what its log held.</summary>
-internal sealed record EngineFiles(SnapshotDirectory Snapshots, RowStore Rows, WriteAheadLog Wal, WalReplay Replay);
+internal sealed record EngineFiles(
+    SnapshotDirectory Snapshots, RowStore Rows, WriteAheadLog Wal, WalReplay Replay, bool HadLog);

@@ -66,17 +66,21 @@ internal sealed class GroupEngine : IAsyncDisposable
         var options = settings.Options;
         encryption.RequireDistinctMembers(settings.Members.All.Select(m => m.Id));
         var files = new SnapshotDirectory(options.DataDirectory);
+        var store = Path.Combine(options.DataDirectory, "fsm.db");
+        settings.Seams.Start.CheckStore(store, options);
+        settings.Seams.Start.RecoverStore(store);
+        var hadLog = WalReader.Exists(Path.Combine(options.DataDirectory, "wal"));
         var wal = WriteAheadLog.Open(Path.Combine(options.DataDirectory, "wal"), ReadOnlyMemory<byte>.Empty, out var replay, LogOptions(settings));
         replay = settings.Seams.Start.Log(replay, options);
         RowStore? rows = null;
         try
         {
-            RowRecovery.RequireSource(Path.Combine(options.DataDirectory, "fsm.db"), files, LogRecovery.Newest(replay));
-            rows = settings.Seams.OpenRows(Path.Combine(options.DataDirectory, "fsm.db"));
+            RowRecovery.RequireSource(store, files, LogRecovery.Newest(replay));
+            rows = settings.Seams.OpenRows(store);
             var ceiling = RowRecovery.Recover(
                 rows, files, LogRecovery.Newest(replay), settings.Counters, settings.Seams.Start.RestoreRows);
             var cipher = options.IsDefaultGroup ? encryption.Open(rows, replay, settings.Time) : shared;
-            var engine = Compose(settings, new EngineFiles(files, rows, wal, replay), cipher, ceiling);
+            var engine = Compose(settings, new EngineFiles(files, rows, wal, replay, hadLog), cipher, ceiling);
             engine._loop.Settle();
             if (cipher is not null && options.IsDefaultGroup)
                 EncryptionStart.CheckReplayed(cipher, rows);
@@ -213,7 +217,7 @@ internal sealed class GroupEngine : IAsyncDisposable
         var applied = awaitsSnapshot ? 0 : files.Rows.AppliedIndex;
         if (!LogRecovery.IsFresh(files.Replay))
             return LogRecovery.Resume(files.Replay, applied, settings.Options.Tuning.CatchUpEntries);
-        if (!settings.Options.JoinMembers.IsEmpty)
+        if (!settings.Options.JoinMembers.IsEmpty || (files.HadLog && !settings.Seams.Start.FoundsOnEmptyLog))
             return InitialState.Empty;
         return LogRecovery.Found(files.Wal, settings.Options.BootstrapMembers);
     }

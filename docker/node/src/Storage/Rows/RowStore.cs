@@ -58,6 +58,8 @@ public sealed class RowStore : IRowReader, IDisposable
 
     public ulong GreatestTimestamp => _bound.Value;
 
+    internal string Folder => Path.GetDirectoryName(_lock.Name)!;
+
     /// <summary>Begins the one batch; it is rolled back when disposed without a commit.</summary>
     /// <exception cref="InvalidOperationException">Another batch is open.</exception>
     public RowBatch BeginBatch()

@@ -1,0 +1,16 @@
+using Elastickv.Node.Seams;
+
+namespace Elastickv.Node.Defects.Upstream.Crashes;
+
+/// <summary>
+/// Upstream creates the log before it saves the first members, and founds no group if there is a log.
+/// </summary>
+internal sealed class EmptyLogNotFounded() : Defect("U-88", "U-88")
+{
+    public override string Summary => "A node that crashes early in its first start restarts without members.";
+
+    public override Detector FoundBy => new("crash-sweep", "live");
+
+    public override NodeSeams Plant(NodeSeams seams) =>
+        seams with { Start = seams.Start with { FoundsOnEmptyLog = false } };
+}

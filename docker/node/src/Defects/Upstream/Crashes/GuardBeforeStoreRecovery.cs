@@ -1,0 +1,34 @@
+using Elastickv.Node.Configuration;
+using Elastickv.Node.Encryption;
+using Elastickv.Node.Seams;
+using Elastickv.Node.StateMachine.Writers;
+
+namespace Elastickv.Node.Defects.Upstream.Crashes;
+
+/// <summary>
+/// The guard takes a missing store for an empty registry, before the start would move the store back.
+/// </summary>
+internal sealed class GuardBeforeStoreRecovery() : Defect("U-85", "U-85")
+{
+    public override string Summary => "A node that crashes between the renames of a snapshot install cannot restart.";
+
+    public override Detector FoundBy => new("crash-sweep", "refusals");
+
+    public override IEnumerable<Defect> Includes => [new TemporaryStoreKept()];
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Start = seams.Start with { CheckStore = Check } };
+
+    private static void Check(string store, NodeOptions options)
+    {
+        // Upstream's newcomers and restores have a store. This node's get theirs from a snapshot.
+        if (Directory.Exists(store) || !options.IsDefaultGroup || options.SidecarPath.Length == 0
+            || Directory.GetDirectories(options.DataDirectory, $"{Path.GetFileName(store)}-*").Length == 0
+            || NodeSeams.Sound.Sidecar(options.SidecarPath).Read() is not { StorageEnvelopeActive: true } sidecar)
+            return;
+        var error = new EncryptionException(EncryptionError.LocalEpochRollback)
+        {
+            Facts = new ErrorFacts.MissingRow(NodeIdentity.Of(options.RaftId).FullId, sidecar.ActiveStorage),
+        };
+        throw new RefusalException(UpstreamErrorText.Refusal(error, options.SidecarPath));
+    }
+}

@@ -1,0 +1,43 @@
+using Elastickv.Node.Seams;
+using Elastickv.Node.Snapshots;
+using Elastickv.Node.Storage.Rows;
+
+namespace Elastickv.Node.Defects.Upstream.Crashes;
+
+/// <summary>
+/// Upstream installs a snapshot by building a store under a temporary name and renaming twice. A start moves the old
+/// store back if the second rename is missing, but does not look for the temporary one.
+/// </summary>
+internal sealed class TemporaryStoreKept() : Defect("U-87", "U-87")
+{
+    private const string Backup = "-restore-backup-";
+
+    public override string Summary => "A crash while a snapshot is installed leaves a copy of the store for good.";
+
+    public override Detector FoundBy => new("crash-sweep", "leftovers");
+
+    public override NodeSeams Plant(NodeSeams seams) => seams with
+    {
+        Snapshots = seams.Snapshots with { PrepareStore = SwapInTemporaryStore },
+        Start = seams.Start with { RecoverStore = RecoverBackup },
+    };
+
+    /// <summary>Open SQLite connections cannot follow a swap, so the old store returns, and is overwritten.</summary>
+    private static void SwapInTemporaryStore(FsmSnapshot snapshot, string store)
+    {
+        var temporary = $"{store}-pebble-native-{Random.Shared.Next()}";
+        var backup = $"{store}{Backup}{Random.Shared.Next()}";
+        using (var rows = RowStore.Open(temporary))
+            FsmSnapshotReader.Restore(snapshot, rows);
+        Directory.Move(store, backup);
+        Directory.Move(backup, store);
+        Directory.Delete(temporary, recursive: true);
+    }
+
+    private static void RecoverBackup(string store)
+    {
+        if (Directory.GetDirectories(Path.GetDirectoryName(store)!, $"*{Backup}*") is [var backup]
+            && !Directory.Exists(store))
+            Directory.Move(backup, store);
+    }
+}
