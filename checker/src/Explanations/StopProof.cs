@@ -34,4 +34,7 @@ public enum StopProof
 
     /// <summary>It logged the error while a fault made writes fail, and names a file that the fault affected.</summary>
     FailedWrite,
+
+    /// <summary>It has no store, only the one that a snapshot install has moved aside.</summary>
+    StoreMovedAside = 20,
 }

@@ -32,6 +32,7 @@ internal static partial class StopProofs
         StopProof.KeyEntryReplayed => node.Recovery is null ? ReplaysKeyEntry(node) : false,
         StopProof.NoRegistryRow => node.Recovery is null ? LacksRegistryRow(node) : false,
         StopProof.EmptyLog => node.Recovery is null ? HasEmptyLog(node) : false,
+        StopProof.StoreMovedAside => node.Recovery is null ? HasStoreAside(node) : false,
         StopProof.ConflictingKeys => HasConflictingKeys(node),
         StopProof.NoEntryAfterSnapshot => HasLostOnlySnapshot(node),
         StopProof.SnapshotAboveCommit => node.Groups.All.Max(group => HasSnapshotAboveCommit(node.FindDisk(group.Run))),
@@ -46,6 +47,7 @@ internal static partial class StopProofs
         StopProof.KeyEntryReplayed => "it had to replay a key change or registration",
         StopProof.NoRegistryRow => "it lacked its row in the writer registry",
         StopProof.EmptyLog => "its log was empty",
+        StopProof.StoreMovedAside => "its store was moved aside",
         StopProof.ConflictingKeys => "its log has two keys with one id",
         StopProof.NoEntryAfterSnapshot => "it lost only a snapshot that it had just installed",
         StopProof.SnapshotAboveCommit => "it took a snapshot above its commit index",
@@ -92,10 +94,17 @@ internal static partial class StopProofs
         using var keys = new DiskKeys(node.Groups.DefaultRun);
         if (node.FindDisk(node.Groups.DefaultRun) is not { } disk || keys.SidecarOf(disk) is not { } sidecar)
             return null;
+        if (HasStoreAside(node) == true)
+            return false;
         var id = FullNodeId.Of(keys.IdentityOf(disk).RaftId);
         return !ReadStore(disk)?.Where(row => row.Kind == RowKind.Registry).Select(RegistryRow.Parse)
             .Any(row => row?.KeyId == sidecar.ActiveStorage && row.FullNode == id);
     }
+
+    private static bool? HasStoreAside(StoppedNode node) => node.FindDisk(node.Groups.DefaultRun)?.Files is { } files
+        ? files.Any(file => file.Path.Contains("/fsm.db-restore-backup-", StringComparison.Ordinal))
+            && !files.Any(file => file.Path.Contains("/fsm.db/", StringComparison.Ordinal))
+        : null;
 
     private static bool? HasEmptyLog(StoppedNode node)
     {

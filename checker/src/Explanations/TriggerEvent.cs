@@ -31,4 +31,7 @@ public enum TriggerEvent
     /// A node became leader. With several Raft groups, its name is the group, such as <c>group-2</c>.
     /// </summary>
     Elected,
+
+    /// <summary>An instrumented node killed itself at a point. Its name is <c>FILE:FUNCTION:LABEL</c>.</summary>
+    Point = 20,
 }

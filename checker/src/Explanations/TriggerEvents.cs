@@ -34,6 +34,9 @@ internal static class TriggerEvents
                 .Where(entry => entry is { Name: not StartReason.First, Data: NodeStarted start }
                     && (HasError(start.Message) || (!start.Output.IsDefault && start.Output.Any(HasError))))
                 .Select(At),
+            TriggerEvent.Point => timeline
+                .Where(entry => entry.Data is KilledAtPoint kill && trigger.HasName(kill.Point.Name))
+                .Select(At),
             TriggerEvent.Snapshot => evidence.Snapshots,
             TriggerEvent.Log => FindLines(trigger.Line!, evidence),
             TriggerEvent.Elected => timeline

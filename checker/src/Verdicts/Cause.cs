@@ -35,6 +35,9 @@ public sealed record Cause(string Mechanism, string What, Finding First, int Fin
     /// <summary>What was done to the cluster at that moment, or last before it: faults and steps of the rollout.</summary>
     public string? After { get; init; }
 
+    /// <summary>The names of the points at which an instrumented node was killed or slept last before it.</summary>
+    internal ImmutableArray<string> Points { get; init; } = [];
+
     /// <summary>The known issue that it is, as id and link; null if nobody knows it.</summary>
     public string? Known { get; init; }
 

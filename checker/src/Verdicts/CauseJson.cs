@@ -35,6 +35,7 @@ internal static class CauseJson
         JsonFields.WriteTextsIfAny(json, "consequences", cause.Consequences);
         JsonFields.WriteTextsIfAny(json, "not-accepted", cause.NotAccepted);
         JsonFields.WriteTextsIfAny(json, "in-flight", cause.InFlight);
+        JsonFields.WriteTextsIfAny(json, "points", cause.Points);
         WriteStacks(json, cause);
         json.WritePropertyName("first"u8);
         FindingJson.Write(json, cause.First);
@@ -68,6 +69,7 @@ internal static class CauseJson
         Expected = JsonFields.OptionalText(cause, "expected"),
         Time = cause.TryGetProperty("time"u8, out var time) ? time.GetInt64() : null,
         After = JsonFields.OptionalText(cause, "after"),
+        Points = JsonFields.Texts(cause, "points"),
         Known = JsonFields.OptionalText(cause, "known"),
         Explained = JsonFields.OptionalText(cause, "explained"),
         Parts = JsonFields.Records<CausePart>(cause, "parts"),

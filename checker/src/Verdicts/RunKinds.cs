@@ -20,6 +20,11 @@ internal static class RunKinds
         CanBeQuarantined = true,
     };
 
+    public static readonly FindingKind Leftover = new(
+        "leftover",
+        "a temporary copy of data outlives a crash",
+        "a node that starts removes the temporary stores, snapshots and sidecars of its earlier processes");
+
     public static readonly FindingKind Halted = new("halted", RankedMechanisms.NodeHalted);
     public static readonly FindingKind RefusedWithoutCause = new("refused-without-cause", RankedMechanisms.NodeRefused);
     public static readonly FindingKind Died = new("died", RankedMechanisms.NodeDied);

@@ -1,0 +1,41 @@
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+
+namespace Elastickv.Jepsen.Checker.Disks.Leftovers;
+
+/// <summary>A file or folder beside a node's store, snapshots or sidecar that is none of them.</summary>
+/// <param name="Path">The file, or the outermost such folder.</param>
+/// <param name="Kind">What it is a temporary copy of.</param>
+internal sealed record TemporaryPath(string Path, string Kind)
+{
+    public const string Store = "store", Snapshot = "snapshot", Sidecar = "sidecar";
+
+    private const string StoreFolder = "fsm.db";
+
+    /// <summary>The temporary path that a file is, or is in; null for any other file.</summary>
+    public static TemporaryPath? Find(string file)
+    {
+        var parts = file.Split('/');
+        if (parts[^1].Contains(" (deleted", StringComparison.Ordinal))
+            return null;
+        for (var depth = 1; depth < parts.Length; depth++)
+        {
+            if (FindKind(parts[depth - 1], parts[depth]) is { } kind)
+                return new TemporaryPath(string.Join('/', parts[..(depth + 1)]), kind);
+        }
+
+        return null;
+    }
+
+    private static string? FindKind(string folder, string name) => (folder, System.IO.Path.GetExtension(name)) switch
+    {
+        _ when name is StoreFolder or SidecarReader.FileName => null,
+        ("fsm-snap", ".fsm") or ("snap", ".snap" or ".broken") => null,
+        ("fsm-snap" or "snap", _) => Snapshot,
+
+        // The real node takes a snapshot of its store in such a folder.
+        _ when name.StartsWith($"{StoreFolder}-sst-checkpoint-", StringComparison.Ordinal) => Snapshot,
+        _ when name.StartsWith(StoreFolder, StringComparison.Ordinal) => Store,
+        _ when name.StartsWith(SidecarReader.FileName, StringComparison.Ordinal) => Sidecar,
+        _ => null,
+    };
+}
