@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
@@ -27,6 +28,9 @@ public sealed record NodeAbilities(bool ResyncsSidecar, bool PlantsDefects)
 
     /// <summary>The operator's command line; null if this machine has none for this build.</summary>
     public AdminTool? AdminTool { get; init; }
+
+    /// <summary>The points of an instrumented build; null for any other.</summary>
+    internal PointTable? Points { get; init; }
 
     /// <summary>What a node can do whichever of two builds it runs.</summary>
     internal NodeAbilities SharedWith(NodeAbilities other) => this with

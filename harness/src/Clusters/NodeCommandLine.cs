@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
@@ -49,6 +50,9 @@ public sealed class NodeCommandLine
 
     /// <summary>Whether it is a Go program built with <c>-cover</c> that has no folder for its counters.</summary>
     internal bool NeedsCoverFolder => _help.Contains(GoRuntime.CoverWarning, StringComparison.Ordinal);
+
+    /// <summary>The digest of its table of points; null if it is not instrumented.</summary>
+    internal string? PointDigest => PointProtocol.FindDigest(_help);
 
     /// <summary>Whether the binary itself has the commands of the <see cref="SnapshotTool"/>.</summary>
     internal bool OffloadsSnapshots => _help.Contains("Commands: publish, restore", StringComparison.Ordinal);

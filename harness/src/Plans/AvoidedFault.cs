@@ -68,7 +68,7 @@ public sealed record AvoidedFault(string Fault)
 
     internal bool SelectsKind(Fault fault) => Except != fault.Name && Except != fault.Group && Fault switch
     {
-        All => true,
+        All => !fault.IsHarmless,
         Restarts => fault.RestartsNodes,
         Transfers => fault.TransfersLeadership,
         Lagging => fault.DisablesNodes || fault.Group is FaultGroup.Network or FaultGroup.Disk,

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Runs.Execution;
@@ -126,6 +127,7 @@ public sealed class Runner
         Begin(RunStage.Starting);
         _timeline.RecordData(RunEventKind.Note, RunNote.ClusterMade, [], new TimeOfDay(_setup.Time.GetUtcNow()));
         await _workarounds.BeforeClusterAsync(stop.Token);
+        await FirstStart.PrepareAsync(_setup.Cluster, _setup.Plan, stop.Token);
         using (_timeline.Waits.Begin("the nodes to start"))
             await FirstStart.RunAsync(_setup.Cluster, _keeper, _setup.Plan.Settings, stop.Token);
 
@@ -293,6 +295,8 @@ public sealed class Runner
         await Task.WhenAll(_setup.Cluster.Nodes.Select(node =>
             kept.Contains(node) ? node.PauseAsync(abandon) : StopAsync(node, abandon)));
         await _setup.Cluster.RecordKeysAsync(abandon);
+        if (_setup.StoreFolder is { } folder)
+            await ExecutedPoints.WriteAsync(_setup.Cluster, folder, abandon);
         _timeline.Record(RunEventKind.Note, RunNote.CaptureBegins);
         var images = await Task.WhenAll(_setup.Cluster.Nodes.Select(node => CaptureAsync(node, abandon)));
         await Task.WhenAll(kept.Select(node => node.ResumeAsync(abandon)));

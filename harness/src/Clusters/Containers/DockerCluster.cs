@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Clusters.Local;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Testcontainers.Elastickv;
 
@@ -103,7 +104,8 @@ public sealed class DockerCluster : ICluster
         try
         {
             // The containers were made before their image and variables were settled.
-            if (_options.PreviousImage is not null || _options.OpenService is not null || Coverage is not null)
+            if (_options.PreviousImage is not null || _options.OpenService is not null || Coverage is not null
+                || Abilities.Points is not null)
             {
                 var first = new StartChange { OnPreviousBuild = _options.PreviousImage is not null };
                 await Task.WhenAll(_nodes.Select(node => node.ChangeStartAsync(first, cancellationToken)));
@@ -160,6 +162,11 @@ public sealed class DockerCluster : ICluster
             commandLine.Require(options.Tuning, $"image {options.Image}");
             var variables = await OpenServiceAsync(options, containers.Nodes[0]);
             var previous = await FindPreviousAsync(engine, labels, options, variables, time, cancellationToken);
+            var table = await PointTable.LoadAsync(
+                commandLine.PointDigest, $"image {options.Image}", () => image.PrintPointsAsync(cancellationToken));
+            var points = table is null
+                ? null
+                : await PointVolume.CreateAsync(engine, labels, options.Toolbox, containers, table, cancellationToken);
             var coverage = commandLine.NeedsCoverFolder
                 ? await CoverageVolume.CreateAsync(engine, labels, image, containers.Owner, cancellationToken)
                 : null;
@@ -170,12 +177,13 @@ public sealed class DockerCluster : ICluster
                     node,
                     new Toolbox(engine, node, time),
                     containers.Owner,
-                    image.With(variables),
+                    (points?.AddTo(image, node.Id) ?? image).With(variables),
                     commandLine,
                     deleted,
                     disks.Of(node.Id))
                 {
                     Previous = previous,
+                    Points = points?.Open(node.Id),
                 })
                 .ToList();
             var toolboxes = parts.Select(part => part.Toolbox).ToList();
@@ -187,16 +195,7 @@ public sealed class DockerCluster : ICluster
                 Machine = network.Abilities with { PowerObstacle = disks.Obstacle, ClockObstacle = await ContainerClock.ObstacleAsync(engine, toolboxes[0].Id, cancellationToken) },
                 Kek = keks.First,
                 NextKek = keks.Next,
-                Abilities = commandLine.Abilities.SharedWith((previous?.CommandLine ?? commandLine).Abilities) with
-                {
-                    // Only the reference node takes a defect, whatever its help lists.
-                    SnapshotTool = SnapshotTool.Find(
-                        commandLine.OffloadsSnapshots || defect.Variable is not null,
-                        options.ReferenceBinary,
-                        options.RunDirectory),
-                    AdminTool = AdminTool.Find(
-                        options.Tuning.AdminBinary, options.ReferenceBinary, commandLine.HasAdminCommands),
-                },
+                Abilities = FindAbilities(options, commandLine, previous?.CommandLine, defect.Variable, table),
                 Flags = commandLine.Flags,
                 UnconfirmedDefect = defect.Variable,
                 Coverage = coverage,
@@ -209,6 +208,17 @@ public sealed class DockerCluster : ICluster
             throw;
         }
     }
+
+    private static NodeAbilities FindAbilities(
+        DockerClusterOptions options, NodeCommandLine current, NodeCommandLine? previous, string? defect,
+        PointTable? points) => current.Abilities.SharedWith((previous ?? current).Abilities) with
+        {
+            // Only the reference node takes a defect, whatever its help lists.
+            SnapshotTool = SnapshotTool.Find(
+                current.OffloadsSnapshots || defect is not null, options.ReferenceBinary, options.RunDirectory),
+            AdminTool = AdminTool.Find(options.Tuning.AdminBinary, options.ReferenceBinary, current.HasAdminCommands),
+            Points = points,
+        };
 
     private static async Task<ImmutableDictionary<string, string>> OpenServiceAsync(
         DockerClusterOptions options, ElastickvNode node) =>

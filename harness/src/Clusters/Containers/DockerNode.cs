@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Clusters.Volumes;
 using Testcontainers.Elastickv;
@@ -87,6 +88,8 @@ public sealed class DockerNode : INode, IDisposable
     };
 
     public NodeExit? LastExit => _life is { Ended.IsCompletedSuccessfully: true } ended ? ended.Ended.Result : _earlierExit;
+
+    NodePoints? INode.Points => _parts.Points;
 
     private NodeSettings Settings => _change.Apply(_parts.Settings);
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Docker.DotNet.Models;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
@@ -63,9 +64,18 @@ internal sealed class NodeImage
     public async Task<NodeCommandLine> ProbeAsync(CancellationToken cancellationToken)
     {
         var answers = await Task.WhenAll(
-            AskAsync("help", NodeCommandLine.HelpArguments, cancellationToken),
+            With(PointProtocol.Variable, PointProtocol.PrintDigest)
+                .AskAsync("help", NodeCommandLine.HelpArguments, cancellationToken),
             AskAsync("resync", NodeCommandLine.ResyncProbeArguments, cancellationToken));
         return new NodeCommandLine(answers[0].Output, resyncs: answers[1].ExitCode == 0);
+    }
+
+    public Task<CommandResult> PrintPointsAsync(CancellationToken cancellationToken)
+    {
+        var container = With(PointProtocol.Variable, PointProtocol.PrintTable)
+            .Container(NodeCommandLine.HelpArguments, "none", mounts: null);
+        return new OneShot(_engine, _time) { MaxOutput = PointProtocol.MaxTableLength }
+            .RunAsync(_labels.Name("table"), container, ProbeLimit, cancellationToken);
     }
 
     /// <summary>An offline command of it, in a network namespace that somebody else holds, without any privilege.</summary>

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Clusters.Volumes;
 using Testcontainers.Elastickv;
 
@@ -27,6 +28,9 @@ internal sealed record NodeParts(
 
     /// <summary>The build that an upgrade replaces; null for no upgrade.</summary>
     public (NodeImage Image, NodeCommandLine CommandLine)? Previous { get; init; }
+
+    /// <summary>Null unless the image is instrumented.</summary>
+    public NodePoints? Points { get; init; }
 
     /// <summary>The build that a start with this change runs.</summary>
     public (NodeImage Image, NodeCommandLine CommandLine) BuildOf(StartChange change) =>

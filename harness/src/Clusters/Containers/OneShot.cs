@@ -7,7 +7,8 @@ namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 /// <summary>Runs a container to its end, as an offline command, and removes it.</summary>
 internal sealed class OneShot(EngineClient engine, TimeProvider time)
 {
-    private const int MaxOutput = 256 * 1024;
+    /// <summary>How many characters of its output are kept.</summary>
+    public int MaxOutput { get; init; } = 256 * 1024;
 
     /// <summary>The exit code says so if it was killed after <paramref name="limit"/>.</summary>
     /// <param name="name">The container's name.</param>

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Net.Sockets;
 using System.Text;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
@@ -20,6 +21,8 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
 
     /// <summary>The working folder of every process of it that runs, offline commands included.</summary>
     private ConcurrentDictionary<int, string> _folders = new();
+
+    private int OutputLimit { get; init; } = MaxOutput;
 
     /// <exception cref="ClusterException">There is no such program, or this user may not run it.</exception>
     public static NodeProgram Find(
@@ -109,13 +112,21 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
     public async Task<NodeCommandLine> ProbeAsync(string folder, CancellationToken cancellationToken)
     {
         var answers = await Task.WhenAll(
-            RunAsync(NodeCommandLine.HelpArguments, folder, ProbeLimit, cancellationToken),
+            With(PointProtocol.Variable, PointProtocol.PrintDigest)
+                .RunAsync(NodeCommandLine.HelpArguments, folder, ProbeLimit, cancellationToken),
             RunAsync(NodeCommandLine.ResyncProbeArguments, folder, ProbeLimit, cancellationToken));
         var (help, resync) = (answers[0], answers[1]);
         if (help.ExitCode is CannotRun or NotFound)
             throw new ClusterException(
                 $"node binary {path} cannot be run on this machine: {FindScriptError() ?? help.Output.TrimEnd()}");
         return new NodeCommandLine(help.Output, resyncs: resync.ExitCode == 0);
+    }
+
+    public Task<CommandResult> PrintPointsAsync(string folder, CancellationToken cancellationToken)
+    {
+        var printing = environment.SetItem(PointProtocol.Variable, PointProtocol.PrintTable);
+        return new NodeProgram(path, registry, printing, time) { OutputLimit = PointProtocol.MaxTableLength }
+            .RunAsync(NodeCommandLine.HelpArguments, folder, ProbeLimit, cancellationToken);
     }
 
     /// <summary>The shell reports a script as "not found" when it is the interpreter that is missing.</summary>
@@ -139,11 +150,11 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         return process;
     }
 
-    private static void Keep(StringBuilder output, ReadOnlyMemory<byte> line)
+    private void Keep(StringBuilder output, ReadOnlyMemory<byte> line)
     {
         lock (output)
         {
-            if (output.Length < MaxOutput)
+            if (output.Length < OutputLimit)
                 output.Append(Encoding.UTF8.GetString(line.Span)).Append('\n');
         }
     }

@@ -3,6 +3,7 @@ using System.ComponentModel;
 using System.Net;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Clusters.Links;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Clusters.Volumes;
 
@@ -24,6 +25,7 @@ public sealed class ProcessCluster : ICluster
     private readonly TimeProvider _time;
     private readonly Dictionary<string, string> _membershipAddresses = new(StringComparer.Ordinal);
     private readonly (string? Flag, string? Variable) _defect;
+    private TemporaryFolder? _pointFiles;
     private bool _disposed;
 
     private ProcessCluster(ProcessClusterOptions options, ProcessRegistry registry, NodeCommandLine commandLine, TimeProvider time)
@@ -96,6 +98,7 @@ public sealed class ProcessCluster : ICluster
             await volume.DisposeAsync();
         await _links.DisposeAsync();
         _ports.ForEach(ports => ports.Dispose());
+        _pointFiles?.Dispose();
         _registry.Dispose();
     }
 
@@ -112,7 +115,11 @@ public sealed class ProcessCluster : ICluster
             var previous = options.PreviousBinary is { } path ? await ProbeAsync(path) : null;
             cluster =
                 new ProcessCluster(options, registry, current.CommandLine, time) { LeftoversEnded = killed.Processes };
-            await cluster.MakeNodesAsync(current, previous);
+            var points = await PointTable.LoadAsync(
+                current.CommandLine.PointDigest,
+                $"node binary {options.NodeBinary}",
+                () => current.Program.PrintPointsAsync(options.RunDirectory, cancellationToken));
+            await cluster.MakeNodesAsync(current, previous, points);
             return cluster;
 
             async Task<ProcessBuild> ProbeAsync(string binary)
@@ -132,7 +139,7 @@ public sealed class ProcessCluster : ICluster
         }
     }
 
-    private async Task MakeNodesAsync(ProcessBuild current, ProcessBuild? previous)
+    private async Task MakeNodesAsync(ProcessBuild current, ProcessBuild? previous, PointTable? points)
     {
         Abilities = Abilities.SharedWith((previous ?? current).CommandLine.Abilities) with
         {
@@ -143,6 +150,7 @@ public sealed class ProcessCluster : ICluster
                 _options.RunDirectory),
             AdminTool = AdminTool.Find(
                 _options.Tuning.AdminBinary, _options.NodeBinary, current.CommandLine.HasAdminCommands),
+            Points = points,
         };
         var kekFile = Path.GetFullPath(Path.Combine(_options.RunDirectory, "kek"));
         (Kek, NextKek) = KekPair.Create(kekFile);
@@ -159,15 +167,30 @@ public sealed class ProcessCluster : ICluster
         {
             var folder = new NodeFolder(Path.GetFullPath(Path.Combine(_options.RunDirectory, "nodes", id)));
             var volume = _options.HasVolumes ? await MakeVolumeAsync(id, folder) : null;
+            var (build, gates) = await AddPointsAsync(current, id);
             _nodes.Add(new ProcessNode(
                 Settings(id, ports, folder, kekFile) with { NextKekFile = nextKekFile },
                 folder,
                 volume,
-                current,
+                build,
                 previous,
                 capture,
-                _time));
+                _time)
+            {
+                Points = gates,
+            });
         }
+    }
+
+    /// <summary>The file is outside the run's folder, where no capture sees it and no fault hits it.</summary>
+    private async Task<(ProcessBuild Build, NodePoints? Points)> AddPointsAsync(ProcessBuild build, string node)
+    {
+        if (Abilities.Points is not { } table)
+            return (build, null);
+        var path = Path.Combine((_pointFiles ??= TemporaryFolder.Create("points")).Path, node);
+        await File.WriteAllBytesAsync(path, PointProtocol.CreateFile(table), CancellationToken.None);
+        var program = build.Program.With([KeyValuePair.Create(PointProtocol.Variable, path)]);
+        return (build with { Program = program }, new NodePoints(table, new LocalPointFile(path)));
     }
 
     /// <summary>

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Clusters.Volumes;
 
@@ -82,6 +83,10 @@ public sealed class ProcessNode : INode, IAsyncDisposable
     };
 
     public NodeExit? LastExit => _life is { Ended.IsCompletedSuccessfully: true } ended ? ended.Ended.Result : _earlierExit;
+
+    NodePoints? INode.Points => Points;
+
+    internal NodePoints? Points { get; init; }
 
     /// <summary>Its process id while it runs.</summary>
     internal int? Pid => Living?.Pid;

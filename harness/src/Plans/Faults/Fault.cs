@@ -82,6 +82,9 @@ public abstract record Fault
     /// <summary>The stream of a swarm plan that it belongs to: its group, with partitions apart from other link faults.</summary>
     internal string Stream => Group == FaultGroup.Network && DisablesNodes ? "partition" : Group;
 
+    /// <summary>Whether it leaves its nodes running and connected, so that a rule for all faults spares it.</summary>
+    internal virtual bool IsHarmless => false;
+
     internal bool RunsAlone => Traits.HasFlag(FaultTraits.RunsAlone);
 
     /// <summary>Whether it decides if its nodes run, so that no other such fault may have them.</summary>
@@ -143,6 +146,10 @@ public abstract record Fault
 
     /// <summary>What must be observed for it to count as tested: all of these. A fault without any never counts.</summary>
     public virtual ImmutableArray<Witness> Witnesses() => [];
+
+    /// <summary>Runs while the nodes are still stopped and empty.</summary>
+    internal virtual Task BeforeFirstStartAsync(ICluster cluster, CancellationToken cancellationToken) =>
+        Task.CompletedTask;
 
     /// <summary>Injects the fault. Returns a note for the timeline, or null.</summary>
     public abstract Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken);

@@ -52,6 +52,8 @@ internal static class CampaignPolicy
     {
         var missing = result.Undecided.Select(outcome => $"{outcome.Run.Id} is undecided").ToList();
         missing.AddRange(result.Incomplete);
+        if (result.PointObjection is { } unreached)
+            missing.Add(unreached);
         if (result.Cost is { Suspect: true } cost)
             missing.Add(cost.Describe());
         if (result.Final.All(outcome => outcome.Outcome.Reason == OutcomeReason.NotTested))

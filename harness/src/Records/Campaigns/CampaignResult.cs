@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Points;
 using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -34,6 +35,12 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
 
     /// <summary>Whether encryption or the change alters answers; null if the campaign does not compare them.</summary>
     internal TwinReport? Twins { get; init; }
+
+    /// <summary>The change report and the crash sweep; null for a node without points.</summary>
+    internal PointReport? Points { get; init; }
+
+    /// <summary>Why they make the campaign unknown; null if they do not.</summary>
+    internal string? PointObjection => Points?.FindObjection(Campaign.Waivers.Names);
 
     /// <summary>How much of the code of a coverage build was executed, as lines of the summaries.</summary>
     public ImmutableArray<string> CodeCoverage { get; init; } = [];
@@ -78,6 +85,7 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
         {
             Cost = CostReport.Read(folder.Root),
             Twins = TwinReport.Read(folder.Root),
+            Points = PointReport.Read(folder.Root),
         };
 
         CampaignOutcome Compare(CampaignOutcome outcome)

@@ -184,7 +184,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
     private List<CampaignOutcome> Recorded(Campaign campaign)
     {
         var outcomes = new List<CampaignOutcome>();
-        foreach (var entry in journal.Entries)
+        foreach (var entry in journal.All)
         {
             if (campaign.Runs.FirstOrDefault(run => run.Id == entry.Id) is { } run && entry.Folder is { } folder && File.Exists(new RunFolder(folder).Verdict))
                 outcomes.Add(Within(campaign, new CampaignOutcome(run, entry, Read(new RunFolder(folder).Verdict))));

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Causes.GoRuntime;
 using Elastickv.Jepsen.Checker.Disks.Audits;
+using Elastickv.Jepsen.Checker.Disks.Leftovers;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Histories;
@@ -70,6 +72,8 @@ public static class RunJudge
         CancellationToken cancellationToken)
     {
         var checkers = Checkers(run, workload).AddRange(GoReports.FindCheckers(record));
+        if (LeftoverChecker.AppliesTo(record))
+            checkers = checkers.Add(new LeftoverChecker());
         var verdict = FullStore.Apply(record, RunVerdict.Judge(record, checkers, cancellationToken));
         var again = new SecondCheck(record, CheckAgain)
         {
@@ -78,6 +82,7 @@ public static class RunJudge
         };
         verdict = again.Apply(verdict, KnownCauses.Explain(run.KnownIssues, run.Plan, run.Timeline), cancellationToken);
         var causes = LeakChecker.AddStacks(record, GoReports.AddStacks(record, verdict.Causes));
+        causes = PointCauses.AddPoints(run.Timeline, causes);
         verdict = verdict with
         {
             Causes = KnownCauses.Name(causes, run.KnownIssues, run.Timeline),

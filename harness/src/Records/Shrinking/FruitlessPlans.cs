@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 
@@ -17,5 +19,11 @@ internal sealed class FruitlessPlans
         return _plans.Exists(larger => steps.IsSubsetOf(larger.Steps) && size.Time <= larger.Size.Time && size.Clients <= larger.Size.Clients && size.Rate <= larger.Size.Rate);
     }
 
-    private static ImmutableHashSet<string> Steps(Plan plan) => [.. plan.Steps.Select(step => step.Id)];
+    private static ImmutableHashSet<string> Steps(Plan plan) =>
+    [
+        .. plan.Steps.Select(step => step.Id),
+        .. from step in plan.Steps.OfType<FaultBeginStep>()
+           from point in (step.Fault as IHasPoints)?.At ?? []
+           select $"{step.Id} {point}",
+    ];
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Records.Shrinking;
@@ -29,8 +30,22 @@ internal static class Reductions
             .Append(WithoutCaptures(plan))
             .Append(ShorterFaults(plan))
             .Concat(FewerClients(plan));
-        return all.Select(Fit).Where(smaller => PlanSize.Of(smaller) != PlanSize.Of(plan) || smaller.Steps.Length < plan.Steps.Length);
+        return FewerPoints(plan).Concat(all.Select(Fit)
+            .Where(smaller => PlanSize.Of(smaller) != PlanSize.Of(plan) || smaller.Steps.Length < plan.Steps.Length));
     }
+
+    /// <summary>
+    /// Each half of a fault's points, and then all but each quarter, for a race that needs two sleeps.
+    /// </summary>
+    private static IEnumerable<Plan> FewerPoints(Plan plan) =>
+        from step in plan.Steps.OfType<FaultBeginStep>()
+        let fault = step.Fault as IHasPoints
+        where fault is { At.Length: > 1 }
+        from parts in (int[])[2, 4]
+        from left in fault.At.Chunk((fault.At.Length + parts - 1) / parts)
+        let kept = fault.At.RemoveRange(left, StringComparer.Ordinal)
+        where !kept.IsEmpty
+        select plan with { Steps = plan.Steps.Replace(step, step with { Fault = fault.Narrow(kept) }) };
 
     /// <summary>No fault at all; then only the last before the cause showed, the last two, four, and so on.</summary>
     private static IEnumerable<Plan> LastFaults(Plan plan, TimeSpan? shown)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 
 namespace Elastickv.Jepsen.Harness.Records.Store;
@@ -12,6 +13,7 @@ public sealed class Journal<T> : IDisposable
     /// <summary>Held by whoever writes. The journal itself may be read meanwhile.</summary>
     private readonly FileStream _lock;
     private readonly FileStream _file;
+    private readonly ConcurrentQueue<T> _appended = new();
 
     /// <exception cref="StoreException">Another process writes it.</exception>
     public Journal(string path)
@@ -36,8 +38,12 @@ public sealed class Journal<T> : IDisposable
     /// <summary>What was recorded before it was opened.</summary>
     public IReadOnlyList<T> Entries { get; }
 
+    /// <summary>The same with what was appended since.</summary>
+    internal IReadOnlyList<T> All => [.. Entries, .. _appended];
+
     public void Append(T entry)
     {
+        _appended.Enqueue(entry);
         _file.Write([.. JsonSerializer.SerializeToUtf8Bytes(entry, JsonSerializerOptions.Web), (byte)'\n']);
         _file.Flush(flushToDisk: true);
     }

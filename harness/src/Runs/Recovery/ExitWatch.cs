@@ -27,7 +27,7 @@ public sealed class ExitWatch(ICluster cluster, NodeKeeper keeper, Timeline time
             await Task.Delay(PollInterval, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (keeper.IsAtWork(node) || keeper.IsExcused(node) || keeper.Find(node).RecordExit(timeline) is not { } exit)
                 continue;
-            if (++revivals <= MaxRevivals)
+            if (PointRecovery.IsKill(node, exit) || ++revivals <= MaxRevivals)
                 await keeper.ReviveAsync(node, RecoveryLimit, cancellationToken);
             else if (!exit.WithHost)
                 keeper.GiveUp(node);

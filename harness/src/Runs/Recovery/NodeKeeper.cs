@@ -57,6 +57,8 @@ public sealed class NodeKeeper : INodeKeeper
     /// <inheritdoc cref="NodeStarter.Rejection"/>
     internal FlagRejection? Rejection => _starter.Rejection;
 
+    internal PointRecovery Points => _starter.Points;
+
     /// <summary>Whether an exit is already on the timeline.</summary>
     public bool IsOnRecord(NodeExit exit) => _nodes.Any(node => node.HasRecorded(exit));
 

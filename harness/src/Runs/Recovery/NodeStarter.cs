@@ -16,6 +16,8 @@ internal sealed class NodeStarter(
 
     private volatile FlagRejection? _rejection;
 
+    public PointRecovery Points { get; } = new(timeline);
+
     /// <summary>Set once a node has rejected the command line of a start that should have worked.</summary>
     public FlagRejection? Rejection => _rejection;
 
@@ -33,10 +35,7 @@ internal sealed class NodeStarter(
     {
         using var wait = timeline.Waits.Begin($"{node.Node.Id} to start");
         node.RecordExit(timeline);
-        await PrepareAsync(node, cancellationToken);
-        var start = await LaunchAsync(node, cancellationToken);
-        if (start.Exit is { } exit)
-            node.MarkRecorded(exit);
+        var start = await LaunchPastPointsAsync(node, cancellationToken);
         if (FlagRejection.Find(node.Node.Id, start.Exit) is { } rejection)
         {
             _rejection = rejection;
@@ -96,6 +95,28 @@ internal sealed class NodeStarter(
         node.Apply(transition);
         if (node.Status.Health == Health.Lost && IsMajorityLost)
             endRun?.Invoke();
+    }
+
+    /// <summary>A start that dies at an armed point is repeated. A request arms at most two kills.</summary>
+    private async Task<NodeStart> LaunchPastPointsAsync(SupervisedNode node, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var kill = await Points.BeforeStartAsync(node.Node, cancellationToken);
+            await PrepareAsync(node, cancellationToken);
+            var start = await LaunchAsync(node, cancellationToken);
+            if (start.Exit is { } exit)
+                node.MarkRecorded(exit);
+            if (PointRecovery.IsKill(node.Node, start.Exit) && node.Node.Points!.Kill is not null)
+            {
+                Record(node.Node, StartReason.KillSwitch, start);
+                continue;
+            }
+
+            if (kill is not null)
+                await Points.AfterStartAsync(node.Node, kill, cancellationToken);
+            return start;
+        }
     }
 
     private static async Task<NodeStart> LaunchAsync(SupervisedNode node, CancellationToken cancellationToken)

@@ -52,6 +52,7 @@ internal sealed class SupervisedNode(INode node)
         var isExpected = Status.Supervision == Supervision.ExitExpected;
         if (node.LastExit is not { Requested: false } exit || !MarkRecorded(exit))
             return null;
+        isExpected |= PointRecovery.IsKill(node, exit);
         var reason = isExpected ? ExitReason.Excused : exit.WithHost ? ExitReason.Host : ExitReason.Itself;
         var exited = new NodeExited(exit.ExitCode, exit.LastLine) { Output = exit.Output };
         timeline.RecordData(RunEventKind.NodeExit, reason, [node.Id], exited);

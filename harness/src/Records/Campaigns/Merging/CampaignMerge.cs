@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Points;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
@@ -45,6 +46,7 @@ public static class CampaignMerge
             Incomplete = [.. missing, .. copies.SelectMany(Unfinished)],
             Cost = shards.Select(shard => shard.Result.Cost).LastOrDefault(cost => cost is not null),
             Twins = shards.Select(shard => shard.Result.Twins).LastOrDefault(twins => twins is not null),
+            Points = PointReport.Merge(shards.Select(shard => shard.Result.Points)),
             Sources = [.. shards.Select(shard => (shard.Origin.Shard, shard.Folder.Root))],
         };
     }

@@ -29,6 +29,7 @@ internal static class CampaignHeadline
             (Verdict.Unknown, result.Incomplete.Length > 1
                 ? $"{result.Incomplete.Length} shards are missing or unfinished"
                 : result.Incomplete.FirstOrDefault()),
+            (Verdict.Unknown, result.PointObjection),
             (Verdict.Unknown, List("not tested", open)),
             (Verdict.Unknown, List("required but not shown to be kept", [.. unmet[false]])),
             (ofRuns, Runs(result) + (result.Campaign.Tested.IsReference ? " on the reference node" : "")),

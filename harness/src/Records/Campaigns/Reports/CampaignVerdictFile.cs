@@ -70,6 +70,8 @@ public static class CampaignVerdictFile
             }),
             result.Cost,
             result.Twins,
+            result.Points?.Change,
+            CrashSweep = result.Points is { Crashes.IsEmpty: false } points ? points.Crashes.AsEnumerable() : null,
             result.Situations,
             Promises = PromiseReport.ToJson(result),
             UncheckedPromises = PromiseCatalogue.Unchecked,

@@ -45,6 +45,7 @@ public static class JUnitReport
             gaps.Count > 0 ? Suite("not tested", gaps, 0) : null,
             Cost(result.Cost),
             Twins(result.Twins),
+            Points(result.PointObjection),
             RequiredPromises(result),
             Completeness(result),
             Changes(result));
@@ -80,6 +81,10 @@ public static class JUnitReport
             ? Suite(Subject, [.. ids.Select(id => Named(Subject, id, problems.GetValueOrDefault(id)))], 0)
             : null;
     }
+
+    private static XElement? Points(string? objection) => objection is null
+        ? null
+        : Suite("points", [Named("points", "reached", new XElement("error", new XAttribute("message", objection)))], 0);
 
     private static XElement? Twins(TwinReport? twins)
     {

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Points;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -32,11 +33,16 @@ internal static class SummarySections
             .. (isBrief ? change with { StillThere = [] } : change).Lines,
         ]),
         ("Against the base", [.. OutcomeText.Comparisons(result, Verdict.Valid)]),
+        .. ListPoints(result.Points),
     ];
+
+    public static IEnumerable<(string Title, List<string> Lines)> ListPoints(PointReport? points) =>
+        [("The change", [.. points?.Change?.ListLines() ?? []]), ("Crash sweep", [.. points?.ListSweep() ?? []])];
 
     public static IEnumerable<(string Title, List<string> Lines)> ListNotes(CampaignResult result) =>
     [
         ("Code coverage", [.. result.CodeCoverage]),
+        ("Disk calls", [.. result.Points?.ListDiskCalls() ?? []]),
         ("Waivers", [.. result.Campaign.Waivers.Names]),
         ("Repeated", [.. OutcomeText.Repeats(result)]),
         ("Known issues that did not reproduce and may be fixed", [.. result.Mended.Select(issue => $"{issue}")]),

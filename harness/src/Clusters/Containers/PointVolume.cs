@@ -1,0 +1,60 @@
+using Docker.DotNet.Models;
+using Elastickv.Jepsen.Harness.Clusters.Engine;
+using Elastickv.Jepsen.Harness.Clusters.Points;
+using Testcontainers.Elastickv;
+
+namespace Elastickv.Jepsen.Harness.Clusters.Containers;
+
+/// <summary>
+/// Holds a file for each node of an instrumented image. It is a volume of its own, so that it is neither captured nor
+/// hit by disk faults.
+/// </summary>
+internal sealed class PointVolume(EngineClient engine, PointTable table, Mount mount, string holder)
+{
+    private const string Name = "points";
+    private const string Root = "/var/lib/elastickv-points";
+
+    public static async Task<PointVolume> CreateAsync(
+        EngineClient engine,
+        RunLabels labels,
+        string toolbox,
+        ElastickvCluster containers,
+        PointTable table,
+        CancellationToken cancellationToken)
+    {
+        var mount = new Mount
+        {
+            Type = "volume",
+            Source = labels.Name(Name),
+            Target = Root,
+            VolumeOptions = new VolumeOptions { Labels = labels.Of() },
+        };
+        var spec = new CreateContainerParameters
+        {
+            Image = toolbox,
+            Cmd = ["sleep", "infinity"],
+            User = containers.Owner.ToString(),
+            Labels = labels.Of(),
+            HostConfig = new HostConfig
+            {
+                NetworkMode = "none",
+                Mounts = [mount],
+                CapDrop = ["ALL"],
+                SecurityOpt = ["no-new-privileges"],
+            },
+        };
+        var holder = await engine.Containers.CreateAsync(labels.Name(Name), spec, CancellationToken.None);
+        using var archive = new VolumeArchive(containers.Owner);
+        foreach (var node in containers.Nodes)
+            archive.File(node.Id, PointProtocol.CreateFile(table), UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        await engine.Containers.WriteArchiveAsync(holder, Root, archive.Finish(), cancellationToken);
+        await engine.Containers.StartAsync(holder, cancellationToken);
+        return new PointVolume(engine, table, mount, holder);
+    }
+
+    /// <summary>The image with the volume, and with the variable that names this node's file.</summary>
+    public NodeImage AddTo(NodeImage image, string node) =>
+        image.With(PointProtocol.Variable, $"{Root}/{node}").With(mount);
+
+    public NodePoints Open(string node) => new(table, new ContainerPointFile(engine, holder, $"{Root}/{node}"));
+}

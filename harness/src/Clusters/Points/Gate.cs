@@ -1,0 +1,12 @@
+namespace Elastickv.Jepsen.Harness.Clusters.Points;
+
+/// <summary>The state of a point in the file that the suite shares with a node.</summary>
+internal enum Gate
+{
+    Unseen,
+    Executed,
+
+    /// <summary>The node sleeps at the next hit, and changes the state to <see cref="Executed"/>.</summary>
+    Sleep,
+    Kill,
+}

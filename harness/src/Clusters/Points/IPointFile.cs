@@ -1,0 +1,8 @@
+namespace Elastickv.Jepsen.Harness.Clusters.Points;
+
+/// <summary>The file that one node maps, wherever its driver keeps it.</summary>
+internal interface IPointFile
+{
+    /// <summary>Reads the whole file, and then sets some of its words, in order.</summary>
+    Task<byte[]> ExchangeAsync(IReadOnlyList<(int Word, byte Value)> changes, CancellationToken cancellationToken);
+}

@@ -1,0 +1,75 @@
+using System.Collections;
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Harness.Clusters.Points;
+
+/// <summary>Arms the points of one node, and remembers which of them it has executed. Thread-safe.</summary>
+internal sealed class NodePoints(PointTable table, IPointFile file)
+{
+    private readonly Turn _turn = new();
+    private readonly BitArray _executed = new(table.Points.Length);
+    private ImmutableArray<Point> _armed = [];
+
+    public PointTable Table => table;
+
+    /// <summary>The latest request, which stays when its points are disarmed.</summary>
+    public PointKill? Kill { get; private set; }
+
+    public Task RequestAsync(PointKill kill, CancellationToken cancellationToken)
+    {
+        Kill = kill;
+        return ArmKillAsync(kill.At, kill.Hit, cancellationToken);
+    }
+
+    /// <summary>Lets the node die at these points, and at no others.</summary>
+    public async Task ArmKillAsync(ImmutableArray<Point> points, int hit, CancellationToken cancellationToken)
+    {
+        using var turn = await _turn.TakeAsync(cancellationToken);
+        await ExchangeAsync(
+            [.. Set(_armed, Gate.Unseen), (PointProtocol.PassesWord, (byte)(hit - 1)), .. Set(points, Gate.Kill)],
+            cancellationToken);
+        _armed = points;
+    }
+
+    public Task DisarmKillAsync(CancellationToken cancellationToken) => ArmKillAsync([], hit: 1, cancellationToken);
+
+    /// <summary>Returns the gates of all points as they were before, by id.</summary>
+    public async Task<Gate[]> SetAsync(IEnumerable<Point> points, Gate gate, CancellationToken cancellationToken)
+    {
+        using var turn = await _turn.TakeAsync(cancellationToken);
+        return await ExchangeAsync([.. Set(points.Except(_armed), gate)], cancellationToken);
+    }
+
+    /// <summary>Returns the disk calls that it has executed since the last call.</summary>
+    public async Task<ImmutableArray<Point>> TakeDiskCallsAsync(CancellationToken cancellationToken)
+    {
+        var gates = await SetAsync([], Gate.Unseen, cancellationToken);
+        var calls = table.DiskCalls.RemoveAll(point => gates[point.Id] != Gate.Executed);
+        await SetAsync(calls, Gate.Unseen, cancellationToken);
+        return calls;
+    }
+
+    /// <summary>Which points any process of the node has executed, by id.</summary>
+    public async Task<BitArray> ReadExecutedAsync(CancellationToken cancellationToken)
+    {
+        using var turn = await _turn.TakeAsync(cancellationToken);
+        await ExchangeAsync([], cancellationToken);
+        return new BitArray(_executed);
+    }
+
+    private static IEnumerable<(int, byte)> Set(IEnumerable<Point> points, Gate gate) =>
+        points.Select(point => (PointProtocol.FirstGate + point.Id, (byte)gate));
+
+    private async Task<Gate[]> ExchangeAsync(List<(int, byte)> changes, CancellationToken cancellationToken)
+    {
+        var content = await file.ExchangeAsync(changes, cancellationToken);
+        var gates = new Gate[table.Points.Length];
+        for (var id = 0; id < gates.Length; id++)
+        {
+            gates[id] = (Gate)content[(PointProtocol.FirstGate + id) * PointProtocol.WordSize];
+            _executed[id] |= gates[id] == Gate.Executed;
+        }
+
+        return gates;
+    }
+}

@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Harness.Records.Points;
+
+/// <summary>Which statements of a change were executed.</summary>
+/// <param name="OtherFiles">The changed source files that have no points in the node.</param>
+internal sealed record ChangeReport(ImmutableArray<ChangedStatement> Statements, ImmutableArray<string> OtherFiles)
+{
+    /// <summary>The name under which <c>--allow-skip</c> waives it.</summary>
+    public const string Subject = "change";
+
+    public bool IsMissed() => !Statements.IsEmpty && !Statements.Any(statement => statement.Executed);
+
+    public string Describe() => Statements.IsEmpty
+        ? "the change has no statement in the node"
+        : $"{Statements.Count(one => one.Executed)} of {Statements.Length} changed statements were executed";
+
+    /// <summary>Neighbours that were not executed, as one range each. Error handlers come last.</summary>
+    public List<ChangedStatement> ListMissedRanges()
+    {
+        var ranges = new List<ChangedStatement>();
+        ChangedStatement? before = null;
+        var ordered = Statements.OrderBy(one => one.Point.File, StringComparer.Ordinal).ThenBy(one => one.Point.Line);
+        foreach (var next in ordered)
+        {
+            var continues = before is { Executed: false } && before.Point.File == next.Point.File
+                && next.Point.Line <= before.LastLine + 2;
+            if (!next.Executed && continues)
+                ranges[^1] = ranges[^1] with { LastLine = Math.Max(ranges[^1].LastLine, next.LastLine) };
+            else if (!next.Executed)
+                ranges.Add(next);
+            before = next;
+        }
+
+        return [.. ranges.OrderBy(range => range.HandlesError)];
+    }
+
+    public IEnumerable<string> ListLines()
+    {
+        yield return Describe();
+        if (Statements.Sum(statement => statement.Sleeps) is > 0 and var sleeps)
+            yield return $"nodes slept {sleeps} times before {Statements.Count(one => one.Sleeps > 0)} of them";
+        foreach (var range in ListMissedRanges())
+        {
+            var last = range.LastLine > range.Point.Line ? $"-{range.LastLine}" : "";
+            var note = range.HandlesError ? " (handles an error)" : "";
+            yield return $"not executed: {range.Point.File}:{range.Point.Line}{last}{note}";
+        }
+
+        foreach (var file in OtherFiles)
+            yield return $"no points in the node: {file}";
+    }
+
+    public ChangeReport Merge(ChangeReport other) => this with
+    {
+        Statements =
+        [
+            .. Statements.Concat(other.Statements).GroupBy(one => one.Point).Select(same => same.First() with
+            {
+                Executed = same.Any(statement => statement.Executed),
+                Sleeps = same.Sum(statement => statement.Sleeps),
+            }),
+        ],
+    };
+}

@@ -1,0 +1,27 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
+namespace Elastickv.Jepsen.Harness.Records.Points;
+
+/// <summary>One entry of the crash sweep.</summary>
+/// <param name="Trigger">What was done to reach the point; null if nothing reaches it.</param>
+/// <param name="Detail">The causes if it is broken, or why it was not reached.</param>
+internal sealed record CrashResult(
+    PointSite Point, CrashMode Mode, CrashStatus Status, string? Trigger = null, string? Detail = null)
+{
+    /// <summary>The id of the run that tried it last.</summary>
+    public string? Run { get; init; }
+
+    public string DescribeMode() => Mode switch
+    {
+        CrashMode.Kill => "kill",
+        CrashMode.PowerLoss => "power loss",
+        _ => "second kill",
+    };
+
+    public string DescribeStatus() => Status switch
+    {
+        CrashStatus.Survived => "survived",
+        CrashStatus.Broken => $"broken in {Run}: {Detail}",
+        _ => $"not reached ({Detail})",
+    };
+}

@@ -1,0 +1,88 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Harness.Records.Points;
+
+/// <summary>What a campaign did with the points of an instrumented node: its <c>points.json</c>.</summary>
+internal sealed record PointReport
+{
+    public const string FileName = "points.json";
+
+    private static readonly JsonSerializerOptions Options = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        RespectNullableAnnotations = true,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
+    };
+
+    /// <summary>Null without a diff.</summary>
+    public ChangeReport? Change { get; init; }
+
+    public ImmutableArray<CrashResult> Crashes { get; init; } = [];
+
+    /// <summary>Whether the campaign is only a crash sweep, and so says nothing without a kill.</summary>
+    public bool NeedsKills { get; init; }
+
+    /// <summary>When this or an earlier nightly last tried each disk call, by name.</summary>
+    public ImmutableDictionary<string, DateTimeOffset> Swept { get; init; } = [];
+
+    /// <summary>Null if the folder has none.</summary>
+    /// <exception cref="JsonException">The file is damaged.</exception>
+    public static PointReport? Read(string folder) => Path.Combine(folder, FileName) is var path && File.Exists(path)
+        ? JsonSerializer.Deserialize<PointReport>(File.ReadAllBytes(path), Options)
+        : null;
+
+    /// <summary>Adds up the reports of shards, or of nights; null if there are none.</summary>
+    public static PointReport? Merge(IEnumerable<PointReport?> reports) =>
+        reports.OfType<PointReport>().Aggregate((PointReport?)null, (sum, next) => sum?.Add(next) ?? next);
+
+    public void Write(string folder) =>
+        AtomicFile.Write(Path.Combine(folder, FileName), stream => JsonSerializer.Serialize(stream, this, Options));
+
+    /// <summary>Why the campaign is unknown; null if the points give no reason.</summary>
+    public string? FindObjection(ImmutableSortedSet<string> waivers) =>
+        Change?.IsMissed() == true && !waivers.Contains(ChangeReport.Subject)
+            ? $"no changed statement was executed (--allow-skip {ChangeReport.Subject} accepts that)"
+            : NeedsKills && Crashes.All(crash => crash.Status == CrashStatus.NotReached)
+                ? "no kill at a disk call was decided"
+                : null;
+
+    /// <summary>The counts, and every crash that broke the node.</summary>
+    public IEnumerable<string> ListSweep()
+    {
+        var worst = Crashes.GroupBy(crash => crash.Point).Select(same => same.Max(crash => crash.Status)).ToList();
+        if (worst.Count == 0)
+            yield break;
+        yield return $"{worst.Count} disk calls: {Count(CrashStatus.Survived)} survived, "
+            + $"{Count(CrashStatus.Broken)} broken, {Count(CrashStatus.NotReached)} not reached";
+        foreach (var mode in Crashes.GroupBy(crash => crash.DescribeMode(), StringComparer.Ordinal))
+            yield return $"{mode.Key}: at {mode.Count(crash => crash.Status != CrashStatus.NotReached)} of them";
+        foreach (var crash in Crashes.Where(crash => crash.Status == CrashStatus.Broken))
+            yield return $"{crash.DescribeMode()} at {crash.Point}: {crash.DescribeStatus()}";
+
+        int Count(CrashStatus status) => worst.Count(one => one == status);
+    }
+
+    /// <summary>A line for each disk call.</summary>
+    public IEnumerable<string> ListDiskCalls() =>
+        from crash in Crashes
+        group crash by crash.Point into same
+        let trigger = same.First().Trigger is { } name ? $", under {name}" : ""
+        let results = same.GroupBy(one => one.DescribeStatus(), one => one.DescribeMode(), StringComparer.Ordinal)
+        select $"{same.Key}{trigger}: "
+            + string.Join("; ", results.Select(modes => $"{string.Join(", ", modes)}: {modes.Key}"));
+
+    private PointReport Add(PointReport other) => this with
+    {
+        Change = Change is null || other.Change is null ? Change ?? other.Change : Change.Merge(other.Change),
+        Crashes =
+        [
+            .. Crashes.Concat(other.Crashes).GroupBy(crash => (crash.Point, crash.Mode))
+                .Select(same => same.MaxBy(crash => crash.Status)!),
+        ],
+        Swept = Swept.SetItems(other.Swept.Where(place => place.Value > Swept.GetValueOrDefault(place.Key))),
+    };
+}
