@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Faults;
+using Elastickv.Jepsen.Nemesis.Points;
 using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis;
@@ -81,6 +82,9 @@ public static class FaultCatalogue
         new LateTransfer(),
         new LoseReplies(),
         new ResourceCheckpoint(),
+        new KillAtPoint(),
+        new DelayAtPoints(),
+        new RecordDiskCalls(),
         new PartialFlags(),
         new InvalidBootstrap(),
         new AbsentMember(),

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Harness.Runs.Rollouts;
 using Elastickv.Jepsen.Harness.Runs.Workers;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
+using Elastickv.Jepsen.Nemesis.Points;
 using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis.Tests;
@@ -14,7 +15,7 @@ internal static class FaultScenes
 {
     /// <summary>The faults that work on a cluster in memory. Probes need a node's real ports and files.</summary>
     public static IEnumerable<Fault> InMemory =>
-        FaultCatalogue.All.Where(fault => !fault.Witnesses().Contains(Prober.Witness));
+        FaultCatalogue.All.Where(fault => fault is not PointFault && !fault.Witnesses().Contains(Prober.Witness));
 
     public static FaultScene Of(ICluster cluster, MemoryControl control, EventList events)
     {

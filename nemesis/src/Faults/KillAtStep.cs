@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
@@ -27,9 +28,10 @@ public sealed record KillAtStep : NodeFault
         "Restarts a node with a crash point, so that it kills itself between two file writes, fsyncs or renames. It "
         + "must recover on the next start.";
 
-    public override Obstacle? ObstacleIn(NodeAbilities node) => node.KillsItself
+    public override Obstacle? ObstacleIn(NodeAbilities node) => node.KillsItself || node.Points is not null
         ? null
-        : new Obstacle("the node's --help lists no crash-point flag", "use a build that has one");
+        : new Obstacle(
+            "the node's --help lists no crash-point flag", $"use a build that has one, or {PointProtocol.Remedy}");
 
     public override bool RestartsNodes => true;
 
@@ -51,6 +53,16 @@ public sealed record KillAtStep : NodeFault
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         var victim = scene.Node(node);
+        if (!scene.Cluster.Abilities.KillsItself && victim.Points is { } points)
+        {
+            // Each disk call is a step.
+            var kill = new PointKill(points.Table.DiskCalls, Math.Min(Step, PointProtocol.MaxHit));
+            await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
+            await points.RequestAsync(kill, cancellationToken);
+            await base.RepairAsync(scene, node, cancellationToken);
+            return string.Create(CultureInfo.InvariantCulture, $"at disk call {kill.Hit}");
+        }
+
         if (!scene.Cluster.Abilities.KillsItself)
         {
             scene.Keeper.NothingToTamper(victim, Name, "it does not support crash points");
@@ -68,7 +80,13 @@ public sealed record KillAtStep : NodeFault
     {
         var victim = scene.Node(node);
         if (!scene.Cluster.Abilities.KillsItself)
-            return null;
+        {
+            if (victim.Points is not { } points)
+                return null;
+            await points.DisarmKillAsync(cancellationToken);
+            return await base.RepairAsync(scene, node, cancellationToken);
+        }
+
         var fate = victim.State == NodeState.Stopped ? null : $"{node} did not reach the crash point";
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         await victim.ChangeStartAsync(new StartChange(), cancellationToken);

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Elastickv.Jepsen.Nemesis.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
+using Elastickv.Jepsen.Nemesis.Points;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Processes;
 
@@ -9,9 +10,10 @@ namespace Elastickv.Jepsen.Nemesis.Tests.Processes;
 public class KilledSuiteTests
 {
     /// <summary>Packets are lost between containers only, and there in their own network namespaces, which end with them.</summary>
-    /// <remarks>This cluster has no key service and no second build.</remarks>
+    /// <remarks>This cluster has no key service, no second build and no points.</remarks>
     private static IEnumerable<string> Faults => FaultCatalogue.All
-        .Where(fault => fault is not (PacketFault or KeyServiceOutage or RollbackNode)).Select(fault => fault.Name);
+        .Where(fault => fault is not (PacketFault or KeyServiceOutage or RollbackNode or PointFault))
+        .Select(fault => fault.Name);
 
     [TestCaseSource(nameof(Faults))]
     public async Task Nothing_is_left_of_a_suite_that_was_killed_amid_a_fault_once_the_next_begins(string fault)
