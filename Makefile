@@ -57,6 +57,10 @@ PACKAGING := CONFIGURATION=$(CONFIGURATION) harness/packaging
 build: ## Build artifacts/bin/elastickv-jepsen and artifacts/bin/elastickv-node, if their sources changed
 	@$(PACKAGING)/build
 
+.PHONY: points-node
+points-node: ## Build the reference node with points, as artifacts/bin/elastickv-node-points
+	@CONFIGURATION=$(CONFIGURATION) docker/node/points/build
+
 PREFIX ?= /usr/local
 
 install: ## Install the suite, with its own .NET runtime, under PREFIX (/usr/local) and DESTDIR
@@ -92,7 +96,7 @@ repro-%: build ## Run one scenario, or one planted defect in its scenario; NODE_
 # Options of a campaign: SEED, GENERATOR and NO_SCENARIOS are for nightly only.
 campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) \
   $(call option,--jobs,JOBS) $(call option,--baseline,BASELINE) $(call each,--cost-budget,$(value COST_BUDGET)) \
-  $(call option,--requests,REQUESTS) $(call switch,--same-answers,SAME_ANSWERS) \
+  $(call option,--diff,DIFF) $(call option,--requests,REQUESTS) $(call switch,--same-answers,SAME_ANSWERS) \
   $(call option,--cost-duration,COST_DURATION) $(call option,--require-promises,REQUIRE_PROMISES) $(subject)
 
 .PHONY: nightly gate pull-request
@@ -105,6 +109,10 @@ gate: build ## Run the release gate: every scenario but soak, every workload, mo
 
 pull-request: build ## Run the campaign for a pull request
 	@$(JEPSEN) campaign pull-request $(campaign)
+
+.PHONY: crash-sweep
+crash-sweep: build $(if $(value NODE_BINARY)$(value IMAGE),,points-node) ## Kill a node with points at each disk call; by default the reference node
+	@$(JEPSEN) campaign crash-sweep $(if $(value NODE_BINARY)$(value IMAGE),,--node-binary $(BIN)/elastickv-node-points) $(campaign)
 
 .PHONY: coverage
 coverage: build ## List the reference node's branches that CAMPAIGNS="gate nightly" do not execute; BUDGET=30m for the nightly, ADD=1 adds to the last result
@@ -173,6 +181,7 @@ bench: build ## Benchmark the node, the checkers, the disk scan, the check of a 
 	@$(JEPSEN) bench checkers
 	@$(JEPSEN) bench judge
 	@$(JEPSEN) bench audit
+	@.ci/points-bench $(JEPSEN)
 	@$(JEPSEN) rollout --seed 1 --driver process --store artifacts/bench --known-issues elastickv --accept-known \
 	  --node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream || [ $$? -le 2 ]
 	@$(JEPSEN) bench second-check artifacts/bench/latest

@@ -102,6 +102,7 @@ public static class CommandLine
             ScenariosCommand.Create(),
             CampaignCommand.Create(faults, signals),
             TwinsCommand.Create(),
+            InstrumentCommand.Create(),
             MergeCommand.Create(faults),
             CoverageCommand.Create(signals),
             ShrinkCommand.Create(faults, signals),

@@ -6,7 +6,10 @@ namespace Elastickv.Jepsen.Cli;
 internal static class LinuxOnly
 {
     private static readonly string[] Commands =
-        ["rollout", "scenario", "campaign", "twins", "shrink", "sensitivity", "defects", "bench", "doctor", "clean"];
+    [
+        "rollout", "scenario", "campaign", "twins", "instrument", "shrink", "sensitivity", "defects", "bench", "doctor",
+        "clean",
+    ];
 
     /// <summary>The name of the Linux-only command that a command line would run; null for any other, and for help.</summary>
     public static string? CommandOf(ParseResult parsed)

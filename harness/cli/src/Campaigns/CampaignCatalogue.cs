@@ -14,7 +14,8 @@ internal static class CampaignCatalogue
     public const string Gate = "gate";
     public const string PullRequest = "pull-request";
     public const string Soak = "soak";
-    public const string Names = $"{PullRequest}, {Nightly}, {Gate}, {Soak}";
+    public const string CrashSweep = "crash-sweep";
+    public const string Names = $"{PullRequest}, {Nightly}, {Gate}, {Soak}, {CrashSweep}";
 
     /// <summary>More rounds than any night has time for.</summary>
     private const int MaxRounds = 50;
@@ -36,6 +37,9 @@ internal static class CampaignCatalogue
 
     /// <summary>A run that is late may overrun a budget by a tenth, and must then be removed: 10 minutes in all.</summary>
     public static readonly TimeSpan PullRequestBudget = TimeSpan.FromSeconds(510);
+
+    /// <summary>What a pull request with a diff gets in addition, for delays and kills at points.</summary>
+    public static readonly TimeSpan ChangeBudget = TimeSpan.FromMinutes(5);
 
     /// <summary>These only leave data on the disks, so a scenario that has them is enough.</summary>
     private static readonly ImmutableArray<string> UncontendedWorkloads = ["cold-values", "key-parts"];
@@ -70,6 +74,9 @@ internal static class CampaignCatalogue
         Faults = "kill,partition-leader",
         TimeLimit = WorkloadTimeLimit,
     };
+
+    /// <summary>All its runs follow from what its first one finds.</summary>
+    public static CampaignDefinition SweepAlone { get; } = new([]) { AddsReproductions = false, NeedsEveryRun = true };
 
     public static CampaignDefinition SoakAlone { get; } =
         new([new CampaignPart { Scenarios = [Soak] }]) { AddsReproductions = false, NeedsEveryRun = true };

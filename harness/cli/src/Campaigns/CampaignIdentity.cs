@@ -26,6 +26,15 @@ internal static class CampaignIdentity
             ["known-issues"] = Digest(JsonSerializer.SerializeToUtf8Bytes(order.KnownIssues.Issues)),
             ["suite"] = string.Join(' ', new[] { typeof(CampaignIdentity), typeof(Campaign), typeof(Verdict), typeof(FaultCatalogue), typeof(WorkloadCatalogue) }.Select(type => type.Module.ModuleVersionId)),
         };
+
+        // The runs that points add are not planned yet.
+        if (order.Points is { } points)
+        {
+            var aimed =
+                points.Delayed.Select(point => point.Site.Name).Concat(order.Subjects[0].WordsFor(upgrades: false));
+            identity["options or diff"] = Digest(JsonSerializer.SerializeToUtf8Bytes(aimed));
+        }
+
         foreach (var subject in order.Subjects)
         {
             identity[$"node {subject.DriverName}"] = await Subjects.DigestAsync(subject.Node, engine: null, stop) ?? "";

@@ -17,7 +17,8 @@ internal static class CampaignJobs
     /// because they must all choose the same runs. A pull request has little time to repeat a starved run.
     /// </summary>
     public static int ChooseDefault(string campaign, Shard shard, int cores) =>
-        campaign == CampaignCatalogue.Gate || (campaign == CampaignCatalogue.Nightly && shard.Count == 1)
+        campaign is CampaignCatalogue.Gate or CampaignCatalogue.CrashSweep
+            || (campaign == CampaignCatalogue.Nightly && shard.Count == 1)
             ? Math.Min(cores * 3 / 2, MaxByDefault)
             : campaign == CampaignCatalogue.PullRequest ? Math.Min(cores, MaxByDefault) : 1;
 

@@ -3,6 +3,7 @@ using System.CommandLine;
 using System.Globalization;
 using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Points;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -20,7 +21,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private static readonly TimeSpan NightlyBudget = TimeSpan.FromHours(1);
 
     private readonly Argument<string> _campaign = new("campaign") { Description = $"{CampaignCatalogue.Names}, or a JSON file." };
-    private readonly Option<string?> _budget = new("--budget") { Description = "Time limit, such as 90s, 30m or 1h30m. [default: 1h for nightly, 8m30s for pull-request, otherwise none]" };
+    private readonly Option<string?> _budget = new("--budget") { Description = "Time limit, such as 90s, 30m or 1h30m. [default: 1h for nightly, 8m30s for pull-request and 5m more with --diff, otherwise none]" };
     private readonly Option<string> _shard = new("--shard") { Description = "The part that this machine runs: 2/4 is the second of four. The merge command combines the parts.", DefaultValueFactory = _ => $"{Shard.Whole}" };
     private readonly Option<ulong?> _seed = new("--seed") { Description = "The first seed of nightly. [default: derived from the date]" };
     private readonly Option<string> _store = new("--store") { Description = "Folder of all runs and campaigns.", DefaultValueFactory = _ => StoreLocation.Default };
@@ -32,7 +33,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly Option<int?> _jobs = new("--jobs")
     {
         Description = "How many clusters run at the same time. "
-            + "[default: for gate, and nightly without shards, three for every two cores, "
+            + "[default: for gate, crash-sweep, and nightly without shards, three for every two cores, "
             + $"and for pull-request one for each core, up to {CampaignJobs.MaxByDefault}; otherwise 1]",
     };
 
@@ -44,6 +45,13 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         Generator.Classic);
 
     private readonly Option<bool> _noScenarios = new("--no-scenarios") { Description = "Gives the whole budget of nightly to random plans." };
+    private readonly Option<string?> _diff = new("--diff")
+    {
+        Description = "For pull-request on an instrumented node: a unified diff, or a git revision to compare the "
+            + "current folder with. Reports which changed statements were executed, and aims delays and kills at them.",
+        HelpName = "file|revision",
+    };
+
     private readonly NodeSetupOptions _setup = new();
     private readonly SubjectOptions _subject = new();
     private readonly KnownIssueOptions _known = new();
@@ -57,7 +65,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     public IEnumerable<Option> All =>
     [
         _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, .. _setup.All, _allowSkip,
-        .. _known.All, _required, _baseline, _archive, _store, .. _against.All,
+        .. _known.All, _required, _baseline, _archive, _store, .. _against.All, _diff,
     ];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
@@ -80,6 +88,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         ImmutableArray<CampaignSubject> subjects =
             [.. named.Select(subject => subject with { Setup = setup, Known = known })];
         var budget = Budget(parsed);
+        var change = await ReadChangeAsync(parsed, stop);
         var against = _against.Read(parsed, [.. named.Select(one => one.Driver.Driver)], repeats: false);
         var order = PlanFor(jobs);
         Misspellings.CheckWaivers(order.Campaign.Waivers.Names);
@@ -125,6 +134,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 KnownIssues = known,
                 Archive = archive,
                 Against = against,
+                Change = change,
                 Baseline = baseline,
                 Store = parsed.GetRequiredValue(_store),
             };
@@ -133,6 +143,11 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
 
     private static Waivers ReadWaivers(IEnumerable<string> lists) =>
         new([.. lists.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))]);
+
+    private async Task<SourceChange?> ReadChangeAsync(ParseResult parsed, CancellationToken stop) =>
+        parsed.GetValue(_diff) is not { } diff ? null
+        : parsed.GetRequiredValue(_campaign) == CampaignCatalogue.PullRequest ? await SourceChange.ReadAsync(diff, stop)
+        : throw new BadInputException($"--diff is for {CampaignCatalogue.PullRequest} only: leave it out.");
 
     /// <summary>The base of a pull request decides on the known issues, unless the user has.</summary>
     private async Task<KnownIssueChoice> ChooseListAsync(
@@ -155,6 +170,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
             return new CampaignSource(name, (planner, _) => CampaignCatalogue.GateOf(planner)) { NeedsProbe = true };
         if (name == CampaignCatalogue.PullRequest)
             return new(name, (planner, _) => CampaignCatalogue.PullRequestOf(planner)) { NeedsProbe = true };
+        if (name == CampaignCatalogue.CrashSweep)
+            return new CampaignSource(name, (_, _) => CampaignCatalogue.SweepAlone) { NeedsProbe = true };
         if (name == CampaignCatalogue.Soak)
             return new CampaignSource(name, (_, _) => CampaignCatalogue.SoakAlone);
         var definition = CampaignFile.Read(name);
@@ -184,6 +201,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         parsed.GetValue(_budget) is { } text ? Campaigns.Budget.Parse(text)
         : parsed.GetRequiredValue(_campaign) == CampaignCatalogue.Nightly ? NightlyBudget
         : parsed.GetRequiredValue(_campaign) == CampaignCatalogue.PullRequest ? CampaignCatalogue.PullRequestBudget
+            + (parsed.GetValue(_diff) is null ? TimeSpan.Zero : CampaignCatalogue.ChangeBudget)
         : Timeout.InfiniteTimeSpan;
 
     /// <summary>The same for every shard of a night, and with room for the rounds until the next.</summary>

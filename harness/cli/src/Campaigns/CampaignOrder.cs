@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Points;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -38,6 +39,12 @@ internal sealed record CampaignOrder
 
     /// <summary>The build that its violations are compared with; null for none.</summary>
     public BaseBuild? Against { get; init; }
+
+    /// <summary>The change whose statements are reported and aimed at; null for none.</summary>
+    public SourceChange? Change { get; init; }
+
+    /// <summary>Null for a node without points.</summary>
+    public PointTargets? Points { get; init; }
 
     /// <summary>How long the measurements after its runs take.</summary>
     public TimeSpan Afterwards { get; init; }

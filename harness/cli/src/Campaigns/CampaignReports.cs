@@ -1,7 +1,9 @@
+using Elastickv.Jepsen.Cli.Points;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Points;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
@@ -23,11 +25,36 @@ internal static class CampaignReports
         await using (var junit = File.Create(folder.JUnit))
             JUnitReport.Write(result, junit);
         await JobSummary.AppendAsync(markdown, output);
+        if (result.Points is { } points)
+            await WritePointsAsync(points, folder, result.Campaign.Shard == Shard.Whole, output);
         await output.WriteAsync(CampaignConclusion.Of(result, folder.Root));
 
         // A merge also lacks the verdict of a run whose files were lost, although that was carried out.
         return result.IsFailure && result.Final.All(outcome => outcome.Entry.Folder is null)
             ? ExitCode.Failure
             : ExitCode.Of(result.Verdict);
+    }
+
+    /// <param name="isWhole">False for a shard, whose missed statements another one may have executed.</param>
+    private static async Task WritePointsAsync(
+        PointReport points, CampaignFolder folder, bool isWhole, TextWriter output)
+    {
+        const int MaxLines = 40;
+
+        // The next night reads the output of a merge.
+        points.Write(folder.Root);
+        foreach (var (title, lines) in SummarySections.ListPoints(points).Where(list => list.Lines.Count > 0))
+        {
+            await output.WriteLineAsync($"{title}:");
+            foreach (var line in lines.Take(MaxLines))
+                await output.WriteLineAsync($"  {ShortText.Of(line)}");
+            await output.WriteLineAsync(
+                lines.Count > MaxLines ? $"  ... and {lines.Count - MaxLines} more in summary.txt\n" : "");
+        }
+
+        if (points.Change is not { } change || !isWhole || !Annotations.AreRead)
+            return;
+        foreach (var line in Annotations.Format(change))
+            await output.WriteLineAsync(line);
     }
 }

@@ -28,7 +28,9 @@ internal static class CampaignSession
         Signals signals)
     {
         // The number of jobs is no part of the identity: a campaign can be resumed with another.
-        var identity = await CampaignIdentity.OfAsync(order.ChooseFor?.Invoke(1) ?? order, signals.Stop);
+        var points = order.Points;
+        var identity = await CampaignIdentity.OfAsync(
+            (order.ChooseFor?.Invoke(1) ?? order) with { Points = points }, signals.Stop);
         var refusal = CampaignIdentity.WhyNotResumed(order.Store, identity);
         var folder = CampaignFolder.Open(order.Store, identity, DateTimeOffset.UtcNow);
         order = order.ChooseFor?.Invoke(CampaignJobs.Planned(folder, order.Jobs)) ?? order;
@@ -54,18 +56,14 @@ internal static class CampaignSession
         ShardFile.Write(folder, campaign, order.Shard, shared);
         signals.Answer = again => output.WriteLine(again ? "Aborting." : Stopping);
         var launcher = new CampaignLauncher(order.Store, order.Archive, faults);
-        var estimate = CampaignEstimate.Create(order, Environment.ProcessorCount);
-        var progress = new CampaignProgress(campaign, journal.Entries, estimate, output);
-        var runner = new CampaignRunner(CarryOutAsync, journal, progress, TimeProvider.System)
-        {
-            Jobs = order.Jobs,
-            WriteLatency = order.Subjects.Max(one => one.Support?.Profile.WriteLatency) ?? TimeSpan.Zero,
-        };
-        var result = await runner.RunAsync(campaign, order.Budget, signals.Stop);
-        if (campaign.FillsBudget)
+        var directed = points is null ? null : new DirectedRuns(order, points, folder);
+        var result = await (directed?.RunAsync(campaign, RunAllAsync) ?? RunAllAsync(campaign, order.Budget));
+        if (campaign.FillsBudget || directed is not null)
             ShardFile.Write(folder, result.Campaign, order.Shard, shared);
         await compare(result, folder);
         var coverage = await CampaignCoverage.WriteAsync(order, identity, folder, output, signals.Stop);
+        if (directed is not null)
+            coverage = coverage.Add(await directed.WriteReportsAsync(result));
         result = result.WithComparisons(folder) with { CodeCoverage = coverage };
 
         // A campaign that lacks runs which it needs goes on where it ended; any other begins anew.
@@ -73,6 +71,17 @@ internal static class CampaignSession
             folder.Close();
         await output.WriteLineAsync();
         return await CampaignReports.WriteAsync(result with { Baseline = order.Baseline }, folder, output);
+
+        Task<CampaignResult> RunAllAsync(Campaign planned, TimeSpan budget)
+        {
+            var estimate = CampaignEstimate.Create(order with { Campaign = planned }, Environment.ProcessorCount);
+            var progress = new CampaignProgress(planned, journal.All, estimate, output);
+            return new CampaignRunner(CarryOutAsync, journal, progress, TimeProvider.System)
+            {
+                Jobs = order.Jobs,
+                WriteLatency = order.Subjects.Max(one => one.Support?.Profile.WriteLatency) ?? TimeSpan.Zero,
+            }.RunAsync(planned, budget, signals.Stop);
+        }
 
         async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken end)
         {
@@ -89,7 +98,8 @@ internal static class CampaignSession
     {
         var subjects = await Task.WhenAll(
             order.Subjects.Select(subject => Subjects.InspectAsync(subject.Recorded, engine: null, stop)));
-        var defect = order.Campaign.Runs.FirstOrDefault()?.Plan.Settings.Defect;
+        var defect = (order.Campaign.Runs.FirstOrDefault()?.Plan.Settings
+            ?? order.Subjects[0].Setup.ApplyTo(RandomPlans.Defaults)).Defect;
         return new Provenance(
             [.. subjects.Select(subject => subject with { Defect = defect })], new RunFolder(folder.Root).TimeInName);
     }
@@ -103,6 +113,8 @@ internal static class CampaignSession
         var count = $"{runs.Length} run{(runs.Length == 1 ? "" : "s")}";
         var size = order.Campaign.FillsBudget
             ? $"as many runs as fit{jobs}"
+            : order.Points is { IsSweep: true } sweep
+            ? $"a survey, then kills at those of {sweep.DiskCalls.Length} disk calls that it executes{jobs}"
             : string.Create(CultureInfo.InvariantCulture, $"{count}{jobs}, about {minutes} min");
         await output.WriteLineAsync($"campaign {order.Campaign.Name}, shard {order.Shard}: {size}{budget}");
         foreach (var subject in order.Subjects)

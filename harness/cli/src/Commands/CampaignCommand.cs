@@ -20,6 +20,7 @@ internal static class CampaignCommand
         nightly       Swarm plans and scenarios, new every day, as many as fit the budget.
         gate          Every scenario but soak, every workload, most faults, always the same.
         soak          The scenario soak, which takes 45 minutes.
+        crash-sweep   Kills an instrumented node at each disk call that it executes. A nightly does a part of this.
 
         The gate, a nightly of 20m or more, and pull-request --against then measure cost for 2 more minutes.
         They also compare answers for 30 seconds, as the command twins does; a nightly from 10m on.
@@ -51,6 +52,8 @@ internal static class CampaignCommand
                 ReadCost(planned).Choose();
                 ReadTwins(planned);
             });
+            var name = parsed.GetRequiredValue(options.Argument);
+            order = order with { Points = await PointTargets.ChooseAsync(order, name, faults, output, stop) };
             var twins = ReadTwins(order);
             var (comparison, cost) = (new CampaignComparison(order, faults, output, signals), ReadCost(order));
             order = order with { Afterwards = twins.Duration + (cost.Choose()?.Duration ?? TimeSpan.Zero) };

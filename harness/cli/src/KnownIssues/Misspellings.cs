@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Points;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
 
@@ -36,6 +37,7 @@ internal static class Misspellings
         .. QuarantineNames.FindCheckers(),
         AvoidedFault.Restarts, AvoidedFault.Transfers, AvoidedFault.Lagging, AvoidedFault.Snapshots,
         PlanCoverage.Forwarding, QuietPeriodSkipped.Subject, WaitExpired.Subject, EnvelopeChecker.RaftEnvelopeSubject,
+        ChangeReport.Subject,
     ]);
 
     /// <exception cref="MalformedInputException">An entry has a misspelt command or missing feature.</exception>

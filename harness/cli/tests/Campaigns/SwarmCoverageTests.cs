@@ -43,6 +43,7 @@ internal sealed class SwarmCoverageTests
                     .Except(settings.SelectMany(one => one.Faults)),
                 Is.EquivalentTo(
                 [
+                    "kill-at-point", "delay-at-points", "record-disk-calls",
                     "corrupt", "disk-rollback", "resource-checkpoint", "partial-flags", "invalid-bootstrap",
                     "absent-member", "halting-call", "trial-starts", "edit-rows", "operator-step", "admin-queries",
                     "optional-features", "early-raft-cutover", "miss-promotion", "restart-with-learner",

@@ -76,7 +76,8 @@ internal sealed class CommandChecker : IDisposable
 
         // The parser takes an unknown flag for a file name where a command has files as arguments.
         var misread = parsed.CommandResult.Children.OfType<ArgumentResult>()
-            .SelectMany(argument => argument.Tokens).Select(token => token.Value).Where(IsFlag);
+            .SelectMany(argument => argument.Tokens).Select(token => token.Value).Where(IsFlag)
+            .Except(command.Arguments.SkipWhile(word => word != "--"), StringComparer.Ordinal);
         return parsed.UnmatchedTokens.Concat(misread).Select(word => $"{word} is unknown")
             .Concat(isInline ? [] : parsed.Errors.Select(error => error.Message))
             .Select(error => $"{command}: {error}");

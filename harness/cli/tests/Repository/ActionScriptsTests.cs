@@ -32,13 +32,28 @@ internal sealed class ActionScriptsTests
     public async Task Every_input_reaches_the_campaign_unchanged_as_an_option_that_it_has()
     {
         string[] texts = ["IMAGE", "BINARY", "COMMIT", "KNOWN_ISSUES", "ALLOW_SKIP", "BUDGET", "SHARD", "BASELINE", "ARCHIVE"];
-        texts = [.. texts, "AGAINST", "UPGRADE_FROM", "NODE_ARGS", "NODE_ENV", "DROP_KNOWN"];
+        texts = [.. texts, "AGAINST", "UPGRADE_FROM", "NODE_ARGS", "NODE_ENV", "DROP_KNOWN", "DIFF"];
         string[] others = ["INPUT_CAMPAIGN=nightly", "INPUT_ACCEPT_KNOWN=true", "INPUT_JOBS=2", "INPUT_SEED=7"];
 
         var arguments = await ArgumentsAsync([.. texts.Select(name => $"INPUT_{name}={Awkward}"), .. others]);
 
         Assert.That(arguments.Count(argument => argument.EndsWith($"={Awkward}", StringComparison.Ordinal)), Is.EqualTo(texts.Length));
         Assert.That(arguments, Is.SupersetOf((string[])["--accept-known", "--jobs=2", "--seed=7"]));
+    }
+
+    [Test]
+    public async Task A_checkout_and_its_base_are_built_with_points()
+    {
+        var (code, output) = await StepAsync(
+            "instrument", $"INPUT_INSTRUMENT={Awkward}", "INPUT_AGAINST=.",
+            "INPUT_GO_BUILD_ARGS=-ldflags=-s -w\r\n\n.\n");
+        var first = output.Split('\n')[..6];
+        using var signals = new Signals(CancellationToken.None);
+
+        Assert.That(code, Is.Zero, output);
+        Assert.That(first, Is.SupersetOf((string[])[$"--source={Awkward}", "-ldflags=-s -w", "."]));
+        Assert.That(CommandLine.CreateRoot(FaultCatalogue.All, signals).Parse(first).Errors, Is.Empty);
+        Assert.That(Outputs, Does.Match("^binary=/.*\nagainst=/.*\n$"));
     }
 
     [Test]

@@ -28,6 +28,9 @@ internal sealed class KnownIssuesExampleTests
 
         // No run decodes a snapshot, sends FLUSHLEGACY, or has a table whose name begins with another's.
         var numbers = Enumerable.Range(1, 65).Concat([68, 69, 82, 83]).Except([28, 29, 31, 48, 60]);
+        string[] atPoints = ["U-85", "U-86", "U-87", "U-88"];
+        Assert.That(bugs.Select(bug => bug.Id), Is.SupersetOf(atPoints));
+        bugs = bugs.RemoveAll(bug => atPoints.Contains(bug.Id));
         Assert.That(bugs.Select(bug => bug.Id), Is.EquivalentTo(numbers.Select(number => $"U-{number:00}")));
         Assert.That(
             bugs.Where(bug => bug.Scenario is null).Select(bug => bug.Id),

@@ -1,0 +1,60 @@
+using System.CommandLine;
+using Elastickv.Jepsen.Cli.Instrumenting;
+using Elastickv.Jepsen.Cli.Terminal;
+
+namespace Elastickv.Jepsen.Cli.Commands;
+
+/// <summary><c>instrument --output FILE -- ARGUMENTS</c>: builds a Go node with points.</summary>
+internal static class InstrumentCommand
+{
+    private const string Summary = "Build a Go node with a point before every statement, at which the suite can kill "
+        + "or delay it, and which tells whether the statement was executed.";
+
+    private const string Details = """
+        It runs go build with an overlay, and does not change the checkout. Go 1.21 or later must be on the PATH.
+        Dependencies and generated files get no points. A file that does not compile with them is left out with a
+        warning. The binary is for tests only. Other commands notice its points by themselves.
+
+          elastickv-jepsen instrument --source ../elastickv --output elastickv-points -- -trimpath .
+        """;
+
+    public static DetailedCommand Create()
+    {
+        var arguments = new Argument<string[]>("go-arguments")
+        {
+            Description = "After --, the flags and the package for go build.",
+            Arity = ArgumentArity.ZeroOrMore,
+        };
+        var target = new Option<string>("--output")
+        {
+            Description = "The binary to write.",
+            HelpName = "file",
+            Required = true,
+        };
+        var source = new Option<string>("--source")
+        {
+            Description = "The checkout of the node.",
+            HelpName = "dir",
+            DefaultValueFactory = _ => ".",
+        };
+        var skip = new Option<string>("--skip")
+        {
+            Description = "A regular expression for the paths of files that get no points.",
+            HelpName = "pattern",
+        };
+        var command = new DetailedCommand("instrument", Summary, Details) { arguments, target, source, skip };
+        command.SetAction(async (parsed, stop) =>
+        {
+            var output = parsed.InvocationConfiguration.Output;
+            var build = new GoBuild(
+                parsed.GetRequiredValue(source),
+                parsed.GetRequiredValue(target),
+                parsed.GetValue(skip) ?? "",
+                parsed.GetValue(arguments) ?? []);
+            await build.RunAsync(output, stop);
+            await output.WriteLineAsync($"built {ErrorLine.Of(build.Output)}");
+            return ExitCode.Valid;
+        });
+        return command;
+    }
+}

@@ -1,0 +1,135 @@
+using System.Buffers.Binary;
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters.Points;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Points;
+using Elastickv.Jepsen.Nemesis.Points;
+
+namespace Elastickv.Jepsen.Cli.Points;
+
+/// <summary>
+/// Decides from the finished runs of a crash sweep what is known and what comes next. A survey finds the trigger of
+/// each disk call. Kills then share runs. One that is missed is tried once more, and one whose run has a violation
+/// is repeated alone. Where a node survives the kill, a power loss and a second kill follow.
+/// </summary>
+/// <param name="places">The disk calls to sweep, in order.</param>
+/// <param name="finished">In the order in which they ended.</param>
+internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places, IReadOnlyList<SweepRun> finished)
+{
+    private const string Survey = "survey";
+
+    private readonly SweepRun? _survey = finished.FirstOrDefault(run => run.Trigger == Survey);
+
+    private readonly ILookup<(string?, CrashMode), SweepRun> _attempts = finished
+        .SelectMany(run => run.Kills, (run, kill) => (Run: run, Key: (kill.At, SweepRun.ModeOf(kill))))
+        .ToLookup(attempt => attempt.Key, attempt => attempt.Run);
+
+    /// <summary>Why this machine cannot cut the power; null if it can.</summary>
+    public string? PowerObstacle { get; init; }
+
+    /// <summary>How many places may be unfinished at a time, so that a short budget finishes some.</summary>
+    public int MaxOpen { get; init; } = int.MaxValue;
+
+    /// <summary>Tells the surveys of shards apart.</summary>
+    public ulong SurveySeed { get; init; } = 1;
+
+    /// <summary>A number below a billion that is the same on every machine.</summary>
+    public static ulong Hash(string text) =>
+        BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text))) % 1_000_000_000;
+
+    public IEnumerable<CrashResult> ListResults() => places.SelectMany(Assess).Select(state => state.Result);
+
+    /// <summary>Empty when the sweep is over.</summary>
+    public IEnumerable<(string Name, Plan Plan)> PlanNext()
+    {
+        if (_survey is null)
+            return places.IsEmpty ? [] : [(SweepRun.Prefix + Survey, plans.CreateSurvey(SurveySeed))];
+        var attempts = places.Select(place => Assess(place).Select(state => state.Next).OfType<Attempt>().ToList())
+            .Where(open => open.Count > 0).Take(MaxOpen).SelectMany(open => open);
+        return
+            from attempt in attempts
+            group attempt.Kill by (attempt.Trigger, attempt.Number, attempt.IsAlone, attempt.Kill.PowerLoss) into same
+            from kills in same.Chunk(same.Key.IsAlone ? 1 : same.Key.Trigger.PerRun)
+            let content = string.Join(' ', kills.Select(kill => $"{kill.At} {kill.Then} {kill.PowerLoss}"))
+            let seed = Hash($"{content} {same.Key.Number}")
+            select (SweepRun.Prefix + same.Key.Trigger.Name, plans.CreateKills(seed, same.Key.Trigger, kills));
+    }
+
+    private List<State> Assess(Point place)
+    {
+        var name = place.Site.Name;
+        var triggers = plans.Triggers.RemoveAll(one => _survey?.ListDiskCalls(one.Name).Contains(name) != true);
+        var obstacle = _survey?.Outcome.Verdict switch
+        {
+            null => "no time was left for the survey",
+            Verdict.Invalid => "the survey found a bug without any kill at a point",
+            _ => triggers.IsEmpty ? "the survey did not execute it" : null,
+        };
+        if (obstacle is not null)
+            return [new(new CrashResult(place.Site, CrashMode.Kill, CrashStatus.NotReached, Detail: obstacle))];
+        var kill = new KillAtPoint { At = name };
+        var first = Assess(place, kill, triggers);
+        if (first.Result.Status != CrashStatus.Survived)
+            return [first];
+        triggers = triggers.RemoveAll(trigger => trigger.Name != first.Result.Trigger);
+        return
+        [
+            first,
+            PowerObstacle is null
+                ? Assess(place, kill with { PowerLoss = true }, triggers)
+                : Skip(CrashMode.PowerLoss, PowerObstacle),
+            ChooseSecondKill(name) is { } second
+                ? Assess(place, kill with { Then = second }, triggers)
+                : Skip(CrashMode.SecondKill, "its recovery executed no disk call"),
+        ];
+
+        State Skip(CrashMode mode, string reason) =>
+            new(new CrashResult(place.Site, mode, CrashStatus.NotReached, first.Result.Trigger, reason));
+    }
+
+    private State Assess(Point place, KillAtPoint kill, ImmutableArray<CrashTrigger> triggers)
+    {
+        var (name, mode) = (place.Site.Name, SweepRun.ModeOf(kill));
+        var open = new CrashResult(place.Site, mode, CrashStatus.NotReached, triggers[0].Name, "no time was left");
+        var attempts = _attempts[(name, mode)].ToList();
+        if (attempts is not [.., var run])
+            return new(open, new Attempt(kill, triggers[0], Number: 0, IsAlone: false));
+        var result = open with { Trigger = run.Trigger, Run = run.Outcome.Run.Id };
+        if (!run.HasFired(name, mode))
+        {
+            // The survey may have seen a call by chance, so the next trigger gets the second try.
+            var misses = attempts.Count(attempt => !attempt.HasFired(name, mode));
+            var next = new Attempt(kill, triggers.ElementAtOrDefault(1) ?? triggers[0], attempts.Count, IsAlone: false);
+            return new(result with { Detail = run.ExplainMiss(name) }, misses == 1 ? next : null);
+        }
+
+        // A known issue that needs no such kill says nothing about this one.
+        var causes = run.Causes
+            .Where(cause => cause.Known is null || !_survey!.Causes.Any(other => other.Known == cause.Known))
+            .Select(
+                cause => cause.Known is { } known ? $"known issue {IssueReference.Parse(known, []).Id}" : cause.What)
+            .ToList();
+        if (causes.Count == 0 && run.Outcome.Verdict == Verdict.Valid)
+            return new(result with { Status = CrashStatus.Survived, Detail = null });
+        if (causes.Count > 0 && run.Kills.Length == 1)
+            return new(result with { Status = CrashStatus.Broken, Detail = string.Join("; ", causes) });
+        var trigger = plans.Triggers.First(one => one.Name == run.Trigger);
+        var alone = new Attempt(kill, trigger, attempts.Count, IsAlone: true);
+        return new(result with { Detail = "its run did not decide it" }, run.Kills.Length > 1 ? alone : null);
+    }
+
+    /// <summary>Prefers a call that only a recovery makes, and then one that does not depend on clients.</summary>
+    private string? ChooseSecondKill(string first) => _attempts[(first, CrashMode.Kill)].Last().ListRecoveryCalls(first)
+        .OrderBy(call => _survey!.ListDiskCalls(CrashTrigger.Writes.Name).Contains(call))
+        .ThenBy(call => plans.Triggers.Any(trigger => _survey!.ListDiskCalls(trigger.Name).Contains(call)))
+        .ThenBy(call => Hash($"{first} {call}"))
+        .FirstOrDefault();
+
+    private sealed record Attempt(KillAtPoint Kill, CrashTrigger Trigger, int Number, bool IsAlone);
+
+    private sealed record State(CrashResult Result, Attempt? Next = null);
+}

@@ -1,0 +1,77 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Points;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters.Points;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Points;
+
+namespace Elastickv.Jepsen.Cli.Tests.Points;
+
+[TestFixture]
+internal sealed class ChangeReportTests
+{
+    private const string Header = "diff --git a/a.go b/a.go\n--- a/a.go\n+++ b/a.go\n";
+    private static readonly PointTable Table = PointSample.Create("a()", "++ b()", "c()", "d()");
+
+    [TestCase("@@ -1,2 +1,3 @@\n a()\n+++ b()\n c()", ExpectedResult = "2")]
+    [TestCase("@@ -3 +3 @@\n-old()\n+\tc()\r\n\\ No newline at end of file", ExpectedResult = "3")]
+    [TestCase("@@ -4,2 +3,0 @@\n-gone()\n-gone()", ExpectedResult = "4")]
+    [TestCase("@@ -0,0 +9 @@\n+// a comment", ExpectedResult = "")]
+    public string A_diff_selects_the_statements_on_its_lines(string hunk) =>
+        string.Join(' ', Parse(Header + hunk).FindPoints(Table).Select(point => point.Site.Line));
+
+    [Test]
+    public void A_build_from_other_source_is_refused() => Assert.That(
+        () => Parse($"{Header}@@ -1 +1 @@\n-a()\n+new()").FindPoints(Table), Throws.TypeOf<BadInputException>());
+
+    [Test]
+    public void A_file_that_is_no_diff_is_refused() =>
+        Assert.That(() => Parse("package main"), Throws.TypeOf<BadInputException>());
+
+    [Test]
+    public void Changed_source_without_points_is_listed() => Assert.That(
+        Parse(string.Concat(((string[])["tool.go", "a_test.go", "README.md"])
+            .Select(file => $"+++ b/{file}\n@@ -0,0 +1 @@\n+x\n"))).FindOtherFiles(Table),
+        Is.EqualTo(["tool.go"]));
+
+    [TestCase("", null, ExpectedResult = false)]
+    [TestCase("01", null, ExpectedResult = false)]
+    [TestCase("00", null, ExpectedResult = true)]
+    [TestCase("00", "change", ExpectedResult = false)]
+    public bool A_campaign_is_unknown_if_no_changed_statement_was_executed(string executed, string? waiver)
+    {
+        var campaign = new Campaign("c", IsComplete: false, []) { Waivers = new Waivers([waiver ?? ""]) };
+        var result = new CampaignResult(campaign, []) { Points = Report(executed) };
+
+        return CampaignPolicy.Objections(result).Except(CampaignPolicy.Objections(result with { Points = null }))
+            .Any(objection => objection.Verdict == Verdict.Unknown);
+    }
+
+    [Test]
+    public void A_statement_counts_if_any_shard_executed_it_and_neighbours_are_one_range() => Assert.That(
+        PointReport.Merge([Report("10000"), null, Report("00010")])!.Change!.ListMissedRanges()
+            .Select(range => (range.Point.Line, range.LastLine)),
+        Is.EqualTo([(2, 3), (5, 5)]));
+
+    [Test]
+    public void A_file_name_stays_text_in_an_annotation() => Assert.That(
+        Annotations.Format(Report("0", "a,b::c%\n.go").Change!).Single(),
+        Does.StartWith("::warning file=a%2Cb%3A%3Ac%25 .go,line=1,endLine=1,"));
+
+    [Test]
+    public async Task Only_a_pull_request_takes_a_diff() =>
+        (await CommandLineRun.OfAsync("campaign", "soak", "--driver", "process", "--diff", "main"))
+            .IsBadInput("--diff is for");
+
+    private static SourceChange Parse(string diff) => new(diff.Split('\n'));
+
+    private static PointReport Report(string executed, string file = "a.go") => new()
+    {
+        Change = new ChangeReport(
+            [
+                .. executed.Select((mark, index) => new ChangedStatement(
+                    new($"{index}", file, index + 1), index + 1, HandlesError: false, mark == '1', Sleeps: 0)),
+            ],
+            []),
+    };
+}

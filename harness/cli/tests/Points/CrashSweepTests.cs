@@ -1,0 +1,111 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Points;
+using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Harness.Clusters.Points;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Points;
+using Elastickv.Jepsen.Nemesis;
+
+namespace Elastickv.Jepsen.Cli.Tests.Points;
+
+/// <summary>Sweeps a simulated node, whose disk calls behave as their names say.</summary>
+[TestFixture]
+internal sealed class CrashSweepTests
+{
+    private static readonly PointTable Table = PointSample.Create(
+        "os.Fine()", "os.Fatal()", "os.Unsynced()", "os.Once()", "os.Never()", "os.Start()", "os.First()");
+
+    [Test]
+    public void Each_disk_call_is_blamed_only_for_its_own_crashes()
+    {
+        var results = Sweep(ScenarioOptions.Usual, out _).GroupBy(crash => crash.Point.Name.Split('.')[^1])
+            .Select(
+                same => $"{same.Key} {same.First().Trigger}: {string.Join(' ', same.Select(crash => crash.Status))}");
+
+        Assert.That(results, Is.EqualTo([
+            "Fine writes: Survived Survived Survived",
+            "Fatal writes: Broken",
+            "Unsynced writes: Survived Broken Survived",
+            "Once writes: NotReached",
+            "Never : NotReached",
+            "Start restart: Survived Survived Survived",
+            "First first-start: Survived Survived Survived",
+        ]));
+    }
+
+    [Test]
+    public void A_survey_with_a_bug_blames_no_disk_call()
+    {
+        var results = Sweep(ScenarioOptions.Usual with { Defect = "stale-read" }, out var runs);
+
+        Assert.That(runs, Has.Count.EqualTo(1));
+        Assert.That(new PointReport { Crashes = results, NeedsKills = true }.FindObjection([]), Is.Not.Null);
+    }
+
+    [TestCase(true, null)]
+    [TestCase(false, 3)]
+    public void Other_clusters_are_swept_too(bool unencrypted, int? groups) => Assert.That(
+        Sweep(ScenarioOptions.Usual with { Unencrypted = unencrypted, Groups = groups }, out _)[0].Status,
+        Is.EqualTo(CrashStatus.Survived));
+
+    [Test]
+    public void A_night_finishes_some_disk_calls_before_it_begins_others()
+    {
+        Sweep(ScenarioOptions.Usual, out var runs, maxOpen: 1);
+
+        Assert.That(runs[1..4].Select(run => run.Kills.Single().At), Is.All.EqualTo("a.go:f:os.Fine"));
+    }
+
+    private static ImmutableArray<CrashResult> Sweep(PlanSettings settings, out List<SweepRun> runs, int maxOpen = 99)
+    {
+        runs = [];
+        while (true)
+        {
+            var sweep = new CrashSweep(new SweepPlans(settings), Table.DiskCalls, runs) { MaxOpen = maxOpen };
+            if (sweep.PlanNext().ToList() is not { Count: > 0 } next)
+                return [.. sweep.ListResults()];
+            runs.AddRange(next.Select(planned => Simulate(planned.Name, planned.Plan)));
+            Assert.That(runs.Select(run => run.Outcome.Run.Id), Is.Unique);
+        }
+    }
+
+    private static SweepRun Simulate(string name, Plan plan)
+    {
+        var run = new CampaignRun(name, "process", PlanFile.Parse(PlanFile.Bytes(plan), name, FaultCatalogue.All), "");
+        var outcome = new CampaignOutcome(run, new CampaignEntry(run.Id, 1, "folder", Error: null), Judgement: null);
+        var fired =
+            new SweepRun(outcome, []).Kills.RemoveAll(kill => kill.At!.EndsWith("Once", StringComparison.Ordinal));
+        List<EventData> events =
+        [
+            Executed("writes", "Fine", "Fatal", "Unsynced", "Once"),
+            Executed("restart", "Fine", "Start"),
+            Executed(DiskCallsExecuted.FirstStart, "Start", "First"),
+        ];
+        foreach (var kill in fired)
+        {
+            events.Add(new KilledAtPoint(Table.Find(kill.At!).Single().Site) { PowerLost = kill.PowerLoss });
+            if (kill.Then is { } then)
+                events.Add(new KilledAtPoint(Table.Find(then).Single().Site) { InRecovery = true });
+            events.Add(Executed(DiskCallsExecuted.Recovery, "Start"));
+        }
+
+        var isBroken = plan.Settings.Defect is not null
+            || fired.Any(kill => kill is { At: "a.go:f:os.Fatal" } or { At: "a.go:f:os.Unsynced", PowerLoss: true });
+        ImmutableArray<Finding> findings = isBroken ? [new Finding("died", "")] : [];
+        var looked = ImmutableSortedDictionary<string, long>.Empty;
+        var check = new CheckResult("refusals", isBroken ? Verdict.Invalid : Verdict.Valid, findings, looked);
+        var verdict =
+            new RunVerdict([check]) { Causes = [.. findings.Select(one => new Cause("node-died", "died", one, 1))] };
+        return new SweepRun(
+            outcome with { Judgement = verdict },
+            [.. events.Select(data => RunEvent.Of(0, RunEventKind.Note, "", ["n2"], data))]);
+    }
+
+    private static DiskCallsExecuted Executed(string during, params string[] calls) =>
+        new(during, [.. calls.Select(call => $"a.go:f:os.{call}")]);
+}
