@@ -8,6 +8,12 @@ inputs:
     description: The node under test, as an image. It is pulled if the runner does not have it.
   binary:
     description: The node under test, as the path of a program. With neither image nor binary, the reference node is tested.
+  instrument:
+    description: The node under test, as a Go checkout that is built with points. The input against may then be one too.
+  go-build-args:
+    description: With instrument, the flags and the package for go build, one on each line
+  diff:
+    description: For pull-request on a node with points, a diff file or the base revision of the workspace
   commit:
     description: The commit that the node was built from, for reports and trends
   known-issues:
@@ -99,6 +105,15 @@ runs:
       env:
         ELASTICKV_JEPSEN_VERSION: ${{ steps.download.outputs.version }}
       run: make -C "$GITHUB_ACTION_PATH" install "PREFIX=$RUNNER_TEMP/elastickv-jepsen"
+    - id: instrument
+      if: inputs.instrument
+      name: Build the node with points
+      shell: bash
+      env:
+        INPUT_INSTRUMENT: ${{ inputs.instrument }}
+        INPUT_GO_BUILD_ARGS: ${{ inputs.go-build-args }}
+        INPUT_AGAINST: ${{ inputs.against }}
+      run: '"$GITHUB_ACTION_PATH/.github/action/instrument"'
     - id: key-services
       if: inputs.install-key-services == 'true' && !inputs.merge && (inputs.campaign != 'pull-request' || inputs.kek-service)
       uses: mamba-org/setup-micromamba@v2
@@ -125,11 +140,12 @@ runs:
       env:
         INPUT_CAMPAIGN: ${{ inputs.campaign }}
         INPUT_IMAGE: ${{ inputs.image }}
-        INPUT_BINARY: ${{ inputs.binary }}
+        INPUT_BINARY: ${{ steps.instrument.outputs.binary || inputs.binary }}
+        INPUT_DIFF: ${{ inputs.diff }}
         INPUT_COMMIT: ${{ inputs.commit }}
         INPUT_KNOWN_ISSUES: ${{ inputs.known-issues }}
         INPUT_ACCEPT_KNOWN: ${{ inputs.accept-known }}
-        INPUT_AGAINST: ${{ inputs.against }}
+        INPUT_AGAINST: ${{ steps.instrument.outputs.against || inputs.against }}
         INPUT_DROP_KNOWN: ${{ inputs.drop-known }}
         INPUT_UPGRADE_FROM: ${{ inputs.upgrade-from }}
         INPUT_NODE_ARGS: ${{ inputs.node-args }}
