@@ -67,7 +67,7 @@ internal sealed class LoggedVersions
     public bool MayHaveWritten(StoredRow row)
     {
         var version = row.CommitTimestamp;
-        return row.IsRouteCatalog
+        return row.IsLocal
             || row.IsTransactionRecord
             || _rows.Contains((version, RowDigest.Of(row.UserKey.Span)))
             || (NeedsBeginning && _open.GetViewBetween(version - Math.Min(version, _requests), version).Count > 0);

@@ -59,7 +59,7 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
                 there = held.MoveNext();
             if (!there || !held.Current.Key.Span.SequenceEqual(row.Key.Span))
             {
-                if (row.Header.IsTombstone || row.IsRouteCatalog || !store.Meta.Retains(row.CommitTimestamp))
+                if (row.Header.IsTombstone || row.IsLocal || !store.Meta.Retains(row.CommitTimestamp))
                     continue;
                 if (versions.Contains(row.CommitTimestamp))
                     Found(snapshot, store, row, "but its store no longer has it");

@@ -69,7 +69,7 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
     private void Missing(StoredRow row, ReplicaState has, ReplicaState lacks)
     {
         if (row.Kind == RowKind.Version
-            && (!lacks.Meta.Retains(row.CommitTimestamp) || row.CommitTimestamp > _appliedByBoth || row.IsRouteCatalog))
+            && (!lacks.Meta.Retains(row.CommitTimestamp) || row.CommitTimestamp > _appliedByBoth || row.IsLocal))
             return;
         if (row.Kind != RowKind.Version && one.Index != other.Index)
             return;

@@ -19,7 +19,7 @@ internal sealed class RetainedWrites(ReplicaState state)
     public void Take(StoredRow row, WrittenValue? value)
     {
         if (!state.Meta.Retains(row.CommitTimestamp))
-            _holdsOld |= !row.IsRouteCatalog;
+            _holdsOld |= !row.IsLocal;
         else if (value?.Settled is { } settled)
             _firstNew = Math.Min(_firstNew, settled);
     }

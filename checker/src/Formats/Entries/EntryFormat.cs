@@ -11,7 +11,7 @@ internal static class EntryFormat
     private const byte LastOpcode = 5;
     private const byte LastReserved = 7;
     private const byte EncryptionVersion = 1;
-    private const int MutationField = 4;
+    private const int TransactionField = 1, MutationField = 4;
 
     /// <summary>Whether an entry is a clock lease or concerns encryption: neither writes a client's value.</summary>
     public static bool IsControl(ReadOnlySpan<byte> payload) => payload is [>= ClockLease and <= LastOpcode, ..];
@@ -40,11 +40,14 @@ internal static class EntryFormat
 
     private static string? InRequest(ReadOnlySpan<byte> request)
     {
+        // Outside a transaction, a mutation with the metadata's key is a client's, and is refused.
         var cursor = new ByteCursor(request);
+        var isTransaction = false;
         while (cursor.TryField(out var field))
         {
+            isTransaction |= field.Number == TransactionField && field.Value != 0;
             if (field.Number == MutationField)
-                return InFirstMutation(field.Bytes);
+                return isTransaction ? InFirstMutation(field.Bytes) : null;
         }
 
         return null;

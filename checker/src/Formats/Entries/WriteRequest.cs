@@ -97,12 +97,14 @@ internal sealed record WriteRequest(ulong Start, ulong Commit, ImmutableArray<Re
             return new WriteRequest(first, first, OfCommands(commands), []) { MayRise = true };
 
         // A transaction starts at the last version of its store, which is 1 in a new cluster.
-        return start > 0 && OfMutations(mutations, start, out var meta) is { } rows && meta.Commit >= SmallestTimestamp
+        return start > 0 && OfMutations(mutations, start, first != 0, out var meta) is { } rows
+            && meta.Commit >= SmallestTimestamp
             ? new WriteRequest(start, meta.Commit, rows, reads.ToImmutable()) { Previous = meta.Previous }
             : null;
     }
 
-    private static ImmutableArray<RequestedRow>? OfMutations(List<byte[]> mutations, ulong start, out TransactionMeta meta)
+    private static ImmutableArray<RequestedRow>? OfMutations(
+        List<byte[]> mutations, ulong start, bool isTransaction, out TransactionMeta meta)
     {
         meta = new TransactionMeta(start, 0);
         var rows = ImmutableArray.CreateBuilder<RequestedRow>();
@@ -128,10 +130,11 @@ internal sealed record WriteRequest(ulong Start, ulong Commit, ImmutableArray<Re
             else if (TransactionMeta.Parse(value.Span) is { } parsed)
                 meta = parsed;
             else
-                return null;
+                return isTransaction ? null : [];
         }
 
-        return rows.ToImmutable();
+        // The node refuses a client's write of a name that it keeps for transactions.
+        return rows.Any(row => row.UserKey.Span.StartsWith("!txn|"u8)) ? [] : rows.ToImmutable();
     }
 
     private static ImmutableArray<RequestedRow> OfCommands(List<byte[]> commands)

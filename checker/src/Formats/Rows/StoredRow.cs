@@ -12,6 +12,9 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
 {
     private const int TimestampSize = 8;
 
+    /// <summary>The least first byte of an inverted timestamp. No name of the node's own has such a byte there.</summary>
+    private const byte FirstOfTimestamp = 0xF0;
+
     /// <summary>When it was written in comparison to others of its store, where the file tells; 0 where it does not.</summary>
     public ulong Sequence { get; init; }
 
@@ -26,9 +29,11 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
     {
         get
         {
-            if (Key.Span.StartsWith(RegistryPrefix))
+            // A client may name a key like the node's own rows. Only the client's has a timestamp.
+            var hasTimestamp = Key.Length >= TimestampSize && Key.Span[^TimestampSize] >= FirstOfTimestamp;
+            if (!hasTimestamp && Key.Span.StartsWith(RegistryPrefix))
                 return RowKind.Registry;
-            if (Key.Span.StartsWith(MetaPrefix) || Key.Span.StartsWith(CursorPrefix))
+            if (!hasTimestamp && (Key.Span.StartsWith(MetaPrefix) || Key.Span.StartsWith(CursorPrefix)))
                 return RowKind.Meta;
             return Key.Length >= TimestampSize && Value.Length >= RowHeader.Size ? RowKind.Version : RowKind.Unknown;
         }
@@ -43,6 +48,9 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
     /// </summary>
     internal bool IsRouteCatalog =>
         Key.Span.StartsWith("!dist|meta|"u8) || Key.Span.StartsWith("!dist|route|"u8) || Key.Span.StartsWith("!dist|delta|"u8);
+
+    /// <summary>Whether a node writes it outside the log: its routes, or an S3 chunk that a peer pushed to it.</summary>
+    internal bool IsLocal => IsRouteCatalog || Key.Span.StartsWith("!s3|chunkblob|"u8);
 
     /// <summary>
     /// Whether it is a lock, intent or outcome of a two-phase transaction. Its version may be the transaction's start
