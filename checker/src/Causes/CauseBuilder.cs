@@ -32,7 +32,9 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
         return new Cause(mechanism.Name, strongest.Title ?? Describe(mechanism, first), first.Finding, clues.Count(clue => !clue.IsAdded))
         {
             Signature = first.Signature,
-            Expected = (HaltedFirst(mechanism, first) ? first.Mechanism : mechanism).Expected,
+            Expected = first.Finding.Diagnosis is not null
+                ? MechanismCatalogue.Of(HistoryKinds.NotLinearizable).Expected
+                : (HaltedFirst(mechanism, first) ? first.Mechanism : mechanism).Expected,
             Time = time,
             After = time is { } moment ? Precedent.Of(run.Timeline, moment) : null,
             Nodes = Names(shown.Select(clue => clue.Node)),
@@ -58,6 +60,7 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
     {
         [_, var variant] when IsStop(first) && !first.Finding.Frames.IsEmpty => $"a node crashes with {variant}",
         [_, var variant] when HaltedFirst(mechanism, first) => $"a node halted and cannot restart: {variant}",
+        _ when first.Finding.Diagnosis is { } diagnosis => diagnosis,
         _ when first.Finding is { Kind: MechanismCatalogue.NotLinearizable, Subject: { } rule } =>
             $"{mechanism.What}: {rule}",
         [_, var variant] => $"{mechanism.What}: {variant}",

@@ -52,7 +52,7 @@ public static class CauseFinder
         if (clues.Find(clue => clue.Finding.Kind == StoreFull.Note) is { } full)
             clues.FindAll(clue => !clue.IsViolation).ForEach(clue => clue.Follow(full));
 
-        var groups = clues.GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList()).ToList();
+        var groups = clues.GroupBy(clue => (clue.Signature, clue.Diagnosis)).Select(group => group.ToList()).ToList();
         var violations = groups.FindAll(group => group.Exists(clue => clue.IsViolation));
         var builder = new CauseBuilder(run, nameOf);
         return

@@ -44,6 +44,9 @@ internal sealed class Clue
     /// <summary>Its own signature, or that of the clue which it follows.</summary>
     public string Signature { get => _cause?.Signature ?? field; set; }
 
+    /// <summary>Keeps bugs with one signature apart.</summary>
+    public string? Diagnosis => _cause is null ? Finding.Diagnosis : _cause.Diagnosis;
+
     /// <summary>The heading of its cause, where a rule knows a better one than the mechanism's.</summary>
     public string? Title { get; set; }
 

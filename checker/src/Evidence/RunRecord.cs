@@ -41,6 +41,9 @@ public sealed record RunRecord
     /// <summary>Whether user data in row keys, which no envelope covers, is a violation.</summary>
     public bool KeysAreInScope { get; init; }
 
+    /// <summary>For a second check by a model whose keys are independent: the keys to check; null for all.</summary>
+    internal IReadOnlySet<string>? OnlyKeys { get; init; }
+
     /// <summary>The completions of the failed attempts that a known issue explains, each with its id.</summary>
     internal ImmutableDictionary<long, string> ExcusedFailures { get; init; } = [];
 

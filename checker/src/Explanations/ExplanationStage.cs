@@ -12,6 +12,9 @@ internal enum ExplanationStage
     /// <summary>Demands less of some operations.</summary>
     Weaken,
 
+    /// <summary>Searches the log for what made a key invalid that still is.</summary>
+    Search,
+
     /// <summary>Excuses findings about nodes and their disks.</summary>
     Excuse,
 }

@@ -60,6 +60,17 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
         Version++;
     }
 
+    /// <summary>Takes back the added operations of a key that end after an event.</summary>
+    public void RemoveAdded(string? key, long after) =>
+        Version += _added.RemoveAll(added => added.Invocation.Key == key && added.Completion.Index > after);
+
+    /// <summary>The keys of the operations that were changed, removed or added.</summary>
+    public IEnumerable<string> FindEditedKeys(IEnumerable<Attempt> attempts) => attempts
+        .Where(attempt => IsEdited(attempt.Invocation.Index) || IsEdited(attempt.Completion.Index))
+        .Select(attempt => attempt.Invocation.Key)
+        .Concat(_added.Select(added => added.Invocation.Key))
+        .OfType<string>();
+
     /// <summary>Stops the disk checkers from requiring a version with this canary.</summary>
     /// <returns>Whether they had required one so far.</returns>
     public bool Unacknowledge(string canary)
@@ -106,6 +117,9 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
             Canaries = [.. Correct(run.Canaries)],
             ExcusedFailures = _failures.ToImmutableDictionary(),
         };
+
+    private bool IsEdited(long index) =>
+        _replaced.ContainsKey(index) || _removed.Contains(index) || _moved.ContainsKey(index);
 
     private IEnumerable<Canary> Correct(IEnumerable<Canary> canaries)
     {

@@ -15,6 +15,8 @@ internal interface IHistoryEdits
 
     void Remove(Attempt attempt);
 
+    void RemoveAdded(string? key, long after);
+
     bool Unacknowledge(string canary);
 
     void RepeatCanary(string canary, long invocation);

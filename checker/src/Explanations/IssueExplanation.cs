@@ -21,6 +21,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 [JsonDerivedType(typeof(ReplayedBootstrapExplanation), "replayed-bootstrap")]
 [JsonDerivedType(typeof(OrphanedLocksExplanation), "orphaned-locks")]
 [JsonDerivedType(typeof(UncheckedReadsExplanation), "unchecked-reads")]
+[JsonDerivedType(typeof(MissedWritesExplanation), "missed-writes")]
 [JsonDerivedType(typeof(DestroyedObjectsExplanation), "destroyed-objects")]
 public abstract record IssueExplanation
 {

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations.Races;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -32,9 +33,10 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         var evidence = new RunEvidence(run, verdict.Results, RequestOf, cancellationToken)
         {
             KnownStops = [.. stops],
+            Check = check,
         };
         var contexts = issues.Select(issue => new ExplanationContext(evidence, issue)).ToList();
-        var results = verdict.Results.ToArray();
+        var results = evidence.Current;
         verdict = verdict with { Counts = FindingCounts.Of(results) };
         foreach (var stage in Enum.GetValues<ExplanationStage>())
         {
@@ -54,10 +56,14 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         var showed = contexts.FindAll(context => context.Explained.Count > 0);
         var causes = new ExplainedCauses(evidence, invocation => RequestOf(invocation).Commands[0]);
         if (showed.Count == 0)
-            return verdict with { Causes = causes.FindAll(verdict.Results), Issues = Report(contexts, results) };
+        {
+            var all = verdict.Results.Select(result => RaceAnalysis.Diagnose(evidence, result));
+            return verdict with { Causes = causes.FindAll([.. all]), Issues = Report(contexts, results) };
+        }
+
         return verdict with
         {
-            Causes = causes.Find(showed, [.. results]),
+            Causes = causes.Find(showed, [.. results.Select(result => RaceAnalysis.Diagnose(evidence, result))]),
             Issues = Report(contexts, results),
             Remaining = [.. results, .. ExcusedWorkloads.Check(evidence, showed, Workloads)],
         };
@@ -124,7 +130,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
                 continue;
             if (context.History.Edits == edits && !HasOpenFailures(before) && !before.Violations.Any(IsAboutFailures))
                 continue;
-            var after = check(place, corrected);
+            var after = CheckAgain(context.Evidence, place, corrected);
             if (after.Verdict == Verdict.Unknown && after.Findings.FirstOrDefault(IsNewDoubt) is { } doubt)
             {
                 // A check that can no longer decide has not shown that the violation is gone.
@@ -138,6 +144,28 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
 
             bool IsNewDoubt(Finding finding) => finding.Is(EvidenceKinds.CheckerFailed, HistoryKinds.MalformedHistory);
         }
+    }
+
+    /// <summary>
+    /// Where keys are independent, it checks only those that were corrected or have a finding. A difference or a doubt
+    /// is listed for one key and may stand for others, so all are checked if that list changes.
+    /// </summary>
+    private CheckResult CheckAgain(RunEvidence evidence, int place, RunRecord corrected)
+    {
+        var before = evidence.Current[place];
+        if (!before.HasIndependentKeys)
+            return check(place, corrected);
+        var keys = evidence.History.FindEditedKeys(evidence.Attempts)
+            .Concat(before.Findings.Select(finding => finding.Key).OfType<string>());
+        var after = check(place, corrected with { OnlyKeys = keys.ToHashSet(StringComparer.Ordinal) });
+        return Samples(after).SetEquals(Samples(before))
+            ? after with { Looked = before.Looked }
+            : check(place, corrected);
+
+        static HashSet<(string, string?)> Samples(CheckResult result) =>
+        [
+            .. result.Findings.Where(one => one.IsDoubt || one.Variant is not null).Select(one => (one.Kind, one.Subject)),
+        ];
     }
 
     private CheckResult Excuse(RunEvidence evidence, List<ExplanationContext> contexts, int place, CheckResult result)

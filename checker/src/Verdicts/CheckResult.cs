@@ -19,6 +19,9 @@ public sealed record CheckResult(
     /// <summary>What this checker knows to be untested.</summary>
     public ImmutableArray<Untested> NotTested { get; init; } = [];
 
+    /// <summary>Whether the operations of each key were checked without regard to any others.</summary>
+    internal bool HasIndependentKeys { get; init; }
+
     /// <summary>Why requests failed or were slow, if this checker accounts for them.</summary>
     internal ImmutableArray<RequestCount> Requests { get; init; } = [];
 

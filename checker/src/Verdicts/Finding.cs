@@ -58,6 +58,9 @@ public sealed record Finding(string Kind, string Message)
     /// <summary>What a known issue may require of it, in place of words of its message.</summary>
     internal FindingFact? Fact { get; init; }
 
+    /// <summary>A more exact title for its cause than its kind gives. Different ones make different causes.</summary>
+    internal string? Diagnosis { get; init; }
+
     /// <summary>What <c>check</c> prints. It may be plainer than the message, which known issues match.</summary>
     internal string Text { get => field ?? Message; init; }
 

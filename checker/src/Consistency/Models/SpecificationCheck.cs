@@ -33,6 +33,9 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
 
     protected long? ClocksUntil => request.ClocksUntil;
 
+    /// <inheritdoc cref="CheckResult.HasIndependentKeys"/>
+    protected bool HasIndependentKeys { get; set; } = true;
+
     protected string Store => store;
 
     protected string Incompatible => $"{name}-incompatible";
@@ -132,6 +135,7 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
             looked)
         {
             Explanation = linearizability?.Explanation,
+            HasIndependentKeys = HasIndependentKeys,
         };
         return new CheckReport(result, result.Explanation);
     }

@@ -65,6 +65,8 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
     {
         if (call.IsAborted)
             return [new Outcome(before, RedisReply.Error("EXECABORT"))];
+        if (BuriedSets.RunOnMix(call, Command, before) is { } any)
+            return [any];
 
         if (!IsShared && Command.Keys.Length > MaxKeys)
         {
@@ -91,10 +93,14 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
 
     private IEnumerable<Outcome> Execute(Keyspace view)
     {
-        var right = Command.Execute(view, call.Time);
+        var right = BuriedSets.Keep(Command, view, Command.Execute(view, call.Time));
         yield return MarkEmptied(right);
         if (RedisDeviations.Find(call, Command, view, right) is { } deviant)
             yield return MarkEmptied(deviant);
+        if (BuriedSets.Find(call, Command, view, right) is { } buried)
+            yield return buried;
+        foreach (var outcome in call.Scans?.FindOutcomes(Command, Reply, view, call.Time) ?? [])
+            yield return outcome;
         if (call.Call.Function != RedisHistory.Script)
             yield break;
         foreach (var outcome in new ScriptLeftovers(Command, Earlier, call).FindOutcomes(view))

@@ -12,6 +12,9 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 /// <param name="Time">What the server's clock may have shown while it ran.</param>
 internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, TimeRange Time)
 {
+    /// <summary>What reverse scans may skip among the keys of its group.</summary>
+    public ReverseScans? Scans { get; init; }
+
     public bool IsMalformed => Steps.IsDefault;
 
     public bool IsTransaction => Call.Function is RedisHistory.Multi or RedisHistory.Script;

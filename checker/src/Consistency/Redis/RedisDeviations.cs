@@ -23,6 +23,13 @@ internal static class RedisDeviations
         "a script brings back the members of a sorted set",
         "A sorted set that a script creates has the members of the deleted or expired one before it.");
 
+    public static readonly Deviation SetOutlivesSetex = new(
+        "SETEX leaves a sorted set", "A sorted set that SETEX replaced is still there for some commands.");
+
+    public static readonly Deviation LongerNameSkipped = new(
+        "ZREVRANGEBYSCORE skips a longer name",
+        "A member is left out whose name begins with that of another with the same score.");
+
     private static readonly Deviation ElementLost = new(
         "RPOPLPUSH in a script loses the element", "RPOPLPUSH pops although its target is no list.");
 
@@ -72,7 +79,7 @@ internal static class RedisDeviations
             ("SET", _) when command.Form.StartsWith("SET NX GET", StringComparison.Ordinal)
                 && (right.Reply.IsTypeError || !right.Reply.IsError) =>
                 new Outcome(before, RedisReply.Nil).Needing(OldValueHidden),
-            ("HINCRBY", true) => WrapField(command, before, call.Time),
+            ("HINCRBY", true) => WrapField(command, before, call.Time, isScript),
             ("INCR", true) when isScript && entry.Type == RedisEntry.Text
                 && RedisNumbers.ParseInteger(entry.Items[0].Text!) == long.MaxValue =>
                 Run(before, call.Time, "SET", keys[0], RedisNumbers.Format(long.MinValue), "KEEPTTL")
@@ -124,12 +131,17 @@ internal static class RedisDeviations
         return CountTwice(command, new Outcome(right.Keyspace.With(key, left), right.Reply), count);
     }
 
-    private static Outcome? WrapField(RedisCommand command, Keyspace before, TimeRange now)
+    private static Outcome? WrapField(RedisCommand command, Keyspace before, TimeRange now, bool isScript)
     {
         var (key, field) = (command.Words[1], command.Words[2]);
         var old = RedisNumbers.ParseInteger(Run(before, now, "HGET", key, field).Reply.Value.Text ?? "");
         return unchecked(old + RedisNumbers.ParseInteger(command.Words[3])) is { } sum
-            ? Run(before, now, "HSET", key, field, RedisNumbers.Format(sum)).Needing(FieldWraps) with { Reply = sum }
+            ? Run(before, now, "HSET", key, field, RedisNumbers.Format(sum)).Needing(FieldWraps) with
+            { Reply = isScript ? ThroughLua(sum) : sum }
             : null;
     }
+
+    /// <summary>A number of Lua is a double. One that is rounded beyond the largest integer becomes the smallest.</summary>
+    private static long ThroughLua(long number) =>
+        (double)number is var rounded && rounded >= long.MaxValue ? long.MinValue : (long)rounded;
 }

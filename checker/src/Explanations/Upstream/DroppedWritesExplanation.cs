@@ -14,7 +14,7 @@ public sealed record DroppedWritesExplanation : IssueExplanation
 
     internal override void CheckParameters() => Parameters.Require(
         !Because.IsDefaultOrEmpty && Because.All(Enum.IsDefined),
-        "dropped writes need \"because\": list any of prepare-skipped, lock-aborted and same-timestamp");
+        "dropped writes need \"because\": list any of prepare-skipped, lock-aborted, lock-hidden and same-timestamp");
 
     /// <summary>The version of a skipped write holds its rival's value. A missing row has no offset.</summary>
     internal override bool MayExcuse(Finding finding) =>

@@ -29,9 +29,14 @@ internal sealed partial class LoggedRun
     {
         var groups = JsonSerializer.Deserialize<List<Group>>(Upstream.Read($"replays/{name}.json.gz"))!;
         var run = new LoggedRun { Groups = groups };
-        using var lines = new MemoryStream(Upstream.Read($"replays/{name}.jsonl.gz"));
-        run.History.AddRange(new HistoryReader(lines, name).ReadAll());
+        run.History.AddRange(ReadHistory(name));
         return run;
+    }
+
+    public static List<Operation> ReadHistory(string name)
+    {
+        using var lines = new MemoryStream(Upstream.Read($"replays/{name}.jsonl.gz"));
+        return [.. new HistoryReader(lines, name).ReadAll()];
     }
 
     /// <summary>Adds concurrent operations, each as "function key value". All succeed, through a follower.</summary>
@@ -105,15 +110,15 @@ internal sealed partial class LoggedRun
 
     public (Verdict Before, Verdict After) Check(string model, IssueExplanation explanation, out IssueOutcome outcome)
     {
-        var context = CreateContext(explanation);
+        var checker = new ModelChecker(model, model) { Initial = model == "bank-balances" ? 100 : OperationValue.Nil };
+        var context = CreateContext(explanation, checker);
         explanation.Apply(context);
         outcome = context.Outcome;
-        var checker = new ModelChecker(model, model) { Initial = model == "bank-balances" ? 100 : OperationValue.Nil };
         return (checker.Check(context.Run, CancellationToken.None).Verdict,
             checker.Check(context.Evidence.History.ApplyTo(context.Run), CancellationToken.None).Verdict);
     }
 
-    public ExplanationContext CreateContext(IssueExplanation explanation)
+    public ExplanationContext CreateContext(IssueExplanation explanation, IChecker? checker = null)
     {
         var canaries =
             from operation in History
@@ -129,7 +134,12 @@ internal sealed partial class LoggedRun
             Timeline = [.. Timeline],
             Nodes = ["n1", "n2"],
         };
-        var evidence = new RunEvidence(run, [], RequestOf, CancellationToken.None);
+        var evidence = checker is null
+            ? new RunEvidence(run, [], RequestOf, CancellationToken.None)
+            : new RunEvidence(run, [checker.Check(run, CancellationToken.None)], RequestOf, CancellationToken.None)
+            {
+                Check = (_, other) => checker.Check(other, CancellationToken.None),
+            };
         evidence.Share(() => new LogReplay(Groups.ConvertAll(Replay), []));
         return new ExplanationContext(evidence, new ExplainedIssue("K-1", "K-1", [explanation]));
     }

@@ -34,6 +34,9 @@ internal sealed class CounterBounds(long initial = 0) : IOrigins
         return seen >= least && seen <= most;
     }
 
+    public long? FindShortfall(in Call call) =>
+        Of(call).Least is var least && call.Value.Integer.GetValueOrDefault() < least ? least : null;
+
     /// <summary>The least and the most that a read may have seen, or an increment returned.</summary>
     public (long Least, long Most) Of(in Call call)
     {

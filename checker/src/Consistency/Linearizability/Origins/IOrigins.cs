@@ -10,4 +10,7 @@ internal interface IOrigins
 
     /// <summary>Whether every value that a completed call saw was brought by some call, or stood there from the beginning.</summary>
     bool Explain(in Call call);
+
+    /// <summary>If a call saw too small a sum, the least that it had to see.</summary>
+    long? FindShortfall(in Call call) => null;
 }

@@ -26,11 +26,21 @@ internal sealed class OriginProcedure(Func<IOrigins> create, Func<Call, bool> ac
         for (var i = 0; i < partition.Count; i++)
         {
             if (partition.Calls[i].IsOk && partition.Full(i) is var call && !origins.Explain(call))
-                return new PartitionOutcome(Verdict.Invalid, Name, Garbage(partition, call));
+                return new PartitionOutcome(Verdict.Invalid, Name, Describe(partition, call, origins));
         }
 
         return null;
     }
+
+    private static Finding Describe(Partition partition, in Call call, IOrigins origins) =>
+        origins.FindShortfall(call) is { } least
+            ? Garbage(partition, call) with
+            {
+                Message = FormattableString.Invariant($"{partition.Name}: {CallText.Of(call)} saw less than {least}, ")
+                    + "the sum of the acknowledged changes that it must include.",
+                Diagnosis = "an acknowledged increment is missing from a counter",
+            }
+            : Garbage(partition, call);
 
     private static Finding Garbage(Partition partition, in Call call) =>
         new(HistoryKinds.GarbageRead,

@@ -27,5 +27,9 @@ internal readonly record struct TimeRange(long Earliest, long Latest)
         return (call.IsOk ? call.CompleteTime : long.MaxValue) <= (clocksUntil ?? long.MaxValue) ? time : Any;
     }
 
+    /// <summary>Whether one clock, unless it was touched, can have shown the same millisecond in both calls.</summary>
+    public bool MayCoincide(TimeRange other) =>
+        Math.Max(Earliest, other.Earliest) + Tolerance <= Math.Min(Latest, other.Latest) - Tolerance + 1;
+
     public TimeRange Add(long milliseconds) => new(Earliest + milliseconds, Latest + milliseconds);
 }

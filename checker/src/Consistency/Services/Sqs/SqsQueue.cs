@@ -1,4 +1,6 @@
+using System.Buffers.Text;
 using System.Globalization;
+using System.Text;
 using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Sqs;
@@ -82,4 +84,26 @@ internal sealed class SqsQueue
     }
 
     public JsonObject? FindReceived(string receipt) => _received.GetValueOrDefault(receipt);
+
+    /// <summary>
+    /// Whether elastickv's index can have one message before an earlier one that no client has got. It sorts by the
+    /// millisecond of the send, which only a receive tells exactly, and then by the id in base64url.
+    /// </summary>
+    public bool MayOvertake(QueuedMessage message, QueuedMessage earlier)
+    {
+        var (own, other) = (FindPlace(message.Body), FindPlace(earlier.Body));
+        return earlier.Receipt is null or ""
+            && message.Due.MayCoincide(earlier.Due)
+            && (own.Time is null || other.Time is null || own.Time == other.Time)
+            && own.Id is not null
+            && (other.Id is null || string.CompareOrdinal(own.Id, other.Id) < 0);
+    }
+
+    private (string? Time, string? Id) FindPlace(string body)
+    {
+        var received = _received.Values.FirstOrDefault(message => message["Body"].Text() == body);
+        var id = (string?)received?["MessageId"] ?? _sent[body].Select(one => one.Id).OfType<string>().FirstOrDefault();
+        return (received?["Attributes"]?["SentTimestamp"]?.ToString(),
+            id is null ? null : Base64Url.EncodeToString(Encoding.UTF8.GetBytes(id)));
+    }
 }

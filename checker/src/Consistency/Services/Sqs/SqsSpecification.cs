@@ -130,11 +130,32 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
                 return Transition.Breaks("returns a message that the queue does not hold");
             if (isRetry && context.Follows(SqsDeviations.ReceiveRetried))
                 return new Transition(rows);
-            return messages.Take(bodies.Count).Select(message => message.Body).SequenceEqual(bodies)
-                ? Hide(
-                    rows, group, [.. received[group].Select(one => one["ReceiptHandle"].Text())], context.Now, timeout)
-                : Transition.Breaks("skips an earlier message of the group");
+            if (!messages.Take(bodies.Count).Select(message => message.Body).SequenceEqual(bodies))
+            {
+                if (Overtake(queue, messages, bodies) is not { } sorted || !context.Follows(SqsDeviations.OrderedById))
+                    return Transition.Breaks("skips an earlier message of the group");
+                rows = rows.With(group, QueuedMessage.Write(sorted));
+            }
+
+            return Hide(
+                rows, group, [.. received[group].Select(one => one["ReceiptHandle"].Text())], context.Now, timeout);
         }));
+    }
+
+    /// <summary>A group with these bodies first; null unless each may overtake all messages before it.</summary>
+    private static List<QueuedMessage>? Overtake(SqsQueue queue, List<QueuedMessage> messages, List<string> bodies)
+    {
+        var (first, rest) = (new List<QueuedMessage>(), messages.ToList());
+        foreach (var body in bodies)
+        {
+            var at = rest.FindIndex(message => message.Body == body);
+            if (at < 0 || !rest.Take(at).All(earlier => queue.MayOvertake(rest[at], earlier)))
+                return null;
+            first.Add(rest[at]);
+            rest.RemoveAt(at);
+        }
+
+        return [.. first, .. rest];
     }
 
     /// <summary>

@@ -13,7 +13,7 @@ internal sealed class DivergedReplica
     {
         foreach (var group in replay.Groups.Where(group => group.Requests.Exists(skipped.Contains)))
         {
-            var rules = new TransactionRules();
+            var rules = new TransactionRules(group.TookEffect);
             foreach (var request in group.Requests)
             {
                 var own = request.Copy();

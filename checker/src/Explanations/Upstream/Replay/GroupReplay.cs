@@ -9,6 +9,7 @@ internal sealed class GroupReplay
 {
     private readonly GroupStore[] _stores;
     private readonly Dictionary<(string Node, string Key), bool> _agrees = [];
+    private readonly HashSet<(string, ulong)> _committed;
     private readonly ulong _highest;
 
     public GroupReplay(List<LoggedRequest> requests, params GroupStore[] stores)
@@ -16,10 +17,16 @@ internal sealed class GroupReplay
         (Requests, _stores) = (requests, stores);
         if (requests.Exists(request => request.Phase == RequestPhase.Commands))
             FillInCommands();
+        _committed = [.. requests.Where(one => one.Phase == RequestPhase.Commit).Select(one => one.Transaction)];
+        Rules = new TransactionRules(TookEffect);
+        var highestApplied = 0UL;
         foreach (var (order, request) in requests.Index())
         {
             request.Order = order;
             request.Outcome = Rules.Apply(request);
+            request.IsLate = request.Commit <= highestApplied && request.Written.Count > 0;
+            if (request.Outcome == RequestOutcome.Applied)
+                highestApplied = Math.Max(highestApplied, request.Commit);
             _highest = Math.Max(_highest, request.Commit);
         }
     }
@@ -29,7 +36,7 @@ internal sealed class GroupReplay
 
     public List<LoggedRequest> Requests { get; }
 
-    public TransactionRules Rules { get; } = new();
+    public TransactionRules Rules { get; }
 
     /// <summary>The node that led each term, as far as it is known.</summary>
     public Dictionary<ulong, string> Leaders { get; init; } = [];
@@ -45,6 +52,12 @@ internal sealed class GroupReplay
             : FindObjection(_stores[0], request);
         return reason is null;
     }
+
+    /// <summary>Whether a store has a row as a request wrote it, or may have had. A PREPARE shows by its COMMIT.</summary>
+    public bool TookEffect(LoggedRequest request, Mutation row) => request.Phase == RequestPhase.Prepare
+        ? _committed.Contains(request.Transaction)
+        : Array.Exists(_stores, store => request.Commit <= store.RetentionMark
+            || store.ByKey[row.Key].Any(one => one.Timestamp == request.Commit && one.Row.HasValue(row.Value)));
 
     private string? FindObjection(GroupStore store, LoggedRequest request)
     {

@@ -48,7 +48,7 @@ internal sealed record GroupStore(
     }
 
     private static bool IsData(StoredRow row) =>
-        row is { Kind: RowKind.Version, IsTransactionRecord: false, IsRouteCatalog: false };
+        row is { Kind: RowKind.Version, IsTransactionRecord: false, IsLocal: false };
 
     /// <summary>A row that does not decrypt keeps its ciphertext, and so differs from what the log writes.</summary>
     private static Mutation Open(StoredRow row, KeyRing ring)

@@ -16,6 +16,10 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
         .Where(request => request.Outcome == RequestOutcome.Applied && request.Phase != RequestPhase.Prepare)
         .ToLookup(request => request.Commit);
 
+    private readonly ILookup<(string, ulong), LoggedRequest> _prepares = groups.SelectMany(group => group.Requests)
+        .Where(request => request is { Phase: RequestPhase.Prepare, Outcome: not RequestOutcome.Refused })
+        .ToLookup(request => request.Transaction);
+
     public IReadOnlyList<GroupReplay> Groups => groups;
 
     public IReadOnlyList<string> Gaps => gaps;
@@ -54,6 +58,10 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
         ? [request]
         : _byCommit[CommitOf(request)?.Commit ?? 0].Where(part => part.Transaction == request.Transaction);
 
+    /// <summary>The requests at which a commit was checked for conflicts: its PREPAREs, or itself.</summary>
+    public IEnumerable<LoggedRequest> ChecksOf(LoggedRequest request) =>
+        request.Phase == RequestPhase.Commit ? _prepares[request.Transaction].DefaultIfEmpty(request) : [request];
+
     /// <summary>The COMMIT of a two-phase transaction's primary key; null if it has none.</summary>
     public LoggedRequest? CommitOf(LoggedRequest request) => groups
         .Select(group => group.Rules.DecisionOf(request))
@@ -72,30 +80,18 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
             (third.Transaction, third.Commit) != (late.Transaction, late.Commit)
             && (third.Order < late.Order || GroupOf(third) != GroupOf(late)));
 
-    /// <summary>The commits that their group applied after one with the same or a higher timestamp.</summary>
-    public IEnumerable<LoggedRequest> OutOfOrder()
-    {
-        foreach (var group in groups)
-        {
-            var highest = 0UL;
-            foreach (var request in group.Requests.Where(request => request.Outcome == RequestOutcome.Applied))
-            {
-                if (request.Commit <= highest && request.Written.Count > 0)
-                    yield return request;
-                highest = Math.Max(highest, request.Commit);
-            }
-        }
-    }
-
     /// <summary>The rows that a committed transaction asked to lock, and that its group never wrote.</summary>
-    public List<Mutation> DroppedRows(LoggedRequest prepare)
+    /// <param name="prepare">Its request for the locks.</param>
+    /// <param name="hidden">Whether to return the rows whose locks its COMMIT did not find, or all others.</param>
+    public List<Mutation> DroppedRows(LoggedRequest prepare, bool hidden = false)
     {
         if (prepare is not { Phase: RequestPhase.Prepare, Outcome: not RequestOutcome.Refused }
             || CommitOf(prepare) is not { } commit)
             return [];
         var rules = GroupOf(prepare).Rules;
         return prepare.Rows.FindAll(row =>
-            (prepare.Outcome == RequestOutcome.Skipped
+            rules.WasLockHidden(prepare, row.Key) == hidden
+            && (hidden || prepare.Outcome == RequestOutcome.Skipped
                 || rules.UnlockerOf(prepare, row.Key)?.Phase == RequestPhase.Abort)
             && !rules.VersionsOf(row.Key)
                 .Any(version => version.Timestamp == commit.Commit && version.Row.HasValue(row.Value)));

@@ -42,6 +42,9 @@ internal sealed class LoggedRequest
 
     public RequestOutcome Outcome { get; set; }
 
+    /// <summary>Whether it wrote rows after its group had applied a commit with the same or a higher timestamp.</summary>
+    public bool IsLate { get; set; }
+
     /// <summary>The versions that it wrote, without locks and other transaction records.</summary>
     public List<RowVersion> Written { get; private set; } = [];
 

@@ -4,25 +4,33 @@ namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 /// The state machine of one Raft group of elastickv (kv/fsm.go and store/lsm_store.go at d9a031d), with its bugs. The
 /// log holds refused requests too and no outcomes, so only these rules tell what each request did.
 /// </summary>
-internal sealed class TransactionRules
+/// <param name="tookEffect">
+/// Whether a request wrote a row. It decides only where a longer name hides a row or lock, so that the replay fits
+/// nodes with and without that bug.
+/// </param>
+internal sealed class TransactionRules(Func<LoggedRequest, Mutation, bool> tookEffect)
 {
-    private readonly Dictionary<string, RowVersion> _rows = new(StringComparer.Ordinal);
+    private readonly VersionTable _rows = new();
 
     /// <summary>
     /// The lock rows, by the key that they lock. A PREPARE holds a lock; any other writer has deleted it.
     /// </summary>
-    private readonly Dictionary<string, RowVersion> _locks = new(StringComparer.Ordinal);
+    private readonly VersionTable _locks = new();
 
     private readonly Dictionary<(string, ulong), LoggedRequest> _decisions = [];
+    private readonly HashSet<((string, ulong) Transaction, string Key)> _hiddenLocks = [];
 
-    public IEnumerable<RowVersion> VersionsOf(string key) => _rows.GetValueOrDefault(key)?.AndEarlier() ?? [];
+    public IEnumerable<RowVersion> VersionsOf(string key) => _rows.Last(key)?.AndEarlier() ?? [];
 
     /// <summary>The COMMIT or ABORT of a transaction's primary key, if that key is in this group.</summary>
     public LoggedRequest? DecisionOf(LoggedRequest request) => _decisions.GetValueOrDefault(request.Transaction);
 
     /// <summary>The request that deleted the lock that a PREPARE took on a key.</summary>
     public LoggedRequest? UnlockerOf(LoggedRequest prepare, string key) =>
-        At(_locks, key, prepare.Start) is { } held && held.Writer == prepare ? held.Next?.Writer : null;
+        _locks.At(key, prepare.Start) is { } held && held.Writer == prepare ? held.Next?.Writer : null;
+
+    /// <summary>Whether a transaction's COMMIT passed over a key, because a longer name hid its lock.</summary>
+    public bool WasLockHidden(LoggedRequest request, string key) => _hiddenLocks.Contains((request.Transaction, key));
 
     public RequestOutcome Apply(LoggedRequest request) => request.Phase switch
     {
@@ -33,39 +41,22 @@ internal sealed class TransactionRules
         _ => Resolve(request),
     };
 
-    private static RowVersion? At(Dictionary<string, RowVersion> rows, string key, ulong timestamp)
-    {
-        var version = rows.GetValueOrDefault(key);
-        while (version?.Timestamp > timestamp)
-            version = version.Previous;
-        return version?.Timestamp == timestamp ? version : null;
-    }
-
-    private static bool IsNewer(Dictionary<string, RowVersion> rows, string key, LoggedRequest request) =>
-        rows.GetValueOrDefault(key)?.Timestamp > request.Start;
-
-    private static RowVersion Add(Dictionary<string, RowVersion> rows, Mutation row, LoggedRequest request)
-    {
-        var previous = rows.GetValueOrDefault(row.Key);
-        var version = rows[row.Key] = new RowVersion(row, request.Commit, request, previous);
-        previous?.Next = version;
-        return version;
-    }
-
     private RequestOutcome OnePhase(LoggedRequest request)
     {
         if (request.Rows.Find(row => row.IsPrefix) is { } prefix)
         {
-            var live = _rows.Values.Select(version => version.Row)
+            var live = _rows.All.Select(version => version.Row)
                 .Where(row => row.Value is not null && row.Key.StartsWith(prefix.Key, StringComparison.Ordinal));
             return Write(request, [.. live.Select(row => row with { Value = null })]);
         }
 
-        if (At(_rows, request.Primary, request.PreviousCommit) is not null)
-            return RequestOutcome.AlreadyDone;
-        if (request.Rows.Exists(row => LockOn(row) is not null))
+        if (request.Rows.Exists(row => row.Key.StartsWith("!txn|", StringComparison.Ordinal)))
             return RequestOutcome.Refused;
-        if (request.Rows.TrueForAll(row => At(_rows, row.Key, request.Commit) is not null))
+        if (_rows.At(request.Primary, request.PreviousCommit) is not null)
+            return RequestOutcome.AlreadyDone;
+        if (request.Rows.Exists(row => LockOn(row) is not null && !Overlooks(_locks, row.Key, request)))
+            return RequestOutcome.Refused;
+        if (request.Rows.TrueForAll(row => _rows.At(row.Key, request.Commit) is not null))
             return RequestOutcome.Skipped;
         return request.Rows.Exists(row => IsNewer(_rows, row.Key, request)) || HasStaleRead(request)
             ? RequestOutcome.Refused
@@ -76,11 +67,11 @@ internal sealed class TransactionRules
     {
         if (request.Rows.Exists(row => IsNewer(_rows, row.Key, request) || IsLockedByOther(row, request)))
             return RequestOutcome.Refused;
-        if (request.Rows.TrueForAll(row => At(_locks, row.Key, request.Start) is not null))
+        if (request.Rows.TrueForAll(row => _locks.At(row.Key, request.Start) is not null))
             return RequestOutcome.Skipped;
         if (request.Rows.Exists(row => IsNewer(_locks, row.Key, request)) || HasStaleRead(request))
             return RequestOutcome.Refused;
-        request.Rows.ForEach(row => Add(_locks, row, request));
+        request.Rows.ForEach(row => _locks.Add(row, request));
         return RequestOutcome.Applied;
     }
 
@@ -96,25 +87,35 @@ internal sealed class TransactionRules
         var locks = request.Rows.Select(LockOn).OfType<RowVersion>()
             .Where(held => commits || held.Timestamp == request.Start)
             .ToList();
+        var hidden = locks.FindAll(held => commits && _locks.IsHidden(held.Row.Key) && !tookEffect(request, held.Row));
+        locks.RemoveAll(hidden.Contains);
         if (contradicts || locks.Exists(held => held.Writer.Transaction != request.Transaction))
             return RequestOutcome.Refused;
+        _hiddenLocks.UnionWith(hidden.Select(held => (request.Transaction, held.Row.Key)));
         if (hasPrimary)
             _decisions.TryAdd(request.Transaction, request);
-        locks.ForEach(held => Add(_locks, held.Row, request));
+        locks.ForEach(held => _locks.Add(held.Row, request));
         return Write(request, commits ? locks.ConvertAll(held => held.Row) : []);
     }
 
     private RequestOutcome Write(LoggedRequest request, List<Mutation> rows)
     {
-        request.Written.AddRange(rows.Select(row => Add(_rows, row, request)));
+        request.Written.AddRange(rows.Select(row => _rows.Add(row, request)));
         return RequestOutcome.Applied;
     }
+
+    private bool IsNewer(VersionTable rows, string key, LoggedRequest request) =>
+        rows.Last(key)?.Timestamp > request.Start && !Overlooks(rows, key, request);
+
+    private bool Overlooks(VersionTable rows, string key, LoggedRequest request) =>
+        rows.IsHidden(key) && request.Rows.TrueForAll(row => tookEffect(request, row));
 
     private bool HasStaleRead(LoggedRequest request) => request.Reads.Exists(key => IsNewer(_rows, key, request));
 
     private bool IsLockedByOther(Mutation row, LoggedRequest request) =>
-        LockOn(row) is { } held && held.Writer.Transaction != request.Transaction;
+        LockOn(row) is { } held && held.Writer.Transaction != request.Transaction
+        && !Overlooks(_locks, row.Key, request);
 
     private RowVersion? LockOn(Mutation row) =>
-        _locks.GetValueOrDefault(row.Key) is { Writer.Phase: RequestPhase.Prepare } held ? held : null;
+        _locks.Last(row.Key) is { Writer.Phase: RequestPhase.Prepare } held ? held : null;
 }

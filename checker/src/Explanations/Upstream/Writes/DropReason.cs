@@ -19,4 +19,8 @@ public enum DropReason
     /// <summary>It is taken for a repeat of another write that has its commit timestamp, or its previous one.</summary>
     [JsonStringEnumMemberName("same-timestamp")]
     SameTimestamp,
+
+    /// <summary>Its COMMIT does not find its lock, because the lock of a longer name sorts before it.</summary>
+    [JsonStringEnumMemberName("lock-hidden")]
+    LockHidden,
 }

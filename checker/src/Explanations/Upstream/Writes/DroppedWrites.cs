@@ -22,12 +22,17 @@ internal sealed class DroppedWrites(Corrections corrections)
         var drops = 0;
         foreach (var request in corrections.Replay.Requests)
         {
-            if (ReasonOf(request) is not { } reason || !reasons.Contains(reason))
+            List<Mutation> rows = ReasonOf(request) is not { } reason || !reasons.Contains(reason) ? []
+                : reason == DropReason.SameTimestamp ? request.Rows
+                : corrections.Replay.DroppedRows(request);
+            var hidden = reasons.Contains(DropReason.LockHidden) ? corrections.Replay.DroppedRows(request, true) : [];
+            if (rows.Count + hidden.Count == 0)
                 continue;
-            var rows = reason == DropReason.SameTimestamp ? request.Rows : corrections.Replay.DroppedRows(request);
-            drops += Math.Sign(rows.Count);
-            if (rows.Count > 0 && corrections.Confirm(request))
-                rows.ForEach(row => Correct(request, row));
+            drops++;
+            if (!corrections.Confirm(request))
+                continue;
+            rows.ForEach(row => Correct(request, row, isAlone: false));
+            hidden.ForEach(row => Correct(request, row, isAlone: true));
         }
 
         return drops;
@@ -56,11 +61,15 @@ internal sealed class DroppedWrites(Corrections corrections)
                 other != found && (other.Primary, other.Commit) == (retry.Primary, retry.PreviousCommit));
     }
 
-    private void Correct(LoggedRequest request, Mutation row)
+    /// <param name="request">The request.</param>
+    /// <param name="row">A row that it did not write.</param>
+    /// <param name="isAlone">Whether its other rows were written, so that even a lost index or header matters.</param>
+    private void Correct(LoggedRequest request, Mutation row, bool isAlone)
     {
         Versions.Add((PrintableKey.Of(Encoding.Latin1.GetBytes(row.Key)), request.Commit));
         var name = RowName.Of(row);
-        if (!name.IsData && name.Family != RowFamily.Size)
+        if (!name.IsData && name.Family != RowFamily.Size
+            && !(isAlone && !RowName.IsFence(row.Key) && _models.Covers(row)))
             return;
         var shared = request.Outcome == RequestOutcome.AlreadyDone ? request.PreviousCommit : request.Commit;
         var stored = corrections.Replay.GroupOf(request).Rules.VersionsOf(row.Key)

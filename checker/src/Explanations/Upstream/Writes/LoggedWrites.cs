@@ -44,7 +44,10 @@ internal sealed class LoggedWrites
     /// <summary>The versions that hold each canary, in log order.</summary>
     public ILookup<string, RowVersion> Versions => _versions;
 
-    public List<string> CanariesIn(Mutation? row)
+    public List<string> CanariesIn(Mutation? row) => MarkedIn(row).FindAll(_writers.Contains);
+
+    /// <summary>The texts in a row that begin like canaries, whether or not they were sent.</summary>
+    public List<string> MarkedIn(Mutation? row)
     {
         var found = new List<string>();
         if (row?.Value is not { Length: > 0 } || _sample.Length < MarkLength)
@@ -53,13 +56,17 @@ internal sealed class LoggedWrites
         while (rest.IndexOf(_sample.Span[..MarkLength]) is >= 0 and var at && at + _sample.Length <= rest.Length)
         {
             var text = Encoding.Latin1.GetString(rest.Slice(at, _sample.Length));
-            if (_writers.Contains(text) && !found.Contains(text))
+            if (!found.Contains(text))
                 found.Add(text);
             rest = rest[(at + 1)..];
         }
 
         return found;
     }
+
+    /// <summary>Whether a text has the form of this run's canaries, whether or not it was sent.</summary>
+    public bool IsCanary(string text) => text.Length == _sample.Length && text.Length >= MarkLength
+        && Ascii.Equals(_sample.Span[..MarkLength], text.AsSpan(0, MarkLength));
 
     /// <summary>The canaries of a version that the one before it lacks.</summary>
     public List<string> AddedBy(RowVersion version) =>
@@ -79,12 +86,14 @@ internal sealed class LoggedWrites
     public IEnumerable<Attempt> OperationsOn(string key) => _byKey[key];
 
     /// <summary>The operations on a row's key, or on the group that it is in, as <c>y3.a</c> is in <c>y3</c>.</summary>
-    public IEnumerable<Attempt> OperationsOn(Mutation row)
+    public IEnumerable<Attempt> OperationsOn(Mutation row) => _byKey[KeyOf(RowName.OwnerOf(row.Key))];
+
+    /// <summary>The key that the history has for a client's key, item, object or queue.</summary>
+    public string KeyOf(string name)
     {
-        var key = RowName.Of(row).Name;
-        while (!_byKey.Contains(key) && key.AsSpan().LastIndexOfAny('.', '/') is > 0 and var end)
-            key = key[..end];
-        return _byKey[key];
+        while (!_byKey.Contains(name) && name.AsSpan().LastIndexOfAny('.', '/') is > 0 and var end)
+            name = name[..end];
+        return name;
     }
 
     /// <summary>When a request was applied.</summary>

@@ -12,7 +12,6 @@ internal sealed class LostUpdates(Corrections corrections)
     private readonly ListCorrections _lists = new(corrections);
     private readonly ModelCorrections _models = new(corrections);
     private readonly EqualResults _equal = new(corrections);
-    private readonly HashSet<LoggedRequest> _late = [.. corrections.Replay.OutOfOrder()];
 
     private LoggedWrites Log => corrections.Log;
 
@@ -20,7 +19,7 @@ internal sealed class LostUpdates(Corrections corrections)
     public int Correct()
     {
         var readers = corrections.Replay.Requests.Where(request => request.Written.Count > 0).ToList();
-        foreach (var late in readers.Where(request => _late.Contains(request) && corrections.Confirm(request)))
+        foreach (var late in readers.Where(request => request.IsLate && corrections.Confirm(request)))
         {
             corrections.Bank.NoteLate(late);
             CorrectReadsOf(late);
@@ -31,7 +30,7 @@ internal sealed class LostUpdates(Corrections corrections)
         {
             if (FindMissed(version) is not [var last, ..] missed)
                 continue;
-            if (_late.Contains(last.Writer))
+            if (last.Writer.IsLate)
                 races.Add(version.Writer);
             if (corrections.Confirm(missed.Append(version).Select(one => one.Writer)))
                 Correct(version, missed);
@@ -171,7 +170,7 @@ internal sealed class LostUpdates(Corrections corrections)
         var isRepeated = existed != exists && exists == row.Value is not null;
         if (name.Family == RowFamily.Deduplication && isRepeated && exists)
             _models.SeparateSend(row, Log.SpanOf(missed.Writer));
-        if (!name.IsData || !_late.Contains(missed.Writer) || missed.Row.HasValue(missed.Previous?.Row.Value))
+        if (!name.IsData || !missed.Writer.IsLate || missed.Row.HasValue(missed.Previous?.Row.Value))
             return;
 
         // Both counted one element into or out of its collection, whose size is wrong from now on.

@@ -39,10 +39,16 @@ internal sealed class ModelCorrections(Corrections corrections)
     }
 
     /// <summary>Stops checking a group at a request that left it in a state that the model does not have.</summary>
-    public void Abandon(Mutation row, LoggedRequest request)
+    public void Abandon(Mutation row, LoggedRequest request) =>
+        Abandon(corrections.Log.OperationsOn(row), corrections.Log.SpanOf(request).After);
+
+    /// <summary>Stops checking the operations of a key after an event.</summary>
+    public void Abandon(IEnumerable<Attempt> operations, long end)
     {
-        var end = corrections.Log.SpanOf(request).After;
-        foreach (var attempt in corrections.Log.OperationsOn(row).Where(attempt => attempt.Completion.Index > end))
+        var later = operations.Where(attempt => attempt.Completion.Index > end).ToList();
+        if (later.Count > 0)
+            corrections.History.RemoveAdded(later[0].Invocation.Key, end);
+        foreach (var attempt in later)
         {
             if (attempt.Invocation.Index <= end && !IsSequence(attempt))
                 corrections.MakeIndeterminate(attempt);

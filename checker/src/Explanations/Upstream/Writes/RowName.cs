@@ -10,11 +10,13 @@ namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 /// <param name="Part">The member, field or position within it.</param>
 internal readonly record struct RowName(RowFamily Family, string Name, string Part = "")
 {
+    public const string StringPrefix = "!redis|str|";
+
     private const int Number = sizeof(long);
 
     private static readonly (string Prefix, RowFamily Family, Func<string, (string, string)> Split)[] Layouts =
     [
-        ("!redis|str|", RowFamily.RedisString, rest => (rest, "")),
+        (StringPrefix, RowFamily.RedisString, rest => (rest, "")),
         ("!lst|itm|", RowFamily.ListItem, rest => SplitAt(rest, rest.Length - Number)),
         ("!lst|claim|", RowFamily.Claim, Sized),
         ("!lst|meta|d|", RowFamily.Size, Sized),
@@ -59,9 +61,18 @@ internal readonly record struct RowName(RowFamily Family, string Name, string Pa
     {
         if (Of(new Mutation(key, null)) is { Family: not RowFamily.Other } known)
             return known.Name;
+        if (key.Split('|', 4) is ["!sqs", _, _, var queued])
+            return Queued(queued + '\0').Item1;
         var rest = key.Split('|', 3)[^1];
         return Sized(rest) is ({ Length: > 0 } name, _) ? name : rest;
     }
+
+    /// <summary>Whether a row only exists so that the writers of a Redis key conflict.</summary>
+    public static bool IsFence(string key) => key.StartsWith("!redis|txn-wide-", StringComparison.Ordinal);
+
+    /// <summary>Whether a name in a row, which has one character for each byte, is this text of a history.</summary>
+    public static bool Spells(string name, string text) =>
+        name == text || (!Ascii.IsValid(text) && name == Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(text)));
 
     private static (string Head, string Tail) SplitAt(string text, int at) =>
         at >= 0 && at <= text.Length ? (text[..at], text[at..]) : ("", "");

@@ -37,16 +37,21 @@ internal sealed class UncheckedReads(Corrections corrections)
 
     private static List<string> KeysOf(Attempt script) => KeysOf(script, script.Invocation.Value.Items ?? []);
 
-    /// <summary>An entry without a canary may be that of any script on its keys that was under way.</summary>
+    /// <summary>An entry without a canary is a script's only if no other write of its keys was under way.</summary>
     private IEnumerable<Attempt> FindScripts(LoggedRequest entry)
     {
         if (entry.Phase != RequestPhase.OnePhase)
             return [];
         var written = entry.Rows.ConvertAll(row => RowName.OwnerOf(row.Key));
-        var candidates = Log.OperationOf(entry) is { } known
+        List<Attempt> candidates = Log.OperationOf(entry) is { } known
             ? [known]
-            : Log.OperationsOn(new Mutation(written[0], null)).Where(Log.SpanOf(entry).Overlaps);
-        return candidates.Where(one => one.Invocation.Function == RedisHistory.Script
+            :
+            [
+                .. Log.OperationsOn(new Mutation(written[0], null)).Where(one => Log.SpanOf(entry).Overlaps(one)
+                    && one.Invocation.Function != FunctionName.Read
+                    && written.TrueForAll(KeysOf(one).Contains)),
+            ];
+        return candidates.Where(one => candidates.Count == 1 && one.Invocation.Function == RedisHistory.Script
             && one.Completion.Type != OperationType.Fail
             && !corrections.History.Weakened.Contains(one.Completion.Index)
             && written.TrueForAll(KeysOf(one).Contains));

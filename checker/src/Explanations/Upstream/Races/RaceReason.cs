@@ -1,0 +1,32 @@
+using System.Text.Json.Serialization;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Races;
+
+/// <summary>Why a request commits although it has missed a concurrent write of one of its keys.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<RaceReason>))]
+internal enum RaceReason
+{
+    /// <summary>The write is applied below the request's snapshot, after that was taken.</summary>
+    [JsonStringEnumMemberName("late-commit")]
+    LateCommit = 1,
+
+    /// <summary>The request is a script, and its entry does not list a key that it only read.</summary>
+    [JsonStringEnumMemberName("script-read")]
+    ScriptRead,
+
+    /// <summary>The request is a MULTI, and the key is in a Raft group in which it writes nothing.</summary>
+    [JsonStringEnumMemberName("other-group")]
+    OtherGroup,
+
+    /// <summary>Both use one row, but a row with a longer name hides it from the check for conflicts.</summary>
+    [JsonStringEnumMemberName("longer-name")]
+    LongerName,
+
+    /// <summary>Both write the key. One adds no element to a collection, and ignores the key's fence rows.</summary>
+    [JsonStringEnumMemberName("no-fence")]
+    NoFence,
+
+    /// <summary>The request is a MULTI that found the key absent, and lists no row of the collection it became.</summary>
+    [JsonStringEnumMemberName("absent-key")]
+    AbsentKey,
+}

@@ -1,0 +1,126 @@
+using Elastickv.Jepsen.Checker.Consistency.Models;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Explanations.Races;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
+
+/// <summary>
+/// The cuts are single keys of dense runs of the real elastickv. Their entries on the row <c>!other|</c> stand for the
+/// commits of other keys that were their snapshots.
+/// </summary>
+public sealed class MissedWritesTests
+{
+    [TestCase("two-types", "redis", "LateCommit")]
+    [TestCase("rename", "redis", "LateCommit")]
+    [TestCase("create-queue", "sqs", "LateCommit")]
+    [TestCase("pop", "queue", "LateCommit")]
+    [TestCase("empty-pop", "queue", "LateCommit")]
+    [TestCase("sorted-pop", "queue", "LateCommit")]
+    [TestCase("score", "sorted-set", "LateCommit")]
+    [TestCase("script", "redis", "ScriptRead")]
+    [TestCase("setnx", "redis", "NoFence")]
+    [TestCase("del", "redis", "NoFence")]
+    [TestCase("absent", "redis", "AbsentKey")]
+    public void Only_its_own_mechanism_explains_a_cut(string cut, string model, string reason) =>
+        Assert.That(FindReasons(LoggedRun.Read(cut), model), Is.EqualTo(reason));
+
+    [TestCase("setnx")]
+    [TestCase("absent")]
+    public void Nothing_is_excused_if_the_store_differs(string cut)
+    {
+        var run = LoggedRun.Read(cut);
+        run.Groups[0] = run.Groups[0] with { Store = [] };
+
+        Assert.That(FindReasons(run, "redis"), Is.Empty);
+    }
+
+    /// <summary>The race of this cut only spoils one reply, so the key is checked before it and after it.</summary>
+    [Test]
+    public void An_acknowledged_write_that_is_removed_from_an_explained_key_is_new()
+    {
+        var history = LoggedRun.ReadHistory("del");
+        var seen = history.FindAll(write => write is { Type: OperationType.Ok, Function: "command" }
+            && write.Value[0].Items!.Value.Any(word => word.Text?.StartsWith("CNRY", StringComparison.Ordinal) == true
+                && history.Exists(read => read is { Type: OperationType.Ok, Function: FunctionName.Read }
+                    && read.Value.ToString().Contains(word.Text, StringComparison.Ordinal))));
+
+        Assert.That(seen, Is.Not.Empty);
+        foreach (var write in seen)
+        {
+            var run = LoggedRun.Read("del");
+            run.History[(int)write.Index] = write with { Type = OperationType.Fail };
+            Assert.That(FindReasons(run, "redis"), Is.Empty, write.ToString());
+        }
+    }
+
+    [TestCase("c10", ExpectedResult = "LongerName")]
+    [TestCase("c2", ExpectedResult = "")]
+    public string A_lost_increment_needs_a_longer_name(string other) => FindReasons(
+        new LoggedRun().Entry(1, 2, Text(other, "1")).Entry(2, 3, Text("c1", "1")).Entry(2, 4, Text("c1", "1"))
+            .Calls("incr c1 1", "incr c1 1").Calls("read c1 1"),
+        "counter");
+
+    [TestCase("SETNX y.a CNRYb 1", "!redis|str|y.a=CNRYb", ExpectedResult = "NoFence")]
+    [TestCase("HSET y.a f CNRYb 1", "!hs|fld|\0\0\0\u0003y.af=CNRYb", ExpectedResult = "")]
+    public string A_writer_of_elements_that_ignores_the_fences_is_new(string command, string row) => FindReasons(
+        new LoggedRun().Entry(1, 2, "!lst|itm|y.a00000000=CNRYa", "!redis|txn-wide-list|y.a=").Entry(1, 3, row)
+            .Calls("command y [[LPUSH y.a CNRYa 1]]", $"command y [[{command}]]"),
+        "redis");
+
+    [TestCase(2, true, ExpectedResult = "OtherGroup")]
+    [TestCase(2, false, ExpectedResult = "")]
+    [TestCase(1, true, ExpectedResult = "")]
+    public string Write_skew_of_two_transactions_needs_two_groups(int groups, bool isConcurrent)
+    {
+        string[] calls = ["multi y [[GET y.b nil] [SET y.a CNRYa OK]]", "multi y [[GET y.a nil] [SET y.b CNRYb OK]]"];
+        var run = new LoggedRun().Entry(1, 2, Text("y.a", "CNRYa")).Entry(1, 3, Text("y.b", "CNRYb"));
+        if (groups == 2)
+        {
+            run.Groups.Add(new([run.Log[1]], null, []));
+            run.Log.RemoveAt(1);
+        }
+
+        run = isConcurrent ? run.Calls(calls) : run.Calls(calls[0]).Calls("read y [[GET y.c nil]]", calls[1]);
+        return FindReasons(run, "redis");
+    }
+
+    [TestCase("r10", ExpectedResult = Verdict.Valid)]
+    [TestCase("r2", ExpectedResult = Verdict.Invalid)]
+    public Verdict A_dropped_commit_needs_the_lock_of_a_longer_name(string other)
+    {
+        var run = new LoggedRun().Calls($"write {other} CNRYa").Calls("write r1 CNRYb").Calls("read r1 nil");
+        foreach (var (start, row) in new[] { (1UL, Text(other, "CNRYa")), (3UL, Text("r1", "CNRYb")) })
+        {
+            run.Entry(start, start, row).Entry(start, start + 1, row);
+            (run.Log[^2].Phase, run.Log[^1].Phase) = (RequestPhase.Prepare, RequestPhase.Commit);
+        }
+
+        run.Groups[0] = run.Groups[0] with { Store = [new(run.Log[0].Rows[0], 2)] };
+
+        Assert.That(
+            run.Check("register", new DroppedWritesExplanation { Because = [DropReason.LockAborted] }).After,
+            Is.EqualTo(Verdict.Invalid));
+        return run.Check("register", new DroppedWritesExplanation { Because = [DropReason.LockHidden] }).After;
+    }
+
+    private static string Text(string key, string value) => $"!redis|str|{key}=\u00ff\u0001\0{value}";
+
+    /// <summary>The mechanisms that together leave no violation but named differences; empty if there are none.</summary>
+    private static string FindReasons(LoggedRun run, string model)
+    {
+        var checker = new ModelChecker(model, model);
+        var first = run.CreateContext(new MissedWritesExplanation(), checker);
+        Assert.That(IsInvalid(first), Is.True);
+        var found = RaceAnalysis.Of(first.Evidence).Repairs.Select(repair => repair.Reason).Distinct().ToList();
+        found.ForEach(reason => new MissedWritesExplanation { Because = reason }.Apply(first));
+        return IsInvalid(first) ? "" : string.Join(' ', found);
+
+        bool IsInvalid(ExplanationContext context) => checker
+            .Check(context.History.ApplyTo(context.Run), CancellationToken.None).Violations
+            .Any(finding => finding.Variant is null);
+    }
+}
