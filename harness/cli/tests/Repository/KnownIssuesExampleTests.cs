@@ -27,7 +27,7 @@ internal sealed class KnownIssuesExampleTests
         var bugs = KnownIssueFile.ReadShipped().RemoveAll(issue => issue.Id[0] != 'U');
 
         // No run decodes a snapshot, sends FLUSHLEGACY, or has a table whose name begins with another's.
-        var numbers = Enumerable.Range(1, 65).Concat([68, 69, 82, 83]).Except([28, 29, 31, 48, 60]);
+        var numbers = Enumerable.Range(1, 83).Concat(Enumerable.Range(90, 5)).Except([28, 29, 31, 48, 60]);
         string[] atPoints = ["U-85", "U-86", "U-87", "U-88"];
         Assert.That(bugs.Select(bug => bug.Id), Is.SupersetOf(atPoints));
         bugs = bugs.RemoveAll(bug => atPoints.Contains(bug.Id));
@@ -35,15 +35,16 @@ internal sealed class KnownIssuesExampleTests
         Assert.That(
             bugs.Where(bug => bug.Scenario is null).Select(bug => bug.Id),
             Is.EquivalentTo(["U-43", "U-44", "U-46", "U-47", "U-49", "U-50", "U-51", "U-52", "U-53", "U-54",
-                "U-59", "U-61", "U-62", "U-63", "U-64", "U-65", "U-69", "U-82", "U-83"]));
-        Assert.That(bugs.Where(bug => bug.Signature.IsEmpty && bug.Quarantine is null), Is.Empty);
+                "U-59", "U-61", "U-62", "U-63", "U-64", "U-65", "U-69", "U-82", "U-83",
+                "U-66", "U-67", .. Enumerable.Range(70, 12).Concat(Enumerable.Range(90, 5)).Select(one => $"U-{one}")]));
+        Assert.That(
+            bugs.Where(bug => bug is { Signature.IsEmpty: true, Quarantine: null, Explanations.IsEmpty: false }),
+            Is.Empty);
     }
 
     [Test]
-    public void No_shipped_issue_is_accepted_by_its_symptom() => Assert.That(
-        KnownIssueFile.ReadShipped()
-            .Where(issue => issue is { Explanations.IsEmpty: true, Quarantine: null, Lacks.IsEmpty: true }),
-        Is.Empty);
+    public void No_shipped_issue_is_accepted_by_its_symptom() =>
+        Assert.That(KnownIssueFile.ReadShipped().Where(issue => issue.MatchesBySymptom), Is.Empty);
 
     [Test]
     public void No_shipped_issue_depends_on_the_wording_of_a_finding()

@@ -66,7 +66,11 @@ public sealed record KnownIssue(string Id, string Link)
     public ImmutableArray<string> Despite { get; init; } = [];
 
     /// <summary>Whether it accepts every cause that looks like it, for lack of a better description.</summary>
-    internal bool MatchesBySymptom => Explanations.IsEmpty && Quarantine is null && Lacks.IsEmpty;
+    internal bool MatchesBySymptom => Explanations.IsEmpty && Quarantine is null && Lacks.IsEmpty && !AcceptsNothing;
+
+    /// <summary>Whether it only says what to avoid or which promises are broken, and describes no cause.</summary>
+    private bool AcceptsNothing =>
+        Signature.IsEmpty && Mechanism is null && Message is null && (Avoid is not null || !Breaks.IsEmpty);
 
     public override string ToString() => $"{Id} {Link}";
 
