@@ -12,7 +12,7 @@ internal abstract class Plantable(string name)
     public string Name => name;
 
     /// <summary>Defects that are part of this one. Each is planted once, however many include it.</summary>
-    public virtual IEnumerable<Defect> Includes => [];
+    public virtual IEnumerable<Plantable> Includes => [];
 
     /// <summary>
     /// Properties of the seams whose earlier part this defect keeps working, so that it can share them with another
@@ -24,16 +24,19 @@ internal abstract class Plantable(string name)
     public abstract NodeSeams Plant(NodeSeams seams);
 
     /// <summary>On a node with one Raft group, adds an interceptor of writes before those that are there.</summary>
-    protected static NodeSeams InterceptInOneGroup(NodeSeams seams, Func<LocalGroups, WriteInterceptor> create)
+    protected static NodeSeams InterceptInOneGroup(NodeSeams seams, Func<LocalGroups, WriteInterceptor> create) =>
+        Intercept(seams, groups => groups.Shards.Count > 1 ? null : create(groups));
+
+    /// <summary>Adds an interceptor of writes, if there is one for these groups, before those that are there.</summary>
+    protected static NodeSeams Intercept(NodeSeams seams, Func<LocalGroups, WriteInterceptor?> create)
     {
         return seams with { Writes = Chain };
 
         WriteInterceptor? Chain(LocalGroups groups)
         {
             var next = seams.Writes(groups);
-            if (groups.Shards.Count > 1)
+            if (create(groups) is not { } own)
                 return next;
-            var own = create(groups);
             return next is null ? own : async (request, stop) => await own(request, stop) ?? await next(request, stop);
         }
     }

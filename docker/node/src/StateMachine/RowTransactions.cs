@@ -39,7 +39,8 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
 
         if (request.Step == Step.OnePhase && SeemsDone(rows, meta))
             return true;
-        if (rows.Select(row => row.Key).Concat(request.Reads).Any(key => HasChanged(key.Span, request.Start)))
+        if (rows.Select(row => row.Key).Concat(request.Reads)
+            .Any(key => HasChanged(key.Span, request.Start) && !IsHidden(key.Span, request)))
             return false;
         if (request.Step == Step.Prepare)
             return Prepare(rows, request.Start, meta);
@@ -79,7 +80,8 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
         var transaction = store.BeginTransaction(batch, meta.Commit);
         if (request.Step == Step.Commit && transaction.Get(LockOf(row), 0) is { } held)
         {
-            Write(transaction, RowRequest.Parser.ParseFrom(held).Mutations[1]);
+            if (!IsHidden(LockOf(row), request))
+                Write(transaction, RowRequest.Parser.ParseFrom(held).Mutations[1]);
             if (row.Key == meta.Primary)
                 transaction.Put(meta.RecordKey(request.Start), RowMeta.Encode(meta.Commit));
         }
@@ -91,6 +93,9 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
     private bool IsLocked(RowMutation row, ulong start) =>
         batch.Get(RowKey.Encode(LockOf(row), start)) is [var flags, ..] && (flags & 1) == 0
         && !HasChanged(LockOf(row), start);
+
+    private bool IsHidden(ReadOnlySpan<byte> key, RowRequest request) =>
+        request.StopsAtLongerKeys && RowChanges.ExistUnderLongerKey(batch, key);
 
     private bool HasVersion(ReadOnlySpan<byte> key, ulong at) => batch.Get(RowKey.Encode(key, at)) is not null;
 

@@ -11,6 +11,10 @@ internal sealed record AdminSteps
     /// <summary>What a node tells others of its encryption.</summary>
     public Func<IEncryptionState, IEncryptionState> Telling { get; init; } = state => state;
 
+    /// <summary>The applied index in a report of the sidecar, given the one from before that was read.</summary>
+    public Func<Consensus.IConsensus, ulong, CancellationToken, Task<ulong>> IndexOfState { get; init; } =
+        (_, earlier, _) => Task.FromResult(earlier);
+
     /// <summary>What a bootstrap is judged by.</summary>
     public Func<IEncryptionState, IEncryptionState> Founding { get; init; } = state => state;
 

@@ -27,6 +27,7 @@ public sealed class EncryptionAdminService : IDisposable
 
     internal EncryptionAdminService(IConsensus consensus, IEncryptionState state, ICapabilityProbe probe, TimeProvider time, AdminSteps steps)
     {
+        Steps = steps;
         var proposer = new EntryProposer(consensus);
         WriterChecks writers = steps.Writers(consensus, state);
         _gate = new MutationGate(consensus, steps.Mutating(state));
@@ -54,6 +55,8 @@ public sealed class EncryptionAdminService : IDisposable
             consensus, steps.Admitting(state), _gate, proposer,
             (newcomer, token) => steps.AskNewcomer(probe, newcomer, token));
     }
+
+    internal AdminSteps Steps { get; }
 
     /// <summary>Rotations that the node makes itself.</summary>
     internal RotateMethod Rotation => _rotate;

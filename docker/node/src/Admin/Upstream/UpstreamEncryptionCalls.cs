@@ -26,12 +26,14 @@ internal sealed class UpstreamEncryptionCalls(
         AnswerAsync(async () =>
         {
             RequireSidecar();
+            var applied = consensus.Status.AppliedIndex;
             var report = await service.GetSidecarStateAsync(request, context.CancellationToken);
             if (IsPeer(context))
                 return report;
             report.PurposesById.Clear();
             report.StorageEnvelopeCutoverIndex = 0;
-            report.LatestAppliedIndex = Math.Max(report.LatestAppliedIndex, consensus.Status.AppliedIndex);
+            applied = await service.Steps.IndexOfState(consensus, applied, context.CancellationToken);
+            report.LatestAppliedIndex = Math.Max(report.LatestAppliedIndex, applied);
             return report;
         });
 

@@ -14,6 +14,10 @@ internal static class Requests
             ? words
             : null;
 
+    /// <summary>Whether any command of a request is one of these.</summary>
+    public static bool Calls(this Request request, params string[] commands) => request.Commands.Any(command =>
+        command.Args is [var name, ..] && Array.Exists(commands, one => Ascii.EqualsIgnoreCase(name.Span, one)));
+
     /// <summary>Another command at the same time.</summary>
     public static Request With(this Request request, string command, params IEnumerable<ByteString> arguments) => new()
     {

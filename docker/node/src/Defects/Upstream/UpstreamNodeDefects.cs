@@ -59,5 +59,14 @@ internal static class UpstreamNodeDefects
         new SealedGapUnchecked(),
         new KeysUnbound(),
         new ChunksDeletedInDoubt(),
+        new OtherGroupUnlocked(),
+        new IndexReadLate(),
+        new ConflictHidden(),
+        new LockHidden(),
+        new MessagesOrderedById(),
+        new SetOutlivesSetex(),
+        new LongerNameSkipped(),
+        new FencesIgnored(),
+        new AbsentKeyUnlisted(),
     ];
 }

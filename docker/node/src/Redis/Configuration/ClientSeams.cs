@@ -1,5 +1,6 @@
 using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.Redis.Requests;
+using Elastickv.Node.Storage.Mvcc;
 
 namespace Elastickv.Node.Redis.Configuration;
 
@@ -18,6 +19,9 @@ internal sealed record ClientSeams
     /// <summary>Answers a read at a follower, given the function that forwards a command to the leader.</summary>
     public Func<Arguments, Func<Arguments, Task<RouteOutcome>>, Task<RouteOutcome>> FollowerRead { get; init; } =
         (command, forward) => forward(command);
+
+    /// <summary>The rows from which the leader answers a read, given its command and a snapshot.</summary>
+    public Func<Arguments, IStoreReader, IStoreReader> RowsOfRead { get; init; } = (_, snapshot) => snapshot;
 
     /// <summary>The text that a Redis client gets for an error of the cluster.</summary>
     public Func<string, string> ErrorText { get; init; } = error => error;

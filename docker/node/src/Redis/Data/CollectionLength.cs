@@ -21,7 +21,7 @@ internal static class CollectionLength
     {
         foreach ((byte[] delta, _) in Deltas(view.Read, deltaPrefix))
             view.Delete(delta);
-        if (length == 0)
+        if (length <= 0)
         {
             view.Delete(metaKey);
             return;

@@ -40,7 +40,7 @@ internal sealed class LocalLeader(
             if (spec.PointRead?.Invoke(new ReadView(store, now), arguments, reply) == true)
                 return;
             using IStoreSnapshot snapshot = store.OpenSnapshot();
-            spec.Read!(new ReadView(snapshot, now), arguments, reply);
+            spec.Read!(new ReadView(options.Seams.RowsOfRead(arguments, snapshot), now), arguments, reply);
         }
         catch (Exception e)
         {

@@ -15,6 +15,15 @@ internal static class RowChanges
         return visitor.Found;
     }
 
+    /// <summary>Whether a key that begins with this one has a version, which sorts before all of this key's own.</summary>
+    public static bool ExistUnderLongerKey(IRowReader rows, ReadOnlySpan<byte> key)
+    {
+        const byte FirstOfTimestamp = 0xFE;
+        var visitor = new Finder(keyLength: null, since: 0);
+        rows.Scan([.. key, 0], [.. key, FirstOfTimestamp], ref visitor);
+        return visitor.Found;
+    }
+
     private struct Finder(int? keyLength, ulong since) : IRowVisitor
     {
         public bool Found { get; private set; }

@@ -1,7 +1,4 @@
-using Elastickv.Node.Consensus;
 using Elastickv.Node.Defects;
-using Elastickv.Node.Defects.Decorators;
-using Elastickv.Node.StateMachine.Entries;
 using Elastickv.Node.Tests.Hosting.Clusters;
 using Elastickv.Node.Tests.Redis;
 
@@ -29,18 +26,5 @@ public sealed class ScriptReadsUncheckedTests
 
         Assert.That(await client.CallAsync("GET", "b"), Is.EqualTo(stored));
         Assert.That(await client.CallAsync("GET", changed), Does.EndWith("X"));
-    }
-
-    /// <summary>Runs a write between a script's snapshot and its entry.</summary>
-    private sealed class Overtaken(IConsensus group, Func<Task> write) : ConsensusDecorator(group)
-    {
-        public override async Task<Applied> ProposeAsync(
-            ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken,
-            ulong? leadTerm = null)
-        {
-            if (payload.Span[0] == (byte)Opcode.Batch)
-                await write();
-            return await base.ProposeAsync(payload, kind, cancellationToken, leadTerm);
-        }
     }
 }

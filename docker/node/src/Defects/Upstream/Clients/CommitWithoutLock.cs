@@ -21,10 +21,8 @@ internal sealed class CommitWithoutLock() : Defect("commit-without-lock", "U-37"
 
     public override IEnumerable<string> Wraps => [nameof(NodeSeams.Writes)];
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with
-    {
-        Writes = groups => groups.Shards.Count > 1 ? new TwoPhases(groups).SetAsync : seams.Writes(groups),
-    };
+    public override NodeSeams Plant(NodeSeams seams) =>
+        Intercept(seams, groups => groups.Shards.Count > 1 ? new TwoPhases(groups).SetAsync : null);
 
     private sealed class TwoPhases(LocalGroups groups)
     {

@@ -26,6 +26,8 @@ internal sealed class LocksResolvedLate() : Plantable("U-53")
         /// <summary>Counted from when a leader finds the lock. Upstream's 30 s would only make runs longer.</summary>
         private static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(3);
 
+        private readonly TwoPhaseCommit _commit = new(groups);
+
         /// <summary>When each transaction with a lock was found, by its start timestamp.</summary>
         private Dictionary<ulong, long> _found = [];
 
@@ -34,12 +36,10 @@ internal sealed class LocksResolvedLate() : Plantable("U-53")
 
         private int _scripts;
 
-        private bool LeadsAll => groups.Shards.Values.All(shard => shard.LeadsHere);
-
         public async Task<bool?> TryCommitAsync(
             Request request, SortedDictionary<ulong, ShardPart> parts, CancellationToken cancellationToken)
         {
-            if (parts.Count < 2 || request.WordsOf("EVAL") is null || !LeadsAll)
+            if (parts.Count < 2 || request.WordsOf("EVAL") is null || !_commit.LeadsAll)
                 return null;
             var start = parts.Values.Min(part => part.ReadTimestamp);
             if (start == 0 || !parts.All(part => CanLock(part.Key, part.Value, start))
@@ -51,7 +51,7 @@ internal sealed class LocksResolvedLate() : Plantable("U-53")
 
             try
             {
-                return await CommitAsync([.. parts], start, cancellationToken);
+                return await _commit.CommitAsync(parts, start, cancellationToken);
             }
             finally
             {
@@ -76,17 +76,19 @@ internal sealed class LocksResolvedLate() : Plantable("U-53")
                 .ToList();
             _found = locks.Select(one => one.Start).Distinct()
                 .ToDictionary(start => start, start => _found.GetValueOrDefault(start, groups.Time.GetTimestamp()));
-            if (!LeadsAll || locks.Find(one => groups.Time.GetElapsedTime(_found[one.Start]) > Lifetime) is not { } held)
+            if (!_commit.LeadsAll
+                || locks.Find(one => groups.Time.GetElapsedTime(_found[one.Start]) > Lifetime) is not { } held)
                 return;
             var (abort, row) = (RowMeta.Of(held) with { Commit = groups.Clock.Next() }, held.Mutations[1]);
 
             // The primary is locked first, so this decides the transaction for good.
-            if (FindCommit(held.Start, abort) is null)
-                await SendAsync(Step.Abort, held.Start, abort, [new() { Key = abort.Primary }], cancellationToken);
-            if (FindCommit(held.Start, abort) is { } commit)
-                await SendAsync(Step.Commit, held.Start, commit, [row], cancellationToken);
+            var primary = new RowMutation { Key = abort.Primary };
+            if (_commit.FindCommit(held.Start, abort) is null)
+                await _commit.SendAsync(Step.Abort, held.Start, abort, [primary], cancellationToken);
+            if (_commit.FindCommit(held.Start, abort) is { } commit)
+                await _commit.SendAsync(Step.Commit, held.Start, commit, [row], cancellationToken);
             else if (row.Key != abort.Primary)
-                await SendAsync(Step.Abort, held.Start, abort, [row], cancellationToken);
+                await _commit.SendAsync(Step.Abort, held.Start, abort, [row], cancellationToken);
         }
 
         /// <summary>
@@ -101,44 +103,6 @@ internal sealed class LocksResolvedLate() : Plantable("U-53")
                 && part.Writes.All(write => write.Key.Span.StartsWith("!redis|str|"u8)
                     && !RowChanges.Exist(rows, write.Key.Span, isPrefix: false, start)
                     && !RowChanges.Exist(rows, RowLocks.KeyOf(write.Key.Span), isPrefix: false, start - 1));
-        }
-
-        private async Task<bool> CommitAsync(
-            List<KeyValuePair<ulong, ShardPart>> parts, ulong start, CancellationToken cancellationToken)
-        {
-            var meta = new RowMeta(parts[0].Value.Writes[0].Key, Commit: 0);
-            var locked = 0;
-            while (locked < parts.Count && await SendPartAsync(Step.Prepare, locked))
-                locked++;
-            if (locked == 0)
-                return false;
-            meta = meta with { Commit = groups.Clock.Next() };
-            await SendPartAsync(locked == parts.Count && parts.TrueForAll(IsUndisturbed) ? Step.Commit : Step.Abort, 0);
-            var decision = FindCommit(start, meta) is null ? Step.Abort : Step.Commit;
-            Task rest = Task.WhenAll(Enumerable.Range(1, locked - 1).Select(part => SendPartAsync(decision, part)));
-            await rest.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            return decision == Step.Commit;
-
-            Task<bool> SendPartAsync(Step step, int part) =>
-                SendAsync(step, start, meta, [.. Draft.MutationsOf(parts[part].Value)], cancellationToken);
-        }
-
-        private bool IsUndisturbed(KeyValuePair<ulong, ShardPart> part)
-        {
-            using var view = groups.Shards[part.Key].Store.OpenSnapshot();
-            return ShardRules.IsUndisturbed(part.Value, view, view.Rows);
-        }
-
-        private RowMeta? FindCommit(ulong start, RowMeta meta) =>
-            groups.Shards[groups.Map.GroupOf(meta.Primary.Span)].Store.Get(meta.RecordKey(start), 0) is { } record
-                ? meta with { Commit = RowMeta.Read(record) }
-                : null;
-
-        private async Task<bool> SendAsync(
-            Step step, ulong start, RowMeta meta, RowMutation[] rows, CancellationToken cancellationToken)
-        {
-            var request = RowTransactions.Create(step, start, meta, rows);
-            return (await groups.ProposeAsync(groups.Map.GroupOf(rows[0].Key.Span), [request], cancellationToken))[0];
         }
     }
 }

@@ -1,0 +1,67 @@
+using Elastickv.Node.Defects.Decorators;
+using Elastickv.Node.Redis.Data;
+using Elastickv.Node.Replicated;
+using Elastickv.Node.StateMachine;
+using Elastickv.Node.Storage.Mvcc;
+
+namespace Elastickv.Node.Defects.Upstream.Clients;
+
+/// <summary>
+/// SETEX writes its string and leaves the rows of a sorted set. The commands that upstream runs as scripts look for
+/// those rows first, and a pop of the last member deletes the string instead.
+/// </summary>
+internal sealed class SetOutlivesSetex() : MisreadRows("U-91")
+{
+    private static ReadOnlySpan<byte> StringRows => "!redis|str|"u8;
+
+    protected override IStoreReader Show(string command, ReadOnlySpan<byte> key, IStoreReader store) =>
+        command is "ZCOUNT" or "ZSCORE" or "ZRANGEBYSCORE" or "ZREVRANGEBYSCORE" or "ZREMRANGEBYSCORE" or "ZPOPMIN"
+        && IsBuried(store, key)
+            ? new WithoutStrings(store)
+            : store;
+
+    protected override ReadOnlyMemory<byte> Execute(ICommandExecutor executor, Request request, IStoreTransaction rows)
+    {
+        var view = new WriteView(rows, request.Timestamp);
+        if (request.WordsOf("SETEX") is [_, var set, _, _] && Keyspace.TypeOf(view.Read, set.Span) == RedisType.SortedSet)
+            return executor.Execute(request, new KeepingSets(rows));
+        if (request.WordsOf("ZPOPMIN") is not [_, var key] || !IsBuried(rows, key.Span)
+            || SortedSets.Length(view.Read, key.Span) > 1)
+            return base.Execute(executor, request, new DeletingAllTypes(rows));
+        var reply = base.Execute(executor, request, new KeepingSets(rows));
+        Strings.Remove(view, key.Span);
+        return reply;
+    }
+
+    private static bool IsBuried(IStoreReader store, ReadOnlySpan<byte> key) =>
+        Strings.TryRead(new ReadView(store, 0), key, out _) && SortedSets.Length(new ReadView(store, 0), key) > 0;
+
+    private sealed class WithoutStrings(IStoreReader store) : IStoreReader
+    {
+        public byte[]? Get(ReadOnlySpan<byte> userKey, ulong now) =>
+            userKey.StartsWith(StringRows) ? null : store.Get(userKey, now);
+
+        public IEnumerable<KeyValuePair<byte[], byte[]>> Scan(ReadOnlyMemory<byte> prefix, ulong now) =>
+            store.Scan(prefix, now);
+    }
+
+    private sealed class KeepingSets(IStoreTransaction transaction) : TransactionDecorator(transaction)
+    {
+        public override void Delete(ReadOnlySpan<byte> userKey)
+        {
+            if (!userKey.StartsWith("!zs|"u8))
+                base.Delete(userKey);
+        }
+    }
+
+    /// <summary>Upstream's deletion of a key looks for rows of every type.</summary>
+    private sealed class DeletingAllTypes(IStoreTransaction transaction) : TransactionDecorator(transaction)
+    {
+        public override void Delete(ReadOnlySpan<byte> userKey)
+        {
+            if (userKey.StartsWith(StringRows) && IsBuried(this, userKey[StringRows.Length..]))
+                SortedSets.Remove(new WriteView(this, 0), userKey[StringRows.Length..]);
+            base.Delete(userKey);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+using Elastickv.Node.Replicated;
+using Elastickv.Node.Shards;
+using Elastickv.Node.StateMachine;
+using Step = Elastickv.Node.Replicated.RowRequest.Types.Step;
+
+namespace Elastickv.Node.Defects.Upstream.Transactions;
+
+/// <summary>Commits in several groups as upstream does: it locks the rows, commits the primary, and then the rest.</summary>
+internal sealed class TwoPhaseCommit(LocalGroups groups)
+{
+    public bool LeadsAll => groups.Shards.Values.All(shard => shard.LeadsHere);
+
+    /// <summary>Whether a COMMIT overlooks a lock that the lock of a longer name sorts before.</summary>
+    public bool StopsAtLongerKeys { get; init; }
+
+    /// <summary>Reads are checked once all locks are taken: outside the log, and without regard to other locks.</summary>
+    public async Task<bool> CommitAsync(
+        SortedDictionary<ulong, ShardPart> all, ulong start, CancellationToken cancellationToken)
+    {
+        var parts = all.Values.Where(part => part.Writes.Count > 0).ToList();
+        var meta = new RowMeta(parts[0].Writes[0].Key, Commit: 0);
+        var locked = 0;
+        while (locked < parts.Count && await SendPartAsync(Step.Prepare, locked))
+            locked++;
+        if (locked == 0)
+            return false;
+        meta = meta with { Commit = groups.Clock.Next() };
+        await SendPartAsync(locked == parts.Count && all.All(IsUndisturbed) ? Step.Commit : Step.Abort, 0);
+        var decision = FindCommit(start, meta) is null ? Step.Abort : Step.Commit;
+        Task rest = Task.WhenAll(Enumerable.Range(1, locked - 1).Select(part => SendPartAsync(decision, part)));
+        await rest.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return decision == Step.Commit;
+
+        Task<bool> SendPartAsync(Step step, int part) =>
+            SendAsync(step, start, meta, [.. Draft.MutationsOf(parts[part])], cancellationToken);
+    }
+
+    public RowMeta? FindCommit(ulong start, RowMeta meta) =>
+        groups.Shards[groups.Map.GroupOf(meta.Primary.Span)].Store.Get(meta.RecordKey(start), 0) is { } record
+            ? meta with { Commit = RowMeta.Read(record) }
+            : null;
+
+    public async Task<bool> SendAsync(
+        Step step, ulong start, RowMeta meta, RowMutation[] rows, CancellationToken cancellationToken)
+    {
+        var request = RowTransactions.Create(step, start, meta, rows);
+        request.StopsAtLongerKeys = StopsAtLongerKeys;
+        return (await groups.ProposeAsync(groups.Map.GroupOf(rows[0].Key.Span), [request], cancellationToken))[0];
+    }
+
+    private bool IsUndisturbed(KeyValuePair<ulong, ShardPart> part)
+    {
+        using var view = groups.Shards[part.Key].Store.OpenSnapshot();
+        return ShardRules.IsUndisturbed(part.Value, view, view.Rows);
+    }
+}
