@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Checker.Consistency.Redis;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Histories;
@@ -23,17 +22,9 @@ internal sealed class KeyLog(LoggedWrites log, string key, IEnumerable<RowVersio
     /// <summary>The requests that wrote any of the rows.</summary>
     public IEnumerable<LoggedRequest> Requests => _written.Select(request => request.Key);
 
-    /// <summary>Whether an operation has this key of a client among its arguments.</summary>
+    /// <summary>Whether an operation may use this key of a client.</summary>
     public static bool Names(Attempt attempt, string owner) =>
-        !IsRedis(attempt) || attempt.Invocation.Value.Items!.Value.Any(step =>
-            (step.Items ?? []).Any(word => word.Text is { } text && RowName.Spells(owner, text)));
-
-    /// <summary>Whether an operation consists of Redis commands, which name their keys themselves.</summary>
-    public static bool IsRedis(Attempt attempt) => attempt.Invocation is
-    {
-        Function: RedisHistory.Command or RedisHistory.Multi or RedisHistory.Script or FunctionName.Read,
-        Value.Items: [{ Items: [{ Text: { Length: > 1 } name }, _, ..] }, ..],
-    } && !name.Any(char.IsLower);
+        !RedisKeys.AreNamedBy(attempt) || RedisKeys.Of(attempt).Contains(owner, StringComparer.Ordinal);
 
     /// <summary>Whether a canary was stored that no write sent, or only one that failed. No race does that.</summary>
     public bool HasUnsentValue() => _written.SelectMany(request => request)

@@ -1,5 +1,4 @@
 using Elastickv.Jepsen.Checker.Consistency.Redis;
-using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Histories;
@@ -32,7 +31,7 @@ internal sealed class RaceEffects(KeyLog log)
         foreach (var attempt in log.All.OperationsOn(log.Key).TakeWhile(one => one != wrong && open.Count > 0))
         {
             var isLater = attempt.IsOk && attempt.Invocation.Index > applied;
-            if (KeyLog.IsRedis(attempt) && attempt.Completion.Index > BeginOf(race))
+            if (RedisKeys.AreNamedBy(attempt) && attempt.Completion.Index > BeginOf(race))
                 Follow(attempt, isLater, open);
             else if (isLater && attempt.Invocation.Function == FunctionName.Read)
                 open.Clear();
@@ -43,7 +42,7 @@ internal sealed class RaceEffects(KeyLog log)
 
     /// <summary>The late commits that can have changed several rows between two reads of one Redis operation.</summary>
     public IEnumerable<LoggedRequest> FindCommitsWithin(Attempt reader) => log.Requests.Where(request =>
-        request.IsLate && KeyLog.IsRedis(reader) && log.All.SpanOf(request).Overlaps(reader)
+        request.IsLate && RedisKeys.AreNamedBy(reader) && log.All.SpanOf(request).Overlaps(reader)
         && !(log.SendersOf(request) is [var only] && only == reader)
         && log.ChangesBy(request).Where(rows => KeyLog.Names(reader, rows.Key)).Sum(rows => rows.Count()) > 1);
 
@@ -62,13 +61,13 @@ internal sealed class RaceEffects(KeyLog log)
     {
         foreach (var step in attempt.Completion.Value.Items ?? [])
         {
-            if (step.Items is not [_, _, _, ..] words || RedisHistory.ErrorOf(words[^1]) is not null)
+            if (RedisKeys.Parse(step) is not { } command || RedisHistory.ErrorOf(step[step.Count - 1]) is not null)
                 continue;
-            var command = new RedisCommand([.. words[..^1].Select(word => word.Text ?? word.ToString())]);
-            if (command.Name is "RENAME" or "RPOPLPUSH" && command.Keys.Any(open.Contains))
-                open.UnionWith(command.Keys);
+            var keys = RedisKeys.Of(command).ToList();
+            if (command.Name is "RENAME" or "RPOPLPUSH" && keys.Exists(open.Contains))
+                open.UnionWith(keys);
             else if (isLater && (command.Name == "DEL" || Suspects.ReadsContents(command)))
-                open.ExceptWith(command.Keys);
+                open.ExceptWith(keys);
         }
     }
 

@@ -62,7 +62,7 @@ internal sealed class RaceFinder(KeyLog log)
         {
             // Where a simple operation overwrites all the data that it missed, LostUpdates knows the exact effect.
             var isMixed = changed.Any(row => !RowName.Of(row).IsData || !unaware.Rows.Exists(own => own.Key == row.Key))
-                || log.SendersOf(unaware).Exists(KeyLog.IsRedis);
+                || log.SendersOf(unaware).Exists(RedisKeys.AreNamedBy);
             return isMixed && (isListed || IsSentAs(RedisHistory.Script)) ? RaceReason.LateCommit : null;
         }
 
@@ -92,7 +92,7 @@ internal sealed class RaceFinder(KeyLog log)
 
     /// <summary>Whatever adds to a list, hash, set or sorted set does use the fences. If it does not, that is new.</summary>
     private bool IgnoresFences(LoggedRequest request, string key) =>
-        log.SendersOf(request).Exists(KeyLog.IsRedis)
+        log.SendersOf(request).Exists(RedisKeys.AreNamedBy)
         && !Uses(RowsOf(Replay.ChecksOf(request)), key, asFence: true)
         && !log.ChangesBy(request)[key].Any(row => row.Value is not null && RowName.Of(row).Family
             is RowFamily.ListItem or RowFamily.HashField or RowFamily.SetMember or RowFamily.Score);

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Races;
@@ -56,7 +57,7 @@ internal sealed class RaceSearch(KeyLog log, KeyHistory history)
 
         // The commands of other workloads are so simple that a late commit cannot mix their effects in other ways.
         var mixing = earlier.Find(race =>
-            (KeyLog.IsRedis(wrong) || race.Reason == RaceReason.LongerName) && _effects.Reaches(race, wrong));
+            (RedisKeys.AreNamedBy(wrong) || race.Reason == RaceReason.LongerName) && _effects.Reaches(race, wrong));
         if (mixing is { Reason: not RaceReason.LateCommit })
             return End(mixing);
         var isTorn = isStored && _effects.FindCommitsWithin(wrong).Any(late => IsConfirmed(RaceReason.LateCommit, late));

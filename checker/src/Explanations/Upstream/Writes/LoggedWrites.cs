@@ -15,6 +15,7 @@ internal sealed class LoggedWrites
     private readonly ILookup<string, Attempt> _writers;
     private readonly ILookup<string, Attempt> _byKey;
     private readonly ILookup<string, RowVersion> _versions;
+    private readonly Dictionary<string, string> _groups = new(StringComparer.Ordinal);
     private readonly Dictionary<LoggedRequest, HistorySpan> _spans = [];
 
     public LoggedWrites(RunRecord run, List<Attempt> attempts, LogReplay replay)
@@ -28,6 +29,12 @@ internal sealed class LoggedWrites
             .ToLookup(write => write.Text, write => write.Attempt, StringComparer.Ordinal);
         _byKey = attempts.SelectMany(KeysOf, (attempt, key) => (attempt, key))
             .ToLookup(use => use.key, use => use.attempt, StringComparer.Ordinal);
+        foreach (var attempt in attempts.Where(one => one.Invocation.Key is not null))
+        {
+            foreach (var key in RedisKeys.Of(attempt))
+                _groups.TryAdd(key, attempt.Invocation.Key!);
+        }
+
         _versions = replay.Requests.SelectMany(request => request.Written)
             .SelectMany(version => CanariesIn(version.Row), (version, canary) => (version, canary))
             .ToLookup(held => held.canary, held => held.version, StringComparer.Ordinal);
@@ -91,6 +98,8 @@ internal sealed class LoggedWrites
     /// <summary>The key that the history has for a client's key, item, object or queue.</summary>
     public string KeyOf(string name)
     {
+        if (_groups.TryGetValue(name, out var group))
+            return group;
         while (!_byKey.Contains(name) && name.AsSpan().LastIndexOfAny('.', '/') is > 0 and var end)
             name = name[..end];
         return name;

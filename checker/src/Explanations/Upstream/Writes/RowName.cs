@@ -70,10 +70,6 @@ internal readonly record struct RowName(RowFamily Family, string Name, string Pa
     /// <summary>Whether a row only exists so that the writers of a Redis key conflict.</summary>
     public static bool IsFence(string key) => key.StartsWith("!redis|txn-wide-", StringComparison.Ordinal);
 
-    /// <summary>Whether a name in a row, which has one character for each byte, is this text of a history.</summary>
-    public static bool Spells(string name, string text) =>
-        name == text || (!Ascii.IsValid(text) && name == Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(text)));
-
     private static (string Head, string Tail) SplitAt(string text, int at) =>
         at >= 0 && at <= text.Length ? (text[..at], text[at..]) : ("", "");
 

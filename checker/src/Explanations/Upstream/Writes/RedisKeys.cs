@@ -1,0 +1,30 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Writes;
+
+/// <summary>The keys that an operation of the Redis model names, spelt as in rows: one character for each byte.</summary>
+internal static class RedisKeys
+{
+    /// <summary>Whether an operation consists of Redis commands. The calls of other services have lower case.</summary>
+    public static bool AreNamedBy(Attempt attempt) => attempt.Invocation is
+    {
+        Function: RedisHistory.Command or RedisHistory.Multi or RedisHistory.Script or RedisHistory.Sequence
+            or FunctionName.Read,
+        Value.Items: [{ Items: [{ Text: { } name }, _, ..] }, ..],
+    } && !name.Any(char.IsLower);
+
+    public static IEnumerable<string> Of(Attempt attempt) => AreNamedBy(attempt)
+        ? attempt.Invocation.Value.Items!.Value.Select(Parse).OfType<RedisCommand>().SelectMany(Of)
+        : [];
+
+    public static IEnumerable<string> Of(RedisCommand command) => command.Keys.Select(key =>
+        Ascii.IsValid(key) ? key : Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(key)));
+
+    /// <summary>The command of a step; null if it has no arguments.</summary>
+    public static RedisCommand? Parse(OperationValue step) => step.Items is [_, _, _, ..] words
+        ? new RedisCommand([.. words[..^1].Select(word => word.Text ?? word.ToString())])
+        : null;
+}
