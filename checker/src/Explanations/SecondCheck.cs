@@ -103,6 +103,20 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
     private static (string, string?, string?, string?) Identify(Finding finding) =>
         (finding.Kind, finding.Key, finding.Variant, finding.Capture is null ? null : finding.Node);
 
+    /// <summary>A correction may remove the only operation that showed a workload to be tested.</summary>
+    private static CheckResult AttributeLostWitnesses(CheckResult before, CheckResult after, string issue)
+    {
+        var id = before.Findings.FirstOrDefault(IsGap) is { } earlier ? earlier.Issue : issue;
+        return id is null || !after.Findings.Any(IsGap) ? after : after with
+        {
+            Findings = [.. after.Findings.Select(one => IsGap(one) ? one with { Issue = id } : one)],
+            NotTested = [.. after.NotTested.Select(gap =>
+                gap.Reason == UntestedReason.NotReached ? gap with { Issue = id } : gap)],
+        };
+
+        static bool IsGap(Finding finding) => finding.Is(CoverageKinds.NotReached);
+    }
+
     private void Explain(ExplanationContext context, ExplanationStage stage, CheckResult[] results)
     {
         var explanations = context.Issue.Explains
@@ -140,7 +154,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
 
             var left = after.Violations.Select(Identify).ToHashSet();
             context.Explained.AddRange(before.Violations.Where(finding => !left.Contains(Identify(finding))));
-            results[place] = after;
+            results[place] = AttributeLostWitnesses(before, after, context.Issue.Id);
 
             bool IsNewDoubt(Finding finding) => finding.Is(EvidenceKinds.CheckerFailed, HistoryKinds.MalformedHistory);
         }
@@ -164,7 +178,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
 
         static HashSet<(string, string?)> Samples(CheckResult result) =>
         [
-            .. result.Findings.Where(one => one.IsDoubt || one.Variant is not null).Select(one => (one.Kind, one.Subject)),
+            .. result.Findings.Where(one => one.IsDoubt || one.Variant is not null)
+                .Select(one => (one.Kind, one.Subject)),
         ];
     }
 

@@ -15,7 +15,8 @@ public sealed class DenseDeviationsTests
     [TestCase("setex", "redis", ExpectedResult = Setex)]
     [TestCase("wrapped", "redis", ExpectedResult = "HINCRBY is not rejected")]
     [TestCase("batch", "sqs", ExpectedResult = Order)]
-    public string A_recorded_difference_has_its_name(string cut, string model) => Check(model, LoggedRun.ReadHistory(cut));
+    public string A_recorded_difference_has_its_name(string cut, string model) =>
+        Check(model, LoggedRun.ReadHistory(cut));
 
     [Test]
     public void A_message_with_a_later_id_may_not_overtake()
@@ -42,6 +43,15 @@ public sealed class DenseDeviationsTests
         .Check("redis", $"command [[ZADD k 1 a 1]] @0-1; {write} @5000-5001; {read} @6000-6001").Findings
         .Select(finding => finding.Variant ?? finding.Kind)
         .Single();
+
+    [Test]
+    public void A_buried_set_can_also_hide_a_longer_name() => Assert.That(
+        CallScript.Check(
+                "redis",
+                "command [[ZADD k 1 a 1 ab 2]] @0-1; command [[SETEX k 1000 v OK]] @2-3; "
+                + "read [[ZREVRANGEBYSCORE k 5 0 [a]]] @4-5")
+            .Findings.Select(finding => finding.Variant),
+        Is.EquivalentTo([Setex, Skip]));
 
     private static string Check(string model, List<Operation> history) => string.Join(
         "; ",

@@ -33,26 +33,35 @@ internal static class BuriedSets
         return outcome;
     }
 
-    /// <summary>How else a command may end; null if it neither buries a set nor meets one.</summary>
-    public static Outcome? Find(RedisCall call, RedisCommand command, Keyspace before, Outcome right)
+    /// <summary>How else a command may end that buries a set or meets one.</summary>
+    /// <param name="call">Its operation.</param>
+    /// <param name="command">The command.</param>
+    /// <param name="before">The contents.</param>
+    /// <param name="right">How it ends in Redis.</param>
+    /// <param name="run">All ways in which it ends on other contents.</param>
+    public static IEnumerable<Outcome> FindOutcomes(
+        RedisCall call, RedisCommand command, Keyspace before, Outcome right, Func<Keyspace, IEnumerable<Outcome>> run)
     {
         if (command.Keys is not [var key, ..] || before[key] is not { } entry)
-            return null;
-        if (command.Name == "SETEX" && !call.IsTransaction && entry.Type == RedisEntry.SortedSet && !right.Reply.IsError)
+            return [];
+        if (command.Name == "SETEX" && !call.IsTransaction && entry.Type == RedisEntry.SortedSet
+            && !right.Reply.IsError)
         {
             var text = right.Keyspace[key]! with { Buried = entry with { Expiry = null } };
-            return (right with { Keyspace = right.Keyspace.With(key, text) }).Needing(RedisDeviations.SetOutlivesSetex);
+            return [new Outcome(right.Keyspace.With(key, text), right.Reply).Needing(RedisDeviations.SetOutlivesSetex)];
         }
 
         if (entry.Buried is not { } set)
-            return null;
+            return [];
         if (right.Keyspace[key] is null && (call.IsTransaction || command.Name == "RENAME"))
-            return right with { Keyspace = right.Keyspace.With(key, Mix) };
+            return [right with { Keyspace = right.Keyspace.With(key, Mix) }];
         if (command.Type != RedisEntry.SortedSet || !(call.IsTransaction || LooksForSetFirst(command)))
-            return null;
-        var seen = command.Execute(before.With(key, set), call.Time);
-        var isUnchanged = !call.IsTransaction && seen.Keyspace[key] == set;
-        return new Outcome(seen.Keyspace.With(key, isUnchanged ? entry : Mix), seen.Reply);
+            return [];
+        return run(before.With(key, set)).Select(seen => seen with
+        {
+            Keyspace = seen.Keyspace.With(key, !call.IsTransaction && seen.Keyspace[key] == set ? entry : Mix),
+            Emptied = null,
+        });
     }
 
     private static bool LooksForSetFirst(RedisCommand command) => command.Name

@@ -97,8 +97,8 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
         yield return MarkEmptied(right);
         if (RedisDeviations.Find(call, Command, view, right) is { } deviant)
             yield return MarkEmptied(deviant);
-        if (BuriedSets.Find(call, Command, view, right) is { } buried)
-            yield return buried;
+        foreach (var outcome in BuriedSets.FindOutcomes(call, Command, view, right, Execute))
+            yield return outcome;
         foreach (var outcome in call.Scans?.FindOutcomes(Command, Reply, view, call.Time) ?? [])
             yield return outcome;
         if (call.Call.Function != RedisHistory.Script)

@@ -141,7 +141,7 @@ internal static class RedisDeviations
             : null;
     }
 
-    /// <summary>A number of Lua is a double. One that is rounded beyond the largest integer becomes the smallest.</summary>
+    /// <summary>Lua has doubles. One that is rounded beyond the largest integer becomes the smallest.</summary>
     private static long ThroughLua(long number) =>
         (double)number is var rounded && rounded >= long.MaxValue ? long.MinValue : (long)rounded;
 }

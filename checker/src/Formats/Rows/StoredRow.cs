@@ -12,7 +12,7 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
 {
     private const int TimestampSize = 8;
 
-    /// <summary>The least first byte of an inverted timestamp. No name of the node's own has such a byte there.</summary>
+    /// <summary>The least first byte of an inverted timestamp. The node's own names have none so high.</summary>
     private const byte FirstOfTimestamp = 0xF0;
 
     /// <summary>When it was written in comparison to others of its store, where the file tells; 0 where it does not.</summary>
@@ -49,7 +49,7 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
     internal bool IsRouteCatalog =>
         Key.Span.StartsWith("!dist|meta|"u8) || Key.Span.StartsWith("!dist|route|"u8) || Key.Span.StartsWith("!dist|delta|"u8);
 
-    /// <summary>Whether a node writes it outside the log: its routes, or an S3 chunk that a peer pushed to it.</summary>
+    /// <summary>Whether a node writes it outside the log: its routes, or an S3 chunk that a peer pushed.</summary>
     internal bool IsLocal => IsRouteCatalog || Key.Span.StartsWith("!s3|chunkblob|"u8);
 
     /// <summary>

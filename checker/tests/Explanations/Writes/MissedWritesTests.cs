@@ -109,7 +109,7 @@ public sealed class MissedWritesTests
 
     private static string Text(string key, string value) => $"!redis|str|{key}=\u00ff\u0001\0{value}";
 
-    /// <summary>The mechanisms that together leave no violation but named differences; empty if there are none.</summary>
+    /// <summary>The mechanisms that together leave no violation but named differences, or nothing.</summary>
     private static string FindReasons(LoggedRun run, string model)
     {
         var checker = new ModelChecker(model, model);

@@ -81,7 +81,7 @@ internal sealed class KeyShapes
             | (hasWrongScores ? WrongScores : 0);
     }
 
-    /// <summary>A list has its ends before its size, and so does the short stream header of the reference node.</summary>
+    /// <summary>The size comes last in a list's header, and in the reference node's header of a stream.</summary>
     private static int OffsetOfSize(Row row) => (row.Type, row.Part, row.Value.Length) switch
     {
         ("list", Part.Delta, _) => Number,

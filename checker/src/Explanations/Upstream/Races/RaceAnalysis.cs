@@ -43,7 +43,7 @@ internal sealed class RaceAnalysis
 
     public static RaceAnalysis Of(RunEvidence evidence) => evidence.Share(() => new RaceAnalysis(evidence));
 
-    /// <summary>Says of each key of a model that has no order which race came first, so that causes keep them apart.</summary>
+    /// <summary>Names the first unlisted race of each key that has no order, so that causes keep bugs apart.</summary>
     public static CheckResult Diagnose(RunEvidence evidence, CheckResult result)
     {
         return result.Violations.Any(IsVague)
@@ -64,7 +64,7 @@ internal sealed class RaceAnalysis
     {
         RaceReason.LateCommit => "a commit landed below a snapshot that was in use",
         RaceReason.ScriptRead => "a script committed although a key that it read had changed",
-        RaceReason.OtherGroup => "a transaction committed although a key that it read in another Raft group had changed",
+        RaceReason.OtherGroup => "a transaction missed a change of a key that it read in another Raft group",
         RaceReason.LongerName => "a longer name hid the conflict of two writes",
         RaceReason.NoFence => "two writes of one key shared no row, and so did not conflict",
         RaceReason.AbsentKey => "a transaction committed although a key that it found absent had been created",

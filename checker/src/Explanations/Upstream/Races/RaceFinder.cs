@@ -46,7 +46,8 @@ internal sealed class RaceFinder(KeyLog log)
         }
 
         var entry = Replay.ChecksOf(unaware).FirstOrDefault(one => Replay.GroupOf(one) == Replay.GroupOf(missed));
-        return (entry is null ? missed.Commit < unaware.Commit : missed.Order < entry.Order) && Overlap(unaware, missed);
+        return (entry is null ? missed.Commit < unaware.Commit : missed.Order < entry.Order)
+            && Overlap(unaware, missed);
     }
 
     /// <summary>To miss a write that was acknowledged before the request began is a stale read.</summary>
@@ -54,7 +55,8 @@ internal sealed class RaceFinder(KeyLog log)
         log.SendersOf(unaware) is var senders
         && (senders.Count == 0 || senders.Exists(one => one.Invocation.Index < log.All.SpanOf(missed).Before));
 
-    private RaceReason? FindReason(LoggedRequest unaware, LoggedRequest missed, string key, IEnumerable<Mutation> changed)
+    private RaceReason? FindReason(
+        LoggedRequest unaware, LoggedRequest missed, string key, IEnumerable<Mutation> changed)
     {
         var entries = Replay.ChecksOf(unaware).ToList();
         var isListed = Uses(RowsOf(entries), key);
@@ -90,7 +92,7 @@ internal sealed class RaceFinder(KeyLog log)
             log.SendersOf(unaware).Exists(one => one.Invocation.Function == function && KeyLog.Names(one, key));
     }
 
-    /// <summary>Whatever adds to a list, hash, set or sorted set does use the fences. If it does not, that is new.</summary>
+    /// <summary>What adds to a list, hash, set or sorted set uses the fences. If it does not, that is new.</summary>
     private bool IgnoresFences(LoggedRequest request, string key) =>
         log.SendersOf(request).Exists(RedisKeys.AreNamedBy)
         && !Uses(RowsOf(Replay.ChecksOf(request)), key, asFence: true)

@@ -26,7 +26,7 @@ internal enum RaceReason
     [JsonStringEnumMemberName("no-fence")]
     NoFence,
 
-    /// <summary>The request is a MULTI that found the key absent, and lists no row of the collection it became.</summary>
+    /// <summary>The request is a MULTI that found the key absent, and lists no row of its new type.</summary>
     [JsonStringEnumMemberName("absent-key")]
     AbsentKey,
 }

@@ -28,7 +28,8 @@ internal sealed class RaceSearch(KeyLog log, KeyHistory history)
             return repairs;
         while (repairs is not [.., { End: not null }] && repairs.Count < MaxRepairs
             && history.FindFirstWrong() is { } invocation
-            && log.All.OperationsOn(log.Key).FirstOrDefault(one => one.Invocation.Index == invocation.Index) is { } wrong
+            && log.All.OperationsOn(log.Key).FirstOrDefault(one => one.Invocation.Index == invocation.Index)
+                is { } wrong
             && FindRepair(races, wrong) is { } repair)
         {
             repairs.Add(repair);
@@ -60,7 +61,8 @@ internal sealed class RaceSearch(KeyLog log, KeyHistory history)
             (RedisKeys.AreNamedBy(wrong) || race.Reason == RaceReason.LongerName) && _effects.Reaches(race, wrong));
         if (mixing is { Reason: not RaceReason.LateCommit })
             return End(mixing);
-        var isTorn = isStored && _effects.FindCommitsWithin(wrong).Any(late => IsConfirmed(RaceReason.LateCommit, late));
+        var isTorn = isStored
+            && _effects.FindCommitsWithin(wrong).Any(late => IsConfirmed(RaceReason.LateCommit, late));
         if (isTorn && history.TryDoubt([wrong]) is { } reader)
             return new RaceRepair(RaceReason.LateCommit, log.Key, reader);
         return mixing is null ? null : End(mixing);

@@ -53,7 +53,7 @@ internal sealed class GroupReplay
         return reason is null;
     }
 
-    /// <summary>Whether a store has a row as a request wrote it, or may have had. A PREPARE shows by its COMMIT.</summary>
+    /// <summary>Whether a store has, or may have had, a row of a request. A PREPARE shows by its COMMIT.</summary>
     public bool TookEffect(LoggedRequest request, Mutation row) => request.Phase == RequestPhase.Prepare
         ? _committed.Contains(request.Transaction)
         : Array.Exists(_stores, store => request.Commit <= store.RetentionMark

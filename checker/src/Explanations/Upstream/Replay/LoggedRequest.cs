@@ -42,7 +42,7 @@ internal sealed class LoggedRequest
 
     public RequestOutcome Outcome { get; set; }
 
-    /// <summary>Whether it wrote rows after its group had applied a commit with the same or a higher timestamp.</summary>
+    /// <summary>Whether it wrote rows after its group had applied the same or a higher timestamp.</summary>
     public bool IsLate { get; set; }
 
     /// <summary>The versions that it wrote, without locks and other transaction records.</summary>

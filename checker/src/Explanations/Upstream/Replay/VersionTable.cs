@@ -21,7 +21,7 @@ internal sealed class VersionTable
 
     /// <summary>
     /// Whether elastickv's search for the newest version of a row finds nothing. The store appends to each key its
-    /// inverted timestamp, which begins with 0xFE. So a longer key sorts first, even a deleted one, and ends the search.
+    /// inverted timestamp, which begins with 0xFE. So a longer key sorts first, even if deleted, and ends the search.
     /// </summary>
     public bool IsHidden(string key) => _keys.GetViewBetween(key + '\0', key + "\u00fd\uffff").Min is not null;
 

@@ -15,7 +15,7 @@ internal static class RowChanges
         return visitor.Found;
     }
 
-    /// <summary>Whether a key that begins with this one has a version, which sorts before all of this key's own.</summary>
+    /// <summary>Whether a key that begins with this one has a version, which sorts before this key's own.</summary>
     public static bool ExistUnderLongerKey(IRowReader rows, ReadOnlySpan<byte> key)
     {
         const byte FirstOfTimestamp = 0xFE;

@@ -28,7 +28,8 @@ internal abstract class MisreadRows(string name) : Plantable(name)
     protected abstract IStoreReader Show(string command, ReadOnlySpan<byte> key, IStoreReader store);
 
     /// <summary>Executes a request that goes through the log or a coordinator.</summary>
-    protected virtual ReadOnlyMemory<byte> Execute(ICommandExecutor executor, Request request, IStoreTransaction rows) =>
+    protected virtual ReadOnlyMemory<byte> Execute(
+        ICommandExecutor executor, Request request, IStoreTransaction rows) =>
         executor.Execute(
             request,
             request is { Multi: false, Commands: [{ Args: [var command, var key, ..] }] }

@@ -23,7 +23,8 @@ internal sealed class SetOutlivesSetex() : MisreadRows("U-91")
     protected override ReadOnlyMemory<byte> Execute(ICommandExecutor executor, Request request, IStoreTransaction rows)
     {
         var view = new WriteView(rows, request.Timestamp);
-        if (request.WordsOf("SETEX") is [_, var set, _, _] && Keyspace.TypeOf(view.Read, set.Span) == RedisType.SortedSet)
+        if (request.WordsOf("SETEX") is [_, var set, _, _]
+            && Keyspace.TypeOf(view.Read, set.Span) == RedisType.SortedSet)
             return executor.Execute(request, new KeepingSets(rows));
         if (request.WordsOf("ZPOPMIN") is not [_, var key] || !IsBuried(rows, key.Span)
             || SortedSets.Length(view.Read, key.Span) > 1)

@@ -32,7 +32,7 @@ internal sealed class DraftCommits(LocalGroups groups)
         ? Shard.Store.Scan(read.Key.Memory, 0).Select(row => ByteString.CopyFrom(row.Key))
         : [read.Key]);
 
-    /// <summary>Returns the reply, or null if the request is to run in this node's usual way, as after a conflict.</summary>
+    /// <summary>Returns the reply, or null if the request is to run as usual, as after a conflict.</summary>
     /// <param name="request">The request.</param>
     /// <param name="toEntry">Makes its entry; null to have it run as usual.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
@@ -44,7 +44,8 @@ internal sealed class DraftCommits(LocalGroups groups)
             return null;
         try
         {
-            return toEntry(draft) is { } entry && await groups.ProposeAsync(Shard.Id, [entry], cancellationToken) is [true]
+            return toEntry(draft) is { } entry
+                && await groups.ProposeAsync(Shard.Id, [entry], cancellationToken) is [true]
                 ? draft.Reply
                 : null;
         }

@@ -14,16 +14,21 @@ namespace Elastickv.Node.Defects.Upstream.Transactions;
 /// </summary>
 internal sealed class LockHidden() : TwoPhaseDefect("U-71")
 {
+    /// <summary>Locking more rows would take this node longer than its clients wait.</summary>
+    private const int MaxRows = 64;
+
     protected override bool StopsAtLongerKeys => true;
 
     protected override bool Takes(Request request) =>
-        request.Calls("SADD", "SREM", "HSET", "HMSET", "HDEL", "ZADD", "ZREM") || (request.Multi && request.Calls("SET"));
+        request.Calls("SADD", "SREM", "HSET", "HMSET", "HDEL", "ZADD", "ZREM")
+        || (request.Multi && request.Calls("SET"));
 
     protected override bool Affects(SortedDictionary<ulong, ShardPart> parts, LocalGroups groups)
     {
         // Upstream counts the items of a list in rows that no other name extends.
         var rows = parts.Values.SelectMany(part => part.Writes, (_, write) => write.Key).ToList();
-        if (parts.Values.Any(part => part.Writes.Count == 0) || rows.Exists(row => row.Span.StartsWith("!lst|"u8))
+        if (rows.Count > MaxRows || parts.Values.Any(part => part.Writes.Count == 0)
+            || rows.Exists(row => row.Span.StartsWith("!lst|"u8))
             || !parts.Any(part => HasHiddenLock(part.Value, groups.Shards[part.Key])))
             return false;
         var fence = ByteString.CopyFrom([.. "!redis|txn-wide-set|"u8, .. ShardMap.RouteOf(rows[0].Span)]);

@@ -5,7 +5,7 @@ using Step = Elastickv.Node.Replicated.RowRequest.Types.Step;
 
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
-/// <summary>Commits in several groups as upstream does: it locks the rows, commits the primary, and then the rest.</summary>
+/// <summary>Commits as upstream does in several groups: it locks, commits the primary, and then the rest.</summary>
 internal sealed class TwoPhaseCommit(LocalGroups groups)
 {
     public bool LeadsAll => groups.Shards.Values.All(shard => shard.LeadsHere);
@@ -13,7 +13,7 @@ internal sealed class TwoPhaseCommit(LocalGroups groups)
     /// <summary>Whether a COMMIT overlooks a lock that the lock of a longer name sorts before.</summary>
     public bool StopsAtLongerKeys { get; init; }
 
-    /// <summary>Reads are checked once all locks are taken: outside the log, and without regard to other locks.</summary>
+    /// <summary>Reads are checked once all locks are taken: outside the log, and ignoring other locks.</summary>
     public async Task<bool> CommitAsync(
         SortedDictionary<ulong, ShardPart> all, ulong start, CancellationToken cancellationToken)
     {
