@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Explanations.Races;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -47,6 +48,10 @@ public abstract record IssueExplanation
         foreach (var trigger in Triggers)
             trigger.Validate(namesOf);
     }
+
+    /// <summary>Names the mechanisms of new violations where a kind knows them, although no issue lists it.</summary>
+    internal static CheckResult Diagnose(RunEvidence evidence, CheckResult result) =>
+        RaceAnalysis.Diagnose(evidence, result);
 
     /// <inheritdoc cref="Validate" path="/exception"/>
     internal virtual void CheckParameters()

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Explanations.Races;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -57,16 +56,18 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         var causes = new ExplainedCauses(evidence, invocation => RequestOf(invocation).Commands[0]);
         if (showed.Count == 0)
         {
-            var all = verdict.Results.Select(result => RaceAnalysis.Diagnose(evidence, result));
+            var all = verdict.Results.Select(Diagnose);
             return verdict with { Causes = causes.FindAll([.. all]), Issues = Report(contexts, results) };
         }
 
         return verdict with
         {
-            Causes = causes.Find(showed, [.. results.Select(result => RaceAnalysis.Diagnose(evidence, result))]),
+            Causes = causes.Find(showed, [.. results.Select(Diagnose)]),
             Issues = Report(contexts, results),
             Remaining = [.. results, .. ExcusedWorkloads.Check(evidence, showed, Workloads)],
         };
+
+        CheckResult Diagnose(CheckResult result) => IssueExplanation.Diagnose(evidence, result);
     }
 
     private static ImmutableArray<IssueOutcome> Report(List<ExplanationContext> contexts, CheckResult[] results)

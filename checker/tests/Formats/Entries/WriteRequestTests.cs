@@ -24,7 +24,8 @@ public sealed class WriteRequestTests
         byte[][] payloads =
         [
             [], [0], [1], [2, .. Put], [0, .. Put, 0], [0, .. Put, .. Field(2, 1)], [0, .. Field(3, First - 1)], [0, .. Put, .. Mutation(2, "p", [])],
-            [0, .. Put, .. Field(4, Hex("00"))], [0, .. Put, .. Meta(First - 1)], [0, .. Put, .. Mutation(0, "!txn|meta|", Filled(16))],
+            [0, .. Put, .. Field(4, Hex("00"))], [0, .. Put, .. Meta(First - 1)],
+            [0, .. Field(1, 1), .. Put, .. Mutation(0, "!txn|meta|", Filled(16))],
             [0, .. Field(1, First - 1), .. Command("SET k v")], [1, .. Field(1, Put), 0],
         ];
         Assert.That(payloads.Select(Told), Is.All.EqualTo("part: "));

@@ -25,7 +25,7 @@ public sealed class CollisionDefectsTests
         await cluster.StartAllAsync();
         await cluster.LeaderAsync();
 
-        return await CallAsync($"{first};{then}");
+        return await CallAsync($"SET other 0;{first};{then}");
 
         Task RunRivalAsync() =>
             Interlocked.Exchange(ref rival, null) is { } command ? CallAsync(command) : Task.CompletedTask;
