@@ -36,7 +36,7 @@ internal sealed class KnownIssuesExampleTests
             bugs.Where(bug => bug.Scenario is null).Select(bug => bug.Id),
             Is.EquivalentTo(["U-43", "U-44", "U-46", "U-47", "U-49", "U-50", "U-51", "U-52", "U-53", "U-54",
                 "U-59", "U-61", "U-62", "U-63", "U-64", "U-65", "U-69", "U-82", "U-83", "U-66", "U-67",
-                .. Enumerable.Range(70, 12).Concat(Enumerable.Range(90, 5)).Select(one => $"U-{one}")]));
+                .. Enumerable.Range(70, 12).Concat(Enumerable.Range(90, 5)).Select(id => $"U-{id}")]));
         Assert.That(
             bugs.Where(bug => bug is { Signature.IsEmpty: true, Quarantine: null, Explanations.IsEmpty: false }),
             Is.Empty);
