@@ -54,6 +54,16 @@ internal sealed class ChangeReportTests
         Is.EqualTo([(2, 3), (5, 5)]));
 
     [Test]
+    public void A_line_is_listed_once_and_missing_delays_are_reported()
+    {
+        var line = Report("010").Change!.Statements.Select(one => one with { Point = one.Point with { Line = 1 } });
+
+        var lines = new ChangeReport([.. line], []).ListLines().ToList();
+
+        Assert.That(lines, Has.One.StartsWith("not executed: a.go:1").And.One.StartsWith("no node slept"));
+    }
+
+    [Test]
     public void A_file_name_stays_text_in_an_annotation() => Assert.That(
         Annotations.Format(Report("0", "a,b::c%\n.go").Change!).Single(),
         Does.StartWith("::warning file=a%2Cb%3A%3Ac%25 .go,line=1,endLine=1,"));

@@ -32,7 +32,7 @@ internal sealed record ChangeReport(ImmutableArray<ChangedStatement> Statements,
             before = next;
         }
 
-        return [.. ranges.OrderBy(range => range.HandlesError)];
+        return [.. ranges.DistinctBy(range => (range.Point.File, range.Point.Line)).OrderBy(one => one.HandlesError)];
     }
 
     public IEnumerable<string> ListLines()
@@ -40,6 +40,8 @@ internal sealed record ChangeReport(ImmutableArray<ChangedStatement> Statements,
         yield return Describe();
         if (Statements.Sum(statement => statement.Sleeps) is > 0 and var sleeps)
             yield return $"nodes slept {sleeps} times before {Statements.Count(one => one.Sleeps > 0)} of them";
+        else if (Statements.Any(statement => statement.Executed))
+            yield return "no node slept before any of them, so delays have tested nothing";
         foreach (var range in ListMissedRanges())
         {
             var last = range.LastLine > range.Point.Line ? $"-{range.LastLine}" : "";
