@@ -25,6 +25,7 @@ public sealed class PersistentErrorCheckerTests
     [TestCase("BUSY server overloaded")]
     [TestCase("NOTLEADER leader not found")]
     [TestCase("no answer: timeout")]
+    [TestCase("no reply")]
     [TestCase("not sent: connect: ConnectionRefused")]
     [TestCase("context deadline exceeded")]
     [TestCase("redis txn retry limit exceeded: write conflict")]

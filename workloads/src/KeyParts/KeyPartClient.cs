@@ -75,7 +75,5 @@ internal sealed class KeyPartClient(INode node, TimeSpan limit, string? queueUrl
 
     /// <summary>Returns the error, if any.</summary>
     private async Task<string?> SendAsync(RespCommand command, CancellationToken cancellationToken) =>
-        await _redis.ExchangeAsync(command, limit, cancellationToken) is RespExchange.Answered { Reply: var reply }
-            ? reply.IsError ? reply.Text : null
-            : "no reply";
+        RedisOutcome.Of(await _redis.ExchangeAsync(command, limit, cancellationToken), RedisAccess.Write).Error;
 }

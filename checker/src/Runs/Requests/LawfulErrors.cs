@@ -46,6 +46,8 @@ internal static class LawfulErrors
         Row(
             ErrorMeaning.Disconnected,
             "^(no answer|not sent|Unavailable|Cancelled): .*",
+            // Releases up to 1.4.0 recorded this for any lost request of key-parts.
+            "^no reply",
             "^(ERR )?(unexpected )?EOF",
             "(leader proxy error:|rpc error: code = Unavailable|(dial|read|write) tcp) .*",
             @"(NOTLEADER )?connection to leader .*|^\w+: group \d+: .*",
