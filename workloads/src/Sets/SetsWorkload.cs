@@ -51,6 +51,18 @@ public sealed class SetsWorkload(WorkloadTools tools) : RedisWorkload
 
     public override Invocation Probe(OperationSlot slot) => Add(_keys.Next());
 
+    /// <summary>Many drawn operations are never sent, so only this tells what a set may hold.</summary>
+    public override void Invoked(Invocation invocation, OperationSlot slot)
+    {
+        var key = KeySpace.Number(invocation.Key!);
+        if (!_added.TryGetValue(key, out var added))
+            _added[key] = added = [];
+        if (invocation.Function == FunctionName.Add)
+            added.Add(invocation.Value.Integer!.Value);
+        else if (invocation.Function == FunctionName.Remove)
+            added.Remove(invocation.Value.Integer!.Value);
+    }
+
     public override void Completed(Invocation invocation, Completion completion)
     {
         if (completion.Type == OperationType.Info && !OnlyReads(invocation))
@@ -86,22 +98,13 @@ public sealed class SetsWorkload(WorkloadTools tools) : RedisWorkload
 
     private Invocation Read(int key) => new(FunctionName.Read, tools.Keys.Name(key), OperationValue.Nil);
 
-    private Invocation Add(int key)
-    {
-        if (!_added.TryGetValue(key, out var added))
-            _added[key] = added = [];
-        added.Add(++_last);
-        return new Invocation(FunctionName.Add, tools.Keys.Name(key), OperationValue.Of(_last));
-    }
+    private Invocation Add(int key) => new(FunctionName.Add, tools.Keys.Name(key), OperationValue.Of(++_last));
 
     /// <summary>Removes an element that was added, or may be added at this moment.</summary>
     private Invocation Remove(int key)
     {
         if (!_added.TryGetValue(key, out var added) || added.Count == 0)
             return Add(key);
-        var place = tools.Random.Next(added.Count);
-        var element = added[place];
-        added.RemoveAt(place);
-        return new Invocation(FunctionName.Remove, tools.Keys.Name(key), OperationValue.Of(element));
+        return new Invocation(FunctionName.Remove, tools.Keys.Name(key), OperationValue.Of(tools.Random.Pick(added)));
     }
 }
