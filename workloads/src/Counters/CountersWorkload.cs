@@ -16,6 +16,8 @@ public sealed class CountersWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("counters", 'c', "Counters that all clients increment (INCR) and read (GET).", tools => new CountersWorkload(tools));
 
+    private const double RacingIncrements = 0.3;
+
     private readonly HotKeys _keys = new(tools.Random.Fork());
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "counter")];
@@ -42,6 +44,8 @@ public sealed class CountersWorkload(WorkloadTools tools) : RedisWorkload
         FunctionName.Incr => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("INCR", invocation.Key!), Replies.Number, cancellationToken),
         _ => throw Unknown(invocation),
     };
+
+    internal override double RaceShare(Invocation invocation) => OnlyReads(invocation) ? 0 : RacingIncrements;
 
     private Invocation Read(int key) => new(FunctionName.Read, tools.Keys.Name(key), OperationValue.Nil);
 
