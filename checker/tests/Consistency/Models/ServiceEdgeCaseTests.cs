@@ -26,6 +26,19 @@ public sealed class ServiceEdgeCaseTests
     public Verdict Numbers_are_exact(string written, string read) =>
         Check("dynamodb", Put($"{{'N':'{written}'}}"), Get($"{{'Item':{{{Key},'n':{{'N':'{read}'}}}}}}")).Verdict;
 
+    [TestCase("Create Put Delete:BucketNotEmpty Create:BucketAlreadyOwnedByYou", ExpectedResult = Verdict.Valid)]
+    [TestCase("Put:NoSuchBucket Create Delete Delete:NoSuchBucket Create", ExpectedResult = Verdict.Valid)]
+    [TestCase("Create Put Delete", ExpectedResult = Verdict.Invalid)]
+    [TestCase("Create Delete Put", ExpectedResult = Verdict.Invalid)]
+    [TestCase("Create Create", ExpectedResult = Verdict.Invalid)]
+    [TestCase("Create Put:NoSuchBucket", ExpectedResult = Verdict.Invalid)]
+    public Verdict A_bucket_takes_objects_only_while_it_exists_and_is_deleted_only_when_empty(string calls) =>
+        Check("s3", [.. calls.Split(' ').Select(call => call.Split(':')).Select(call => Call(
+            "request",
+            call[0] == "Put" ? "PutObject" : $"{call[0]}Bucket",
+            call[0] == "Put" ? "{'Bucket':'b','Key':'k','Body':'1'}" : "{'Bucket':'b'}",
+            call is [_, var error] ? $"{{'Error':'{error}'}}" : "{}"))]).Verdict;
+
     [Test]
     public void A_removal_may_or_may_not_create_its_item([Values("{}", $"{{'Item':{{{Key}}}}}")] string reply)
     {

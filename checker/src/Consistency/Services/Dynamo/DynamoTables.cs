@@ -75,5 +75,6 @@ internal sealed class DynamoTables(IReadOnlyList<ServiceExchange> exchanges)
 
     private bool Exists(Rows rows, string name) => rows[$"\ntable\n{name}"].Integer is { } mark
         ? mark == 1
-        : !_tables[name].IsDeclared && _uses[name].Any(use => $"{use.Reply?[ServiceHistory.ErrorMember]}" != NotFound);
+        : !_tables[name].IsDeclared
+            && _uses[name].Any(use => use.Reply is { } reply && $"{reply[ServiceHistory.ErrorMember]}" != NotFound);
 }

@@ -19,23 +19,33 @@ internal sealed class S3Specification : IServiceSpecification
     /// <summary>The search reads the same large body in many states.</summary>
     private readonly Dictionary<(string Text, int Offset, int Length), JsonObject> _bodies = [];
 
+    private string? _bucket;
+
     public IReadOnlyList<ServiceStep> Parse(ServiceExchange exchange)
     {
-        var (request, reply) = (exchange.Request, exchange.Reply);
-        return
-        [
-            exchange.Operation switch
-            {
-                "PutObject" => Put(request, reply),
-                "CopyObject" => Copy(request, reply),
-                "DeleteObject" => Delete(RowOf(request), reply),
-                "GetObject" => Get(request, reply),
-                "HeadObject" => Read(RowOf(request), reply, body => new JsonObject { ["Size"] = body[1].Integer }),
-                "ListObjectsV2" => List(request, reply),
-                _ => throw new NotSupportedException(),
-            },
-        ];
+        var (operation, request, reply) = (exchange.Operation, exchange.Request, exchange.Reply);
+        if ((string?)request[S3Bucket.Member] is not { } bucket)
+            return [OnObjects(operation, request, reply)];
+        if (bucket != (_bucket ??= bucket))
+            throw new NotInModelException("a second Bucket");
+        if (operation == "CreateBucket")
+            return [S3Bucket.Create(reply)];
+        var rest = request.DeepClone().AsObject();
+        rest.Remove(S3Bucket.Member);
+        var deletes = operation == "DeleteBucket";
+        return [S3Bucket.Require(deletes ? S3Bucket.Delete(reply) : OnObjects(operation, rest, reply), reply, deletes)];
     }
+
+    private ServiceStep OnObjects(string operation, JsonObject request, JsonObject? reply) => operation switch
+    {
+        "PutObject" => Put(request, reply),
+        "CopyObject" => Copy(request, reply),
+        "DeleteObject" => Delete(RowOf(request), reply),
+        "GetObject" => Get(request, reply),
+        "HeadObject" => Read(RowOf(request), reply, body => new JsonObject { ["Size"] = body[1].Integer }),
+        "ListObjectsV2" => List(request, reply),
+        _ => throw new NotSupportedException(),
+    };
 
     /// <summary>The name ends with a character that no key has, so that it is no prefix of another row's.</summary>
     private static string RowOf(JsonObject request, params string[] otherMembers)
