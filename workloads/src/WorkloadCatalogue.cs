@@ -74,6 +74,7 @@ public static class WorkloadCatalogue
             plan.Seed,
             node => RedisClients.Create(client, node.Redis, time),
             new ValueForm(plan.Settings.ValueSize, plan.Settings.ValueShape),
+            plan.Settings,
             keepsKeys: plan.Steps.OfType<FaultBeginStep>().Any(step => step.Fault.Name == "resource-checkpoint"))
         {
             IsRequested = plan.Scenario is not null || plan.Settings.Workload != Usual,

@@ -14,6 +14,12 @@ public sealed record Avoidance
     /// <summary>Requests that are never sent, by workloads or by faults, such as <c>SCAN</c>.</summary>
     public ImmutableArray<string> Commands { get; init; } = [];
 
+    /// <summary>Pairs of requests that are not released together, such as <c>SETNX + LPUSH</c> or <c>list: DEL + *</c>.</summary>
+    public ImmutableArray<string> Pairs { get; init; } = [];
+
+    /// <summary>Kinds of awkward names that colliding requests do not use, such as <c>prefixes</c>.</summary>
+    public ImmutableArray<string> Names { get; init; } = [];
+
     /// <summary>Faults that are not injected, at all or at some moments.</summary>
     public ImmutableArray<AvoidedFault> Faults { get; init; } = [];
 

@@ -48,6 +48,8 @@ public static class AvoidanceValidator
     {
         if (avoidance.Commands.Concat(avoidance.ForwardedCommands).Any(string.IsNullOrWhiteSpace))
             throw new PlanException("an avoided command is empty; give its name, such as SCAN.");
+        foreach (var pair in avoidance.Pairs)
+            PairName.Parse(pair);
         if (avoidance.Workarounds.Except(Workaround.All, StringComparer.Ordinal).ToList() is [var unknown, ..])
             throw new PlanException(
                 $"the workaround {unknown ?? "null"} is unknown; use one of {string.Join(", ", Workaround.All)}.");

@@ -61,6 +61,10 @@ public static class PlanCoverage
     {
         foreach (var command in avoidance.Commands)
             yield return new AvoidedSubject(command, "never sent");
+        foreach (var pair in settings.Dense ? avoidance.Pairs : [])
+            yield return new AvoidedSubject(pair, "never released together");
+        foreach (var kind in settings.Dense ? avoidance.Names : [])
+            yield return new AvoidedSubject($"{kind} names", "never used by colliding requests");
         foreach (var rule in avoidance.Faults)
             yield return new AvoidedSubject(rule.Fault, rule.DescribeWindow());
         if (avoidance.LeadersApart && settings.GroupCount > 1)

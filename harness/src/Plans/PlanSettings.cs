@@ -24,6 +24,9 @@ public sealed record PlanSettings
 
     public required string Workload { get; init; }
 
+    /// <summary>Whether most requests are colliding writes, and processes keep their files on tmpfs.</summary>
+    public bool Dense { get; init; }
+
     /// <summary>Bytes of each value that is written; 0 for as many as it takes to find it on a disk.</summary>
     public int ValueSize { get; init; }
 
@@ -105,6 +108,10 @@ public sealed record PlanSettings
 
     /// <summary>The workarounds that known issues ask for, to read their plan constraints.</summary>
     internal IEnumerable<WorkaroundHooks> Workarounds => WorkaroundCatalogue.Create(Avoid);
+
+    /// <summary>Enough clients to keep a node busy. Each sends its next request when it has an answer.</summary>
+    internal PlanSettings MakeDense() =>
+        this with { Dense = true, Rate = 6_000, Concurrency = 12 * Math.Min(Nodes, 2), SnapshotCount = 2_000 };
 
     /// <summary>The settings that a driver turns into flags and variables.</summary>
     [JsonIgnore]

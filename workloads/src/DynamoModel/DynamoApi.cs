@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Amazon.Runtime;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Workloads.Collisions;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
@@ -44,8 +45,11 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
     /// <summary>elastickv calls an entry of a batch unprocessed after any error, so it may have been written.</summary>
     public async Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken)
     {
+        var mayBeMissing = CollisionSubject.IsLifecycle((string?)request.Body["TableName"]);
+        Predicate<AmazonServiceException> isReply = error => IsReply(error)
+            || (mayBeMissing && error.ErrorCode is "ResourceNotFoundException" or "ResourceInUseException");
         var answer =
-            await Pages.AskAsync(request, page => _endpoint.AskAsync(page, isRead, IsReply, cancellationToken));
+            await Pages.AskAsync(request, page => _endpoint.AskAsync(page, isRead, isReply, cancellationToken));
         return answer.Reply?["UnprocessedItems"] is JsonObject { Count: > 0 }
             ? new ServiceAnswer(OperationType.Info, Reply: null, "UnprocessedItems: an entry failed or timed out")
             : answer;

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Collisions;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Services;
 
@@ -44,6 +45,8 @@ internal sealed class DynamoModelWorkload(WorkloadTools tools)
     ];
 
     public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateTable");
+
+    internal override CollisionTable Collisions => DynamoCollisions.Table;
 
     public override Invocation Next(OperationSlot slot) => tools.Random.Next(100) switch
     {

@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Canaries;
+using Elastickv.Jepsen.Workloads.Collisions;
 using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
@@ -25,12 +26,17 @@ public sealed class Mix : IWorkload
     private static readonly TimeSpan LimitStep = TimeSpan.FromMilliseconds(90);
     private const int LimitSteps = 12;
 
+    /// <summary>In a dense run, a client that may not write takes one of so many turns.</summary>
+    private const int IdleTurns = 50;
+
     private readonly CanaryCodec _codec;
     private readonly SeededRandom _random;
     private readonly ImmutableArray<MixPart> _parts;
     private readonly MixPart _spare;
     private readonly Func<INode, IRedisClient> _connect;
     private readonly ValueForm? _form;
+    private readonly PlanSettings? _settings;
+    private readonly Collider? _collider;
     private ImmutableArray<MixPart> _ready;
     private OperationChooser _chooser;
     private WitnessHunt _hunt = new([]);
@@ -41,13 +47,13 @@ public sealed class Mix : IWorkload
     /// <param name="connect">Makes the connection of one process; it connects when it is first used.</param>
     /// <param name="form">How values look; null for nothing but canaries.</param>
     public Mix(ImmutableArray<WorkloadKind> kinds, ulong seed, Func<INode, IRedisClient> connect, ValueForm? form = null)
-        : this(kinds, seed, connect, form, keepsKeys: false)
+        : this(kinds, seed, connect, form, settings: null, keepsKeys: false)
     {
     }
 
     internal Mix(
         ImmutableArray<WorkloadKind> kinds, ulong seed, Func<INode, IRedisClient> connect, ValueForm? form,
-        bool keepsKeys)
+        PlanSettings? settings, bool keepsKeys)
     {
         ArgumentOutOfRangeException.ThrowIfZero(kinds.Length);
         _codec = new CanaryCodec(seed);
@@ -67,6 +73,8 @@ public sealed class Mix : IWorkload
         _form = form;
         _ready = _parts;
         _chooser = new OperationChooser(_parts, _random);
+        _settings = settings;
+        _collider = settings is null ? null : new Collider(settings, _codec, new SeededRandom(~seed));
     }
 
     /// <summary>Whether the workloads were asked for by name or by a scenario. An unsupported one then makes the run unknown.</summary>
@@ -77,6 +85,7 @@ public sealed class Mix : IWorkload
         .. _parts.SelectMany(part => part.Workload.Checkers.Select(checker => new PartChecker(part, checker, IsRequested))),
         new ForeignReplyChecker(),
         new StatsChecker(),
+        .. _settings is null ? [] : (IChecker[])[new CollisionChecker(_parts, _settings.Avoid, _settings.Dense)],
     ];
 
     public ImmutableArray<RequestKind> MissingWitnesses => _hunt.Missing;
@@ -106,7 +115,17 @@ public sealed class Mix : IWorkload
     public Invocation? TryNext(OperationSlot slot, Func<RequestKind, bool> admits)
     {
         var mayHunt = slot.IsCoolDown || slot.Lane % OperationChooser.Lanes == 0;
-        return Announce((mayHunt ? _hunt.TryNext(slot, admits) : null) ?? Draw(slot, admits), slot);
+        if ((mayHunt ? _hunt.TryNext(slot, admits) : null) is { } witness)
+            return Announce(witness, slot);
+        if (_collider?.TryNext(_ready, slot, admits) is { } colliding)
+            return colliding;
+        if (_settings?.Dense != true)
+            return Announce(Draw(slot, admits), slot);
+
+        // In a dense run, no client only reads. One that may not write would do so as fast as it can.
+        return admits(OperationChooser.PlainWrite) || _random.Next(IdleTurns) == 0
+            ? Announce(Draw(slot with { Lane = 0 }, admits), slot)
+            : null;
     }
 
     public Invocation Probe(OperationSlot slot) => TryProbe(slot, _ => true)!;
@@ -124,11 +143,13 @@ public sealed class Mix : IWorkload
     public void Completed(Invocation invocation, Completion completion)
     {
         var workload = WorkloadOf(invocation);
-        workload.Completed(invocation, completion);
+        if (_collider?.TryComplete(invocation, completion) != true)
+            workload.Completed(invocation, completion);
         _hunt.Completed(workload, invocation, completion);
     }
 
-    public ImmutableArray<Invocation> ReadEverything() => [.. _ready.SelectMany(part => part.Workload.ReadEverything())];
+    public ImmutableArray<Invocation> ReadEverything() =>
+        [.. _ready.SelectMany(part => part.Workload.ReadEverything()), .. _collider?.FinalReads ?? []];
 
     public IClient Open(INode node) => Open(node, timeoutFactor: 1);
 

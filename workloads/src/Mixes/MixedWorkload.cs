@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Canaries;
+using Elastickv.Jepsen.Workloads.Collisions;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
@@ -56,6 +57,9 @@ public abstract class MixedWorkload
     public virtual IEnumerable<(string? Key, OperationValue Value)> Written(string? key, string function, OperationValue value) => function == FunctionName.Txn
         ? Enumerable.Range(0, Math.Max(0, value.Count)).Select(step => value[step]).Where(step => step.Count > 2 && !ReadingCalls.IsRead(step)).Select(step => (step[1].Text, step[2]))
         : [(key, value)];
+
+    /// <summary>The different requests that it releases against each other; null for none.</summary>
+    internal virtual CollisionTable? Collisions => null;
 
     /// <summary>How often such an operation gets a <see cref="Invocation.Rival"/>.</summary>
     internal virtual double RaceShare(Invocation invocation) => 0;

@@ -20,6 +20,9 @@ internal sealed class OperationChooser(IEnumerable<MixPart> parts, SeededRandom 
 
     private static readonly RequestKind AnyWrite = new([FunctionName.Write]) { Writes = true, CarriesCanary = true };
 
+    /// <summary>A write that known issues may keep away from followers.</summary>
+    public static RequestKind PlainWrite { get; } = new([FunctionName.Write]) { Writes = true };
+
     private readonly ImmutableArray<MixedWorkload> _turns =
         [.. parts.SelectMany(part => Enumerable.Repeat(part.Workload, part.Kind.Weight))];
 

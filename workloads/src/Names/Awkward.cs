@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using System.Text;
+using System.Text.Unicode;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Workloads.Names;
@@ -35,6 +37,28 @@ internal static class Awkward
     /// <summary>Lengths on each side of a cipher block, a length byte and a page.</summary>
     public static ImmutableArray<int> Sizes { get; } = [.. Around(16), .. Around(128), .. Around(256), .. Around(4096)];
 
+    /// <summary>The same kinds of names as text, in sets for requests on related keys.</summary>
+    public static ImmutableArray<NameSet> Sets { get; } =
+    [
+        new([], "f", "g", "h") { Weight = 4 },
+        new([NameSet.Prefixes], Text(Prefixes[0]), Text(Prefixes[1]), Text(Prefixes[2])) { Weight = 8 },
+        new([NameSet.Prefixes, NameSet.Empty], "", "f", "g"),
+        new([NameSet.Separators], "|", "d|1", "1/0"),
+        new([NameSet.Separators], "*", "%31", "1+0"),
+        new([NameSet.Unicode], "é", "日本", "😀"),
+        new([NameSet.Binary], "1\0", "\0\0\0\u0001", "\r\n"),
+        new([NameSet.Long], "a" + Fill(254, false), "b" + Fill(255, false), "c" + Fill(256, false)),
+        new([NameSet.Internal], Text(InternalPrefixes[0]), Text(InternalPrefixes[4]), Text(InternalPrefixes[5])),
+    ];
+
+    /// <summary>The values and sizes that are text. Numbers are left out, since stores differ on <c>007</c>.</summary>
+    public static ImmutableArray<string> Texts { get; } =
+    [
+        .. Values.Where(value => Utf8.IsValid(value)).Select(Text)
+            .Where(text => !long.TryParse(text, CultureInfo.InvariantCulture, out _)),
+        .. Sizes.Where(size => size < 1024).Select(size => Fill(size, isCompressible: false)),
+    ];
+
     public static IEnumerable<int> Around(int limit) => [limit - 1, limit, limit + 1];
 
     /// <summary>Letters and digits that depend only on the length.</summary>
@@ -47,6 +71,8 @@ internal static class Awkward
                 text[at] = Letters[isCompressible ? at % 7 : random.Next(Letters.Length)];
         });
     }
+
+    private static string Text(byte[] bytes) => Encoding.UTF8.GetString(bytes);
 
     private static ImmutableArray<byte[]> Encode(params string[] texts) => [.. texts.Select(Encoding.UTF8.GetBytes)];
 }

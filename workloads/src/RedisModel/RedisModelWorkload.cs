@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Collisions;
 using Elastickv.Jepsen.Workloads.Mixes;
 
 namespace Elastickv.Jepsen.Workloads.RedisModel;
@@ -83,6 +84,8 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
 
     /// <summary>The name of keys that are never written.</summary>
     private string Idle => $"{tools.Keys.Name(0)}.idle";
+
+    internal override CollisionTable Collisions => RedisCollisions.Table;
 
     public override ImmutableArray<string> CommandsOf(Invocation invocation)
     {

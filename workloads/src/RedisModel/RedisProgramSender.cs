@@ -110,7 +110,7 @@ internal sealed class RedisProgramSender(RedisSession session, Invocation invoca
         string[] keys =
         [
             .. _commands.SelectMany(words => words)
-                .Where(word => word.StartsWith($"{invocation.Key}.", StringComparison.Ordinal))
+                .Where(word => word.Contains($"{invocation.Key}.", StringComparison.Ordinal))
                 .Distinct(StringComparer.Ordinal),
         ];
         return RespCommand.Of(

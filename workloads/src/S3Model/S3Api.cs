@@ -7,6 +7,7 @@ using Amazon.Runtime;
 using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Consistency.Services.S3;
 using Elastickv.Jepsen.Workloads.Aws;
+using Elastickv.Jepsen.Workloads.Collisions;
 using Elastickv.Jepsen.Workloads.S3;
 using Elastickv.Jepsen.Workloads.Services;
 
@@ -41,7 +42,9 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
             ChunkedObject.IsUsedBy(request) ? limit * LargeTimeoutFactor : limit,
             async stop => ServiceAnswer.Ok(await SendAsync(request, stop)),
             error => error is AmazonServiceException refusal
-                && Replies.Contains(refusal.ErrorCode, StringComparer.Ordinal)
+                && (Replies.Contains(refusal.ErrorCode, StringComparer.Ordinal)
+                    || (refusal.ErrorCode is "NoSuchBucket" or "BucketNotEmpty"
+                        && CollisionSubject.IsLifecycle((string?)request.Body["Bucket"])))
                 ? ServiceAnswer.Ok(ServiceHistory.Error(refusal.ErrorCode))
                 : new ServiceAnswer(S3Outcome.Of(error, isRead).Type, Reply: null, AwsCall.Describe(error)),
             cancellationToken);
@@ -108,16 +111,18 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
         var body = request.Body;
         var query = ListParameters.Where(one => body[one.Member] is not null)
             .Select(one => $"&{one.Parameter}={Uri.EscapeDataString($"{body[one.Member]}")}");
+        var key = string.Join('/', $"{body["Key"]}".Split('/').Select(Uri.EscapeDataString));
         var (method, target) = request.Operation switch
         {
             "CreateBucket" => (HttpMethod.Put, ""),
+            "DeleteBucket" => (HttpMethod.Delete, ""),
             "ListObjectsV2" => (HttpMethod.Get, $"?list-type=2{string.Concat(query)}"),
-            "GetObject" => (HttpMethod.Get, $"/{body["Key"]}"),
-            "HeadObject" => (HttpMethod.Head, $"/{body["Key"]}"),
-            "DeleteObject" => (HttpMethod.Delete, $"/{body["Key"]}"),
-            _ => (HttpMethod.Put, $"/{body["Key"]}"),
+            "GetObject" => (HttpMethod.Get, $"/{key}"),
+            "HeadObject" => (HttpMethod.Head, $"/{key}"),
+            "DeleteObject" => (HttpMethod.Delete, $"/{key}"),
+            _ => (HttpMethod.Put, $"/{key}"),
         };
-        var message = new HttpRequestMessage(method, new Uri($"http://{server}/{Bucket}{target}"));
+        var message = new HttpRequestMessage(method, new Uri($"http://{server}/{body["Bucket"] ?? Bucket}{target}"));
         foreach (var (member, header, prefix) in Headers.Where(one => body[one.Member] is not null))
             message.Headers.Add(header, $"{prefix}{body[member]}");
 

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Collisions;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Services;
 
@@ -51,6 +52,8 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
     ];
 
     public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateBucket");
+
+    internal override CollisionTable Collisions => S3Collisions.Table;
 
     public override Invocation Next(OperationSlot slot) => tools.Random.Next(100) switch
     {

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Workloads.Collisions;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.SqsModel;
@@ -41,7 +42,11 @@ internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictio
         request.Body[Url] = urls[queue];
         var takesReceipt = request.Body.ContainsKey("ReceiptHandle");
         var answer = await _endpoint.AskAsync(
-            request, isRead, error => takesReceipt && IsAboutReceipt(error.ErrorCode), cancellationToken);
+            request,
+            isRead,
+            error => (takesReceipt && IsAboutReceipt(error.ErrorCode))
+                || (CollisionSubject.IsLifecycle(queue) && IsAboutQueue(error.ErrorCode)),
+            cancellationToken);
 
         // The history has one outcome for a batch, so an entry whose own outcome is unknown leaves it all unknown.
         return Objects(answer.Reply?["Failed"]).FirstOrDefault(entry => !IsAboutReceipt($"{entry["Code"]}")) is { } open
@@ -57,6 +62,9 @@ internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictio
             urls[queue] = $"{answer.Reply[Url]}";
         return answer;
     }
+
+    private static bool IsAboutQueue(string code) =>
+        code.Split('.')[^1] is "QueueDoesNotExist" or "NonExistentQueue" or "PurgeQueueInProgress";
 
     private static bool IsAboutReceipt(string code) => code.Split('.')[^1]
         is "ReceiptHandleIsInvalid" or "InvalidReceiptHandle" or "MessageNotInflight" or "InvalidParameterValue";

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Collisions;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Services;
 using Elastickv.Jepsen.Workloads.Sqs;
@@ -66,6 +67,8 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     ];
 
     public override ImmutableArray<string> RequiredCommands => base.RequiredCommands.Add("CreateQueue");
+
+    internal override CollisionTable Collisions => SqsCollisions.Table;
 
     public override Invocation Next(OperationSlot slot)
     {

@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Points;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
+using Elastickv.Jepsen.Workloads.Collisions;
 
 namespace Elastickv.Jepsen.Cli.KnownIssues;
 
@@ -46,7 +47,7 @@ internal static class Misspellings
         foreach (var issue in issues)
         {
             var commands = issue.Avoid is { } avoid ? avoid.Commands.AddRange(avoid.ForwardedCommands) : [];
-            if ((Find(commands, Commands) ?? Find(issue.Lacks, Waivable)) is { } error)
+            if ((Find(commands, Commands) ?? Find(issue.Lacks, Waivable) ?? CollisionNames.FindUnknown(issue.Avoid)) is { } error)
                 throw new MalformedInputException(source, 0, $"in {issue.Id}, {error}");
         }
     }

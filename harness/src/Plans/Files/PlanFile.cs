@@ -53,7 +53,7 @@ public static class PlanFile
     /// <summary>An old plan that is replayed with settings of version 4 is stored as such.</summary>
     private static Plan WithFittingVersion(Plan plan) =>
         plan.Settings is { Unencrypted: false, Avoid.IsEmpty: true, NodeArgs.IsEmpty: true, NodeEnv.IsEmpty: true }
-            and { Groups: null, KekService: null, Upgrades: false, KeysInScope: false }
+            and { Groups: null, KekService: null, Upgrades: false, KeysInScope: false, Dense: false }
             ? plan
             : plan with { Version = Math.Max(plan.Version, Plan.CurrentVersion) };
 

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -19,6 +20,9 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
     public static ImmutableArray<CampaignGap> Of(Campaign campaign, IReadOnlyCollection<CampaignOutcome> outcomes)
     {
         var tested = outcomes.SelectMany(Tested).ToHashSet(StringComparer.Ordinal);
+        tested.UnionWith(outcomes.SelectMany(outcome => PairCounts.Read(outcome.Judgement))
+            .Where(counts => counts.Pairs > 0 && counts.Met == counts.Pairs)
+            .Select(counts => PairCounts.Pairs(counts.Workload)));
         if (outcomes.Any(HadQuietPeriod))
             tested.Add(QuietPeriodSkipped.Subject);
         var reported = outcomes.SelectMany(outcome => outcome.NotTested

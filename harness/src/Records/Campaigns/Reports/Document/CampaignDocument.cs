@@ -37,6 +37,7 @@ internal sealed class CampaignDocument(CampaignResult result)
                 Lead = GapText.Remedy(Campaign, gaps) ?? "The verdict says nothing about the following.",
             },
             new("waived", CampaignHeadline.Plural(waived.Length, "waived item"), waived) { IsFolded = true },
+            LoadSection.Describe(result),
             PromiseSections.Unchecked with { IsFolded = true },
             .. SummarySections.ListMissing(result, isPortable: true).Select(Describe),
             .. SummarySections.ListNotes(result).Select(list => Describe(list) with { IsFolded = true }),

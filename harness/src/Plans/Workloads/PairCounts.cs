@@ -1,0 +1,35 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Plans.Workloads;
+
+/// <summary>The names under which a verdict counts the writes and pairs of each workload that overlapped.</summary>
+internal static class PairCounts
+{
+    public const string Checker = "collisions";
+
+    private const string WritesSuffix = ".writes";
+
+    public static string Writes(string workload) => workload + WritesSuffix;
+
+    public static string Overlapping(string workload) => $"{workload}.overlapping";
+
+    /// <summary>Also the name under which pairs that never overlapped are listed as not tested.</summary>
+    public static string Pairs(string workload) => $"{workload}.pairs";
+
+    public static string Met(string workload) => $"{workload}.pairs-met";
+
+    /// <summary>The counts of each workload that had an acknowledged write.</summary>
+    public static IEnumerable<(string Workload, long Writes, long Overlapping, long Pairs, long Met)> Read(
+        RunVerdict? verdict) =>
+        from result in verdict?.Results ?? []
+        where result.Checker == Checker
+        from count in result.Looked
+        where count.Key.EndsWith(WritesSuffix, StringComparison.Ordinal)
+        let workload = count.Key[..^WritesSuffix.Length]
+        select (
+            workload,
+            count.Value,
+            result.Looked.GetValueOrDefault(Overlapping(workload)),
+            result.Looked.GetValueOrDefault(Pairs(workload)),
+            result.Looked.GetValueOrDefault(Met(workload)));
+}

@@ -1,0 +1,23 @@
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+
+/// <summary>How many writes a campaign had acknowledged, and how many of them collided.</summary>
+internal static class LoadSection
+{
+    public static ReportSection Describe(CampaignResult result)
+    {
+        var items =
+            from counts in result.Outcomes.SelectMany(run => PairCounts.Read(run.Judgement))
+            group counts by counts.Workload into runs
+            orderby runs.Sum(run => run.Writes) descending
+            let overlapping = runs.Sum(run => run.Overlapping)
+            let best = runs.MaxBy(run => run.Met)
+            let text = FormattableString.Invariant(
+                $"{runs.Sum(run => run.Writes):N0} acknowledged writes; {overlapping:N0} overlapped another of their key.")
+            let pairs = FormattableString.Invariant($" {best.Met} of {best.Pairs} pairs of requests overlapped in one run.")
+            select new ReportItem(
+                runs.Key, best.Pairs > 0 ? text + pairs : text, overlapping == 0 ? Tone.Warning : Tone.Plain);
+        return new ReportSection("load", "Writes and collisions", [.. items]) { IsFolded = true };
+    }
+}

@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Canaries;
+using Elastickv.Jepsen.Workloads.Mixes;
+
+namespace Elastickv.Jepsen.Workloads.Collisions;
+
+/// <summary>Gives a share of the clients' turns to the <see cref="Rounds"/> of the workloads. Not thread-safe.</summary>
+internal sealed class Collider(PlanSettings settings, CanaryCodec codec, SeededRandom random)
+{
+    private const double DenseShare = 0.85, UsualShare = 0.15;
+
+    private readonly Dictionary<char, Rounds> _rounds = [];
+
+    public IEnumerable<Invocation> FinalReads => _rounds.Values.SelectMany(rounds => rounds.FinalReads);
+
+    /// <summary>An operation that must be sent; null if this turn is for another kind.</summary>
+    public Invocation? TryNext(ImmutableArray<MixPart> ready, OperationSlot slot, Func<RequestKind, bool> admits)
+    {
+        var (kind, workload) = random.Pick(ready);
+        if (workload.Collisions is null || random.NextDouble() >= (settings.Dense ? DenseShare : UsualShare))
+            return null;
+        if (!_rounds.TryGetValue(kind.Letter, out var rounds))
+            _rounds[kind.Letter] = rounds = new(workload, new WorkloadTools(kind, random.Fork(), codec), settings.Avoid);
+        return rounds.TryNext(slot, admits);
+    }
+
+    /// <summary>Returns false for an operation that belongs to no round.</summary>
+    public bool TryComplete(Invocation invocation, Completion completion)
+    {
+        if (Round.SubjectOf(invocation.Key) is null || !_rounds.TryGetValue(invocation.Key![0], out var rounds))
+            return false;
+        rounds.Completed(invocation, completion);
+        return true;
+    }
+}

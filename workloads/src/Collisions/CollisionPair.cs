@@ -1,0 +1,62 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Mixes;
+
+namespace Elastickv.Jepsen.Workloads.Collisions;
+
+/// <summary>Two requests that are released together, with those before and after them.</summary>
+internal sealed record CollisionPair(
+    CollisionSubject Subject,
+    ImmutableArray<CollisionStep> Setup,
+    CollisionStep First,
+    CollisionStep Second,
+    ImmutableArray<CollisionStep> After)
+{
+    public PairName Name { get; } = PairName.Of(Subject.Name, First.Kind.Name, Second.Kind.Name);
+
+    /// <summary>Every pair of a workload that known issues do not avoid.</summary>
+    public static List<CollisionPair> ListAll(MixedWorkload workload, ImmutableArray<Avoidance> avoid)
+    {
+        if (workload.Collisions is not { } table)
+            return [];
+        var commands = avoid.SelectMany(avoided => avoided.Commands).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var patterns = avoid.SelectMany(avoided => avoided.Pairs).Select(PairName.Parse).ToList();
+        var kinds = new Dictionary<string, RequestKind>(StringComparer.Ordinal);
+        return
+        [
+            .. from subject in table.Subjects
+               from first in subject.Rows.Index()
+               from second in subject.Rows.Skip(first.Index)
+               where !(first.Item.IsPassive && second.IsPassive)
+               let pair = Create(subject, first.Item, second)
+               where !patterns.Exists(pattern => pattern.Matches(pair.Name))
+               where !pair.Setup.Concat([pair.First, pair.Second, .. pair.After])
+                   .Any(step => step.Kind.Commands.Any(commands.Contains))
+               select pair,
+        ];
+
+        CollisionPair Create(CollisionSubject subject, CollisionRow first, CollisionRow second)
+        {
+            CollisionStep?[] reads = [ReadOf(first, false), ReadOf(second, subject.IsCrossed)];
+            return new(
+                subject,
+                [.. subject.Setup.Select(request => Step(request))],
+                Step(first.Request),
+                Step(second.Request, subject.IsCrossed),
+                [
+                    .. subject.After.Select(request => Step(request)).Concat(reads.OfType<CollisionStep>())
+                        .DistinctBy(step => (step.Request, step.IsCrossed)),
+                ]);
+        }
+
+        CollisionStep? ReadOf(CollisionRow row, bool isCrossed) => row.Read is null ? null : Step(row.Read, isCrossed);
+
+        CollisionStep Step(string request, bool isCrossed = false)
+        {
+            if (!kinds.TryGetValue(request, out var kind))
+                kinds[request] = kind = workload.KindOf(table.Create("sample", request, _ => "1"));
+            return new CollisionStep(request, kind, isCrossed);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Canaries;
+using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Names;
+
+namespace Elastickv.Jepsen.Workloads.Collisions;
+
+/// <summary>One try of a pair on keys of its own: the setup, both requests at once, and then the reads.</summary>
+/// <param name="group">The name of its keys, which is also the key of its operations.</param>
+internal sealed class Round(string group, CollisionPair pair, NameSet names, CollisionTable table, WorkloadTools tools)
+{
+    private const int AwkwardValueOneIn = 4;
+
+    /// <summary>Counts the setup's requests, then the pair as one, then the reads.</summary>
+    private int _stage;
+    private int _open;
+    private string? _receipt;
+
+    public string Group => group;
+
+    public bool IsWaiting => _open > 0;
+
+    public bool IsOver => _stage > pair.Setup.Length + pair.After.Length;
+
+    /// <summary>Its last acknowledged read, which can be repeated at the end of the run.</summary>
+    public Invocation? LastRead { get; private set; }
+
+    private bool IsAtPair => _stage == pair.Setup.Length;
+
+    private CollisionStep Current =>
+        _stage < pair.Setup.Length ? pair.Setup[_stage] : pair.After[_stage - pair.Setup.Length - 1];
+
+    /// <summary>The subject in the name of a round's keys; null for any other key.</summary>
+    public static string? SubjectOf(string? key) =>
+        key?.IndexOf('-', StringComparison.Ordinal) is > 0 and var at && !key.Contains('.', StringComparison.Ordinal)
+            ? key[(at + 1)..]
+            : null;
+
+    public bool IsAdmitted(Func<RequestKind, bool> admits) =>
+        IsAtPair ? admits(pair.First.Kind) && admits(pair.Second.Kind) : admits(Current.Kind);
+
+    /// <summary>Its next operation, which must be sent.</summary>
+    public Invocation Send(OperationSlot slot)
+    {
+        if (!IsAtPair)
+            return Send(Current, slot);
+        var (first, second) = tools.Random.NextBoolean() ? (pair.First, pair.Second) : (pair.Second, pair.First);
+        return Send(first, slot) with { Rival = other => Send(second, other) };
+    }
+
+    public void Completed(Invocation invocation, Completion completion)
+    {
+        var isOk = completion.Type == OperationType.Ok;
+        if (isOk && invocation.Function == FunctionName.Read && _stage > pair.Setup.Length)
+            LastRead = invocation;
+        if (--_open > 0)
+            return;
+        if (_stage >= pair.Setup.Length)
+        {
+            _stage++;
+            return;
+        }
+
+        _receipt ??= isOk ? table.FindReceipt(completion) : null;
+        var lacksReceipt = _stage == pair.Setup.Length - 1 && _receipt is null
+            && (pair.First.Request + pair.Second.Request).Contains("$receipt", StringComparison.Ordinal);
+        _stage = isOk && !lacksReceipt ? _stage + 1 : int.MaxValue / 2;
+    }
+
+    private Invocation Send(CollisionStep step, OperationSlot slot)
+    {
+        _open++;
+        var count = 0;
+        return table.Create(group, step.Request, placeholder => placeholder switch
+        {
+            "group" => group,
+            "key" => step.IsCrossed ? OtherKey() : Key(),
+            "other" => step.IsCrossed ? Key() : OtherKey(),
+            "a" => names.A,
+            "b" => names.B,
+            "c" => names.C,
+            "value" when tools.Random.Next(AwkwardValueOneIn) == 0 => tools.Random.Pick(Awkward.Texts),
+            "value" or "canary" => tools.Value(slot, count++),
+            "id" => string.Create(CultureInfo.InvariantCulture, $"{slot.Index}-{count++}"),
+            "size" => Math.Max(CanaryCodec.TextLength, tools.Random.Pick(Awkward.Sizes))
+                .ToString(CultureInfo.InvariantCulture),
+            "receipt" => _receipt!,
+            _ => throw new ArgumentException($"a request has the unknown placeholder {placeholder}", nameof(step)),
+        });
+    }
+
+    private string Key() => $"{group}.{names.A}";
+
+    /// <summary>
+    /// A key that begins with a digit is in the first Raft group, and those of the workload are not. One that begins
+    /// with an internal prefix is named like a row of the first key.
+    /// </summary>
+    private string OtherKey() => pair.Subject.SpansGroups ? $"1:{group}.{names.B}"
+        : names.Kinds.Contains(NameSet.Internal) ? names.A + Key()
+        : $"{group}.{names.B}";
+}

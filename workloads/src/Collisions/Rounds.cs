@@ -1,0 +1,113 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Names;
+
+namespace Elastickv.Jepsen.Workloads.Collisions;
+
+/// <summary>
+/// Deals the pairs of one workload to the clients, each pair once before any comes again. Any client may send the
+/// next request of a round, so reads go through other nodes than the writes. Not thread-safe.
+/// </summary>
+internal sealed class Rounds
+{
+    /// <summary>A round waits if no client may send its request, as after a command was dropped.</summary>
+    private const int MaxIdle = 64;
+
+    /// <summary>So many rounds are read again at the end of the run.</summary>
+    private const int Sample = 100;
+
+    /// <summary>Requests of one kind conflict most often, and crossed ones are few.</summary>
+    private const int SameKindWeight = 3, CrossedWeight = 4;
+
+    private readonly CollisionTable _table;
+    private readonly WorkloadTools _tools;
+    private readonly List<CollisionPair> _deck;
+    private readonly List<NameSet> _names;
+    private readonly Dictionary<string, Round> _open = new(StringComparer.Ordinal);
+    private readonly List<Round> _idle = [];
+    private readonly List<Invocation> _reads = [];
+
+    /// <summary>How many pairs at the front of the deck have not had their turn.</summary>
+    private int _left;
+    private int _begun;
+    private int _finished;
+
+    public Rounds(MixedWorkload workload, WorkloadTools tools, ImmutableArray<Avoidance> avoid)
+    {
+        (_table, _tools) = (workload.Collisions!, tools);
+        _deck = [.. CollisionPair.ListAll(workload, avoid).SelectMany(pair => Enumerable.Repeat(pair, WeightOf(pair)))];
+        var unused = avoid.SelectMany(avoided => avoided.Names).Concat(_table.IllegalNames).ToList();
+        _names =
+        [
+            .. Awkward.Sets.Where(set => !set.Kinds.Any(unused.Contains))
+                .SelectMany(set => Enumerable.Repeat(set, set.Weight)),
+        ];
+    }
+
+    public IEnumerable<Invocation> FinalReads => _reads;
+
+    /// <summary>The next operation of a round, which must be sent; null if this client may send none.</summary>
+    public Invocation? TryNext(OperationSlot slot, Func<RequestKind, bool> admits)
+    {
+        var place = _idle.FindIndex(round => round.IsAdmitted(admits));
+        if (place < 0)
+            return TryBegin(admits)?.Send(slot);
+        var found = _idle[place];
+        _idle.RemoveAt(place);
+        return found.Send(slot);
+    }
+
+    public void Completed(Invocation invocation, Completion completion)
+    {
+        if (!_open.TryGetValue(invocation.Key!, out var round))
+            return;
+        round.Completed(invocation, completion);
+        _idle.Remove(round);
+        if (round.IsWaiting)
+            return;
+        if (round.IsOver)
+            Finish(round);
+        else
+            _idle.Add(round);
+        if (_idle.Count > MaxIdle)
+            Finish(_idle[0]);
+    }
+
+    private static int WeightOf(CollisionPair pair) =>
+        (pair.First.Request == pair.Second.Request ? SameKindWeight : 1) * (pair.Subject.IsCrossed ? CrossedWeight : 1);
+
+    private Round? TryBegin(Func<RequestKind, bool> admits)
+    {
+        if (_deck.Count == 0)
+            return null;
+        if (_left == 0)
+            _left = _deck.Count;
+
+        // A pair that this client may not begin stays for another, and does not hold up the rest.
+        var place = _tools.Random.Next(_left);
+        var pair = _deck[place];
+        var group = string.Create(CultureInfo.InvariantCulture, $"{_tools.Keys.Name(_begun)}-{pair.Subject.Name}");
+        var round = new Round(group, pair, _tools.Random.Pick(_names), _table, _tools);
+        if (!round.IsAdmitted(admits))
+            return null;
+        _begun++;
+        _left--;
+        (_deck[place], _deck[_left]) = (_deck[_left], pair);
+        return _open[group] = round;
+    }
+
+    private void Finish(Round round)
+    {
+        _open.Remove(round.Group);
+        _idle.Remove(round);
+        if (round.LastRead is not { } read)
+            return;
+        if (_reads.Count < Sample)
+            _reads.Add(read);
+        else if (_tools.Random.Next(Sample + ++_finished) is < Sample and var place)
+            _reads[place] = read;
+    }
+}
