@@ -77,6 +77,7 @@ internal static class ClusterFactory
         Defect = request.Plan.Settings.Defect,
         BasePort = request.BasePort,
         HasVolumes = NeedsVolumes(request),
+        InMemory = request.Plan.Settings.Dense,
     };
 
     private static DockerClusterOptions Containers(RolloutRequest request, RunFolder folder, Action<string> say) => new()

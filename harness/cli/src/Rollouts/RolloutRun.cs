@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -73,6 +74,9 @@ internal static class RolloutRun
 
         GoCoverage.Collect(folder, GoCoverage.FindTarget(request.Store, subject.Digest, request.IsBase), output);
         verdict ??= await JudgeAsync();
+        var outcome = new OutcomePolicy { AcceptsKnown = verdict.AcceptsKnown == true }.Decide(verdict);
+        if (request is { Plan.Settings.Dense: true, Compacts: true } && outcome.Verdict == Verdict.Valid)
+            HistoryCompression.Apply(folder);
         inUse.Dispose();
         // A campaign removes the disks of a valid run at once.
         if (request.Compacts && (request.Folder is null || verdict.Verdict != Verdict.Valid))

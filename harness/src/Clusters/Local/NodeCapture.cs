@@ -23,7 +23,7 @@ internal sealed class NodeCapture(string root)
 
     public void Discard(string node, string label) => CaptureFolder.Remove(Path.Combine(root, label, node));
 
-    private static async Task CopyAllAsync(string folder, string copy, int? pid, CancellationToken cancellationToken)
+    public static async Task CopyAllAsync(string folder, string copy, int? pid, CancellationToken cancellationToken)
     {
         // Deleted files first: they are gone for good once the process closes them.
         foreach (var (handle, name) in pid is { } process ? DeletedFiles.Of(process) : [])

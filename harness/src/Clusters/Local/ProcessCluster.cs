@@ -26,6 +26,7 @@ public sealed class ProcessCluster : ICluster
     private readonly Dictionary<string, string> _membershipAddresses = new(StringComparer.Ordinal);
     private readonly (string? Flag, string? Variable) _defect;
     private TemporaryFolder? _pointFiles;
+    private MemoryFolder? _memory;
     private bool _disposed;
 
     private ProcessCluster(ProcessClusterOptions options, ProcessRegistry registry, NodeCommandLine commandLine, TimeProvider time)
@@ -96,6 +97,8 @@ public sealed class ProcessCluster : ICluster
         await Task.WhenAll(_nodes.Select(node => node.DisposeAsync().AsTask()));
         foreach (var volume in _volumes)
             await volume.DisposeAsync();
+        if (_memory is not null)
+            await _memory.DisposeAsync();
         await _links.DisposeAsync();
         _ports.ForEach(ports => ports.Dispose());
         _pointFiles?.Dispose();
@@ -163,9 +166,11 @@ public sealed class ProcessCluster : ICluster
         current = current with { Program = current.Program.WithCoverFolder(coverage.FullName) };
         OpenMembershipAddresses(current.Program, previous?.Program);
         var capture = new NodeCapture(Path.GetFullPath(Path.Combine(_options.RunDirectory, "captures")));
+        var nodes = Path.GetFullPath(Path.Combine(_options.RunDirectory, "nodes"));
+        _memory = _options is { InMemory: true, HasVolumes: false } ? MemoryFolder.TryCreate(nodes) : null;
         foreach (var (id, ports) in Ids(_options).Zip(_ports))
         {
-            var folder = new NodeFolder(Path.GetFullPath(Path.Combine(_options.RunDirectory, "nodes", id)));
+            var folder = new NodeFolder(Path.Combine(_memory?.Path ?? nodes, id));
             var volume = _options.HasVolumes ? await MakeVolumeAsync(id, folder) : null;
             var (build, gates) = await AddPointsAsync(current, id);
             _nodes.Add(new ProcessNode(

@@ -40,6 +40,9 @@ public sealed record ProcessClusterOptions
     /// <summary>Whether each node's files are on a file system of their own, whose power can be cut. Needs root and loop devices.</summary>
     public bool HasVolumes { get; init; }
 
+    /// <summary>Whether the nodes' folders are on tmpfs while they run, if there is room. Volumes take precedence.</summary>
+    internal bool InMemory { get; init; }
+
     /// <summary>How long the first start of a node may take.</summary>
     public TimeSpan StartLimit { get; init; } = TimeSpan.FromSeconds(30);
 

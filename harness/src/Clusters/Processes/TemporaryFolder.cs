@@ -6,6 +6,8 @@ namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 /// <summary>A folder among the system's temporary ones, gone when disposed. Its name holds the process that made it, so that what a killed suite leaves is found and removed.</summary>
 public sealed partial class TemporaryFolder : IDisposable
 {
+    internal const string InMemory = "/dev/shm";
+
     private const string Prefix = "elastickv-jepsen-";
 
     private TemporaryFolder(string path) => Path = path;
@@ -19,10 +21,22 @@ public sealed partial class TemporaryFolder : IDisposable
         return new TemporaryFolder(Directory.CreateTempSubdirectory(string.Create(CultureInfo.InvariantCulture, $"{Prefix}{own.Pid}-{own.StartTime}-{purpose}-")).FullName);
     }
 
+    /// <summary>The same on tmpfs.</summary>
+    internal static TemporaryFolder CreateInMemory(string purpose)
+    {
+        const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+        var own = ProcessIdentity.Own;
+        var path = FormattableString.Invariant($"{InMemory}/{Prefix}{own.Pid}-{own.StartTime}-{purpose}-{Guid.NewGuid():N}");
+        return new TemporaryFolder(Directory.CreateDirectory(path, Private).FullName);
+    }
+
     public void Dispose() => Directory.Delete(Path, recursive: true);
 
     /// <summary>Removes those of processes that are gone. Nothing may be mounted in them any more. Returns how many there were.</summary>
-    public static int RemoveLeftovers() => Directory.EnumerateDirectories(System.IO.Path.GetTempPath(), $"{Prefix}*").Where(IsLeft).ToList().Count(Remove);
+    public static int RemoveLeftovers() => new[] { System.IO.Path.GetTempPath(), InMemory }
+        .Where(Directory.Exists)
+        .SelectMany(root => Directory.EnumerateDirectories(root, $"{Prefix}*"))
+        .Where(IsLeft).ToList().Count(Remove);
 
     private static bool IsLeft(string path) =>
         Name().Match(System.IO.Path.GetFileName(path)) is { Success: true } name

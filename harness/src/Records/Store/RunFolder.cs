@@ -30,7 +30,10 @@ public sealed record RunFolder(string Root)
 
     public string Plan => Path.Combine(Root, "plan.json");
 
-    public string History => Path.Combine(Root, "history.jsonl");
+    public string History => Path.Combine(Root, "history.jsonl") is var plain
+        && !File.Exists(plain) && File.Exists(plain + HistoryCompression.Suffix)
+            ? plain + HistoryCompression.Suffix
+            : plain;
 
     /// <summary>The part of the history that is of one workload of several.</summary>
     public string HistoryOf(string workload) => Path.Combine(Root, "histories", $"{workload}.jsonl");
