@@ -49,6 +49,7 @@ public static class ScenarioCatalogue
         new RedisCommands(),
         new DynamoRequests(),
         new BulkOperations(),
+        .. DenseRun.All,
         new RingPartition(),
         new S3Requests(),
         new RewrapKek(),

@@ -58,6 +58,8 @@ internal static class CampaignCatalogue
         "redis-structures",
         "lists-scripts-expiry",
         "leaks",
+        "dense-redis",
+        "dense-aws",
     ];
 
     /// <summary>

@@ -10,6 +10,10 @@ internal sealed class LoadOptions : SettingOptions
     {
         var usual = RandomPlans.Defaults;
         Add("--nodes", usual.Nodes, "Number of nodes, 1 to 9.", (settings, count) => settings with { Nodes = count });
+        Add<bool>(
+            "--dense",
+            "Sends mostly colliding writes, as fast as the node answers. It is for the workloads whose names end in -model.",
+            (settings, on) => on ? settings.MakeDense() : settings);
         var timeLimit = Add<int>(
             "--time-limit",
             "Duration of the fault phase, in seconds or with units, as in 2m.",

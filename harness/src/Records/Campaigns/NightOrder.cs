@@ -15,6 +15,9 @@ public static class NightOrder
     /// </summary>
     private const double ReducedShare = 0.25;
 
+    /// <summary>Dense runs go first until they have this part. They find the most for their time.</summary>
+    private const double DenseShare = 0.2;
+
     /// <summary>What so many runs have missed gets no further preference.</summary>
     private const int MostTries = 4;
 
@@ -72,8 +75,16 @@ public static class NightOrder
         List<FrequentCause> frequent)
     {
         var begun = spent.ToList();
-        var seconds = begun.ToLookup(item => IsGenerated(item.Run), item => item.Seconds);
+        var dense = begun.Where(item => item.Run.Plan.Settings.Dense).ToList();
         var queue = candidates.OrderBy(CountThreats).ToList();
+        if (dense.Sum(item => item.Seconds) <= DenseShare * begun.Sum(item => item.Seconds)
+            && queue.Where(run => run.Plan.Settings.Dense)
+                .MinBy(run => dense.Count(item => item.Run.Name == run.Name)) is { } due)
+        {
+            return due;
+        }
+
+        var seconds = begun.ToLookup(item => IsGenerated(item.Run), item => item.Seconds);
         var heads = queue.DistinctBy(IsGenerated).ToList();
         var waiting = queue.Where(run => !IsGenerated(run))
             .ExceptBy(begun.Select(item => item.Run.Name), run => run.Name, StringComparer.Ordinal);

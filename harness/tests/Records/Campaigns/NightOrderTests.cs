@@ -63,6 +63,23 @@ internal sealed class NightOrderTests
         [(CampaignSample.Run("swarm"), 60), (CampaignSample.Scenario("done"), 60)],
         [])!.Name;
 
+    [TestCase(0, ExpectedResult = "first")]
+    [TestCase(20, ExpectedResult = "second")]
+    [TestCase(40, ExpectedResult = "swarm")]
+    public string Dense_runs_go_first_in_turn_until_they_have_their_share(double seconds)
+    {
+        var (first, second) = (Dense("first"), Dense("second"));
+        (CampaignRun, double)[] spent = seconds == 0 ? [] : [(first, seconds), (CampaignSample.Scenario("done"), 100)];
+
+        return NightOrder.Next([CampaignSample.Run("swarm"), first, second], spent, [])!.Name;
+
+        static CampaignRun Dense(string name)
+        {
+            var run = CampaignSample.Scenario(name);
+            return run with { Plan = run.Plan with { Settings = run.Plan.Settings.MakeDense() } };
+        }
+    }
+
     private static CampaignRun WithBank(CampaignRun run) =>
         run with { Plan = run.Plan with { Settings = run.Plan.Settings with { Workload = "bank" } } };
 
