@@ -83,6 +83,8 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
             Epochs = ImmutableSortedDictionary<uint, uint>.Empty,
         };
         var first = log.FirstOrDefault(entry => entry.Value?.Kind == EncryptionEntryKind.Bootstrap).Key;
+        if (reply.From < first && reply.Keys.IsEmpty)
+            yield return reply with { ActiveStorage = 0, ActiveRaft = 0, StorageEnvelope = false, RaftCutover = 0 };
         for (var index = first; index <= reply.Until && log.TryGetValue(index, out var entry); index++)
         {
             state = entry is null ? state : Apply(state, index, entry);

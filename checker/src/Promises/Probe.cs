@@ -18,6 +18,9 @@ public sealed record Probe(string Promise, string Name, string? Reason = null)
     /// <summary>Ends the signature, so that a known bug in this probe does not excuse the promise's others.</summary>
     internal string? Topic { get; init; }
 
+    /// <summary>Whether it is sent beside other work, so that a run need not be able to decide it.</summary>
+    internal bool IsIncidental { get; init; }
+
     internal string Variant => Topic is null ? Promise : $"{Promise}: {Topic}";
 
     internal bool IsOwnReason(string refusal) =>

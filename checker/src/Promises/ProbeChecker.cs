@@ -38,8 +38,12 @@ public sealed class ProbeChecker : IChecker
         var starts = ChecksTamperedStarts ? ListTamperedStarts(run) : [];
         foreach (var (entry, answer) in ListAnswers(run).Concat(starts).SelectMany(AddExitCode))
         {
-            if (Probes.Find(answer.Probe) is not { } probe || IsPreempted(probe, answer))
+            if (Probes.Find(answer.Probe) is not { } probe || IsPreempted(probe, answer)
+                || (probe.IsIncidental && answer.Result == ProbeResult.Inconclusive))
+            {
                 continue;
+            }
+
             var node = entry.Nodes.FirstOrDefault();
             if (answer.Result == ProbeResult.Unsupported)
             {

@@ -114,6 +114,17 @@ public static class Probes
     public static readonly Probe WriteBudget = new("write-budget", "a write beyond a key's budget", "rotate|exhausted");
 
     public static readonly Probe StateReply = new(Answers, "GetSidecarState");
+    internal static readonly Probe StateInChange = new(Answers, "GetSidecarState during a key change")
+    {
+        IsIncidental = true,
+    };
+
+    internal static readonly Probe StateAtIndex = new(Answers, "GetSidecarState for the applied index in its reply")
+    {
+        IsIncidental = true,
+        Topic = "index",
+    };
+
     public static readonly Probe ResyncReply = new(Answers, "ResyncSidecar");
     public static readonly Probe WrappedKeys = new(Answers, "the wrapped keys in a reply");
     public static readonly Probe AppliedIndex = new(Answers, "the index in the reply to a key change");
@@ -169,6 +180,8 @@ public static class Probes
         KekUriProbes.WithFile,
         KekUriProbes.WithVariable,
         .. KekUriProbes.Malformed.Select(start => start.Probe),
+        StateInChange,
+        StateAtIndex,
         CapabilityEpoch,
         StatusEpoch,
         ExitCode,

@@ -50,6 +50,16 @@ public sealed class LoggedKeysTests
     }
 
     [Test]
+    public void A_reply_without_keys_is_right_only_before_the_bootstrap()
+    {
+        var empty = new KeysReported("", 0, 0, []) { Until = Own.RaftAppliedIndex, StorageEnvelope = false, RaftCutover = 0 };
+
+        Assert.That(Agrees(Log.Compare(empty)), Is.True);
+        Assert.That(Agrees(Log.Compare(empty with { StorageEnvelope = true })), Is.False);
+        Assert.That(Agrees(Log.Compare(empty with { From = Own.StorageCutover })), Is.False);
+    }
+
+    [Test]
     public void Without_a_log_nothing_is_decided() => Assert.That(Agrees(new LoggedKeys([]).Compare(Right)), Is.Null);
 
     private static bool? Agrees(ProbeAnswered answer) =>
