@@ -31,7 +31,7 @@ known_issues = $(if $(shell test -e $(call text,KNOWN_ISSUES) && echo one),$(cal
 # What is tested, and where its runs are kept.
 subject = $(call option,--defect,DEFECT) $(call option,--node-binary,NODE_BINARY) $(call option,--driver,DRIVER) $(call option,--image,IMAGE) \
   $(call option,--commit,COMMIT) $(call each,--node-arg,$(value NODE_ARG)) $(call each,--node-env,$(node_env)) $(call switch,--no-encryption,NO_ENCRYPTION) \
-  $(call option,--admin-binary,ADMIN_BINARY) \
+  $(call option,--admin-binary,ADMIN_BINARY) $(call option,--settings-file,SETTINGS_FILE) $(call each,--setting,$(value SETTING)) \
   $(call option,--groups,GROUPS) $(call option,--kek-service,KEK_SERVICE) $(call option,--upgrade-from,UPGRADE_FROM) $(call switch,--keys-in-scope,KEYS_IN_SCOPE) \
   $(known_issues) $(call each,--drop-known,$(value DROP_KNOWN)) \
   $(call switch,--accept-known,ACCEPT_KNOWN) $(call option,--store,STORE) $(call option,--archive,ARCHIVE) \
@@ -45,7 +45,7 @@ run = $(call option,--seed,SEED) $(call each,--engine,$(value ENGINE)) $(call op
 options = $(call option,--time-limit,TIME_LIMIT) $(call option,--rate,RATE) $(call option,--concurrency,CONCURRENCY) $(call option,--workload,WORKLOAD) \
   $(call option,--value-size,VALUE_SIZE) $(call option,--value-shape,VALUE_SHAPE) $(call option,--nodes,NODES) $(call option,--faults,FAULTS) \
   $(call option,--captures,CAPTURES) $(call option,--generator,GENERATOR) $(call option,--plan,PLAN) \
-  $(call switch,--optional-faults,OPTIONAL_FAULTS) $(run_name) $(run)
+  $(call switch,--optional-faults,OPTIONAL_FAULTS) $(call switch,--dense,DENSE) $(run_name) $(run)
 
 .PHONY: help build install uninstall dist docs images doctor rollout repro defects sensitivity mutants soak test test-one api format format-check lint bench clean
 

@@ -117,7 +117,8 @@ public sealed class NodeCommandLine
             arguments.AddRange(PprofArguments(node));
         if (node.Defect is { } defect)
             arguments.AddRange([$"--{DefectFlag}", defect]);
-        return [.. arguments, .. node.ExtraArguments];
+        var optional = node.Tuning.OptionsOf(node.Id).SelectMany(options => options.Arguments);
+        return [.. arguments, .. optional, .. node.ExtraArguments];
     }
 
     /// <summary>The command line of a node with a change in it.</summary>

@@ -46,11 +46,17 @@ public sealed record NodeTuning
     /// <summary>Variables set in every node's environment. They override the suite's own.</summary>
     public ImmutableSortedDictionary<string, string> ExtraVariables { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
+    /// <summary>What nodes get besides.</summary>
+    internal ImmutableArray<NodeOptions> Optional { get; init; } = [];
+
     /// <summary>How many entries lie between two snapshots, with the user's variables taken into account.</summary>
     internal ulong EntriesPerSnapshot => Entries(SnapshotCountVariable);
 
     /// <summary>How many entries stay in the log behind a snapshot, at most.</summary>
     internal ulong RetainedEntries => Entries(CatchUpVariable);
+
+    internal IEnumerable<NodeOptions> OptionsOf(string node) =>
+        Optional.Where(options => options.Nodes.IsEmpty || options.Nodes.Contains(node));
 
     /// <summary>The variables, by name.</summary>
     internal ImmutableDictionary<string, string> Variables()

@@ -20,6 +20,9 @@ public sealed record Avoidance
     /// <summary>Kinds of awkward names that colliding requests do not use, such as <c>prefixes</c>.</summary>
     public ImmutableArray<string> Names { get; init; } = [];
 
+    /// <summary>Optional settings of the node that swarm plans do not draw, such as <c>tso</c>.</summary>
+    public ImmutableArray<string> Settings { get; init; } = [];
+
     /// <summary>Faults that are not injected, at all or at some moments.</summary>
     public ImmutableArray<AvoidedFault> Faults { get; init; } = [];
 

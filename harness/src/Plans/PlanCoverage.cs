@@ -65,6 +65,8 @@ public static class PlanCoverage
             yield return new AvoidedSubject(pair, "never released together");
         foreach (var kind in settings.Dense ? avoidance.Names : [])
             yield return new AvoidedSubject($"{kind} names", "never used by colliding requests");
+        foreach (var name in settings.Overlap ? avoidance.Settings : [])
+            yield return new AvoidedSubject(name, "this setting is never drawn");
         foreach (var rule in avoidance.Faults)
             yield return new AvoidedSubject(rule.Fault, rule.DescribeWindow());
         if (avoidance.LeadersApart && settings.GroupCount > 1)

@@ -32,6 +32,8 @@ public static class PlanLimits
         if (settings is { Unencrypted: true, KekService: not null })
             throw new PlanException("a key service needs encryption: leave out --kek-service or --no-encryption.");
         CheckNodeSettings(settings.NodeArgs, settings.NodeEnv);
+        foreach (var row in settings.NodeSettings)
+            (row ?? throw new PlanException("an entry of node-settings is null; remove it.")).Validate();
         foreach (var avoidance in settings.Avoid)
             AvoidanceValidator.CheckFields(avoidance ?? throw new PlanException("an entry of avoid is null; remove it."));
     }

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Settings;
 using Elastickv.Jepsen.Harness.Plans.Workarounds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
@@ -74,6 +75,13 @@ public sealed record PlanSettings
     /// <summary>Variables set in every node's environment. They override the suite's own.</summary>
     public ImmutableSortedDictionary<string, string> NodeEnv { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
+    /// <summary>The optional settings that some or all nodes have.</summary>
+    [JsonInclude]
+    internal ImmutableArray<SettingRow> NodeSettings { get; init; } = [];
+
+    /// <summary>The user's own rows for <see cref="SettingTable"/>.</summary>
+    internal ImmutableArray<SettingRow> UserSettings { get; init; } = [];
+
     /// <summary>Whether nodes start without encryption flags. Such a plan has no rollout.</summary>
     public bool Unencrypted { get; init; }
 
@@ -123,6 +131,7 @@ public sealed record PlanSettings
         Unencrypted = Unencrypted,
         Groups = GroupCount,
         AdminBinary = AdminBinary,
+        Optional = [.. NodeSettings.Select(row => new NodeOptions(row.Nodes, row.Args, row.Env))],
         ExtraArguments = [.. Avoid.SelectMany(avoided => avoided.NodeArgs), .. NodeArgs],
         ExtraVariables = ImmutableSortedDictionary<string, string>.Empty
             .SetItems(Avoid.SelectMany(avoided => avoided.NodeEnv))

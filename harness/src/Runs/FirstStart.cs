@@ -30,7 +30,7 @@ internal static class FirstStart
         var down = cluster.Nodes.Where(node => node.State != NodeState.Running).ToList();
         var killed = down.FindAll(node => PointRecovery.IsKill(node, node.LastExit));
         var stopped = down.Except(killed).ToList();
-        var hasUserArguments = !settings.Tuning.ExtraArguments.IsEmpty;
+        var hasUserArguments = !settings.Tuning.ExtraArguments.IsEmpty || !settings.NodeSettings.IsEmpty;
         if (stopped.Select(node => FlagRejection.Find(node.Id, node.LastExit)).FirstOrDefault(found => found is not null) is { } rejection)
             throw rejection.ToException(hasUserArguments || settings.Defect is not null);
         if (stopped is [var failed, ..] && !settings.NodeArgs.IsEmpty)

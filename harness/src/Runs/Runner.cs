@@ -188,6 +188,7 @@ public sealed class Runner
             await _clients.SetUpAsync(profile, stop);
         }
 
+        await SettingWitness.RecordAsync(_setup.Plan.Settings, _setup.Cluster, _timeline, stop);
         _phases.Reach(Phase.Phase0);
         return profile;
     }
@@ -262,6 +263,7 @@ public sealed class Runner
         }
 
         _hangs = !isServing || _clients.Unresponsive.Any(IsRunningMember);
+        await SettingWitness.RecordAsync(_setup.Plan.Settings, cluster, _timeline, abandon);
         Begin(RunStage.FinalReads);
         await _clients.ReadEverythingAsync(isServing, _keeper.IsOutside, abandon);
 

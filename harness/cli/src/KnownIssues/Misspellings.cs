@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Settings;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Points;
@@ -28,6 +29,8 @@ internal static class Misspellings
         .. Type.GetType("StackExchange.Redis.RedisCommand, StackExchange.Redis")?.GetEnumNames() ?? [],
     ]);
 
+    private static readonly Lazy<string[]> Settings = new(() => [.. SettingTable.Shipped.Select(row => row.Name)]);
+
     private static readonly Lazy<string[]> Waivable = new(() =>
     [
         .. FaultCatalogue.All.SelectMany(fault => new[] { fault.Name, fault.Group }),
@@ -47,7 +50,9 @@ internal static class Misspellings
         foreach (var issue in issues)
         {
             var commands = issue.Avoid is { } avoid ? avoid.Commands.AddRange(avoid.ForwardedCommands) : [];
-            if ((Find(commands, Commands) ?? Find(issue.Lacks, Waivable) ?? CollisionNames.FindUnknown(issue.Avoid)) is { } error)
+            var error = Find(commands, Commands) ?? Find(issue.Lacks, Waivable)
+                ?? Find(issue.Avoid?.Settings ?? [], Settings) ?? CollisionNames.FindUnknown(issue.Avoid);
+            if (error is not null)
                 throw new MalformedInputException(source, 0, $"in {issue.Id}, {error}");
         }
     }

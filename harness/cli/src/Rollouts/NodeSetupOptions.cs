@@ -2,6 +2,7 @@ using System.Text.Json;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
+using Elastickv.Jepsen.Harness.Plans.Settings;
 using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
@@ -25,6 +26,14 @@ internal sealed class NodeSetupOptions : SettingOptions
             "Sets NAME=VALUE in every node's environment. Can be repeated. "
             + "It is stored in the plan, so give no secrets.",
             (settings, texts) => settings with { NodeEnv = settings.NodeEnv.SetItems(texts.Select(ParseVariable)) });
+        Add<string>(
+            "--settings-file",
+            "A JSON list of your own optional settings, which --setting can name and swarm plans draw.",
+            (settings, path) => settings with { UserSettings = SettingTable.Read(path) });
+        Add<string[]>(
+            "--setting",
+            "Gives every node an optional setting, such as tso or small-cache. Can be repeated.",
+            (settings, names) => names.Aggregate(settings, SettingTable.Add));
         Add<bool>(
             "--no-encryption",
             "Starts the nodes without encryption flags and leaves out the rollout, "

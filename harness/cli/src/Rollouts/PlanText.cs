@@ -25,6 +25,8 @@ internal static class PlanText
             $"{what}: {amount}, about {PlanTimes.Estimate(plan).TotalSeconds:0} s plus start-up, healing and checking");
         var isFile = plan.Scenario is { } card && ScenarioCatalogue.All.All(builtIn => builtIn.Name != card.Name);
         var notes = isFile ? ExplainAfter(plan) : [];
+        notes = notes.Concat(plan.Settings.NodeSettings.Select(row =>
+            $"setting {row.Name} on {(row.Nodes.IsEmpty ? "all nodes" : string.Join(", ", row.Nodes))}. {row.Weakens}"));
         if (AvoidanceForecast.Describe(AvoidanceForecast.Find(plan)) is { } removal)
             notes = notes.Append($"Warning: {removal}");
         return string.Join('\n', notes.Prepend(line).Select(PrintableText.Of));

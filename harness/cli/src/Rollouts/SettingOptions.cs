@@ -23,7 +23,8 @@ internal abstract class SettingOptions
 
             // Applying it once refuses a bad value before anything is started. An option that returns the very
             // settings that it got has no effect, and is not repeated in printed commands.
-            if (!ReferenceEquals(apply(given, RandomPlans.Defaults), RandomPlans.Defaults))
+            var before = overrides.ApplyTo(RandomPlans.Defaults);
+            if (!ReferenceEquals(apply(given, before), before))
                 overrides = overrides.Then(settings => apply(given, settings), arguments);
         }
 

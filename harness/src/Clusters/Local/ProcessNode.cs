@@ -96,7 +96,8 @@ public sealed class ProcessNode : INode, IAsyncDisposable
 
     private ProcessBuild Build => IsOnPreviousBuild ? _previous! : _current;
 
-    private NodeProgram Program => Build.Program.WithDefaults(_folder.Variables);
+    private NodeProgram Program => Build.Program.WithDefaults(_folder.Variables)
+        .With(_settings.Tuning.OptionsOf(Id).SelectMany(options => options.Variables));
 
     private DiskFaults Disk => new(Id, _volume, _turn);
 

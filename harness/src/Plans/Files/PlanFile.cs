@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Settings;
 
 namespace Elastickv.Jepsen.Harness.Plans.Files;
 
@@ -54,13 +55,14 @@ public static class PlanFile
     private static Plan WithFittingVersion(Plan plan) =>
         plan.Settings is { Unencrypted: false, Avoid.IsEmpty: true, NodeArgs.IsEmpty: true, NodeEnv.IsEmpty: true }
             and { Groups: null, KekService: null, Upgrades: false, KeysInScope: false, Dense: false }
+            and { NodeSettings.IsEmpty: true }
             ? plan
             : plan with { Version = Math.Max(plan.Version, Plan.CurrentVersion) };
 
     /// <summary>Leaves out optional lists of the settings that are empty, so that an old plan is written as it was.</summary>
     private static void OmitEmptySettings(JsonTypeInfo type)
     {
-        if (type.Type != typeof(PlanSettings) && type.Type != typeof(Avoidance))
+        if (type.Type != typeof(PlanSettings) && type.Type != typeof(Avoidance) && type.Type != typeof(SettingRow))
             return;
         foreach (var property in type.Properties.Where(property => !property.IsRequired && property.Get is not null))
         {

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Generation;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Plans.Settings;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
@@ -53,7 +54,7 @@ public static class SwarmSettings
         if (seed >= FirstExtendedSeed && !IsBulky(settings))
         {
             faults.AddRange(DrawLastFaults(settings, offer, random));
-            settings = Emphasize(settings, offer);
+            settings = SettingTable.Draw(Emphasize(settings, offer), offer.Flags, random);
         }
 
         return settings with { Faults = [.. faults.Union(given.NamedFaults, StringComparer.Ordinal)] };

@@ -12,6 +12,7 @@ using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Settings;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -140,6 +141,7 @@ public static class RunJudge
         .. run.Plan.Settings.GroupCount > 1 ? [new ShardChecker()] : ImmutableArray<IChecker>.Empty,
         .. run.Plan.Scenario?.Expects(ErrorCodeChecker.Title) == true ? [new ErrorCodeChecker()] : ImmutableArray<IChecker>.Empty,
         new CoverageChecker(),
+        .. run.Plan.Settings.NodeSettings is [_, ..] rows ? [new SettingChecker(rows)] : ImmutableArray<IChecker>.Empty,
         .. run.Plan.Scenario is { RequiresOverlaps: true } ? [new OverlapChecker(run.Plan)] : ImmutableArray<IChecker>.Empty,
         new RolloutChecker([.. run.Plan.Steps.OfType<RolloutStep>().Select(step => step.Action)])
         {
@@ -183,6 +185,8 @@ public static class RunJudge
         [
             .. KnownCauses.Expected(run.KnownIssues, run.Timeline).SelectMany(issue => issue.Explanations)
                 .OfType<LawfulErrorExplanation>().Select(lawful => lawful.Row),
+            .. run.Plan.Settings.NodeSettings.SelectMany(row => row.Allows)
+                .Select(allowed => (allowed.Value, SettingRow.Compile(allowed.Key))),
         ],
     };
 }

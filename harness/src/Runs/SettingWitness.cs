@@ -1,0 +1,40 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Settings;
+using Elastickv.Jepsen.Harness.Runs.Logs;
+
+namespace Elastickv.Jepsen.Harness.Runs;
+
+/// <summary>Looks for signs that the optional settings took effect. A node ignores a variable that it does not know.</summary>
+internal static class SettingWitness
+{
+    private const int LogLines = 500;
+
+    public static async Task RecordAsync(
+        PlanSettings settings, ICluster cluster, Timeline timeline, CancellationToken cancellationToken)
+    {
+        foreach (var row in settings.NodeSettings)
+        {
+            foreach (var node in cluster.Nodes.Where(node => row.Nodes.IsEmpty || row.Nodes.Contains(node.Id)))
+            {
+                if (!await IsShownAsync(row, node, cancellationToken))
+                    continue;
+                timeline.RecordData(RunEventKind.Note, SettingSeen.Note, [node.Id], new SettingSeen(row.Name));
+                break;
+            }
+        }
+    }
+
+    /// <summary>A node that runs has accepted its arguments.</summary>
+    private static async Task<bool> IsShownAsync(SettingRow row, INode node, CancellationToken cancellationToken) =>
+        row switch
+        {
+            { Log: { } line } =>
+                (await node.ReadLogTailAsync(LogLines, cancellationToken)).Any(SettingRow.Compile(line).IsMatch),
+            { Metric: { } line } => node.Meter is { } meter
+                && SettingRow.Compile(line).IsMatch(await meter.ReadMetricsAsync(cancellationToken) ?? ""),
+            _ => row.Env.IsEmpty && node.State == NodeState.Running,
+        };
+}
