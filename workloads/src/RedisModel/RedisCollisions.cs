@@ -53,12 +53,15 @@ internal static class RedisCollisions
         [
             "SADD $key $a $c", "SREM $key $a", "EVAL SISMEMBER $key $c; SADD $key $c",
         ]),
-        Holding("sorted-set", ["ZADD $key 0 $a 0 $b"], ["ZREVRANGEBYSCORE $key +inf -inf WITHSCORES", "ZCARD $key"],
+        Holding("sorted-set", ["ZADD $key 0 $a 5 $b"], [Sorted, "ZCARD $key"],
         [
-            "ZADD $key 2 $a 0 $c", "ZINCRBY $key 1 $a", "ZREM $key $a", "ZPOPMIN $key",
+            "ZADD $key 2 $a 4 $c", "ZINCRBY $key 1 $a", "ZREM $key $a", "ZPOPMIN $key",
             $"BZPOPMIN $key {RedisGrammar.BlockSeconds}", "ZREMRANGEBYRANK $key 0 0", "ZREMRANGEBYSCORE $key 0 0",
             "EXEC ZINCRBY $key 1 $a; EXISTS $key", "EVAL ZSCORE $key $a; ZADD $key 3 $a",
         ]),
+        new("tied-scores", ["ZADD $key 0 $a 0 $b"],
+            ["ZADD $key 0 $c", "ZINCRBY $key 0 $a", "ZPOPMIN $key", $"BZPOPMIN $key {RedisGrammar.BlockSeconds}"],
+            ["ZREVRANGEBYSCORE $key +inf -inf WITHSCORES"]),
         Holding("stream", ["XADD $key 1-1 v $value"], [Stream, "XLEN $key"],
         [
             "XADD $key 5-1 v $value", "XADD $key MAXLEN 1 6-1 v $value", "XTRIM $key MAXLEN 0",
