@@ -119,7 +119,7 @@ public sealed record PlanSettings
 
     /// <summary>Enough clients to keep a node busy. Each sends its next request when it has an answer.</summary>
     internal PlanSettings MakeDense() =>
-        this with { Dense = true, Rate = 6_000, Concurrency = 12 * Math.Min(Nodes, 2), SnapshotCount = 2_000 };
+        this with { Dense = true, Rate = 6_000, Concurrency = 12 * Math.Min(Nodes, 2), SnapshotCount = 1_000 };
 
     /// <summary>The settings that a driver turns into flags and variables.</summary>
     [JsonIgnore]

@@ -30,6 +30,9 @@ internal sealed class DenseRun(string name, string subject, string workloads, in
 
     public override bool NeedsEncryption => false;
 
+    /// <summary>One node takes the most writes for its time, so the gate repeats those runs.</summary>
+    public override int Variants => nodes == 1 ? 3 : 1;
+
     public override ImmutableArray<string> Ids => [];
 
     public override ImmutableArray<Expectation> Expects =>

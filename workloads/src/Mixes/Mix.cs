@@ -27,7 +27,7 @@ public sealed class Mix : IWorkload
     private const int LimitSteps = 12;
 
     /// <summary>In a dense run, a client that may not write takes one of so many turns.</summary>
-    private const int IdleTurns = 50;
+    private const int IdleTurns = 10;
 
     private readonly CanaryCodec _codec;
     private readonly SeededRandom _random;

@@ -17,11 +17,15 @@ internal sealed class StateReaders(ICluster cluster, IClusterControl control, Ti
 {
     private const int ReadersPerNode = 3;
 
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2), Pause = TimeSpan.FromMilliseconds(2);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2), Pause = TimeSpan.FromMilliseconds(10);
 
     /// <summary>Followers apply a step after the leader has acknowledged it.</summary>
     private static readonly TimeSpan Afterwards = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>Readers that never pause must not hold up a step that is slow already.</summary>
+    private static readonly TimeSpan LongestStep = TimeSpan.FromSeconds(1);
+
+    private volatile TaskCompletionSource _nextStep = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _activeUntil;
 
     public async Task WatchAsync(CancellationToken stop)
@@ -49,10 +53,13 @@ internal sealed class StateReaders(ICluster cluster, IClusterControl control, Ti
 
     private void NoteStep(RunEvent happened)
     {
-        if (happened.Kind == RunEventKind.RolloutBegin)
-            Volatile.Write(ref _activeUntil, long.MaxValue);
-        else if (happened.Kind == RunEventKind.RolloutEnd)
-            Volatile.Write(ref _activeUntil, time.GetTimestamp() + (long)(Afterwards.TotalSeconds * time.TimestampFrequency));
+        if (happened.Kind is not (RunEventKind.RolloutBegin or RunEventKind.RolloutEnd))
+            return;
+        var span = happened.Kind == RunEventKind.RolloutBegin ? LongestStep : Afterwards;
+        Volatile.Write(ref _activeUntil, time.GetTimestamp() + (long)(span.TotalSeconds * time.TimestampFrequency));
+        var waiting = _nextStep;
+        _nextStep = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        waiting.SetResult();
     }
 
     private async Task ReadAsync(INode node, IPEndPoint port, CancellationToken stop)
@@ -61,12 +68,9 @@ internal sealed class StateReaders(ICluster cluster, IClusterControl control, Ti
         SidecarStateReport? last = null;
         while (true)
         {
+            var nextStep = _nextStep.Task;
             if (time.GetTimestamp() > Volatile.Read(ref _activeUntil))
-            {
-                await Task.Delay(Pause, time, stop);
-                continue;
-            }
-
+                await nextStep.WaitAsync(stop);
             try
             {
                 var reply = await admin.GetSidecarStateAsync(Timeout, stop);

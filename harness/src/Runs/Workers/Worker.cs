@@ -20,6 +20,9 @@ public sealed class Worker(ClientSession session, Func<OperationSlot, Invocation
     /// <summary>Sends the <see cref="Invocation.Rival"/> of an operation that has just been sent.</summary>
     internal Func<Invocation, CancellationToken, Task>? Race { get; init; }
 
+    /// <summary>Keeps a worker with a fast pace from spinning while it may send nothing.</summary>
+    internal TimeSpan PauseAfterSkip { get; init; }
+
     public async Task RunAsync(CancellationToken stop)
     {
         using var abort = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
@@ -30,7 +33,11 @@ public sealed class Worker(ClientSession session, Func<OperationSlot, Invocation
             {
                 await pace.WaitAsync(stop);
                 if (await gate.SendAsync(session.Node.Id, () => InvokeAsync(abort.Token), stop) is not { } completion)
+                {
+                    await Task.Delay(PauseAfterSkip, time, stop);
                     continue;
+                }
+
                 var pause = session.Backoff + (completion.Type == OperationType.Ok ? TimeSpan.Zero : PauseAfterFailure);
                 if (pause > TimeSpan.Zero)
                     await Task.Delay(pause, time, stop);

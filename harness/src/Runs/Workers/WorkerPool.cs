@@ -11,6 +11,8 @@ namespace Elastickv.Jepsen.Harness.Runs.Workers;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, ClientGate gate, TimeProvider time)
 {
+    private static readonly TimeSpan DenseSkipPause = TimeSpan.FromMilliseconds(30);
+
     private volatile bool _isCoolDown;
 
     internal RequestPolicy? Policy { get; init; }
@@ -24,7 +26,8 @@ public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog 
         var workers = Enumerable.Range(0, settings.Concurrency).Select(number =>
         {
             var node = cluster.Nodes[number % cluster.Nodes.Count];
-            return RunAsync(node, number / cluster.Nodes.Count, new Pace(distance, distance * random.NextDouble(), time), stop);
+            var pace = new Pace(distance, distance * random.NextDouble(), time);
+            return RunAsync(node, number / cluster.Nodes.Count, pace, settings.Dense ? DenseSkipPause : default, stop);
         });
         return Task.WhenAll(workers.ToList());
     }
@@ -32,13 +35,13 @@ public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog 
     /// <summary>From now on workers prefer the operations whose witnesses are missing.</summary>
     internal void BeginCoolDown() => _isCoolDown = true;
 
-    private async Task RunAsync(INode node, int lane, Pace pace, CancellationToken stop)
+    private async Task RunAsync(INode node, int lane, Pace pace, TimeSpan skipPause, CancellationToken stop)
     {
         await using var session = OpenSession();
         var second = new Lazy<ClientSession>(OpenSession);
         try
         {
-            await new Worker(session, Choose, pace, gate, time) { Race = RaceAsync }.RunAsync(stop);
+            await new Worker(session, Choose, pace, gate, time) { Race = RaceAsync, PauseAfterSkip = skipPause }.RunAsync(stop);
         }
         finally
         {
