@@ -1,7 +1,6 @@
 using System.Net;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
-using Elastickv.Jepsen.Harness.Clusters.Points;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
@@ -36,9 +35,6 @@ public interface INode
 
     /// <summary>Reads what it uses; null if its driver cannot.</summary>
     NodeMeter? Meter => null;
-
-    /// <summary>Its points; null unless the build under test is instrumented.</summary>
-    internal NodePoints? Points => null;
 
     /// <summary>Whether it runs, or will be started as, the build that an upgrade replaces.</summary>
     bool IsOnPreviousBuild => false;

@@ -14,7 +14,7 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>A node as a container, with a toolbox beside it that holds its address.</summary>
-public sealed class DockerNode : INode, IDisposable
+public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
 {
     private const string LogName = "node.log";
     private const string TrialKek = "trial-kek";
@@ -89,7 +89,7 @@ public sealed class DockerNode : INode, IDisposable
 
     public NodeExit? LastExit => _life is { Ended.IsCompletedSuccessfully: true } ended ? ended.Ended.Result : _earlierExit;
 
-    NodePoints? INode.Points => _parts.Points;
+    NodePoints? IInstrumentedNode.Points => _parts.Points;
 
     private NodeSettings Settings => _change.Apply(_parts.Settings);
 

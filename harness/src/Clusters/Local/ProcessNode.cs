@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Clusters.Volumes;
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>A node as a child process on loopback.</summary>
-public sealed class ProcessNode : INode, IAsyncDisposable
+public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
 {
     private static readonly TimeSpan ResyncLimit = TimeSpan.FromSeconds(60);
 
@@ -84,7 +84,7 @@ public sealed class ProcessNode : INode, IAsyncDisposable
 
     public NodeExit? LastExit => _life is { Ended.IsCompletedSuccessfully: true } ended ? ended.Ended.Result : _earlierExit;
 
-    NodePoints? INode.Points => Points;
+    NodePoints? IInstrumentedNode.Points => Points;
 
     internal NodePoints? Points { get; init; }
 
