@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
 /// <summary>
-/// The tables of a group of requests. One that the group does not create exists from the start, unless every request
-/// for it is told that it does not.
+/// The tables of a group of requests. One that the group does not create exists from the start, unless every reply
+/// about it says that it does not.
 /// </summary>
 internal sealed class DynamoTables(IReadOnlyList<ServiceExchange> exchanges)
 {
@@ -75,6 +75,6 @@ internal sealed class DynamoTables(IReadOnlyList<ServiceExchange> exchanges)
 
     private bool Exists(Rows rows, string name) => rows[$"\ntable\n{name}"].Integer is { } mark
         ? mark == 1
-        : !_tables[name].IsDeclared
-            && _uses[name].Any(use => use.Reply is { } reply && $"{reply[ServiceHistory.ErrorMember]}" != NotFound);
+        : !_tables[name].IsDeclared && _uses[name].Where(use => use.Reply is not null)
+            .Select(use => $"{use.Reply![ServiceHistory.ErrorMember]}" != NotFound).DefaultIfEmpty(true).Any(found => found);
 }
