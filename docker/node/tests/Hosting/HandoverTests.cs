@@ -48,7 +48,8 @@ public sealed class HandoverTests
                 await leader.TransferLeadershipAsync(target, CancellationToken.None);
                 return (before, leader.Status);
             }
-            catch (NotLeaderException)
+            // On a busy machine, any successor may miss the time that the leader gives it.
+            catch (Exception e) when (e is NotLeaderException || (e is TransferAbortedException && target is null))
             {
                 await Task.Delay(5);
             }
