@@ -28,8 +28,12 @@ public sealed class SetsWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, "set")];
 
-    public override ImmutableArray<Witness> Witnesses { get; } =
-        [Witness.Succeeded("SADD"), Witness.Succeeded("SMEMBERS"), Witness.Optional("SREM")];
+    public override ImmutableArray<Witness> Witnesses =>
+    [
+        Witness.Succeeded("SADD"),
+        Witness.Succeeded("SMEMBERS"),
+        Witness.Optional("SREM") with { Generate = _ => Remove(_added.LastOrDefault(set => set.Value.Count > 0).Key) },
+    ];
 
     public override ImmutableArray<string> CommandsOf(Invocation invocation) => invocation.Function switch
     {
