@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
-using Elastickv.Jepsen.Harness.Plans.Settings;
 
 namespace Elastickv.Jepsen.Harness.Tests.Plans;
 

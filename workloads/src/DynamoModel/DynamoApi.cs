@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Amazon.Runtime;
 using Elastickv.Jepsen.Checker.Histories;
-using Elastickv.Jepsen.Workloads.Collisions;
+using Elastickv.Jepsen.Workloads.Mixes.Collisions;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.DynamoModel;

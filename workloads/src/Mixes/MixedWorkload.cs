@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Canaries;
-using Elastickv.Jepsen.Workloads.Collisions;
+using Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 

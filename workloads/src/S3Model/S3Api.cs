@@ -7,7 +7,7 @@ using Amazon.Runtime;
 using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Consistency.Services.S3;
 using Elastickv.Jepsen.Workloads.Aws;
-using Elastickv.Jepsen.Workloads.Collisions;
+using Elastickv.Jepsen.Workloads.Mixes.Collisions;
 using Elastickv.Jepsen.Workloads.S3;
 using Elastickv.Jepsen.Workloads.Services;
 

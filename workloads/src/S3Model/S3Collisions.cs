@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Workloads.Collisions;
+using Elastickv.Jepsen.Workloads.Mixes.Collisions;
 using Elastickv.Jepsen.Workloads.Names;
 using Elastickv.Jepsen.Workloads.Services;
 

@@ -4,13 +4,11 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
-using Elastickv.Jepsen.Harness.Plans.Settings;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Points;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
-using Elastickv.Jepsen.Workloads.Collisions;
 
 namespace Elastickv.Jepsen.Cli.KnownIssues;
 

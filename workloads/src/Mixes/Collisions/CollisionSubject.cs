@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Elastickv.Jepsen.Workloads.Collisions;
+namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>A state of some data, and the requests that can conflict in it. Every two of them are a pair.</summary>
 /// <param name="Name">Part of the names of its keys and pairs.</param>

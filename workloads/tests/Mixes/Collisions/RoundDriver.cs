@@ -6,10 +6,10 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Canaries;
-using Elastickv.Jepsen.Workloads.Collisions;
 using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
-namespace Elastickv.Jepsen.Workloads.Tests.Collisions;
+namespace Elastickv.Jepsen.Workloads.Tests.Mixes.Collisions;
 
 /// <summary>Sends the rounds of a workload to a store in memory, and records the history.</summary>
 internal sealed class RoundDriver : IDisposable

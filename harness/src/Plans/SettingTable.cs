@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 
-namespace Elastickv.Jepsen.Harness.Plans.Settings;
+namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>The optional settings of the node: the shipped ones, and those of the user's file.</summary>
 internal static class SettingTable

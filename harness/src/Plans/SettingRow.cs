@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Evidence;
 
-namespace Elastickv.Jepsen.Harness.Plans.Settings;
+namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>An optional setting of the node. A plan stores the whole row, so its replay needs no table.</summary>
 internal sealed record SettingRow

@@ -2,9 +2,10 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Workloads.Canaries;
 using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Mixes.Collisions;
 using Elastickv.Jepsen.Workloads.Names;
 
-namespace Elastickv.Jepsen.Workloads.Collisions;
+namespace Elastickv.Jepsen.Workloads;
 
 /// <summary>The names of pairs and of kinds of names, which known issues avoid.</summary>
 internal static class CollisionNames

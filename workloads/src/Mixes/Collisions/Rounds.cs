@@ -2,10 +2,9 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
-using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Names;
 
-namespace Elastickv.Jepsen.Workloads.Collisions;
+namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>
 /// Deals the pairs of one workload to the clients, each pair once before any comes again. Any client may send the

@@ -4,10 +4,10 @@ using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
-using Elastickv.Jepsen.Workloads.Collisions;
+using Elastickv.Jepsen.Workloads.Mixes.Collisions;
 using Elastickv.Jepsen.Workloads.RedisModel;
 
-namespace Elastickv.Jepsen.Workloads.Tests.Collisions;
+namespace Elastickv.Jepsen.Workloads.Tests.Mixes.Collisions;
 
 public class CollisionTests
 {

@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
-using Elastickv.Jepsen.Workloads.Mixes;
 
-namespace Elastickv.Jepsen.Workloads.Collisions;
+namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>Two requests that are released together, with those before and after them.</summary>
 internal sealed record CollisionPair(

@@ -3,9 +3,8 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Canaries;
-using Elastickv.Jepsen.Workloads.Mixes;
 
-namespace Elastickv.Jepsen.Workloads.Collisions;
+namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>Gives a share of the clients' turns to the <see cref="Rounds"/> of the workloads. Not thread-safe.</summary>
 internal sealed class Collider(PlanSettings settings, CanaryCodec codec, SeededRandom random)

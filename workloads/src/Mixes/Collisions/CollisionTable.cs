@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
-namespace Elastickv.Jepsen.Workloads.Collisions;
+namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>The requests of one protocol that are released against each other.</summary>
 /// <param name="Subjects">What they meet on.</param>

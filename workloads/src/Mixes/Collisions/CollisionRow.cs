@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Workloads.Collisions;
+namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>One kind of request that can be half of a pair.</summary>
 /// <param name="Request">The request, with the placeholders of <see cref="Round"/>.</param>

@@ -2,10 +2,9 @@ using System.Globalization;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Canaries;
-using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Names;
 
-namespace Elastickv.Jepsen.Workloads.Collisions;
+namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>One try of a pair on keys of its own: the setup, both requests at once, and then the reads.</summary>
 /// <param name="group">The name of its keys, which is also the key of its operations.</param>
