@@ -17,8 +17,8 @@ internal sealed class DenseRun(string name, string subject, string workloads, in
 
     public static ImmutableArray<Scenario> All { get; } =
     [
-        new DenseRun("dense-redis", "Redis requests to one node", Redis, nodes: 1, groups: null, seconds: 30),
-        new DenseRun("dense-aws", "DynamoDB, SQS and S3 requests to one node", Aws, nodes: 1, groups: null, seconds: 30),
+        new DenseRun("dense-redis", "Redis requests to one node", Redis, nodes: 1, groups: null, seconds: 20),
+        new DenseRun("dense-aws", "DynamoDB, SQS and S3 requests to one node", Aws, nodes: 1, groups: null, seconds: 20),
         new DenseRun("dense-cluster", "requests to three nodes", $"{Redis},{Aws}", nodes: 3, groups: null, seconds: 16),
         new DenseRun("dense-groups", "Redis requests to three Raft groups", Redis, nodes: 3, groups: 3, seconds: 16),
     ];

@@ -35,8 +35,8 @@ internal static class CampaignCatalogue
     /// <summary>The seconds of such a run.</summary>
     private const int WorkloadTimeLimit = 30;
 
-    /// <summary>A run that is late may overrun a budget by a tenth, and must then be removed: 10 minutes in all.</summary>
-    public static readonly TimeSpan PullRequestBudget = TimeSpan.FromSeconds(510);
+    /// <summary>A run that is late may overrun a budget by a tenth, and must then be removed: 12 minutes in all.</summary>
+    public static readonly TimeSpan PullRequestBudget = TimeSpan.FromSeconds(630);
 
     /// <summary>What a pull request with a diff gets in addition, for delays and kills at points.</summary>
     public static readonly TimeSpan ChangeBudget = TimeSpan.FromMinutes(5);

@@ -38,7 +38,7 @@ public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
         new("All nodes have the same data, keys and writer registry.", ["replicas", "sidecars", "writer-registry"]),
         new("Every unsafe admin call is rejected.", ["admin"]),
         new("The rollout completes.", ["rollout"]),
-        new("Every planned fault was injected and its effect observed.", ["coverage", "stats"]),
+        new("Every planned fault was injected and its effect observed.", ["coverage", "stats", "collisions"]),
     ];
 
     /// <summary>Whether it is one of <see cref="Always"/>, also in the words that older plans have.</summary>
