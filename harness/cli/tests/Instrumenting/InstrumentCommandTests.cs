@@ -110,12 +110,12 @@ internal sealed class InstrumentCommandTests
     {
         var start =
             new ProcessStartInfo(BuiltPrograms.Suite, ["instrument", "--source", Source, "--output", _folder.At("x")])
-        {
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            Environment = { ["PATH"] = _folder.Path },
-        };
+            {
+                UseShellExecute = false,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+                Environment = { ["PATH"] = _folder.Path },
+            };
         using var suite = Process.Start(start)!;
         var error = await suite.StandardError.ReadToEndAsync();
         await suite.WaitForExitAsync();
