@@ -187,7 +187,7 @@ public class WorkloadRehearsals
     public async Task Values_may_have_any_form([Values] ValueShape shape)
     {
         // A model-based workload needs all operations of a rehearsal for its many witnesses.
-        foreach (var kinds in Kinds.GroupBy(kind => kind.Name.EndsWith("-model", StringComparison.Ordinal) ? kind.Name : ""))
+        foreach (var kinds in Kinds.GroupBy(kind => kind.Stores == CanaryType.Conditional ? kind.Name : ""))
         {
             var result = await Rehearsal.RunAsync(new MemoryRedis(), 7, new ValueForm(300, shape), [.. kinds]);
 
