@@ -53,6 +53,10 @@ internal sealed class DenseRun(string name, string subject, string workloads, in
         var steps = RolloutAction.InOrder[..(RolloutAction.InOrder.IndexOf(last) + 1)];
         foreach (var step in steps)
             script.Pause(Math.Round(seconds * 0.6 / steps.Length, 1)).RollOut(step);
-        script.WaitForSnapshot().Do(new Kill(), 0, FaultTarget.Leader).Elect().Grow(100).Rest(Math.Round(seconds * 0.4));
+
+        // A plan waits for the first group's log, and with several groups most writes go to another.
+        if (groups is null)
+            script.WaitForSnapshot();
+        script.Do(new Kill(), 0, FaultTarget.Leader).Elect().Grow(10).Rest(Math.Round(seconds * 0.4));
     }
 }
