@@ -37,7 +37,9 @@ internal sealed class Rounds
     public Rounds(MixedWorkload workload, WorkloadTools tools, ImmutableArray<Avoidance> avoid)
     {
         (_table, _tools) = (workload.Collisions!, tools);
-        _deck = [.. CollisionPair.ListAll(workload, avoid).SelectMany(pair => Enumerable.Repeat(pair, WeightOf(pair)))];
+        var pairs = CollisionPair.ListAll(workload, avoid);
+        _deck = [.. pairs, .. pairs.SelectMany(pair => Enumerable.Repeat(pair, WeightOf(pair) - 1))];
+        _left = pairs.Count;
         var unused = avoid.SelectMany(avoided => avoided.Names).Concat(_table.IllegalNames).ToList();
         _names =
         [
