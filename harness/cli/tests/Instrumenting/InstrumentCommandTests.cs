@@ -72,7 +72,7 @@ internal sealed class InstrumentCommandTests
                 [await SendAsync(node, "SET k v"), await SendAsync(node, "SAVE"), await SendAsync(node, "SAVE")];
             await Repeat.UntilAsync(
                 _ => Task.FromResult(node.LastExit is not null), Timeout / 1000, Timeout, TimeProvider.System, default);
-            var executed = await node.Points.ReadExecutedAsync(default);
+            var executed = await node.Points!.ReadExecutedAsync(default);
             var killedAt = table.FindKill(node.LastExit);
             await node.StartAsync(Timeout, default);
 

@@ -45,7 +45,7 @@ internal sealed class PointRecovery(Timeline timeline)
     {
         // The next fault may have armed its own kill meanwhile.
         if (node.Points!.Kill == kill)
-            await node.Points.DisarmKillAsync(cancellationToken);
+            await node.Points!.DisarmKillAsync(cancellationToken);
         await RecordDiskCallsAsync(node, DiskCallsExecuted.Recovery, cancellationToken);
     }
 
