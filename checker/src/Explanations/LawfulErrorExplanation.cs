@@ -13,7 +13,7 @@ internal sealed record LawfulErrorExplanation(
 
     /// <summary>Its row for <see cref="RunRecord.LawfulErrors"/>.</summary>
     internal (ErrorMeaning, Regex) Row =>
-        (Means, new Regex(Error, RegexOptions.NonBacktracking, Regex.InfiniteMatchTimeout));
+        (Means, UserPatterns.Get(Error));
 
     internal override void CheckParameters() => Parameters.CheckPattern(Error, "error");
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -12,7 +11,7 @@ internal static class Parameters
 
     /// <summary>Matches in linear time, whatever the pattern. A missing pattern matches everything.</summary>
     public static bool Matches(string? pattern, string? text) =>
-        pattern is null || Regex.IsMatch(text ?? "", pattern, RegexOptions.NonBacktracking, Regex.InfiniteMatchTimeout);
+        pattern is null || UserPatterns.Get(pattern).IsMatch(text ?? "");
 
     public static void Require(bool holds, string otherwise)
     {

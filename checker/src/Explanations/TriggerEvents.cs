@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -68,7 +67,7 @@ internal static class TriggerEvents
     /// <summary>A line was written at some time within the second of its timestamp.</summary>
     private static IEnumerable<TriggerWindow> FindLines(string pattern, RunEvidence evidence)
     {
-        var regex = new Regex(pattern, RegexOptions.NonBacktracking, Regex.InfiniteMatchTimeout);
+        var regex = UserPatterns.Get(pattern);
         var lines =
             from node in evidence.Run.Nodes
             from line in evidence.Logs.ReadLines(node)

@@ -39,7 +39,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     public bool HasPreviousBuild => subject.Node.Previous is not null;
 
     /// <summary>The scenarios that make sense on this subject: without encryption, those that do not test it.</summary>
-    public ImmutableArray<string> Scenarios =>
+    public ImmutableArray<string> Scenarios => !field.IsDefault ? field : field =
     [
         .. ScenarioCatalogue.Usual
             .Where(scenario => !(_usual.Unencrypted && scenario.NeedsEncryption)

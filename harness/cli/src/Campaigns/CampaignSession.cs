@@ -33,7 +33,8 @@ internal static class CampaignSession
             (order.ChooseFor?.Invoke(1) ?? order) with { Points = points }, signals.Stop);
         var refusal = CampaignIdentity.WhyNotResumed(order.Store, identity);
         var folder = CampaignFolder.Open(order.Store, identity, DateTimeOffset.UtcNow);
-        order = order.ChooseFor?.Invoke(CampaignJobs.Planned(folder, order.Jobs)) ?? order;
+        if (order.ChooseFor is { } choose && CampaignJobs.Planned(folder, order.Jobs) is var jobs && jobs != order.Jobs)
+            order = choose(jobs);
         CampaignJobs.ReserveThreads(order.Jobs);
         var underWay = new RunUnderWay(folder);
         while (underWay.Settle() is { } judged)

@@ -118,7 +118,7 @@ public sealed record KnownIssue(string Id, string Link)
     /// <summary>Compiles a user's pattern so that matching takes linear time.</summary>
     /// <exception cref="ArgumentException">It is no regular expression.</exception>
     /// <exception cref="NotSupportedException">It looks ahead or back.</exception>
-    internal static Regex Pattern(string pattern) => new(pattern, RegexOptions.NonBacktracking, Timeout.InfiniteTimeSpan);
+    internal static Regex Pattern(string pattern) => UserPatterns.Get(pattern);
 
     private static bool Matches(string? pattern, string text) => pattern is null || Pattern(pattern).IsMatch(text);
 }

@@ -20,6 +20,8 @@ public static class KnownIssueFile
     /// <summary>The field that holds the list in a file that is an object, so that it can name its schema.</summary>
     public const string ListField = "issues";
 
+    private static readonly Lazy<ImmutableArray<KnownIssue>> ShippedList = new(() => Parse(ReadShippedText(), Shipped));
+
     /// <exception cref="MalformedInputException">It is no such list; the message says where and why.</exception>
     /// <exception cref="IOException">It cannot be read.</exception>
     public static ImmutableArray<KnownIssue> Read(string path) => ReadAll([path == Shipped ? $"./{path}" : path])[0];
@@ -43,7 +45,7 @@ public static class KnownIssueFile
     public static ImmutableArray<ImmutableArray<KnownIssue>> ReadAll(IReadOnlyList<string> sources)
     {
         var lists = sources
-            .Select(source => Parse(source == Shipped ? ReadShippedText() : ConfigFile.ReadText(source), source))
+            .Select(source => source == Shipped ? ShippedList.Value : Parse(ConfigFile.ReadText(source), source))
             .ToImmutableArray();
         var ids = lists.SelectMany(list => list).Select(issue => issue.Id).ToHashSet(StringComparer.Ordinal);
         foreach (var (list, source) in lists.Zip(sources))
