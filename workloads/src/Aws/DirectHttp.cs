@@ -25,15 +25,17 @@ internal sealed class DirectHttp : HttpClientFactory
 
     /// <summary>
     /// The SDK addresses a bucket as <c>/bucket/</c>, which the real node takes for an object with an empty name. This
-    /// sends <c>/bucket</c>. The signature no longer fits, but the suite's nodes have no credentials to check it with.
+    /// sends <c>/bucket</c>. The request is signed after that.
     /// </summary>
     private sealed class BucketPathHandler(HttpMessageHandler inner) : DelegatingHandler(inner)
     {
-        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
         {
             if (request.RequestUri is { } uri && uri.AbsolutePath.Split('/') is ["", { Length: > 0 } bucket, ""])
                 request.RequestUri = new Uri($"{uri.Scheme}://{uri.Authority}/{bucket}{uri.Query}");
-            return base.SendAsync(request, cancellationToken);
+            await RequestSigner.SignAsync(request, TimeProvider.System.GetUtcNow().UtcDateTime, cancellationToken);
+            return await base.SendAsync(request, cancellationToken);
         }
     }
 }
