@@ -117,7 +117,8 @@ public sealed class NodeCommandLine
             arguments.AddRange(PprofArguments(node));
         if (node.Defect is { } defect)
             arguments.AddRange([$"--{DefectFlag}", defect]);
-        var optional = node.Tuning.OptionsOf(node.Id).SelectMany(options => options.Arguments);
+        var optional = node.Tuning.OptionsOf(node.Id).SelectMany(options => options.Arguments)
+            .Select(word => word.Replace("${files}", node.Tuning.FilesFolder, StringComparison.Ordinal));
         return [.. arguments, .. optional, .. node.ExtraArguments];
     }
 

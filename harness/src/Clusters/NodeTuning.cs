@@ -49,6 +49,13 @@ public sealed record NodeTuning
     /// <summary>What nodes get besides.</summary>
     internal ImmutableArray<NodeOptions> Optional { get; init; } = [];
 
+    /// <summary>The files that <see cref="Optional"/> arguments name, with their texts.</summary>
+    internal ImmutableSortedDictionary<string, string> Files { get; init; } =
+        ImmutableSortedDictionary<string, string>.Empty;
+
+    /// <summary>Where the driver puts the <see cref="Files"/>, as the node sees it.</summary>
+    internal string FilesFolder { get; init; } = "";
+
     /// <summary>How many entries lie between two snapshots, with the user's variables taken into account.</summary>
     internal ulong EntriesPerSnapshot => Entries(SnapshotCountVariable);
 

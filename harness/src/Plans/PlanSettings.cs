@@ -131,6 +131,7 @@ public sealed record PlanSettings
         Groups = GroupCount,
         AdminBinary = AdminBinary,
         Optional = [.. NodeSettings.Select(row => new NodeOptions(row.Nodes, row.Args, row.Env))],
+        Files = ImmutableSortedDictionary<string, string>.Empty.SetItems(NodeSettings.SelectMany(row => row.Files)),
         ExtraArguments = [.. Avoid.SelectMany(avoided => avoided.NodeArgs), .. NodeArgs],
         ExtraVariables = ImmutableSortedDictionary<string, string>.Empty
             .SetItems(Avoid.SelectMany(avoided => avoided.NodeEnv))

@@ -1,12 +1,15 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>An optional setting of the node. A plan stores the whole row, so its replay needs no table.</summary>
 internal sealed record SettingRow
 {
+    private const int MaxFileName = 100;
+
     public required string Name { get; init; }
 
     /// <summary>Arguments for the node's command line.</summary>
@@ -14,6 +17,10 @@ internal sealed record SettingRow
 
     /// <summary>Variables for the node's environment.</summary>
     public ImmutableSortedDictionary<string, string> Env { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    /// <summary>The texts of files by name. In an argument, <c>${files}</c> stands for their folder.</summary>
+    public ImmutableSortedDictionary<string, string> Files { get; init; } =
+        ImmutableSortedDictionary<string, string>.Empty;
 
     /// <summary>Whether the nodes of a cluster must agree on it.</summary>
     public bool AllNodes { get; init; }
@@ -42,8 +49,7 @@ internal sealed record SettingRow
 
     public static string FlagOf(string argument) => argument.Split('=')[0].TrimStart('-');
 
-    public static Regex Compile(string pattern) =>
-        new(pattern, RegexOptions.NonBacktracking | RegexOptions.Multiline, Regex.InfiniteMatchTimeout);
+    public static Regex Compile(string pattern) => UserPatterns.Get(pattern, RegexOptions.Multiline);
 
     /// <exception cref="PlanException">A field is wrong.</exception>
     public void Validate()
@@ -51,6 +57,16 @@ internal sealed record SettingRow
         if (string.IsNullOrWhiteSpace(Name) || (Args.IsEmpty && Env.IsEmpty))
             throw new PlanException($"the setting \"{Name}\" is incomplete; give it a name, and args or env.");
         PlanLimits.CheckNodeSettings(Args, Env);
+        foreach (var (name, text) in Files)
+        {
+            if (text is null || name is not [not '.', ..] || name.Length > MaxFileName
+                || !name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '-' or '_'))
+            {
+                throw new PlanException(
+                    $"the setting {Name} has a wrong file; give it a text and a plain name, such as keys.json.");
+            }
+        }
+
         foreach (var pattern in new[] { Log, Metric }.OfType<string>().Concat(Allows.Keys))
         {
             try

@@ -79,6 +79,9 @@ public class SettingTableTests
     [TestCase("""[{ "name": "x", "args": ["-a"], "log": "(" }]""", "regular expression")]
     [TestCase("""[{ "name": "x", "args": ["-a"], "allows": { "a": "fine" } }]""", "allows")]
     [TestCase("""[{ "name": "x", "arg": ["-a"] }]""", "arg")]
+    [TestCase("""[{ "name": "x", "args": ["-a"], "files": { "../kek": "" } }]""", "plain name")]
+    [TestCase("""[{ "name": "x", "args": ["-a"], "files": { "/a": "" } }]""", "plain name")]
+    [TestCase("""[{ "name": "x", "args": ["-a"], "files": { "": "" } }]""", "plain name")]
     [TestCase("[null]", "no list of settings")]
     [TestCase("null", "no list of settings")]
     public void A_wrong_file_is_refused(string text, string reason) =>

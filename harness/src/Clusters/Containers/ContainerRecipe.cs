@@ -68,6 +68,6 @@ internal sealed class ContainerRecipe(
             Sqs = $"{member.Address}:{ElastickvNode.SqsPort}",
         })],
         Defect = options.Defect,
-        Tuning = options.Tuning,
+        Tuning = options.Tuning with { FilesFolder = SettingVolume.Root },
     };
 }

@@ -21,13 +21,7 @@ internal sealed record CoverageVolume(NodeImage Image, string Holder)
     public static async Task<CoverageVolume> CreateAsync(
         EngineClient engine, RunLabels labels, NodeImage image, ImageUser owner, CancellationToken cancellationToken)
     {
-        var covered = image.With(GoRuntime.CoverVariable, Folder).With(new Mount
-        {
-            Type = "volume",
-            Source = labels.Name(GoRuntime.CoverFolder),
-            Target = Root,
-            VolumeOptions = new VolumeOptions { Labels = labels.Of() },
-        });
+        var covered = image.With(GoRuntime.CoverVariable, Folder).With(labels.CreateMount(GoRuntime.CoverFolder, Root));
         var holder = await covered.CreateAsync(
             GoRuntime.CoverFolder, covered.Container(NodeCommandLine.HelpArguments, "none", mounts: null));
         using var archive = new VolumeArchive(owner);

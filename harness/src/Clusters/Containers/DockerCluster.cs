@@ -105,7 +105,7 @@ public sealed class DockerCluster : ICluster
         {
             // The containers were made before their image and variables were settled.
             if (_options.PreviousImage is not null || _options.OpenService is not null || Coverage is not null
-                || Abilities.Points is not null)
+                || Abilities.Points is not null || !_options.Tuning.Optional.IsEmpty)
             {
                 var first = new StartChange { OnPreviousBuild = _options.PreviousImage is not null };
                 await Task.WhenAll(_nodes.Select(node => node.ChangeStartAsync(first, cancellationToken)));
@@ -170,6 +170,8 @@ public sealed class DockerCluster : ICluster
             var coverage = commandLine.NeedsCoverFolder
                 ? await CoverageVolume.CreateAsync(engine, labels, image, containers.Owner, cancellationToken)
                 : null;
+            var optional = await SettingVolume.CreateAsync(
+                engine, labels, image, containers.Owner, options.Tuning, cancellationToken);
             image = coverage?.Image ?? image;
             var parts = containers.Nodes
                 .Select(node => new NodeParts(
@@ -177,12 +179,12 @@ public sealed class DockerCluster : ICluster
                     node,
                     new Toolbox(engine, node, time),
                     containers.Owner,
-                    (points?.AddTo(image, node.Id) ?? image).With(variables),
+                    optional.AddTo(points?.AddTo(image, node.Id) ?? image, node.Id).With(variables),
                     commandLine,
                     deleted,
                     disks.Of(node.Id))
                 {
-                    Previous = previous,
+                    Previous = previous is var (old, line) ? (optional.AddTo(old, node.Id), line) : null,
                     Points = points?.Open(node.Id),
                 })
                 .ToList();

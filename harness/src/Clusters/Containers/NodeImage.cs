@@ -45,10 +45,7 @@ internal sealed class NodeImage
         EngineClient engine, RunLabels labels, DockerClusterOptions options, TimeProvider time, CancellationToken cancellationToken)
     {
         var info = await new ImageSupply(engine, options.Say, time).NodeAsync(options.Image, cancellationToken);
-        // The containers of a cluster share their variables.
-        var environment = NodeCommandLine.Environment(options.Tuning)
-            .SetItems(options.Tuning.Optional.SelectMany(optional => optional.Variables));
-        return new NodeImage(engine, labels, info, environment, time);
+        return new NodeImage(engine, labels, info, NodeCommandLine.Environment(options.Tuning), time);
     }
 
     /// <summary>The same image with more variables.</summary>

@@ -22,13 +22,7 @@ internal sealed class PointVolume(EngineClient engine, PointTable table, Mount m
         PointTable table,
         CancellationToken cancellationToken)
     {
-        var mount = new Mount
-        {
-            Type = "volume",
-            Source = labels.Name(Name),
-            Target = Root,
-            VolumeOptions = new VolumeOptions { Labels = labels.Of() },
-        };
+        var mount = labels.CreateMount(Name, Root);
         var spec = new CreateContainerParameters
         {
             Image = toolbox,

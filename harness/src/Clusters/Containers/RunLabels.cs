@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Docker.DotNet.Models;
 using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
@@ -35,4 +36,13 @@ internal sealed class RunLabels(string? folder = null)
     public string Prefix => $"elastickv-jepsen-{Id}";
 
     public string Name(string part) => $"{Prefix}-{part}";
+
+    /// <summary>A volume of the run, which the Engine creates with the first container that mounts it.</summary>
+    public Mount CreateMount(string part, string target) => new()
+    {
+        Type = "volume",
+        Source = Name(part),
+        Target = target,
+        VolumeOptions = new VolumeOptions { Labels = Of() },
+    };
 }

@@ -62,6 +62,8 @@ public sealed class ProcessCluster : ICluster
     /// <summary>How many processes of earlier runs that were themselves killed had to be ended first.</summary>
     public int LeftoversEnded { get; private init; }
 
+    private string FilesFolder => Path.GetFullPath(Path.Combine(_options.RunDirectory, "settings"));
+
     /// <summary>Makes folders, keys, ports and links, and asks the binary what it can do. No node runs yet.</summary>
     /// <exception cref="ClusterException">The binary cannot be used, a port is in use, or the folder cannot be written.</exception>
     public static async Task<ProcessCluster> CreateAsync(ProcessClusterOptions options, TimeProvider time, CancellationToken cancellationToken)
@@ -158,6 +160,12 @@ public sealed class ProcessCluster : ICluster
         var kekFile = Path.GetFullPath(Path.Combine(_options.RunDirectory, "kek"));
         (Kek, NextKek) = KekPair.Create(kekFile);
         var nextKekFile = Abilities.ReplacesKek ? $"{kekFile}-next" : null;
+        foreach (var (name, text) in _options.Tuning.Files)
+        {
+            var path = Path.Combine(Directory.CreateDirectory(FilesFolder).FullName, name);
+            await File.WriteAllTextAsync(path, text, CancellationToken.None);
+        }
+
         for (var i = 0; i < _options.NodeCount; i++)
             _ports.Add(NodePorts.Reserve(_options.BasePort, i, _options.Tuning.Groups));
         if (_defect.Variable is { } defect)
@@ -247,7 +255,7 @@ public sealed class ProcessCluster : ICluster
         SidecarPath = folder.Sidecar,
         Members = [.. Ids(_options).Zip(_ports, (peer, peerPorts) => View(id, peer, peerPorts))],
         Defect = _defect.Flag,
-        Tuning = _options.Tuning,
+        Tuning = _options.Tuning with { FilesFolder = FilesFolder },
     };
 
     /// <summary>A node knows itself by its real ports and every other by links of its own, if there are any.</summary>
