@@ -18,12 +18,18 @@ internal static class QuarantinedChecks
         // A key whose only write was lost leaves no row, which a disk checker can only suspect.
         var id = context.Issue.Id;
         result = Attribute(result, id, doubt => doubt.Is(EvidenceKinds.PartMissing) && doubt.Key is not null);
+
+        // Where the log proves a race that no issue lists, the violation is known to be another bug.
+        var unlisted = IssueExplanation.Diagnose(context.Evidence, result).Findings
+            .Where((named, at) => named.Diagnosis is not null && result.Findings[at].Diagnosis is null)
+            .Select(finding => finding.Key)
+            .ToHashSet(StringComparer.Ordinal);
         var violations = result.Violations.ToLookup(finding =>
-            KindCatalogue.Of(finding.Kind).CanBeQuarantined
+            KindCatalogue.Of(finding.Kind).CanBeQuarantined && !unlisted.Contains(finding.Key)
             && !context.Evidence.OperationsOf(finding).Any(reply => DecryptionFailures.IsOne(reply.Error)));
         var (covered, left) = (violations[true].ToList(), violations[false].ToList());
-        if (left.Count > 0)
-            context.Decline($"a quarantine covers only consistency and availability, not {left[0].Kind}");
+        if (left.Find(finding => !unlisted.Contains(finding.Key)) is { } beyond)
+            context.Decline($"a quarantine covers only consistency and availability, not {beyond.Kind}");
         if (covered.Count == 0)
             return result;
 

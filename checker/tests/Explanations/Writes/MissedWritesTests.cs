@@ -38,6 +38,19 @@ public sealed class MissedWritesTests
         Assert.That(FindReasons(run, "redis"), Is.Empty);
     }
 
+    [TestCase(false, ExpectedResult = Verdict.Invalid)]
+    [TestCase(true, ExpectedResult = Verdict.Unknown)]
+    public Verdict A_quarantine_does_not_take_a_proven_race_that_no_issue_lists(bool isListed)
+    {
+        var checker = new ModelChecker("redis", "redis");
+        var evidence = LoggedRun.Read("setnx").CreateContext(new MissedWritesExplanation(), checker).Evidence;
+        var area = new ExplanationContext(evidence, new ExplainedIssue("K-1", "K-1", []) { Quarantines = ["redis"] });
+        if (isListed)
+            RaceAnalysis.Of(evidence).Listed.Add(RaceReason.NoFence);
+
+        return QuarantinedChecks.Apply([area], evidence.Current[0]).Verdict;
+    }
+
     /// <summary>The race of this cut only spoils one reply, so the key is checked before it and after it.</summary>
     [Test]
     public void An_acknowledged_write_that_is_removed_from_an_explained_key_is_new()
