@@ -22,7 +22,8 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
            where outcome.Judgement?.Verdict == Verdict.Invalid
            from cause in outcome.Judgement!.Causes
            let beyond = string.Join(',', cause.NotAccepted.Order(StringComparer.Ordinal))
-           group (Cause: cause, Outcome: outcome) by (Bug: Identify(cause), cause.Known, Beyond: beyond) into shown
+           let race = cause.Known is null ? cause.First.Diagnosis : null
+           group (Cause: cause, Outcome: outcome) by (Identify(cause), race, cause.Known, Beyond: beyond) into shown
            let found = Create([.. shown], result)
            orderby found.Compared?.Status ?? CauseStatus.Shared,
                shown.Key is { Known: not null, Beyond: "" }, found.Status != New, found.Runs descending

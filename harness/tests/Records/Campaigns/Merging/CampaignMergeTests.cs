@@ -152,6 +152,24 @@ public sealed class CampaignMergeTests : IDisposable
     }
 
     [Test]
+    public void Races_with_one_signature_stay_different_causes()
+    {
+        Store("1/3", Race("a", "no fence"));
+        Store("2/3", Race("b", "a longer name"));
+        Store("3/3", Race("c", "no fence"));
+
+        Assert.That(CampaignCause.Of(Merge()).Select(cause => cause.Runs), Is.EqualTo([2, 1]));
+
+        static CampaignOutcome Race(string name, string diagnosis)
+        {
+            var outcome = Invalid(name, "stale");
+            var cause = outcome.Judgement!.Causes[0];
+            cause = cause with { First = cause.First with { Diagnosis = diagnosis } };
+            return outcome with { Judgement = outcome.Judgement with { Causes = [cause] } };
+        }
+    }
+
+    [Test]
     public void An_accepted_cause_hides_no_new_one_with_its_signature_in_a_campaign_or_a_baseline()
     {
         using (var baseline = File.Create(_folder.At("verdict.json")))
