@@ -1,17 +1,14 @@
 using System.Net;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
-using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Runs.Logs;
-using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 /// <summary>
 /// Operators who ask every node for its keys, through the port of every Raft group, while a rollout step changes them.
-/// Of the replies with the same keys, only the first and the last can be wrong, so those are recorded.
 /// </summary>
 internal sealed class StateReaders(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
 {
@@ -44,13 +41,6 @@ internal sealed class StateReaders(ICluster cluster, IClusterControl control, Ti
         }
     }
 
-    private static KeysReported Describe(SidecarStateReport state, Probe probe) =>
-        new(probe.Name, state.ActiveStorageId, state.ActiveRaftId, [.. state.WrappedDeksById.Keys])
-        {
-            StorageEnvelope = state.StorageEnvelopeActive,
-            RaftCutover = state.RaftEnvelopeCutoverIndex,
-        };
-
     private void NoteStep(RunEvent happened)
     {
         if (happened.Kind is not (RunEventKind.RolloutBegin or RunEventKind.RolloutEnd))
@@ -65,7 +55,7 @@ internal sealed class StateReaders(ICluster cluster, IClusterControl control, Ti
     private async Task ReadAsync(INode node, IPEndPoint port, CancellationToken stop)
     {
         var admin = new EncryptionAdmin(port);
-        SidecarStateReport? last = null;
+        var trail = new StateTrail();
         while (true)
         {
             var nextStep = _nextStep.Task;
@@ -73,10 +63,8 @@ internal sealed class StateReaders(ICluster cluster, IClusterControl control, Ti
                 await nextStep.WaitAsync(stop);
             try
             {
-                var reply = await admin.GetSidecarStateAsync(Timeout, stop);
-                if (last is not null && Show(last) != Show(reply))
-                    await RecordAsync(node, last, reply, stop);
-                last = reply;
+                if (trail.Add(await admin.GetSidecarStateAsync(Timeout, stop)) is [_, ..] changed)
+                    await RecordAsync(node, changed, stop);
             }
             catch (GrpcException)
             {
@@ -84,18 +72,12 @@ internal sealed class StateReaders(ICluster cluster, IClusterControl control, Ti
                 await Task.Delay(Pause, time, stop);
             }
         }
-
-        static string Show(SidecarStateReport state) => Describe(state, Probes.StateInChange).Describe();
     }
 
-    /// <summary>A reply may be ahead of the index that it names, but never behind an index that was named before.</summary>
-    private async Task RecordAsync(INode node, SidecarStateReport before, SidecarStateReport after, CancellationToken stop)
+    private async Task RecordAsync(INode node, KeysReported[] replies, CancellationToken stop)
     {
         var until = (await control.GetPositionAsync(node, Timeout, stop)).Logged;
-        Record(before, Probes.StateAtIndex, before.LatestAppliedIndex);
-        Record(after, Probes.StateInChange, before.LatestAppliedIndex);
-
-        void Record(SidecarStateReport state, Probe probe, ulong from) => timeline.RecordData(
-            RunEventKind.Note, "state-read", [node.Id], Describe(state, probe) with { From = from, Until = until });
+        foreach (var reply in replies)
+            timeline.RecordData(RunEventKind.Note, "state-read", [node.Id], reply with { Until = until });
     }
 }
