@@ -19,13 +19,24 @@ internal static class PasteText
         const string Space = Placeholders.ShownNamespace;
         var requests =
             sequence.Requests.Select(row => Placeholders.Fill(row, Space, (name, _) => $"PASTE-{name}-HERE"));
-        return sequence.Table.Protocol != RequestTable.Redis
-            ? requests.Select(request => FormatShell(sequence.Table.Protocol, request))
-            : Request.Group(requests)
-                .SelectMany(group => group[0].IsSleep
-                    ? [["BZPOPMIN", $"{Space}pause", FormatSeconds(group[0])]]
-                    : RedisWords.Wrap(group, Space))
-                .Select(words => string.Join(' ', words.Select(RedisWords.Quote)));
+        return Format(sequence.Table.Protocol, requests, Space);
+    }
+
+    /// <summary>Formats requests without placeholders. A script's keys are the words with the namespace.</summary>
+    public static IEnumerable<string> Format(string protocol, IEnumerable<Request> requests, string space) =>
+        protocol == RequestTable.Redis
+            ? Request.Group(requests).SelectMany(group => FormatRedis(group, space))
+            : requests.Select(request => FormatShell(protocol, request));
+
+    private static IEnumerable<string> FormatRedis(List<Request> group, string space)
+    {
+        if (group is [var row] && RawKvCall.Find(row) is { } raw)
+            return [$"grpcurl -plaintext -d {ShellWords.Quote($"{raw.Message}")} {Endpoint} {raw.Method}"];
+
+        var commands = group[0].IsSleep
+            ? [["BZPOPMIN", $"{space}pause", FormatSeconds(group[0])]]
+            : RedisWords.Wrap(group, space);
+        return commands.Select(words => string.Join(' ', words.Select(RedisWords.Quote)));
     }
 
     private static string FormatSeconds(Request sleep) =>

@@ -2,13 +2,15 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Workloads.Aws;
 using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
 /// <summary>Sends one sequence to one node, without retries.</summary>
-internal sealed class SequenceSender(RequestSequence sequence, string space, IPEndPoint server, TimeProvider time)
+internal sealed class SequenceSender(
+    RequestSequence sequence, string space, IPEndPoint server, IPEndPoint grpc, TimeProvider time)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
@@ -30,6 +32,11 @@ internal sealed class SequenceSender(RequestSequence sequence, string space, IPE
                 var pause = int.Parse(group[0].Arguments, CultureInfo.InvariantCulture);
                 await Task.Delay(TimeSpan.FromMilliseconds(pause), time, stop);
                 replies.Add(new Reply(group[0], Raw: null, Value: null));
+            }
+            else if (sequence.Table.Protocol == RequestTable.Redis && group is [var row]
+                && RawKvCall.Find(row) is { } raw)
+            {
+                replies.Add(await SendRawAsync(row, raw, stop));
             }
             else if (sequence.Table.Protocol == RequestTable.Redis)
             {
@@ -57,6 +64,20 @@ internal sealed class SequenceSender(RequestSequence sequence, string space, IPE
             return group.Select(one => Reply.Lose(one, (exchange as RespExchange.NoAnswer)?.Reason ?? "no connection"));
         var isSplit = group[0].Inside is not null && whole.Items.Length == group.Count;
         return group.Select((one, at) => _filter.Accept(one, ReplyJson.From(isSplit ? whole.Items[at] : whole)));
+    }
+
+    private async Task<Reply> SendRawAsync(Request request, RawKvCall call, CancellationToken stop)
+    {
+        try
+        {
+            return _filter.Accept(request, await call.SendAsync(grpc, Timeout, stop));
+        }
+        catch (GrpcException error)
+        {
+            return error.Status is GrpcStatus.DeadlineExceeded or GrpcStatus.Unavailable
+                ? Reply.Lose(request, $"{error.Status}")
+                : _filter.Accept(request, new JsonObject { [ReplyJson.Error] = $"{error.Status}: {error.Message}" });
+        }
     }
 
     private async Task<Reply> SendHttpAsync(Request request, CancellationToken stop)

@@ -44,6 +44,15 @@ internal sealed class RequestTableTests
     }
 
     [Test]
+    public void A_RawKV_row_among_Redis_rows_is_pasted_as_a_gRPC_call()
+    {
+        var lines = PasteText.Format("redis", [new("RawPut", "k \\xff"), new("GET", "k")], "k").ToList();
+
+        Assert.That(lines[0], Does.StartWith("grpcurl").And.Contain("\"/w==\"").And.EndWith("RawKV/RawPut"));
+        Assert.That(lines[1], Is.EqualTo("GET k"));
+    }
+
+    [Test]
     public void Every_byte_survives_quoting()
     {
         var word = string.Concat(Enumerable.Range(0, 256).Select(code => (char)code));

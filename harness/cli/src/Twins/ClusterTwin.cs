@@ -49,7 +49,8 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
             RequestTable.Sqs => node.Sqs,
             _ => node.S3,
         };
-        var replies = await new SequenceSender(sequence, space, server, TimeProvider.System).SendAsync(stop);
+        var sender = new SequenceSender(sequence, space, server, node.Admin, TimeProvider.System);
+        var replies = await sender.SendAsync(stop);
         if (replies is not [.., { IsLost: true }])
             return replies;
 

@@ -1,0 +1,45 @@
+using System.Net;
+using System.Text;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Proto;
+using Google.Protobuf;
+
+namespace Elastickv.Jepsen.Workloads.Requests;
+
+/// <summary>A row of the Redis table that goes to the gRPC service <c>RawKV</c>, which shares Redis's keys.</summary>
+internal sealed record RawKvCall(string Method, IMessage Message)
+{
+    /// <summary>Null for any other row. Missing words are empty.</summary>
+    public static RawKvCall? Find(Request request)
+    {
+        IMessage? message = request.Operation switch
+        {
+            "RawPut" => new RawPutRequest { Key = Word(0), Value = Word(1) },
+            "RawGet" => new RawGetRequest { Key = Word(0) },
+            "RawDelete" => new RawDeleteRequest { Key = Word(0) },
+            _ => null,
+        };
+        return message is null ? null : new RawKvCall($"RawKV/{request.Operation}", message);
+
+        ByteString Word(int at) =>
+            ByteString.CopyFrom(RedisWords.Split(request.Arguments).ElementAtOrDefault(at) ?? "", Encoding.Latin1);
+    }
+
+    /// <summary>Leaves out the indexes, which differ between clusters.</summary>
+    /// <exception cref="GrpcException">The node did not answer OK.</exception>
+    public async Task<JsonNode?> SendAsync(IPEndPoint server, TimeSpan timeout, CancellationToken stop)
+    {
+        if (Message is RawPutRequest)
+            return (await CallAsync(RawPutResponse.Parser)).Success;
+        if (Message is RawDeleteRequest)
+            return (await CallAsync(RawDeleteResponse.Parser)).Success;
+
+        var found = await CallAsync(RawGetResponse.Parser);
+        return found.Exists ? found.Value.ToString(Encoding.Latin1) : null;
+
+        Task<T> CallAsync<T>(MessageParser<T> parser)
+            where T : class, IMessage<T> =>
+            new GrpcClient(server).CallAsync($"/{Method}", Message, parser, timeout, stop);
+    }
+}
