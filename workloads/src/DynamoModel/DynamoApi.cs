@@ -34,9 +34,11 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
 
     private readonly JsonEndpoint _endpoint = new(server, "DynamoDB_20120810", limit);
 
+    public static ServiceRequest Creation => new("CreateTable", JsonNode.Parse(Definition)!.AsObject());
+
     /// <summary>Creates the table, unless it exists.</summary>
     public Task<ServiceAnswer> CreateTableAsync(CancellationToken cancellationToken) =>
-        CreateTableAsync(new ServiceRequest("CreateTable", JsonNode.Parse(Definition)!.AsObject()), cancellationToken);
+        CreateTableAsync(Creation, cancellationToken);
 
     public Task<ServiceAnswer> CreateTableAsync(ServiceRequest request, CancellationToken cancellationToken) =>
         _endpoint.AskAsync(

@@ -61,6 +61,8 @@ internal sealed class DynamoModelWorkload(WorkloadTools tools)
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken) =>
         (await new DynamoApi(node.Dynamo, PrepareLimit).CreateTableAsync(cancellationToken)).Error;
 
+    public override ServiceRequest? FindSetup(ServiceRequest first) => DynamoApi.Creation;
+
     protected override IServiceApi Connect(INode node, TimeSpan limit) => new DynamoApi(node.Dynamo, limit);
 
     protected override IEnumerable<ServiceRequest> ReadAll(string group) => [ItemRequests.QueryAll(group)];

@@ -72,6 +72,8 @@ internal sealed class DynamoTablesWorkload(WorkloadTools tools) : ServiceWorkloa
             ? $"{group}.index-key"
             : group;
 
+    public override ServiceRequest? FindSetup(ServiceRequest first) => TableRequests.Create(Table, "ALL");
+
     protected override IServiceApi Connect(INode node, TimeSpan limit) => new DynamoApi(node.Dynamo, limit);
 
     protected override IEnumerable<ServiceRequest> ReadAll(string group) =>

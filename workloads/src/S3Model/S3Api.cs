@@ -18,7 +18,9 @@ namespace Elastickv.Jepsen.Workloads.S3Model;
 /// </summary>
 internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
 {
-    private const string Bucket = "jepsen-model", NoSuchKey = "NoSuchKey", Token = "ContinuationToken";
+    public const string Bucket = "jepsen-model";
+
+    private const string NoSuchKey = "NoSuchKey", Token = "ContinuationToken";
     private const int LargeTimeoutFactor = 8;
 
     /// <summary>The errors that follow from the objects, and not from the state of the cluster.</summary>

@@ -88,6 +88,8 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
             ? 1
             : base.RaceShare(invocation);
 
+    public override ServiceRequest? FindSetup(ServiceRequest first) => new("CreateBucket", []);
+
     protected override IServiceApi Connect(INode node, TimeSpan limit) => new S3Api(node.S3, limit);
 
     protected override IEnumerable<ServiceRequest> ReadAll(string group) =>

@@ -50,6 +50,9 @@ internal abstract class ServiceWorkload(string name, string model, Generations g
 
     public override IClient Open(INode node, TimeSpan limit) => new ServiceClient(Connect(node, limit));
 
+    /// <summary>What creates the table, queue or bucket of a group's first request, if no history has it.</summary>
+    public abstract ServiceRequest? FindSetup(ServiceRequest first);
+
     internal override double RaceShare(Invocation invocation) => generations.RaceShare(invocation);
 
     /// <summary>A request of this kind on shared keys succeeded.</summary>

@@ -22,15 +22,14 @@ internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictio
     /// <summary>The objects in a list of a reply.</summary>
     public static IEnumerable<JsonObject> Objects(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
 
-    public Task<ServiceAnswer> CreateQueueAsync(string queue, CancellationToken cancellationToken)
+    public static ServiceRequest DefineQueue(string queue) => new("CreateQueue", new JsonObject
     {
-        var body = new JsonObject
-        {
-            ["QueueName"] = $"{queue}.fifo",
-            ["Attributes"] = new JsonObject { ["FifoQueue"] = "true" },
-        };
-        return CreateQueueAsync(queue, body, cancellationToken);
-    }
+        ["QueueName"] = $"{queue}.fifo",
+        ["Attributes"] = new JsonObject { ["FifoQueue"] = "true" },
+    });
+
+    public Task<ServiceAnswer> CreateQueueAsync(string queue, CancellationToken cancellationToken) =>
+        CreateQueueAsync(queue, DefineQueue(queue).Body, cancellationToken);
 
     public async Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken)
     {

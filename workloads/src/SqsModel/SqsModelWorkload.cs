@@ -122,6 +122,9 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken) =>
         (await new SqsApi(node.Sqs, PrepareLimit, _urls).CreateQueueAsync(tools.Keys.Name(0), cancellationToken)).Error;
 
+    public override ServiceRequest? FindSetup(ServiceRequest first) =>
+        first.Body["QueueUrl"] is { } queue ? SqsApi.DefineQueue($"{queue}") : null;
+
     protected override IServiceApi Connect(INode node, TimeSpan limit) => new SqsApi(node.Sqs, limit, _urls);
 
     protected override IEnumerable<ServiceRequest> ReadAll(string group) =>

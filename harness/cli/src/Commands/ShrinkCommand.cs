@@ -11,6 +11,7 @@ internal static class ShrinkCommand
 {
     private const string Summary = "Find the smallest plan that reproduces the cause of an invalid run: fewer faults and clients, less time. "
         + "It is saved as plan.min.json in the run's folder. The same command resumes an interrupted search. "
+        + "A wrong answer of a model-based workload is first shrunk to a few requests, in requests.min.txt. "
         + "Exit codes: 0 if a run reproduced the cause, even if the budget then ran out; 2 if none did.";
 
     public static Command Create(ImmutableArray<Fault> faults, Signals signals)

@@ -29,6 +29,9 @@ internal static class ShrinkSession
         if (order.Folder.ReadSubject() is { } recorded && SubjectText.Change(recorded, node) is { } change)
             await output.WriteLineAsync(change);
         signals.Answer = _ => output.WriteLine("\nStopping: the running cluster is removed, which takes a few seconds. The same command resumes the search.");
+        var began = TimeProvider.System.GetTimestamp();
+        var hasRequests = await RequestSearch.RunAsync(order, order.Budget / 4, output, signals.Stop);
+        var left = order.Budget - TimeProvider.System.GetElapsedTime(began);
         using var journal = new Journal<Showing>(order.Journal);
         if (journal.Entries.Count > 0)
             await output.WriteLineAsync($"resuming: {journal.Entries.Count} finished so far, recorded in {order.Journal}");
@@ -40,7 +43,8 @@ internal static class ShrinkSession
         {
             Timeline = File.Exists(order.Folder.Timeline) ? [.. TimelineReader.ReadFile(order.Folder.Timeline)] : [],
         };
-        var result = await shrinker.RunAsync(order.Plan, Moment(order.Cause), order.Budget, signals.Stop);
+        var result = await shrinker.RunAsync(
+            order.Plan, Moment(order.Cause), left > TimeSpan.Zero ? left : TimeSpan.Zero, signals.Stop);
         PlanFile.Write(result.Plan, order.Smallest);
         await output.WriteLineAsync($"\n{order.Smallest}: {PlanSize.Of(result.Plan)}");
         await output.WriteLineAsync(Rate(result));
@@ -57,7 +61,7 @@ internal static class ShrinkSession
         await output.WriteLineAsync($"replay: {ReplayCommand.Rollout(order.Smallest, order.Subject.Node)}");
         if (order.ScenarioPath is { } path && !signals.Stop.IsCancellationRequested)
             await SaveAsync(order, result, path, output);
-        return result.IsReproduced ? ExitCode.Valid : ExitCode.Unknown;
+        return result.IsReproduced || hasRequests ? ExitCode.Valid : ExitCode.Unknown;
 
         async Task<Showing> TryAsync(Plan plan, CancellationToken end)
         {

@@ -1,0 +1,77 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Consistency.Services.S3;
+using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.S3Model;
+using Elastickv.Jepsen.Workloads.Services;
+
+namespace Elastickv.Jepsen.Workloads.Reproductions;
+
+/// <summary>Writes recorded requests for <c>redis-cli</c> or the AWS CLI.</summary>
+internal static class ReplayText
+{
+    public static IEnumerable<string> Format(string protocol, MixedWorkload workload, List<RecordedRequest> requests)
+    {
+        var group = requests[0].Operation.Key!;
+        var setup = (workload as ServiceWorkload)?.FindSetup(ServiceRequest.Parse(requests[0].Step));
+        var lines = setup is null ? [] : PasteText.Format(protocol, [Convert(protocol, setup)], group).ToList();
+        foreach (var wave in RecordedRequest.Group(requests))
+        {
+            foreach (var (at, operation) in wave.Index())
+            {
+                if (wave.Count > 1)
+                    lines.Add($"# client {at + 1} of {wave.Count}, at the same moment:");
+                var rows = operation.Select(request => protocol == RequestTable.Redis
+                    ? ConvertRedis(request)
+                    : Convert(protocol, ServiceRequest.Parse(request.Step)));
+                lines.AddRange(PasteText.Format(protocol, rows, $"{group}."));
+            }
+
+            if (wave.Count > 1)
+                lines.Add("# wait for their replies");
+        }
+
+        return lines;
+    }
+
+    private static Request ConvertRedis(RecordedRequest request)
+    {
+        var words = request.Step.Items!.Value[1..^1]
+            .Select(word => RedisWords.Quote(Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(word.Text!))));
+        return new Request(request.Step[0].Text!, string.Join(' ', words))
+        {
+            Inside = request.Operation.Function switch
+            {
+                RedisHistory.Multi => Request.Multi,
+                RedisHistory.Script => Request.Script,
+                _ => null,
+            },
+        };
+    }
+
+    /// <summary>Fills in what a history abbreviates.</summary>
+    private static Request Convert(string protocol, ServiceRequest request)
+    {
+        var body = request.Body;
+        if (protocol == RequestTable.S3)
+            CompleteS3(body);
+        else if (body.Remove(Paging.PageSize, out var size))
+            body["Limit"] = size;
+        if (body.ContainsKey("QueueUrl"))
+            body["QueueUrl"] = "PASTE-QueueUrl-HERE";
+        var json = RequestReplay.Receipt.Replace(ServiceHistory.Format(body).Text!, "PASTE-ReceiptHandle-HERE");
+        return new Request(request.Operation, json);
+    }
+
+    private static void CompleteS3(JsonObject body)
+    {
+        body["Bucket"] ??= S3Api.Bucket;
+        if (body["CopySource"] is { } source)
+            body["CopySource"] = $"{S3Api.Bucket}/{source}";
+        if (body.Remove("Size", out var size))
+            body["Body"] = Encoding.Latin1.GetString(S3Bodies.Create($"{body["Body"]}", 0, (int?)size ?? 0));
+    }
+}

@@ -1,0 +1,67 @@
+using Elastickv.Jepsen.Checker.Consistency.Models;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+
+namespace Elastickv.Jepsen.Workloads.Reproductions;
+
+/// <summary>Finds a few requests that get a wrong answer from a new node, without any fault.</summary>
+/// <param name="model">The name of the model that decides.</param>
+/// <param name="sought">The violation that a run showed.</param>
+/// <param name="startNode">Replaces the node by an empty one, and returns how to connect to it.</param>
+internal sealed class RequestShrinker(
+    string model, Finding sought, Func<CancellationToken, Task<Func<IClient>>> startNode, TimeProvider time)
+{
+    private const int RaceTries = 40;
+
+    /// <summary>Returns the requests, and what they showed on a second node; null if they showed nothing.</summary>
+    /// <param name="budget">When it is spent, no further request is removed.</param>
+    public async Task<(List<RecordedRequest> Requests, Finding Proof)?> RunAsync(
+        List<RecordedRequest> requests, TimeSpan budget, CancellationToken stop)
+    {
+        await using (var replay = new RequestReplay(await startNode(stop), time))
+        {
+            var began = time.GetTimestamp();
+            if (!await TryAsync(requests.ConvertAll(Separate)) && !await TryAsync(requests))
+                return null;
+
+            // Removing one request can make a later one unnecessary.
+            for (var (size, before) = (requests.Count, 0); size > 1 || requests.Count != before;)
+            {
+                (size, before) = ((size + 1) / 2, requests.Count);
+                for (var end = requests.Count; end > 0 && time.GetElapsedTime(began) < budget; end -= size)
+                    await TryAsync([.. requests.Where((_, at) => at < end - size || at >= end)]);
+            }
+
+            async Task<bool> TryAsync(List<RecordedRequest> fewer)
+            {
+                var isShown = fewer.Count > 0 && await FindAsync(replay, fewer, RaceTries, stop) is not null;
+                requests = isShown ? fewer : requests;
+                return isShown;
+            }
+        }
+
+        // What earlier replays left behind may have been the reason.
+        await using var again = new RequestReplay(await startNode(stop), time);
+        return await FindAsync(again, requests, 10 * RaceTries, stop) is { } proof ? (requests, proof) : null;
+    }
+
+    private static RecordedRequest Separate(RecordedRequest request) => request with { Wave = request.Operation.Index };
+
+    private async Task<Finding?> FindAsync(
+        RequestReplay replay, List<RecordedRequest> requests, int raceTries, CancellationToken stop)
+    {
+        for (var left = RecordedRequest.HasRace(requests) ? raceTries : 1; left > 0; left--)
+        {
+            var run = new RunRecord { History = await replay.SendAsync(requests, stop), Timeline = [] };
+            if (new ModelChecker(model, model).Check(run, stop).Findings.FirstOrDefault(IsSought) is { } found)
+                return found;
+        }
+
+        return null;
+    }
+
+    /// <summary>A failed search for a linearization does not name the difference.</summary>
+    private bool IsSought(Finding found) => !found.IsDoubt && found.Kind == sought.Kind
+        && (found.Kind == HistoryKinds.NotLinearizable || found.Variant == sought.Variant);
+}
