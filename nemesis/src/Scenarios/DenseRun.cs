@@ -26,12 +26,13 @@ internal sealed class DenseRun(string name, string subject, string workloads, in
     public override string Name => name;
 
     public override string Summary =>
-        $"Sends colliding {subject} as fast as possible, through the rollout, a snapshot and a restart.";
+        $"Sends colliding {subject} as fast as possible, through the rollout"
+        + $"{(groups is null ? ", a snapshot" : "")} and a restart.";
 
     public override bool NeedsEncryption => false;
 
-    /// <summary>One node takes the most writes for its time, so the gate repeats those runs.</summary>
-    public override int Variants => nodes == 1 ? 3 : 1;
+    /// <summary>One node takes the most writes for its time, so the gate repeats those runs, for longer.</summary>
+    public override int Variants => nodes == 1 ? 4 : 1;
 
     public override ImmutableArray<string> Ids => [];
 
@@ -49,14 +50,15 @@ internal sealed class DenseRun(string name, string subject, string workloads, in
 
     public override void Write(Script script)
     {
+        var length = script.Seed > 1 && script.Seed <= (ulong)Variants ? 2 * seconds : seconds;
         var last = groups is null ? RolloutAction.RotateRaft : RolloutAction.RotateStorage;
         var steps = RolloutAction.InOrder[..(RolloutAction.InOrder.IndexOf(last) + 1)];
         foreach (var step in steps)
-            script.Pause(Math.Round(seconds * 0.6 / steps.Length, 1)).RollOut(step);
+            script.Pause(Math.Round(length * 0.6 / steps.Length, 1)).RollOut(step);
 
         // A plan waits for the first group's log, and with several groups most writes go to another.
         if (groups is null)
             script.WaitForSnapshot();
-        script.Do(new Kill(), 0, FaultTarget.Leader).Elect().Grow(10).Rest(Math.Round(seconds * 0.4));
+        script.Do(new Kill(), 0, FaultTarget.Leader).Elect().Grow(10).Rest(Math.Round(length * 0.4));
     }
 }

@@ -217,6 +217,12 @@ public sealed class Mix : IWorkload
     private MixPart? PartOf(string? key, OperationValue value)
     {
         var letter = OperationKey.Of(key, value)?[0];
-        return _parts.Append(_spare).FirstOrDefault(part => part.Kind.Letter == letter);
+        foreach (var part in _parts)
+        {
+            if (part.Kind.Letter == letter)
+                return part;
+        }
+
+        return _spare.Kind.Letter == letter ? _spare : null;
     }
 }

@@ -21,7 +21,7 @@ public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog 
     public Task RunAsync(PlanSettings settings, SeededRandom random, CancellationToken stop)
     {
         var distance = TimeSpan.FromSeconds((double)settings.Concurrency / settings.Rate);
-        if (Policy?.Backpressure.MinInterval is { } least && least > distance)
+        if (!settings.Dense && Policy?.Backpressure.MinInterval is { } least && least > distance)
             distance = least;
         var workers = Enumerable.Range(0, settings.Concurrency).Select(number =>
         {
