@@ -10,9 +10,11 @@ internal static class MixedRun
     public static void Refuse(string file, IHistoryModel model)
     {
         var folder = Path.Combine(Path.GetDirectoryName(file) ?? "", "histories");
-        if (Path.GetFileName(file) != "history.jsonl" || model.Name == "stats" || !Directory.Exists(folder))
+        var isWhole = Path.GetFileName(file) is "history.jsonl" or "history.jsonl.gz";
+        if (!isWhole || model.Name == "stats" || !Directory.Exists(folder))
             return;
-        var parts = Directory.GetFiles(folder, "*.jsonl").Select(part => $"histories/{Path.GetFileName(part)}").ToList();
+        var parts = Directory.GetFiles(folder, "*.jsonl*").Select(part => $"histories/{Path.GetFileName(part)}")
+            .DistinctBy(part => part.Split('.')[0], StringComparer.Ordinal).ToList();
         if (parts.Count < 2)
             return;
         throw new BadInputException(

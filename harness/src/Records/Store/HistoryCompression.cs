@@ -7,20 +7,20 @@ internal static class HistoryCompression
 {
     public const string Suffix = ".gz";
 
-    /// <summary>Compresses the history, and removes its copies by workload, which <c>judge</c> writes again.</summary>
+    /// <summary>Compresses the history and its copies by workload.</summary>
     public static void Apply(RunFolder folder)
     {
-        var path = folder.History;
-        if (path.EndsWith(Suffix, StringComparison.Ordinal))
-            return;
-        AtomicFile.Write(path + Suffix, target =>
+        var parts = Path.GetDirectoryName(folder.HistoryOf("any"));
+        string[] paths = [folder.History, .. Directory.Exists(parts) ? Directory.GetFiles(parts) : []];
+        foreach (var path in paths.Where(path => !path.EndsWith(Suffix, StringComparison.Ordinal)))
         {
-            using var source = File.OpenRead(path);
-            using var packed = new GZipStream(target, CompressionLevel.Optimal);
-            source.CopyTo(packed);
-        });
-        File.Delete(path);
-        if (Path.GetDirectoryName(folder.HistoryOf("any")) is { } parts && Directory.Exists(parts))
-            Directory.Delete(parts, recursive: true);
+            AtomicFile.Write(path + Suffix, target =>
+            {
+                using var source = File.OpenRead(path);
+                using var packed = new GZipStream(target, CompressionLevel.Optimal);
+                source.CopyTo(packed);
+            });
+            File.Delete(path);
+        }
     }
 }

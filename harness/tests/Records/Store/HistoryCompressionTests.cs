@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Store;
 public class HistoryCompressionTests
 {
     [Test]
-    public void A_compressed_history_is_read_whole_and_its_copies_are_gone()
+    public void A_compressed_history_is_read_whole_and_so_are_its_copies()
     {
         using var root = TemporaryFolder.Create("test");
         var folder = new RunStore(root.Path).Create("run", DateTimeOffset.UnixEpoch);
@@ -15,12 +15,15 @@ public class HistoryCompressionTests
         using (var writer = HistoryWriter.Create(folder.History))
             writer.Append(operation);
         var copies = Directory.CreateDirectory(Path.GetDirectoryName(folder.HistoryOf("registers"))!).FullName;
+        File.Copy(folder.History, folder.HistoryOf("registers"));
 
         HistoryCompression.Apply(folder);
         HistoryCompression.Apply(folder);
 
         Assert.That(Directory.GetFiles(folder.Root, "history*").Select(Path.GetFileName), Is.EqualTo(new[] { "history.jsonl.gz" }));
         Assert.That(HistoryReader.ReadFile(folder.History).History, Is.EqualTo(new[] { operation }));
-        Assert.That(Directory.Exists(copies), Is.False);
+        var copy = Directory.GetFiles(copies).Single();
+        Assert.That(copy, Does.EndWith("registers.jsonl.gz"));
+        Assert.That(HistoryReader.ReadFile(copy).History, Is.EqualTo(new[] { operation }));
     }
 }
