@@ -80,7 +80,7 @@ internal static class RolloutRun
         inUse.Dispose();
         // A campaign removes the disks of a valid run at once.
         if (request.Compacts && (request.Folder is null || verdict.Verdict != Verdict.Valid))
-            await ending.CompactAsync(signals.Abandon);
+            await ending.CompactAsync(verdict.Verdict == Verdict.Valid, signals.Abandon);
         if (!request.Keep)
             await ending.PrintAsync();
         return new JudgedRun(folder, verdict);

@@ -65,11 +65,12 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     }
 
     /// <summary>A failure here loses nothing and does not change the verdict.</summary>
-    public async Task CompactAsync(CancellationToken cancellationToken)
+    public async Task CompactAsync(bool hasPassed, CancellationToken cancellationToken)
     {
+        var target = hasPassed ? RunCompaction.PassedTargetBytes : RunCompaction.TargetBytes;
         try
         {
-            await Task.Run(() => RunCompaction.Compact(folder, cancellationToken), CancellationToken.None);
+            await Task.Run(() => RunCompaction.Compact(folder, target, cancellationToken), CancellationToken.None);
             await output.WriteLineAsync($"stored {FolderSize.Format(FolderSize.Measure(folder.Root))}");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or StoreException or OperationCanceledException)

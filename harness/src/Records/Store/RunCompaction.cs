@@ -14,6 +14,9 @@ public static class RunCompaction
     /// <summary>A run that is no larger than this without trailing zeros keeps every file in its place.</summary>
     public const long TargetBytes = 50_000_000;
 
+    /// <summary>The same for a run that passed, whose disks are seldom looked at.</summary>
+    internal const long PassedTargetBytes = 10_000_000;
+
     /// <summary>The write-ahead log of the reference node's SQLite store is larger; a Raft log or a snapshot rarely is.</summary>
     private const long LargeFile = 8_000_000;
 
