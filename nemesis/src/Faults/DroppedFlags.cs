@@ -14,12 +14,16 @@ public sealed record DroppedFlags : MisstartFault
 {
     internal const string All = "without any flag of encryption";
 
+    private const string OnlyPath = "with only --encryptionSidecarPath", OnlyEnabled = "with only --encryption-enabled";
+
     private static readonly ImmutableSortedDictionary<string, ImmutableArray<string>> Left = new Dictionary<string, ImmutableArray<string>>
     {
         ["without --encryption-enabled"] = [EncryptionFlags.Enabled],
         ["without --encryptionSidecarPath"] = [EncryptionFlags.Path],
         ["without --kekFile"] = [EncryptionFlags.Kek],
         ["without both flags"] = [EncryptionFlags.Enabled, EncryptionFlags.Path],
+        [OnlyPath] = [EncryptionFlags.Enabled, EncryptionFlags.Kek],
+        [OnlyEnabled] = [EncryptionFlags.Path, EncryptionFlags.Kek],
         [All] = EncryptionFlags.All,
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
@@ -34,6 +38,8 @@ public sealed record DroppedFlags : MisstartFault
 
     /// <summary>Every combination of flags that can be missing.</summary>
     public static ImmutableArray<string> Every { get; } = [.. Left.Keys];
+
+    private protected override ImmutableArray<string> DrawnWays => Every.RemoveRange([OnlyPath, OnlyEnabled]);
 
     protected override string Reason => StartReason.DroppedFlags;
 

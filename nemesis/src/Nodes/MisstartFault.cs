@@ -21,12 +21,15 @@ public abstract record MisstartFault : NodeFault, IHasWays
     [JsonRequired]
     public string Way
     {
-        get => field.Length == 0 ? Ways[0] : field;
+        get => field.Length == 0 ? DrawnWays[0] : field;
         init => field = Variant.Check(value, Ways);
     } = "";
 
     /// <summary>Everything that can be wrong.</summary>
     protected abstract ImmutableArray<string> Ways { get; }
+
+    /// <summary>Those that random plans draw. Adding one would change the plans of released seeds.</summary>
+    private protected virtual ImmutableArray<string> DrawnWays => Ways;
 
     ImmutableArray<string> IHasWays.Ways => Ways;
 
@@ -35,7 +38,7 @@ public abstract record MisstartFault : NodeFault, IHasWays
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Misstarted(Reason)];
 
-    public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()], Way = chance.Random.Pick(Ways) }, TimeSpan.Zero, RebuildTime);
+    public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()], Way = chance.Random.Pick(DrawnWays) }, TimeSpan.Zero, RebuildTime);
 
     protected sealed override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {

@@ -16,7 +16,7 @@ public sealed class FlagsDropped : Scenario
     public override string Name => "flags-dropped";
 
     public override string Summary =>
-        "Starts a node without its encryption flags before the Raft cutover, and with five combinations of them "
+        "Starts a node without its encryption flags before the Raft cutover, and with every combination of them "
         + "missing after the rollout. It must refuse each start.";
 
     public override ImmutableArray<string> Ids => ["H-09", "D-102", "D-103", "D-104", "D-105"];
