@@ -23,6 +23,8 @@ public sealed record AdminCutShort : AdminFault
         "Calls a rollout step with a deadline of a few milliseconds. Writes must continue whether or not the step took "
         + "effect.";
 
+    internal override FaultProof Proof => new("barrier-left-shut");
+
     /// <summary>When it gives up, in seconds.</summary>
     [JsonRequired]
     public TimeSpan Patience { get; init; }

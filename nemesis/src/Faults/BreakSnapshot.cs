@@ -18,6 +18,8 @@ internal sealed record BreakSnapshot : SlowSnapshotFault
         "Resets the connections of a follower while a snapshot is on its way. The leader must send another, and the "
         + "follower must not install a part.";
 
+    internal override FaultProof Proof => new("snapshot-failure-unreported");
+
     public override FaultTraits Traits => base.Traits | FaultTraits.DrawnLast;
 
     public override ImmutableArray<Witness> Witnesses() =>

@@ -27,6 +27,8 @@ public sealed record ColdRestore : Fault
     public override string Summary =>
         "Stops the cluster, copies its disks and sidecars, destroys them, and starts from the copies. Without the KEK no node may start.";
 
+    internal override FaultProof Proof => new("kek-kept-on-disk");
+
     public override bool OnlyByName => true;
 
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone;

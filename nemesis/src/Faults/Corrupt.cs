@@ -38,6 +38,8 @@ public sealed record Corrupt : SpoiltDiskFault
         "Flips, zeroes or truncates bytes in a stopped node's files, restarts it and later replaces it. It may refuse "
         + "to start or return errors, but must not serve wrong data.";
 
+    internal override FaultProof Proof => new("unopened-read-as-empty");
+
     public override bool TransfersLeadership => true;
 
     public override string? After => RolloutAction.EnableStorageEnvelope;

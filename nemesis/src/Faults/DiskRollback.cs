@@ -28,6 +28,8 @@ public sealed record DiskRollback : SpoiltDiskFault
         "Restores a node's whole disk to its state of a few seconds earlier, then replaces the node. It must refuse to "
         + "run, or else lose no write and reuse no nonce.";
 
+    internal override FaultProof Proof => new("lost-log-forgiven");
+
     public override bool TransfersLeadership => true;
 
     /// <summary>Whether the node leads for a while before its disk goes back, and again behind that if it runs: then it seals what all nodes keep, both times from the same epoch on.</summary>

@@ -20,6 +20,8 @@ public sealed record Idle : Fault
     public override string Summary =>
         "Stops sending client requests to a node for a while. If it is the leader, every write is forwarded.";
 
+    internal override FaultProof Proof => new("lease-entries-clear");
+
     public override bool IsSporadic => true;
 
     public override ImmutableArray<Witness> Witnesses() =>

@@ -24,6 +24,8 @@ internal sealed record InterruptTransfer : LinkFault
         "Cuts off the successor, or what the leader receives, during a leadership transfer. Writes must resume, and "
         + "no read may be stale.";
 
+    internal override FaultProof Proof => new("lease-outlives-transfer");
+
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Sporadic
         | FaultTraits.Disables | FaultTraits.TransfersLeadership;
 

@@ -31,6 +31,8 @@ public sealed record KeyServiceOutage : Fault
         "With --kek-service, makes the service unreachable, slow or denying, during a start or a rotation. "
         + "No node may fall back to cleartext.";
 
+    internal override FaultProof Proof => new("key-service-fails-open");
+
     public override FaultTraits Traits => FaultTraits.RunsAlone;
 
     public override bool InEveryPlan => true;

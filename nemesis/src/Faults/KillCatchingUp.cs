@@ -30,6 +30,8 @@ internal sealed record KillCatchingUp : PartitionFault
     public override string Summary =>
         "Partitions a follower, and kills it while it applies the entries that it has missed. None of them may be lost.";
 
+    internal override FaultProof Proof => new("backlog-lost-in-replay");
+
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Restarts;
 
     /// <summary>A follower that gets a snapshot has no backlog.</summary>

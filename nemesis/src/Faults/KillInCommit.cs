@@ -19,6 +19,8 @@ internal sealed record KillInCommit : NodeFault
         "With several Raft groups, kills the leader between the phases of a transaction. It must commit in all groups "
         + "or in none.";
 
+    internal override FaultProof Proof => new("cross-shard-torn");
+
     public override FaultTraits Traits =>
         FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Sporadic | FaultTraits.Stops;
 

@@ -26,6 +26,8 @@ internal sealed record LateTransfer : NodeFault
         "Transfers the leadership to a paused follower, and resumes it after the leader has given up and committed "
         + "more. It must not be elected without those entries.";
 
+    internal override FaultProof Proof => FaultProof.None;
+
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone
         | FaultTraits.Sporadic | FaultTraits.Disables | FaultTraits.TransfersLeadership;
 

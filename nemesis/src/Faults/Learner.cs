@@ -22,6 +22,8 @@ public sealed record Learner : MembershipFault
         "Removes a running node from the cluster, adds it back as a learner and promotes it. It must catch up and get "
         + "every key.";
 
+    internal override FaultProof Proof => new("newcomer-without-keys");
+
     /// <summary>Whether it is killed as soon as it has its first snapshot, while clients wait so that no entry follows.</summary>
     public bool KilledAfterSnapshot { get; init; }
 

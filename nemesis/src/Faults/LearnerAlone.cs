@@ -19,6 +19,8 @@ internal sealed record LearnerAlone : MembershipFault
         "Makes a node a learner, and cuts the leader off from its quorum but not from the learner. Nothing may be "
         + "committed.";
 
+    internal override FaultProof Proof => new("learner-counted");
+
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Sporadic;
 
     public override ImmutableArray<Witness> Witnesses() =>

@@ -29,6 +29,8 @@ internal sealed record LoseReplies : LinkFault
         "With several Raft groups, gives them different leaders, and repeatedly drops a leader's replies to the "
         + "coordinator. A transaction must commit in all groups or in none.";
 
+    internal override FaultProof Proof => new("unknown-commit-aborted");
+
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone
         | FaultTraits.Sporadic | FaultTraits.Disables | FaultTraits.CutsSomeLinks | FaultTraits.TransfersLeadership;
 

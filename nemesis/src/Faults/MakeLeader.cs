@@ -12,6 +12,8 @@ internal sealed record MakeLeader : NodeFault
 
     public override string Summary => "Transfers the leadership to a given node.";
 
+    internal override FaultProof Proof => new("old-registration-retried");
+
     public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.TransfersLeadership;
 
     public override ImmutableArray<Witness> Witnesses() => [RaftWitness.LeadsAgain];

@@ -25,6 +25,8 @@ internal sealed record MissMembership : MembershipFault
         "With five nodes, promotes a learner while another follower is partitioned, and waits for a compaction. The "
         + "follower must learn the members from its snapshot.";
 
+    internal override FaultProof Proof => new("snapshot-membership-ignored");
+
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone
         | FaultTraits.Sporadic | FaultTraits.ForcesSnapshot;
 

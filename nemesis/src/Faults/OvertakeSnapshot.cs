@@ -18,6 +18,8 @@ internal sealed record OvertakeSnapshot : SlowSnapshotFault
         "Throttles a snapshot on its way to a follower until the leader has taken the next. The follower must catch "
         + "up.";
 
+    internal override FaultProof Proof => new("snapshot-success-unreported");
+
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.SnapshotOvertaken, "no snapshot was taken during a transfer", WitnessMoment.Healed)];
 

@@ -12,6 +12,8 @@ public sealed record PartitionRing : PartitionFault
         "Leaves each node a majority, and no two nodes the same one. Of three, only the middle one reaches both "
         + "others.";
 
+    internal override FaultProof Proof => new("orphan-serves-reads");
+
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.CutsSomeLinks;
 
     public override Episode PlanEpisode(Chance chance)

@@ -15,6 +15,8 @@ public sealed record Pause : NodeFault
     public override string Summary =>
         "Pauses a node (SIGSTOP); a leader at least until another is elected. It must not serve stale reads.";
 
+    internal override FaultProof Proof => new("lease-from-receipt");
+
     public override bool RestartsNodes => false;
 
     public override bool StopsNodes => true;

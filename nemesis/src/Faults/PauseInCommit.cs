@@ -19,6 +19,8 @@ internal sealed record PauseInCommit : NodeFault
         "With several Raft groups, pauses the leader between the phases of a transaction until others have taken over. "
         + "It must commit in all groups or in none.";
 
+    internal override FaultProof Proof => FaultProof.None;
+
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone
         | FaultTraits.Sporadic | FaultTraits.Stops;
 

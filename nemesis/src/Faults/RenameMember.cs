@@ -15,6 +15,8 @@ public sealed record RenameMember : MembershipFault
     public override string Summary =>
         "Replaces a member with one that has a new id, then brings back the original id. No nonce may be reused.";
 
+    internal override FaultProof Proof => FaultProof.None;
+
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(1, 2), RejoinTime * 2);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)

@@ -15,6 +15,8 @@ public sealed record ReplaceMember : MembershipFault
         "Kills a node, removes it from the cluster, wipes its disk and adds it again. It must catch up and must not "
         + "reuse a nonce.";
 
+    internal override FaultProof Proof => FaultProof.None;
+
     public override bool StopsNodes => true;
 
     /// <summary>Whether it first is a learner, or gets its vote with the first entry.</summary>

@@ -14,6 +14,8 @@ public sealed record Reset : LinkFault
     public override string Summary =>
         "Resets every TCP connection between a node and its peers. A forwarded write must not be applied twice.";
 
+    internal override FaultProof Proof => new("forward-retried");
+
     public override Obstacle? ObstacleOn(MachineAbilities machine) =>
         machine.ResetObstacle is { } reason ? new Obstacle(reason, "use another kernel or --driver process") : null;
 

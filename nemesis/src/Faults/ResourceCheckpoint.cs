@@ -18,6 +18,8 @@ internal sealed record ResourceCheckpoint : Fault
     public override string Summary =>
         "Holds back the clients, and records a node's descriptors, threads, goroutines and heap for the leak check.";
 
+    internal override FaultProof Proof => new("memory-leak");
+
     public override FaultTraits Traits => FaultTraits.OnlyByName;
 
     public override ImmutableArray<Witness> Witnesses() =>

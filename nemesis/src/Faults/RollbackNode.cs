@@ -15,6 +15,8 @@ public sealed record RollbackNode : BuildFault
     public override string Summary =>
         "With --upgrade-from, takes an upgraded node back to the previous build for a while. That build must start and serve.";
 
+    internal override FaultProof Proof => new("upgrade-blocks-rollback");
+
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(
             this with { Targets = Targets.IsEmpty ? [chance.AnyNode()] : Targets },

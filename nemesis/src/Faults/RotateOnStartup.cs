@@ -27,6 +27,8 @@ public sealed record RotateOnStartup : NodeFault
     public override string Summary =>
         "Restarts a node with --encryption-rotate-on-startup and makes it the leader. It must rotate both data keys.";
 
+    internal override FaultProof Proof => new("startup-rotation-skipped");
+
     public override bool OnlyByName => true;
 
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.RotatesKeys;

@@ -24,6 +24,8 @@ public sealed record ScatterLeaders : NodeFault
     public override string Summary =>
         "With several Raft groups, gives them different leaders. Every node must still accept writes to every group.";
 
+    internal override FaultProof Proof => new("one-leader-required");
+
     public override bool TransfersLeadership => true;
 
     public override bool ScattersLeaders => true;

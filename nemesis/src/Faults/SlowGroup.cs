@@ -24,6 +24,8 @@ internal sealed record SlowGroup : NodeFault
         "With several Raft groups, delays a follower's default group. Its other groups then get writes before it knows "
         + "of the latest key change.";
 
+    internal override FaultProof Proof => new("group-ahead-of-keys");
+
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.Sporadic;
 
     public override ImmutableArray<Witness> Witnesses() =>

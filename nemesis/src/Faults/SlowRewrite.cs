@@ -24,6 +24,8 @@ internal sealed record SlowRewrite : NodeFault
     public override string Summary =>
         "Starts a slow rewrite of old values and leaves it running, so that the next key operations and faults meet it.";
 
+    internal override FaultProof Proof => new("rewrite-ignores-rotation");
+
     public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.Sporadic;
 
     public override string? OptionalCall => AdminCall.Rewrite;

@@ -31,6 +31,8 @@ internal sealed record SnapshotRestore : Fault
         $"Publishes a snapshot with {SnapshotTool.Name}, and replaces every node's data by a restore of it. "
         + "No value may be lost or readable, and no nonce reused.";
 
+    internal override FaultProof Proof => new("restore-resets-epoch");
+
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Restarts;
 
     public override string? After => RolloutAction.RotateRaft;

@@ -20,6 +20,8 @@ public sealed record SplitRange : NodeFault
     public override string Summary =>
         "Splits a range of keys under load; both halves stay in their group. No value may be lost or become stale.";
 
+    internal override FaultProof Proof => FaultProof.None;
+
     public override bool InEveryPlan => true;
 
     /// <summary>Where the new range begins. If one begins there already, zeros are appended.</summary>

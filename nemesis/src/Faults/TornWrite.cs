@@ -18,6 +18,8 @@ public sealed record TornWrite : NodeFault
     public override string Summary =>
         "Kills a node and leaves a partly written record at the end of its WAL. It must discard the record and start.";
 
+    internal override FaultProof Proof => new("torn-tail-taken");
+
     public override bool RestartsNodes => true;
 
     /// <summary>It copies a whole disk twice.</summary>

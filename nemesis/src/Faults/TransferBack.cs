@@ -15,6 +15,8 @@ public sealed record TransferBack : NodeFault
         "Transfers leadership to another node and back, so that one process leads twice. It must not reuse a nonce or "
         + "an old key.";
 
+    internal override FaultProof Proof => new("nonce-count-per-term");
+
     public override bool TransfersLeadership => true;
 
     public override bool IsSporadic => true;

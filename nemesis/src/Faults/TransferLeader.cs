@@ -16,6 +16,8 @@ public sealed record TransferLeader : NodeFault
 
     public override string Summary => "Asks the leader to transfer leadership to another node.";
 
+    internal override FaultProof Proof => new("barrier-kept-after-failure");
+
     public override bool TransfersLeadership => true;
 
     public override bool IsSporadic => true;

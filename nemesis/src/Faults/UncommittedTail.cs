@@ -24,6 +24,8 @@ internal sealed record UncommittedTail : LinkFault
         "Partitions the leader and sends it hundreds of writes at once. After the election it must replace them all "
         + "by its successor's entries.";
 
+    internal override FaultProof Proof => FaultProof.None;
+
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone
         | FaultTraits.Sporadic | FaultTraits.Disables;
 

@@ -11,6 +11,8 @@ public sealed record UpgradeNode : BuildFault
     public override string Summary =>
         "With --upgrade-from, restarts a node on the build under test. It must rejoin with all its data.";
 
+    internal override FaultProof Proof => new("upgrade-blocks-rollback");
+
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = Targets.IsEmpty ? [chance.AnyNode()] : Targets }, TimeSpan.Zero, RestartTime);
 

@@ -22,6 +22,8 @@ internal sealed record DelayAtPoints : PointFault, IHasPoints
         "Makes an instrumented node sleep for 20 ms before some statements, by default before its disk calls, for at "
         + "most 30 % of the time. Every result must stay correct.";
 
+    internal override FaultProof Proof => FaultProof.None;
+
     /// <summary>The statements, as <see cref="PointTable.FindNear"/> takes them; empty for the disk calls.</summary>
     public ImmutableArray<string> At { get; init; } = [];
 

@@ -25,6 +25,8 @@ internal sealed record KillAtPoint : PointFault
         "Makes an instrumented node kill itself before a statement, by default before any disk call. It must recover "
         + "and leave no temporary copy of its data.";
 
+    internal override FaultProof Proof => new("U-85");
+
     public override FaultTraits Traits => base.Traits | FaultTraits.Restarts | FaultTraits.Sporadic;
 
     public override bool NeedsVolumes => PowerLoss;

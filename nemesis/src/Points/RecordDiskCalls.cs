@@ -13,6 +13,8 @@ internal sealed record RecordDiskCalls : PointFault
     public override string Summary =>
         "Records the disk calls that an instrumented node executes meanwhile. It does the node no harm.";
 
+    internal override FaultProof Proof => FaultProof.None;
+
     /// <summary>The name of the record.</summary>
     public string? Label { get; init; }
 

@@ -27,7 +27,8 @@ internal static class CataloguePages
 
         A fault counts as tested only if its effect was observed: see [coverage.md](coverage.md). Parameters are set in
         [plans](formats.md#planjson) and [scenario files](scenario-files.md). `elastickv-jepsen doctor` reports what this
-        machine cannot inject.
+        machine cannot inject. The last column names a planted defect that the fault brings out, or says that a test
+        shows it to find a bug in a small server.
 
         {string.Join("\n\n", faults.GroupBy(fault => fault.Group, StringComparer.Ordinal).Select(FormatGroup))}
 
@@ -61,13 +62,17 @@ internal static class CataloguePages
     private static string FormatGroup(IGrouping<string, Fault> group) => $"""
         ## {group.Key}
 
-        | fault | what it does | parameters | limits |
-        |---|---|---|---|
+        | fault | what it does | parameters | limits | finds |
+        |---|---|---|---|---|
         {string.Join('\n', group.Select(FormatFault))}
         """;
 
-    private static string FormatFault(Fault fault) =>
-        Row($"`{fault.Name}`", fault.Summary, Code(ListParameters(fault)), string.Join(' ', ListLimits(fault)));
+    private static string FormatFault(Fault fault) => Row(
+        $"`{fault.Name}`",
+        fault.Summary,
+        Code(ListParameters(fault)),
+        string.Join(' ', ListLimits(fault)),
+        fault.Proof switch { null => "a test's bug", { Defect: { } name } => $"`{name}`", _ => "not shown" });
 
     private static IEnumerable<string> ListParameters(Fault fault) => fault.GetType().GetProperties()
         .Where(property => property.DeclaringType != typeof(Fault) && property.SetMethod is { IsPublic: true })
@@ -79,6 +84,8 @@ internal static class CataloguePages
     {
         if (fault.OnlyByName)
             yield return "In a classic plan only when named.";
+        if (fault.Traits.HasFlag(FaultTraits.DrawnLast))
+            yield return "In the nightly, not in the gate.";
         if (fault.After is { } step)
             yield return $"Only after `{step}`.";
         else if (fault.NeedsEncryption)

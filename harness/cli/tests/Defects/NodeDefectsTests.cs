@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Elastickv.Jepsen.Cli.Defects;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -21,6 +22,42 @@ public sealed class NodeDefectsTests
         Assert.That(defects.Select(defect => defect.Scenario).Distinct(), Is.SubsetOf(ScenarioCatalogue.All.Select(scenario => scenario.Name)));
         Assert.That(defects.Where(defect => !CardOf(defect.Scenario).Expects(defect.Checker)).Select(defect => defect.Name), Is.Empty, "their scenarios do not ask their checkers");
         Assert.That(defects.Select(defect => defect.Name).Intersect(ScenarioCatalogue.All.Select(scenario => scenario.Name)), Is.Empty, "scenario NAME takes both");
+    }
+
+    /// <summary>make sensitivity shows that a scenario finds its defects.</summary>
+    [Test]
+    public async Task Every_fault_finds_something()
+    {
+        var scripted = await NodeDefects.AskAsync(BuiltPrograms.Node, CancellationToken.None);
+        var inScenarios = ScenarioCatalogue.All
+            .SelectMany(one => one.PlanOf(1, ScenarioOptions.Usual).Settings.Faults, (one, fault) => (one.Name, fault))
+            .ToLookup(pair => pair.fault, pair => pair.Name);
+
+        using var all = Assert.EnterMultipleScope();
+        foreach (var fault in FaultCatalogue.All.Where(fault => fault.Proof?.Defect is not null))
+        {
+            var name = fault.Proof!.Defect!;
+            var scenario = scripted.FirstOrDefault(defect => defect.Name == name)?.Scenario;
+            if (scenario is not null || inScenarios.Contains(fault.Name))
+                Assert.That(inScenarios[fault.Name], Does.Contain(scenario), $"{fault.Name} and {name}");
+            else
+                Assert.That(await IsPlantableAsync(name), Is.True, $"{fault.Name} and {name}");
+        }
+
+        Assert.That(await IsPlantableAsync("no-such-defect"), Is.False);
+    }
+
+    /// <summary>Defects without a scenario are not listed, but a node refuses a name that it does not know.</summary>
+    private static async Task<bool> IsPlantableAsync(string name)
+    {
+        const string Last = "end-of-list";
+        string[] arguments = ["--raftId=n1", $"--defect={name},{Last}"];
+        using var node = Process.Start(new ProcessStartInfo(BuiltPrograms.Node, arguments)
+        {
+            RedirectStandardError = true,
+        })!;
+        var error = await node.StandardError.ReadToEndAsync();
+        return error.Contains($"unknown defect \"{Last}\"", StringComparison.Ordinal);
     }
 
     [TestCaseSource(typeof(ScenarioCatalogue), nameof(ScenarioCatalogue.All))]

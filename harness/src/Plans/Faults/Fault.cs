@@ -25,6 +25,9 @@ public abstract record Fault
     /// <summary>What it does to a cluster. The flags below follow from it, so a new fault need not set them.</summary>
     public virtual FaultTraits Traits => FaultTraits.None;
 
+    /// <summary>The planted defect of the reference node that it brings out, if a test of its own does not.</summary>
+    internal virtual FaultProof? Proof => null;
+
     /// <summary>The part of its nodes' disks to which writes fail, if it is only one.</summary>
     public virtual Place? FailingPlace => null;
 
