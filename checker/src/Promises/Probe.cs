@@ -21,6 +21,9 @@ public sealed record Probe(string Promise, string Name, string? Reason = null)
     /// <summary>Whether it is sent beside other work, so that a run need not be able to decide it.</summary>
     internal bool IsIncidental { get; init; }
 
+    /// <summary>Whether it can break its promise, but is not needed to show that the promise is kept.</summary>
+    internal bool IsExtra { get; init; }
+
     internal string Variant => Topic is null ? Promise : $"{Promise}: {Topic}";
 
     internal bool IsOwnReason(string refusal) =>

@@ -29,7 +29,8 @@ public sealed class ProbeChecker : IChecker
     public bool ChecksTamperedStarts { get; init; } = true;
 
     public static bool AppliesTo(IEnumerable<RunEvent> timeline) =>
-        timeline.Any(entry => entry.Data is ProbeAnswered or KeysReported or KeyChangeAcknowledged);
+        timeline.Any(entry =>
+            entry.Data is ProbeAnswered or KeysReported or KeyChangeAcknowledged or MemberChangeAcknowledged);
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
@@ -94,12 +95,14 @@ public sealed class ProbeChecker : IChecker
     private static IEnumerable<(RunEvent, ProbeAnswered)> ListAnswers(RunRecord run)
     {
         var log = new Lazy<LoggedKeys>(() => LoggedKeys.Read(new RaftGroups(run).DefaultRun));
+        var members = new Lazy<LoggedMembers>(() => LoggedMembers.Read(new RaftGroups(run).DefaultRun));
         foreach (var entry in run.Timeline)
         {
             var answer = entry.Data switch
             {
                 KeysReported reply when !KeyRetirement.IsIn(run.Timeline) => log.Value.Compare(reply),
                 KeyChangeAcknowledged reply => log.Value.Compare(reply),
+                MemberChangeAcknowledged reply => members.Value.Compare(reply),
                 var other => other as ProbeAnswered,
             };
             if (answer is not null)

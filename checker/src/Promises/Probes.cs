@@ -172,19 +172,16 @@ public static class Probes
         new("older-sidecar-refused", NameStart(StartReason.OlderSidecar, null), Behind) { MayBePreempted = true },
     ];
 
+    /// <summary>It finds the tables by itself, so a new probe cannot be left unchecked.</summary>
     public static ImmutableArray<Probe> All { get; } =
     [
-        .. new[] { typeof(Probes), typeof(FieldProbes), typeof(MembershipProbes), typeof(SidecarProbes) }
-            .SelectMany(table => table.GetFields(BindingFlags.Public | BindingFlags.Static))
-            .Select(member => member.GetValue(null)).OfType<Probe>(),
-        KekUriProbes.WithFile,
-        KekUriProbes.WithVariable,
+        .. from table in typeof(Probe).Assembly.GetTypes()
+           where table.Namespace == typeof(Probe).Namespace
+           orderby table != typeof(Probes)
+           from member in table.GetFields(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static)
+           where member.FieldType == typeof(Probe)
+           select (Probe)member.GetValue(null)!,
         .. KekUriProbes.Malformed.Select(start => start.Probe),
-        StateInChange,
-        StateAtIndex,
-        CapabilityEpoch,
-        StatusEpoch,
-        ExitCode,
         .. TamperedStarts,
     ];
 

@@ -37,7 +37,7 @@ internal sealed record Promise(string Id, string Section, string Text)
     public required string Defect { get; init; }
 
     public IEnumerable<PromiseEvidence> AllEvidence => Probes.All
-        .Where(probe => probe.Promise == Id)
+        .Where(probe => probe.Promise == Id && !probe.IsExtra)
         .Select(probe => new PromiseEvidence(ProbeChecker.Title, probe.Name, probe.Name))
         .Concat(Evidence);
 

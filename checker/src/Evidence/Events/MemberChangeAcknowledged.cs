@@ -1,0 +1,8 @@
+namespace Elastickv.Jepsen.Checker.Evidence.Events;
+
+/// <summary>A leader said at which index of its log it added a learner, or removed a member.</summary>
+[EventType("member-change-acknowledged")]
+internal sealed record MemberChangeAcknowledged(string Member, bool IsRemoval, ulong Index) : EventData
+{
+    public override string Describe() => $"{Member} {(IsRemoval ? "removed" : "added as a learner")} at entry {Index}";
+}

@@ -1,0 +1,60 @@
+using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Wal;
+
+namespace Elastickv.Jepsen.Checker.Promises;
+
+/// <summary>Compares the replies to membership calls with the committed log.</summary>
+internal sealed class LoggedMembers
+{
+    /// <summary>Numbers of etcd's <c>EntryType</c>, <c>ConfChangeType</c> and <c>ConfChange</c>.</summary>
+    private const int ConfChange = 1, RemoveNode = 1, AddLearnerNode = 3, TypeField = 2, NodeField = 3;
+
+    private readonly Dictionary<ulong, (ulong Type, ulong Node)> _entries = [];
+
+    public static LoggedMembers Read(RunRecord run)
+    {
+        var (log, committed) = (new LoggedMembers(), CommittedLog.Of(run));
+        foreach (var image in run.Disks)
+        {
+            DiskWalk.Entries(image, new AuditNotes(), entry =>
+            {
+                if (committed.IsCommitted(entry))
+                    log.Add(entry);
+            });
+        }
+
+        return log;
+    }
+
+    public void Add(WalEntry entry)
+    {
+        var (type, node) = (0UL, 0UL);
+        var cursor = new ByteCursor(entry.Data.Span);
+        while (entry.Type == ConfChange && cursor.TryField(out var field))
+        {
+            type = field.Number == TypeField ? field.Value : type;
+            node = field.Number == NodeField ? field.Value : node;
+        }
+
+        _entries[entry.Index] = (type, node);
+    }
+
+    public ProbeAnswered Compare(MemberChangeAcknowledged reply)
+    {
+        var probe = OperatorProbes.MemberChange.Name;
+        var wanted = ((ulong)(reply.IsRemoval ? RemoveNode : AddLearnerNode), FullNodeId.Of(reply.Member));
+        var indexes = _entries.Where(entry => entry.Value == wanted).Select(entry => entry.Key).ToList();
+        if (indexes.Count == 0 && !_entries.ContainsKey(reply.Index))
+            return new(ProbeResult.Inconclusive, "the captured logs lack that entry") { Probe = probe };
+
+        var expected = indexes.Count == 0
+            ? "an error, since the log has no such change"
+            : (reply with { Index = indexes.Contains(reply.Index) ? reply.Index : indexes[0] }).Describe();
+        return new(ProbeResult.Accepted, reply.Describe()) { Probe = probe, Expected = expected };
+    }
+}

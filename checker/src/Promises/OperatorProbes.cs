@@ -1,0 +1,22 @@
+namespace Elastickv.Jepsen.Checker.Promises;
+
+/// <summary>Admin calls that are sent at the same moment, or to a node without a sidecar path.</summary>
+internal static class OperatorProbes
+{
+    private const string Answers = "admin-answers-true";
+
+    public static readonly Probe KeyChange = Racing("a key change among concurrent calls");
+    public static readonly Probe Keys = Racing("a read of the keys among concurrent calls");
+    public static readonly Probe MemberChange = Racing("a membership change among concurrent calls");
+    public static readonly Probe Members = Racing("the list of members after concurrent changes");
+    public static readonly Probe AtFollower = Racing("a change at a follower among concurrent calls", "not leader");
+
+    public static readonly Probe CallWithoutPath =
+        new("mutations-need-all-flags", "a mutating call without a sidecar path", "not configured") { IsExtra = true };
+
+    public static readonly Probe CapabilityWithoutPath =
+        new("capability-true", "GetCapability without a sidecar path") { Topic = "no path", IsExtra = true };
+
+    private static Probe Racing(string name, string? reason = null) =>
+        new(Answers, name, reason) { Topic = "concurrent calls", IsExtra = true };
+}
