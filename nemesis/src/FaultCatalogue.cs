@@ -97,5 +97,7 @@ public static class FaultCatalogue
         new OperatorStep(),
         new AdminQueries(),
         new OptionalFeatures(),
+        new KeyChangeRace(),
+        new MembershipRace(),
     ];
 }

@@ -26,6 +26,8 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
         "Requests both cutovers while a voter is down or has lost its flags, or a learner is paused. The leader must "
         + "refuse them because of that member. It must also refuse to promote the learner unsafely.";
 
+    internal override FaultProof Proof => new("cutover-unchecked");
+
     public override FaultTraits Traits => Way == Learner ? FaultTraits.Wipes : FaultTraits.Restarts;
 
     public override string? After => RolloutAction.Bootstrap;

@@ -4,9 +4,9 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
-using Elastickv.Proto;
 using Google.Protobuf;
 using Google.Protobuf.Collections;
 
@@ -21,14 +21,9 @@ internal sealed record AdminQueries : ProbeFault
         "Asks every node for its keys and the leader for a resync, repeats the cutovers, and tries to retire a raft "
         + "key that the log still needs. The replies must agree with the log, and the retirement must be refused.";
 
-    public override string? After => RolloutAction.Bootstrap;
+    internal override FaultProof Proof => new("replies-omit-old-keys");
 
-    public static KeysReported Describe(SidecarStateReport state) =>
-        new(Probes.StateReply.Name, state.ActiveStorageId, state.ActiveRaftId, [.. state.WrappedDeksById.Keys])
-        {
-            StorageEnvelope = state.StorageEnvelopeActive,
-            RaftCutover = state.RaftEnvelopeCutoverIndex,
-        };
+    public override string? After => RolloutAction.Bootstrap;
 
     protected override async Task ProbeAsync(Prober prober)
     {
@@ -40,7 +35,7 @@ internal sealed record AdminQueries : ProbeFault
             {
                 var state = await scene.Control.GetSidecarStateAsync(node, prober.Timeout, stop);
                 await CompareKeysAsync(prober, node, state.WrappedDeksById);
-                return Describe(state);
+                return state.Describe(Probes.StateReply);
             });
             var leader = await prober.FindLeaderAsync();
             await RecordAsync(prober, leader, () => ResyncAsync(prober, leader, FullNodeId.Of(node.Id)));
@@ -103,7 +98,7 @@ internal sealed record AdminQueries : ProbeFault
             : answer);
 
         async Task SendAsync(INode node) =>
-            index = await (await KeyChange.PrepareAsync(prober, action, node)).SendAsync();
+            index = await (await KeyChange.PrepareAsync(prober, action, node)).SendAsync(new(node.Admin));
     }
 
     private static async Task<EventData> ResyncAsync(Prober prober, INode leader, ulong writer)

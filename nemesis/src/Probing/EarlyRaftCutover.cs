@@ -16,6 +16,8 @@ internal sealed record EarlyRaftCutover : ProbeFault
 
     public override string Summary => "Takes the raft cutover before the storage cutover, which the design allows.";
 
+    internal override FaultProof Proof => new("epoch-needs-storage-envelope");
+
     public override string? After => RolloutAction.Bootstrap;
 
     public override bool MayTakeStep => true;

@@ -31,6 +31,8 @@ internal sealed record EditRows : SpoiltDiskFault
         "Moves, swaps and relabels encrypted rows in a stopped node's store, makes it the leader, and later replaces "
         + "it. Each read of such a row must fail, and the metrics must count it.";
 
+    internal override FaultProof Proof => new("cleared-state-served");
+
     public override bool TransfersLeadership => true;
 
     public override string? After => RolloutAction.EnableStorageEnvelope;

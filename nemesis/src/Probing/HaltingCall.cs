@@ -29,6 +29,8 @@ internal sealed record HaltingCall : ProbeFault, IHasWays
     public override string Summary =>
         "Sends one admin call that would halt every replica if it reached the log. The leader must keep it out.";
 
+    internal override FaultProof Proof => new("halting-calls-proposed");
+
     public override string? After => RolloutAction.RotateStorage;
 
     public override bool NeedsKekFile => true;

@@ -19,6 +19,8 @@ internal sealed record InvalidBootstrap : ProbeFault
         "Before the bootstrap, sends each mutating call with one invalid field, and a bootstrap while two members "
         + "share a 16-bit node id. The leader must refuse each for its own reason.";
 
+    internal override FaultProof Proof => new("colliding-members-unchecked");
+
     public override bool MayTakeStep => true;
 
     public override Episode PlanEpisode(Chance chance) =>

@@ -13,17 +13,22 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// <param name="Kind">The log entry that it makes.</param>
 /// <param name="Key">The key in that entry.</param>
 /// <param name="Command">The subcommand and its flags.</param>
-/// <param name="SendAsync">Makes the call, and returns the index in the reply.</param>
+/// <param name="SendAsync">Makes the call through a port, and returns the index in the reply.</param>
 internal sealed record KeyChange(
-    EncryptionEntryKind Kind, uint Key, ImmutableArray<string> Command, Func<Task<ulong>> SendAsync)
+    EncryptionEntryKind Kind, uint Key, ImmutableArray<string> Command, Func<EncryptionAdmin, Task<ulong>> SendAsync)
 {
     /// <summary>The ids that the rollout uses, so that its own step finds the change done.</summary>
     private const uint FirstStorage = 1, FirstRaft = 2, NextStorage = 3, NextRaft = 4;
 
+    /// <exception cref="TimeoutException">The rollout is at another step.</exception>
+    public static async Task<KeyChange> PrepareNextAsync(Prober prober, string action, INode leader) =>
+        (await prober.Scene.Rollout.PrepareAsync(null, leader, prober.Timeout, prober.Stop)).Action == action
+            ? await PrepareAsync(prober, action, leader)
+            : throw new TimeoutException($"{action} is not the next step");
+
     public static async Task<KeyChange> PrepareAsync(Prober prober, string action, INode leader)
     {
         var (cluster, timeout, stop) = (prober.Scene.Cluster, prober.Timeout, prober.Stop);
-        var admin = new EncryptionAdmin(leader.Admin);
         if (action == RolloutAction.Bootstrap)
         {
             var (storage, raft) = (cluster.CreateKey(FirstStorage), cluster.CreateKey(FirstRaft));
@@ -35,10 +40,10 @@ internal sealed record KeyChange(
                     action, .. Describe("storage", storage), .. Describe("raft", raft),
                     .. cluster.Nodes.Select(node => $"--discover-from={node.Admin}"),
                 ],
-                async () => (await admin.BootstrapAsync(storage, raft, writers, timeout, stop)).AppliedIndex);
+                async port => (await port.BootstrapAsync(storage, raft, writers, timeout, stop)).AppliedIndex);
         }
 
-        var state = await admin.GetSidecarStateAsync(timeout, stop);
+        var state = await new EncryptionAdmin(leader.Admin).GetSidecarStateAsync(timeout, stop);
         var isRaft = action is RolloutAction.EnableRaftEnvelope or RolloutAction.RotateRaft;
         var active = isRaft ? state.ActiveRaftId : state.ActiveStorageId;
         var self = new WriterRegistryEntry
@@ -53,14 +58,14 @@ internal sealed record KeyChange(
         {
             RolloutAction.EnableStorageEnvelope => new(
                 EncryptionEntryKind.EnableStorageEnvelope, active, [action, .. proposer],
-                async () => (await admin.EnableStorageEnvelopeAsync(self, timeout, stop)).AppliedIndex),
+                async port => (await port.EnableStorageEnvelopeAsync(self, timeout, stop)).AppliedIndex),
             RolloutAction.EnableRaftEnvelope => new(
                 EncryptionEntryKind.EnableRaftEnvelope, active, [action, .. proposer],
-                async () => (await admin.EnableRaftEnvelopeAsync(self, timeout, stop)).AppliedIndex),
+                async port => (await port.EnableRaftEnvelopeAsync(self, timeout, stop)).AppliedIndex),
             _ => new(
                 EncryptionEntryKind.Rotation, key.Id,
                 ["rotate-dek", $"--purpose={(isRaft ? "raft" : "storage")}", .. Describe("new", key), .. proposer],
-                async () => (await admin.RotateAsync(purpose, key, self, timeout, stop)).AppliedIndex),
+                async port => (await port.RotateAsync(purpose, key, self, timeout, stop)).AppliedIndex),
         };
     }
 

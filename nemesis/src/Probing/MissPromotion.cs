@@ -25,6 +25,8 @@ internal sealed record MissPromotion : ProbeFault
         "Before the bootstrap, promotes a partitioned learner, then cuts off the leader. The majority that needs the "
         + "new voter must elect a leader.";
 
+    internal override FaultProof Proof => new("learner-never-votes");
+
     public override FaultTraits Traits => FaultTraits.Wipes;
 
     public override Obstacle? ObstacleWith(PlanSettings settings) => settings.Nodes < 3

@@ -21,6 +21,8 @@ internal sealed record OperatorStep : ProbeFault
         $"Takes the next rollout step with {AdminTool.Name}, or by gRPC if there is none. The index in the reply "
         + "must be that of the step's log entry.";
 
+    internal override FaultProof Proof => FaultProof.None;
+
     public override bool MayTakeStep => true;
 
     [JsonRequired]
@@ -41,14 +43,12 @@ internal sealed record OperatorStep : ProbeFault
     {
         await prober.CatchUpAsync();
         var leader = await prober.FindLeaderAsync();
-        if ((await prober.Scene.Rollout.PrepareAsync(null, leader, prober.Timeout, prober.Stop)).Action != Action)
-            throw new TimeoutException($"{Action} is not the next step");
-        var change = await KeyChange.PrepareAsync(prober, Action, leader);
+        var change = await KeyChange.PrepareNextAsync(prober, Action, leader);
         if (prober.Scene.Cluster.Abilities.AdminTool is not { } tool)
         {
             prober.RecordUnsupported(
                 Probes.ChangeCommand, $"no executable {AdminTool.Name} is beside the node; pass --admin-binary");
-            Acknowledge(Probes.AppliedIndex, await change.SendAsync());
+            Acknowledge(Probes.AppliedIndex, await change.SendAsync(new(leader.Admin)));
             return;
         }
 

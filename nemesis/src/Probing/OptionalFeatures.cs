@@ -22,6 +22,8 @@ internal sealed record OptionalFeatures : ProbeFault
         "Where the build has them, restarts a node with compression and a small write budget, and makes it the "
         + "leader. A compressible value must read back, and writes must be refused before the budget is spent.";
 
+    internal override FaultProof Proof => new("compressed-value-cut");
+
     public override FaultTraits Traits => FaultTraits.Restarts | FaultTraits.TransfersLeadership;
 
     public override string? After => RolloutAction.EnableStorageEnvelope;

@@ -1,11 +1,14 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Nodes;
+using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
@@ -17,12 +20,26 @@ internal sealed record PartialFlags : FlaglessFault
     public override string Group => "keys";
 
     public override string Summary =>
-        "Before the bootstrap, lets a node lead that has a KEK and a sidecar path, but no --encryption-enabled. It "
+        "Before the bootstrap, lets a node lead that lacks some of the three encryption flags. It "
         + "must not claim to be capable, and must refuse every mutating call.";
+
+    internal override FaultProof Proof => new("partial-flags-mutate");
 
     public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.TransfersLeadership;
 
-    protected override ImmutableArray<string> Without => [EncryptionFlags.Enabled];
+    /// <summary>The flags that are missing. With --encryption-enabled and no KEK, no node starts.</summary>
+    public string Way { get; init => field = Variant.Check(value, Every); } = EncryptionFlags.Enabled;
+
+    public static ImmutableArray<string> Every { get; } =
+    [
+        EncryptionFlags.Enabled,
+        EncryptionFlags.Path,
+        $"{EncryptionFlags.Enabled},{EncryptionFlags.Kek}",
+        $"{EncryptionFlags.Enabled},{EncryptionFlags.Path}",
+        string.Join(',', EncryptionFlags.All),
+    ];
+
+    protected override ImmutableArray<string> Without => [.. Way.Split(',')];
 
     public override ImmutableArray<Witness> Witnesses() => [Prober.Witness];
 
@@ -35,22 +52,27 @@ internal sealed record PartialFlags : FlaglessFault
     protected override Task<string?> TryAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
         new Prober(scene, Name, scene.Node(node), cancellationToken).RunAsync(ProbeAsync);
 
-    private static async Task ProbeAsync(Prober prober)
+    private async Task ProbeAsync(Prober prober)
     {
         var (scene, _, target, stop) = prober;
+
+        // Without a sidecar path a node does not report its id, and a call without one would be refused for that.
+        var self = new WriterRegistryEntry { FullNodeId = FullNodeId.Of(target.Id) };
         Func<INode, Task>[] calls =
         [
             node => scene.Control.RegisterWriterAsync(node, 1, node.Id, prober.Timeout, stop),
-            node => prober.SendStepAsync(RolloutAction.EnableStorageEnvelope, node),
-            node => prober.SendStepAsync(RolloutAction.EnableRaftEnvelope, node),
+            node => new EncryptionAdmin(node.Admin).EnableStorageEnvelopeAsync(self, prober.Timeout, stop),
+            node => new EncryptionAdmin(node.Admin).EnableRaftEnvelopeAsync(self, prober.Timeout, stop),
             node => prober.SendStepAsync(RolloutAction.Bootstrap, node),
         ];
+        var (refusal, capability) = Without.Contains(EncryptionFlags.Path)
+            ? (OperatorProbes.CallWithoutPath, OperatorProbes.CapabilityWithoutPath)
+            : (Probes.PartialFlags, Probes.Capability);
         foreach (var call in calls)
-            prober.Record(
-                target, Probes.PartialFlags, await prober.AsLeaderAsync(() => prober.SendAsync(call, target)));
+            prober.Record(target, refusal, await prober.AsLeaderAsync(() => prober.SendAsync(call, target)));
         var report = await scene.Control.GetCapabilityAsync(target, prober.Timeout, stop);
         var claim = report.EncryptionCapable ? "capable" : "not capable";
-        prober.Record(target, Probes.Capability, new(ProbeResult.Accepted, claim) { Expected = "not capable" });
+        prober.Record(target, capability, new(ProbeResult.Accepted, claim) { Expected = "not capable" });
         await Leadership.FollowAsync(scene, target, stop);
     }
 }

@@ -17,6 +17,8 @@ internal sealed record RestartWithLearner : ProbeFault
     public override string Summary =>
         "Makes a node a learner, and restarts a voter whose snapshot covers that. It must list the same members.";
 
+    internal override FaultProof Proof => new("learners-forgotten");
+
     public override FaultTraits Traits => FaultTraits.Wipes;
 
     public override Obstacle? ObstacleWith(PlanSettings settings) => settings.Nodes < 3

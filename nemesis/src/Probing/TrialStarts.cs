@@ -29,6 +29,8 @@ internal sealed record TrialStarts : ProbeFault
         + "epoch, invalid sidecar fields, a compacted gap, a colliding id, an unknown snapshot header, KEKs from "
         + "the environment and malformed KEK URIs. Each refusal must have its own reason.";
 
+    internal override FaultProof Proof => new("epoch-wraps");
+
     public override FaultTraits Traits => FaultTraits.Stops;
 
     public override bool ForgesFiles => true;

@@ -41,13 +41,9 @@ internal sealed class SwarmCoverageTests
             Assert.That(
                 FaultCatalogue.All.Where(fault => fault.ObstacleOn(Able) is null).Select(fault => fault.Name)
                     .Except(settings.SelectMany(one => one.Faults)),
-                Is.EquivalentTo(
-                [
-                    "kill-at-point", "delay-at-points", "record-disk-calls",
-                    "corrupt", "disk-rollback", "resource-checkpoint", "partial-flags", "invalid-bootstrap",
-                    "absent-member", "halting-call", "trial-starts", "edit-rows", "operator-step", "admin-queries",
-                    "optional-features", "early-raft-cutover", "miss-promotion", "restart-with-learner",
-                ]));
+                Is.EquivalentTo(FaultCatalogue.All
+                    .Where(fault => fault.OnlyByName && !fault.Traits.HasFlag(FaultTraits.SwarmOnly))
+                    .Select(fault => fault.Name)));
             Assert.That(
                 WorkloadCatalogue.All.Select(kind => kind.Name)
                     .Except(settings.SelectMany(one => one.Workload.Split(','))),

@@ -1,0 +1,86 @@
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Keys;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>Takes a rollout step just before the plan would, while other operators call every port.</summary>
+internal sealed record KeyChangeRace : ProbeFault
+{
+    private const int ReadsPerPort = 4;
+
+    public override string Name => "key-change-race";
+
+    public override string Summary =>
+        "Sends the next rollout step to all nodes at once, through the ports of all Raft groups, beside repeated "
+        + "cutovers and reads of the keys. Followers must refuse it, and every other reply must agree with the log.";
+
+    internal override FaultProof Proof => FaultProof.None;
+
+    public override bool MayTakeStep => true;
+
+    [JsonRequired]
+    public string Action { get; init => field = Variant.Check(value, RolloutAction.InOrder[1..]); } =
+        RolloutAction.Bootstrap;
+
+    public override Episode PlanEpisode(Chance chance) =>
+        base.PlanEpisode(chance) with { Behind = RolloutAction.ConfirmCapability };
+
+    protected override async Task ProbeAsync(Prober prober)
+    {
+        var leader = await prober.FindLeaderAsync();
+        var change = await KeyChange.PrepareNextAsync(prober, Action, leader);
+        var repeats = await ListRepeatsAsync(prober, leader);
+        var race = new CallRace(prober, leader);
+
+        // The leader gets the step once, and each step through another port.
+        var chosen = leader.GroupAdmins[RolloutAction.InOrder.IndexOf(Action) % leader.GroupAdmins.Count];
+        foreach (var node in prober.Scene.Cluster.Nodes)
+        {
+            foreach (var port in node.GroupAdmins)
+            {
+                var admin = new EncryptionAdmin(port);
+                foreach (var call in node != leader || port.Equals(chosen) ? repeats.Prepend(change) : repeats)
+                {
+                    race.AddChange(node, OperatorProbes.KeyChange, async () => new KeyChangeAcknowledged(
+                        OperatorProbes.KeyChange.Name, call.Kind, call.Key, await call.SendAsync(admin)));
+                }
+
+                // Before the bootstrap, there is no state to read.
+                for (var read = 0; read < ReadsPerPort && Action != RolloutAction.Bootstrap; read++)
+                {
+                    var resyncs = node == leader && read % 2 == 0;
+                    race.Add(node, OperatorProbes.Keys, () => ReadAsync(prober, admin, resyncs));
+                }
+            }
+        }
+
+        await race.RunAsync();
+    }
+
+    /// <summary>A resync reads the epochs after the keys, so only <see cref="AdminQueries"/> can check both.</summary>
+    private static async Task<EventData> ReadAsync(Prober prober, EncryptionAdmin admin, bool resyncs)
+    {
+        if (!resyncs)
+            return (await admin.GetSidecarStateAsync(prober.Timeout, prober.Stop)).Describe(OperatorProbes.Keys);
+
+        var reply = await admin.ResyncSidecarAsync(FullNodeId.Of(prober.Target.Id), prober.Timeout, prober.Stop);
+        return new KeysReported(
+            OperatorProbes.Keys.Name, reply.ActiveStorageId, reply.ActiveRaftId, [.. reply.WrappedDeksById.Keys]);
+    }
+
+    /// <summary>A rotation races with the cutover that came just before it, which must answer as it did then.</summary>
+    private async Task<KeyChange[]> ListRepeatsAsync(Prober prober, INode leader) => Action switch
+    {
+        RolloutAction.RotateStorage =>
+            [await KeyChange.PrepareAsync(prober, RolloutAction.EnableStorageEnvelope, leader)],
+        RolloutAction.RotateRaft => [await KeyChange.PrepareAsync(prober, RolloutAction.EnableRaftEnvelope, leader)],
+        _ => [],
+    };
+}

@@ -1,0 +1,97 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Promises;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+
+namespace Elastickv.Jepsen.Nemesis.Probing;
+
+/// <summary>The learners never run. An encrypted cluster would refuse them, so this precedes the bootstrap.</summary>
+internal sealed record MembershipRace : ProbeFault
+{
+    /// <summary>Their addresses are the discard port on loopback.</summary>
+    private static readonly Member[] Learners =
+        [.. Enumerable.Range(1, 3).Select(at => new Member($"absent{at}", $"127.0.0.{at}:9", IsLearner: true))];
+
+    public override string Name => "membership-race";
+
+    public override string Summary =>
+        "Before the bootstrap, asks all nodes at once to add three learners, and then to remove them. Followers must "
+        + "refuse, each of the leader's replies must name its own log entry, and all must list the same members.";
+
+    internal override FaultProof Proof => new("stale-member-index");
+
+    public override Obstacle? ObstacleWith(PlanSettings settings) =>
+        settings.GroupCount > 1 ? new Obstacle("it needs one Raft group", "leave out the fault or --groups") : null;
+
+    public override Episode PlanEpisode(Chance chance) =>
+        base.PlanEpisode(chance) with { Behind = RolloutAction.ConfirmCapability };
+
+    /// <summary>Each change compacts elastickv's log. Under load, followers would need snapshots (U-25).</summary>
+    protected override Task ProbeAsync(Prober prober) => prober.WithoutClientsAsync(async () =>
+    {
+        var leader = await prober.FindLeaderAsync();
+        if (await leader.ReadSidecarAsync(prober.Stop) is not null)
+            throw new TimeoutException("the cluster is already bootstrapped");
+
+        var founders = await ListAsync(prober, leader);
+        try
+        {
+            await ChangeAsync(prober, leader, isRemoval: false, [.. founders, .. Learners]);
+            await ChangeAsync(prober, leader, isRemoval: true, founders);
+        }
+        finally
+        {
+            // A learner that stayed would block the rollout.
+            await prober.RepeatAsync(() => RemoveRestAsync(prober), isDone => isDone);
+        }
+    });
+
+    private static async Task ChangeAsync(Prober prober, INode leader, bool isRemoval, Member[] expected)
+    {
+        var race = new CallRace(prober, leader);
+        foreach (var node in prober.Scene.Cluster.Nodes)
+        {
+            foreach (var learner in Learners)
+                race.AddChange(node, OperatorProbes.MemberChange, () => SendAsync(prober, node, learner, isRemoval));
+        }
+
+        if (!await race.RunAsync())
+            throw new TimeoutException("a membership call got no reply");
+
+        foreach (var node in prober.Scene.Cluster.Nodes)
+        {
+            var listed = await prober.RepeatAsync(
+                async () => Format(await ListAsync(prober, node)), members => members == Format(expected));
+            prober.Record(
+                node, OperatorProbes.Members, new(ProbeResult.Accepted, listed) { Expected = Format(expected) });
+        }
+    }
+
+    private static async Task<EventData> SendAsync(Prober prober, INode node, Member learner, bool isRemoval)
+    {
+        var admin = new RaftAdmin(node.Admin);
+        var reply = isRemoval
+            ? await admin.RemoveServerAsync(learner.Id, prober.Timeout, prober.Stop)
+            : await admin.AddLearnerAsync(learner.Id, learner.Address, prober.Timeout, prober.Stop);
+        return new MemberChangeAcknowledged(learner.Id, isRemoval, reply.Index);
+    }
+
+    private static async Task<bool> RemoveRestAsync(Prober prober)
+    {
+        var leader = await prober.FindLeaderAsync();
+        var members = await ListAsync(prober, leader);
+        var rest = Learners.Where(learner => members.Any(member => member.Id == learner.Id)).ToList();
+        foreach (var learner in rest)
+            await prober.SendAsync(node => SendAsync(prober, node, learner, isRemoval: true), leader);
+        return rest.Count == 0;
+    }
+
+    private static async Task<Member[]> ListAsync(Prober prober, INode node) =>
+        [.. await prober.Scene.Control.GetMembersAsync(node, prober.Timeout, prober.Stop)];
+
+    private static string Format(Member[] members) => string.Join(
+        ", ", members.Select(one => one.IsLearner ? $"{one.Id} (learner)" : one.Id).Order(StringComparer.Ordinal));
+}
