@@ -90,10 +90,14 @@ public static class ScenarioCatalogue
         new HaltingCalls(),
         new RaftBeforeStorage(),
         new PromotionMissed(),
+        new FlagSubsets(),
+        new ConcurrentOperators(hasGroups: false),
+        new ConcurrentOperators(hasGroups: true),
+        new LargeStore(),
     ];
 
     /// <summary>Those that a campaign runs without being given their names.</summary>
-    public static ImmutableArray<Scenario> Usual { get; } = All.RemoveAll(scenario => scenario is Soak);
+    public static ImmutableArray<Scenario> Usual { get; } = All.RemoveAll(scenario => scenario is Soak or LargeStore);
 
     /// <summary>A scenario with another duration; null if its steps decide how long it takes.</summary>
     public static Scenario? WithLength(string name, TimeSpan length) =>

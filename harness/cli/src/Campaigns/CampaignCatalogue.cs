@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Plans.Swarms;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Nemesis;
+using Elastickv.Jepsen.Nemesis.Scenarios;
 using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
@@ -40,6 +41,9 @@ internal static class CampaignCatalogue
 
     /// <summary>What a pull request with a diff gets in addition, for delays and kills at points.</summary>
     public static readonly TimeSpan ChangeBudget = TimeSpan.FromMinutes(5);
+
+    /// <summary>A nightly with this budget, over all its shards and jobs, has time for a large store.</summary>
+    private static readonly TimeSpan LargeStoreBudget = TimeSpan.FromMinutes(45);
 
     /// <summary>These only leave data on the disks, so a scenario that has them is enough.</summary>
     private static readonly ImmutableArray<string> UncontendedWorkloads = ["cold-values", "key-parts"];
@@ -108,7 +112,10 @@ internal static class CampaignCatalogue
         var round = Parts(seed).SelectMany(planner.Plan).Aggregate(TimeSpan.Zero, (sum, run) => sum + CampaignTimes.Usual(run.Plan));
         // The last one is more than there is time for, even if the plans of other seeds are shorter.
         var rounds = (int)Math.Ceiling(Math.Min(budget / round, MaxRounds)) + 1;
-        return definition with { Parts = [.. Enumerable.Range(0, rounds).SelectMany(number => Parts(unchecked(seed + (ulong)number)))] };
+        var parts = Enumerable.Range(0, rounds).SelectMany(number => Parts(unchecked(seed + (ulong)number)));
+        if (hasScenarios && budget >= LargeStoreBudget)
+            parts = parts.Prepend(new CampaignPart { Scenarios = [LargeStore.Title], Seeds = [seed] });
+        return definition with { Parts = [.. parts] };
 
         IEnumerable<CampaignPart> Parts(ulong ofRound) =>
             Round(ofRound).Where(part => part.Scenarios.Contains(CampaignPart.Random) ? swarms is null : hasScenarios);

@@ -16,7 +16,11 @@ internal static class CampaignFile
     /// <c>all</c> then leaves the built-in scenario out.
     /// </summary>
     private static readonly string[] FormerlyFreeNames =
-        ["leaks", "soak", "rollout-guards", "start-guards", "edited-files", "operator-commands", "halting-call"];
+    [
+        "leaks", "soak", "rollout-guards", "start-guards", "edited-files", "operator-commands", "halting-call",
+        "dense-redis", "dense-aws", "dense-cluster", "dense-groups", "large-store", "flag-subsets",
+        "concurrent-operators", "concurrent-operators-groups",
+    ];
 
     /// <exception cref="BadInputException">It cannot be read, or is no campaign.</exception>
     public static CampaignDefinition Read(string path)

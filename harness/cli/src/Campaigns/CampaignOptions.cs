@@ -21,7 +21,12 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private static readonly TimeSpan NightlyBudget = TimeSpan.FromHours(1);
 
     private readonly Argument<string> _campaign = new("campaign") { Description = $"{CampaignCatalogue.Names}, or a JSON file." };
-    private readonly Option<string?> _budget = new("--budget") { Description = "Time limit, such as 90s, 30m or 1h30m. [default: 1h for nightly, 10m30s for pull-request and 5m more with --diff, otherwise none]" };
+    private readonly Option<string?> _budget = new("--budget")
+    {
+        Description = "Time limit, such as 90s, 30m or 1h30m. "
+            + "[default: 1h for nightly, 10m30s for pull-request and 5m more with --diff, otherwise none]",
+    };
+
     private readonly Option<string> _shard = new("--shard") { Description = "The part that this machine runs: 2/4 is the second of four. The merge command combines the parts.", DefaultValueFactory = _ => $"{Shard.Whole}" };
     private readonly Option<ulong?> _seed = new("--seed") { Description = "The first seed of nightly. [default: derived from the date]" };
     private readonly Option<string> _store = new("--store") { Description = "Folder of all runs and campaigns.", DefaultValueFactory = _ => StoreLocation.Default };

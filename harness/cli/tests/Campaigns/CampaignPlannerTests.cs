@@ -153,7 +153,8 @@ internal sealed class CampaignPlannerTests
     }
 
     [Test]
-    public void A_scenario_file_keeps_a_name_that_a_built_in_scenario_took_later([Values("leaks", "soak")] string name)
+    public void A_scenario_file_keeps_a_name_that_a_built_in_scenario_took_later(
+        [Values("leaks", "soak", "dense-redis")] string name)
     {
         var folder = Directory.CreateTempSubdirectory("jepsen-cli-");
         var campaign = Path.Combine(folder.FullName, "mine.json");

@@ -25,10 +25,12 @@ internal sealed class SwarmPlanTests
         new NodeAbilities(ResyncsSidecar: false, PlantsDefects: false) { MissingProtocols = ["sqs"] },
         new NodeProfile { UnimplementedCalls = [AdminCall.Rewrap, AdminCall.Rewrite, AdminCall.Retire] });
 
+    private static readonly List<Plan> Usual = [.. Plans(Planner())];
+
     [Test]
     public void Every_plan_survives_its_file_and_is_the_same_for_its_seed()
     {
-        foreach (var (plan, again) in Plans(Planner()).Zip(Plans(Planner())).Take(40))
+        foreach (var (plan, again) in Usual.Zip(Plans(Planner())).Take(40))
         {
             var bytes = PlanFile.Bytes(plan);
 
@@ -39,7 +41,7 @@ internal sealed class SwarmPlanTests
     [Test]
     public void Each_plan_has_a_subset_and_all_together_have_every_fault_workload_key_operation_and_moment()
     {
-        var plans = Plans(Planner()).ToList();
+        var plans = Usual.ToList();
         var steps = plans.SelectMany(plan => plan.Steps).ToList();
         var all = FaultNames.Parse(FaultNames.Everything, Driver.Process, FaultCatalogue.All)
             .RemoveAll(name => FaultCatalogue.All.Named(name).ObstacleWith(plans[0].Settings) is not null);
@@ -130,7 +132,7 @@ internal sealed class SwarmPlanTests
     [Test]
     public void A_plan_with_SQS_queues_has_no_clock_fault()
     {
-        var plans = Plans(Planner()).Where(plan => plan.Settings.Workload.Contains("sqs", StringComparison.Ordinal)).ToList();
+        var plans = Usual.Where(plan => plan.Settings.Workload.Contains("sqs", StringComparison.Ordinal)).ToList();
 
         Assert.That(plans, Is.Not.Empty);
         Assert.That(plans.SelectMany(plan => plan.Settings.Faults), Has.None.StartsWith("clock-"));
@@ -142,7 +144,7 @@ internal sealed class SwarmPlanTests
         var path = Path.Combine(Path.GetTempPath(), $"swarm-{Guid.NewGuid():N}.json");
         try
         {
-            foreach (var plan in Plans(Planner()).Take(15))
+            foreach (var plan in Usual.Take(15))
             {
                 File.WriteAllText(path, ScenarioExport.Format(plan, "saved"));
 
@@ -188,6 +190,12 @@ internal sealed class SwarmPlanTests
             Assert.That(late, Is.SupersetOf(new[] { "partition-leader leader", "kill leader", "snapshot-lag", "wipe-sidecar" }), $"seed {seed}");
         }
     }
+
+    [TestCase(20, ExpectedResult = 0)]
+    [TestCase(60, ExpectedResult = 1)]
+    public int A_long_night_has_one_run_with_a_large_store(int minutes) =>
+        CampaignCatalogue.NightlyOf(7, Planner(), TimeSpan.FromMinutes(minutes), new SwarmChoice(7, Reached: null))
+            .Parts.SelectMany(Planner().Plan).Count(run => run.Name == "large-store");
 
     private static IEnumerable<Plan> Plans(CampaignPlanner planner, int seeds = Seeds) =>
         Enumerable.Range(1, seeds).Select(seed => planner.PlanSwarm((ulong)seed).Plan);

@@ -12,6 +12,7 @@ internal static class PromiseDefects
         new CapabilitiesCached(),
         new PartialFlagsMutate(),
         new PromotionUnchecked(),
+        new StaleMemberIndex(),
         new LearnerNeverVotes(),
         new LearnersForgotten(),
         new KekUriIgnored(),

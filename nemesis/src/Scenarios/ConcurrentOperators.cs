@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Probing;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>The rollout, taken by many operators who know nothing of each other.</summary>
+internal sealed class ConcurrentOperators(bool hasGroups) : ProbeScenario
+{
+    public override string Name => hasGroups ? "concurrent-operators-groups" : "concurrent-operators";
+
+    public override string Summary => hasGroups
+        ? "Sends key changes, cutovers and reads of the keys at once, to every node and each of three Raft groups."
+        : "Sends membership changes to every node at once, and then key changes, cutovers and reads of the keys.";
+
+    public override ImmutableArray<string> Ids => [];
+
+    protected override string Expected => "Only the leader makes changes, and every reply agrees with the log.";
+
+    /// <summary>Calls are not repeated, so a busy machine must not change the leader under them.</summary>
+    public override PlanSettings Settle(PlanSettings usual) => base.Settle(usual) with
+    {
+        ElectionTimeout = TimeSpan.FromSeconds(1),
+        Groups = hasGroups ? usual.Groups ?? 3 : usual.Groups,
+    };
+
+    public override void Write(Script script)
+    {
+        script.RollOut(RolloutAction.ConfirmCapability);
+        if (!hasGroups)
+            script.Do(new MembershipRace(), 0, FaultTarget.Leader).Grow(20);
+
+        // Several groups have no raft cutover.
+        var last = hasGroups ? RolloutAction.RotateStorage : RolloutAction.RotateRaft;
+        foreach (var action in RolloutAction.InOrder[1..(RolloutAction.InOrder.IndexOf(last) + 1)])
+            script.Do(new KeyChangeRace { Action = action }, 0, FaultTarget.Follower(1)).RollOut(action).Rest(1);
+    }
+}

@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Nemesis.Scenarios;
+
+/// <summary>Only a large store fills log segments and memtables, and compacts its tables.</summary>
+internal sealed class LargeStore : Scenario
+{
+    public const string Title = "large-store";
+
+    private const int Writes = 3_000, ValueSize = 100_000;
+
+    public override string Name => Title;
+
+    public override string Summary =>
+        "Writes about 300 MB to one node after the rollout, waits for a snapshot, and kills and restarts the node.";
+
+    public override bool NeedsEncryption => false;
+
+    public override ImmutableArray<string> Ids => [];
+
+    /// <summary>One node, because the log, the snapshot and the capture each take that room again.</summary>
+    public override PlanSettings Settle(PlanSettings usual) => usual with
+    {
+        Nodes = 1,
+        Groups = null,
+        Workload = "cold-values",
+        ValueSize = ValueSize,
+        Rate = 120,
+        Concurrency = 4,
+        SnapshotCount = Writes,
+        Captures = 0,
+        ElectionTimeout = null,
+        TimeLimit = TimeSpan.FromMinutes(4),
+    };
+
+    public override void Write(Script script) =>
+        script.RollOut().WaitForSnapshot().Grow(50).Do(new Kill(), 0, FaultTarget.Leader).Elect().Grow(50);
+}
