@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
 using Elastickv.Jepsen.Nemesis.Points;
@@ -13,7 +15,15 @@ public class KilledSuiteTests
     /// <remarks>This cluster has no key service, no second build and no points.</remarks>
     private static IEnumerable<string> Faults => FaultCatalogue.All
         .Where(fault => fault is not (PacketFault or KeyServiceOutage or RollbackNode or PointFault))
+        .GroupBy(fault => (fault.Group, fault.StopsNodes, fault.RestartsNodes, fault.WipesNodes, ToolOf(fault)))
+        .SelectMany(alike => alike.Take(Thoroughness.Of(int.MaxValue, quick: 1)))
         .Select(fault => fault.Name);
+
+    /// <summary>A fault of disks or clocks has its own means. Others leave the same as the rest of their kind.</summary>
+    private static string? ToolOf(Fault fault) =>
+        fault.NeedsVolumes || fault.Group == FaultGroup.Clock || fault is ColdRestore or SnapshotRestore
+            ? fault.Name
+            : null;
 
     [TestCaseSource(nameof(Faults))]
     public async Task Nothing_is_left_of_a_suite_that_was_killed_amid_a_fault_once_the_next_begins(string fault)

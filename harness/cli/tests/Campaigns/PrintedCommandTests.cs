@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
@@ -29,7 +30,10 @@ internal sealed class PrintedCommandTests
             .SelectMany(planner.Plan).DistinctBy(run => run.Command).ToList();
 
         Assert.That(runs, Has.Count.GreaterThan(15));
-        foreach (var run in runs)
+
+        // The commands of scenarios differ only in their names and seeds.
+        var stride = Thoroughness.Of(1, quick: 6);
+        foreach (var run in runs.Where((run, at) => run.Plan.Scenario is null || at % stride == 0))
         {
             var plan = await ReadPlanAsync(await Checkout.SplitAsync(run.Command));
 
