@@ -7,7 +7,8 @@ using System.Text;
 namespace Elastickv.Node.Points;
 
 /// <summary>
-/// The node's side of the protocol in docs/reference/points.md. Only the rewriter in docker/node/points adds calls.
+/// The node's side of the protocol in harness/src/Clusters/Points/README.md. Only the rewriter in
+/// docker/node/points adds calls.
 /// </summary>
 internal static class PointGates
 {

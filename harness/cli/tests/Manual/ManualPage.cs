@@ -23,6 +23,9 @@ internal sealed class ManualPage(string name, string text)
         "docker/node/README.md",
         "checker/mutants/README.md",
         "checker/README.md",
+        "checker/template/README.md",
+        ".github/CONTRIBUTING.md",
+        "harness/src/Clusters/Points/README.md",
         "harness/README.md",
         "harness/packaging/README.md",
         .. Directory.GetFiles(Path.Combine(Checkout.Root, "docs"), "*.md", SearchOption.AllDirectories)

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Points;
 
-/// <summary>The constants of the protocol in docs/reference/points.md. The file consists of 32-bit words.</summary>
+/// <summary>The constants of the protocol in this folder's README. The file consists of 32-bit words.</summary>
 internal static class PointProtocol
 {
     public const string Variable = "JEPSEN_POINTS";

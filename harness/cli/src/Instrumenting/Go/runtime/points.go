@@ -1,5 +1,6 @@
-// Package jepsenpoints exists only in the overlay of an instrumented build. docs/reference/points.md describes the
-// protocol. The package is compiled with the language version of the user's module, so it uses no recent feature.
+// Package jepsenpoints exists only in the overlay of an instrumented build. The protocol is described in
+// harness/src/Clusters/Points/README.md. The package is compiled with the language version of the user's module, so
+// it uses no recent feature.
 package jepsenpoints
 
 import (
