@@ -34,4 +34,7 @@ public enum TriggerEvent
 
     /// <summary>An instrumented node killed itself at a point. Its name is <c>FILE:FUNCTION:LABEL</c>.</summary>
     Point = 20,
+
+    /// <summary>Different nodes led the Raft groups, whether by a fault or by elections.</summary>
+    LeadersApart,
 }

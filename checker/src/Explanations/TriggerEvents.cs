@@ -36,6 +36,7 @@ internal static class TriggerEvents
             TriggerEvent.Point => timeline
                 .Where(entry => entry.Data is KilledAtPoint kill && trigger.HasName(kill.Point.Name))
                 .Select(At),
+            TriggerEvent.LeadersApart => FindLeadersApart(timeline),
             TriggerEvent.Snapshot => evidence.Snapshots,
             TriggerEvent.Log => FindLines(trigger.Line!, evidence),
             TriggerEvent.Elected => timeline
@@ -63,6 +64,26 @@ internal static class TriggerEvents
         NodeRole.Follower => leadership.MayFollow(node, time),
         _ => true,
     };
+
+    public static IEnumerable<TriggerWindow> FindLeadersApart(ImmutableArray<RunEvent> timeline)
+    {
+        var (leaders, since) = (new Dictionary<int, string>(), (long?)null);
+        foreach (var entry in timeline)
+        {
+            // A poll that finds no leader may only have timed out.
+            if (entry is not { Data: GroupLeaderSeen seen, Nodes: [var leader] })
+                continue;
+
+            leaders[seen.Group] = leader;
+            var areApart = leaders.Values.Any(other => other != leader);
+            if (!areApart && since is { } begin)
+                yield return new TriggerWindow([], begin, entry.Time);
+            since = areApart ? since ?? entry.Time : null;
+        }
+
+        if (since is { } last)
+            yield return new TriggerWindow([], last, timeline[^1].Time);
+    }
 
     /// <summary>A line was written at some time within the second of its timestamp.</summary>
     private static IEnumerable<TriggerWindow> FindLines(string pattern, RunEvidence evidence)

@@ -1,4 +1,3 @@
-using Docker.DotNet.Models;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Testcontainers.Elastickv;
