@@ -38,6 +38,9 @@ internal sealed class TypeCheckedOnce() : Defect("type-checked-once", "U-35")
 
     public override Detector FoundBy => new("redis-commands", "redis-model");
 
+    /// <summary>Whether an old value waits under this name. The real node has no such key.</summary>
+    public static bool IsScratch(ReadOnlySpan<byte> key) => key.EndsWith("~"u8);
+
     public override NodeSeams Plant(NodeSeams seams) => seams with
     {
         Commands = executor => new ScriptWrapping(executor, Call, Commit),
