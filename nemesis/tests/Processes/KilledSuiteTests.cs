@@ -19,7 +19,7 @@ public class KilledSuiteTests
         .SelectMany(alike => alike.Take(Thoroughness.Of(int.MaxValue, quick: 1)))
         .Select(fault => fault.Name);
 
-    /// <summary>A fault of disks or clocks has its own means. Others leave the same as the rest of their kind.</summary>
+    /// <summary>A fault of disks or clocks has its own means. Others leave what their whole kind does.</summary>
     private static string? ToolOf(Fault fault) =>
         fault.NeedsVolumes || fault.Group == FaultGroup.Clock || fault is ColdRestore or SnapshotRestore
             ? fault.Name

@@ -20,11 +20,14 @@ public sealed class RequestShrinkerTests
 
     /// <summary>Commands that are joined by a plus overlap.</summary>
     private static readonly string[] Run =
-        ["GET y7.a", "INCR y7.b", "INCR y70.a", "INCR y7.a + INCR y7.a", "GET y7.b", "DEL y7.b", "GET y7.a", "GET y7.b"];
+    [
+        "GET y7.a", "INCR y7.b", "INCR y70.a", "INCR y7.a + INCR y7.a", "GET y7.b", "DEL y7.b", "GET y7.a", "GET y7.b",
+    ];
 
     [Test]
     public async Task A_wrong_answer_shrinks_to_the_requests_that_it_needs() => Assert.That(
-        await ShrinkAsync(() => new Counters { KeepsDeleted = true }), Is.EqualTo(["INCR y7.b", "DEL y7.b", "GET y7.b"]));
+        await ShrinkAsync(() => new Counters { KeepsDeleted = true }),
+        Is.EqualTo(["INCR y7.b", "DEL y7.b", "GET y7.b"]));
 
     [Test]
     public async Task A_race_keeps_its_requests_at_the_same_moment() => Assert.That(
@@ -36,7 +39,8 @@ public sealed class RequestShrinkerTests
         ]));
 
     [Test]
-    public async Task A_correct_node_gives_no_requests() => Assert.That(await ShrinkAsync(() => new Counters()), Is.Null);
+    public async Task A_correct_node_gives_no_requests() =>
+        Assert.That(await ShrinkAsync(() => new Counters()), Is.Null);
 
     [Test]
     public async Task What_a_second_node_does_not_repeat_is_not_reported()
@@ -50,9 +54,12 @@ public sealed class RequestShrinkerTests
     public void SQS_commands_create_their_queue_and_hold_no_receipt_of_the_run()
     {
         var delete = ServiceRequest.Invoke(
-            "request", "u3", new ServiceRequest("DeleteMessage", new() { ["QueueUrl"] = "u3", ["ReceiptHandle"] = "old" }));
+            "request",
+            "u3",
+            new ServiceRequest("DeleteMessage", new() { ["QueueUrl"] = "u3", ["ReceiptHandle"] = "old" }));
 
-        var lines = Format("sqs", SqsModelWorkload.Kind, RecordedRequest.Cut(Record([[delete]]), Sought with { Key = "u3" }));
+        var lines = Format(
+            "sqs", SqsModelWorkload.Kind, RecordedRequest.Cut(Record([[delete]]), Sought with { Key = "u3" }));
 
         Assert.That(lines[0], Does.Contain("sqs create-queue").And.Contain("u3.fifo"));
         Assert.That(lines[1], Does.Contain("sqs delete-message").And.Contain("PASTE-ReceiptHandle-HERE"));

@@ -39,7 +39,8 @@ internal sealed class QuietRuns(string name, ImmutableArray<Fault> faults)
             var sample = RunSample.Of(judged, Policy ?? request.KnownIssues.Policy);
             isKept = sample.Verdict != Verdict.Valid && _kept.Add(sample.ToString());
             if (isKept && request.Compacts)
-                await new RunEnding(folder, faults, request.KnownIssues, TextWriter.Null).CompactAsync(hasPassed: false, end);
+                await new RunEnding(folder, faults, request.KnownIssues, TextWriter.Null)
+                    .CompactAsync(hasPassed: false, end);
             return isKept ? sample : sample with { Folder = null };
         }
         finally

@@ -55,6 +55,7 @@ public sealed class NodeDefectsTests
         using var node = Process.Start(new ProcessStartInfo(BuiltPrograms.Node, arguments)
         {
             RedirectStandardError = true,
+            UseShellExecute = false,
         })!;
         var error = await node.StandardError.ReadToEndAsync();
         return error.Contains($"unknown defect \"{Last}\"", StringComparison.Ordinal);
