@@ -251,7 +251,8 @@ public class RandomPlanTests
     [Test]
     public void Where_the_choice_is_left_to_the_suite_every_seed_has_a_plan_and_forty_have_every_kind()
     {
-        var everything = Settings with { Faults = [.. FaultCatalogue.All.Select(fault => fault.Name)], TimeLimit = TimeSpan.FromSeconds(120) };
+        var offered = FaultCatalogue.All.RemoveAll(fault => fault.OnlyByName);
+        var everything = Settings with { Faults = [.. offered.Select(fault => fault.Name)], TimeLimit = TimeSpan.FromSeconds(120) };
         var seen = new HashSet<string>();
         for (ulong seed = 1; seed <= 40; seed++)
         {
@@ -261,7 +262,7 @@ public class RandomPlanTests
 
         Assert.That(
             everything.Faults.Except(seen),
-            Is.EquivalentTo(FaultCatalogue.All
+            Is.EquivalentTo(offered
                 .Where(fault => fault.ObstacleWith(Settings) is not null || !fault.IsUsualWith(Settings))
                 .Select(fault => fault.Name)));
     }
