@@ -41,13 +41,17 @@ internal sealed class SwarmCoverageTests
             Assert.That(
                 FaultCatalogue.All.Where(fault => fault.ObstacleOn(Able) is null).Select(fault => fault.Name)
                     .Except(settings.SelectMany(one => one.Faults)),
-                Is.EquivalentTo(FaultCatalogue.All
+                Is.SubsetOf(FaultCatalogue.All
                     .Where(fault => fault.OnlyByName && !fault.Traits.HasFlag(FaultTraits.SwarmOnly))
                     .Select(fault => fault.Name)));
             Assert.That(
                 WorkloadCatalogue.All.Select(kind => kind.Name)
                     .Except(settings.SelectMany(one => one.Workload.Split(','))),
                 Is.EqualTo(["key-parts"]));
+            Assert.That(
+                settings.SelectMany(one => one.Faults),
+                Is.SupersetOf(["new-kek", "make-leader", "upgrade-node", "rollback-node", "slow-rewrite"]),
+                "a plan's settings can ask for faults that are never drawn");
             Assert.That(settings.Select(one => one.Nodes), Has.Member(5));
             Assert.That(settings.SelectMany(one => one.NodeEnv.Values), Has.Member("nosync").And.Member("true"));
             Assert.That(settings.Max(one => one.ValueSize), Is.GreaterThan(30_000));
