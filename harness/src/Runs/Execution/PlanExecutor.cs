@@ -361,7 +361,9 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         {
             var isFilled = plan.Policy is { RequiresEveryStep: false, BudgetsFaults: false }
                 && step is FaultEndStep end && faults.Find(end.Fault) is { ForcesSnapshot: true };
-            return isFilled
+
+            // Only the default group's log is counted, and a dense workload sends it few writes.
+            return isFilled || plan.Settings is { Dense: true, GroupCount: > 1 }
                 ? _waits.FillLogAsync(trigger.Entries, Count, timeUp)
                 : _waits.ForEntriesAsync(trigger.Entries, Count, timeUp);
         }
