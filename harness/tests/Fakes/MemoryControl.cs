@@ -27,6 +27,7 @@ internal sealed class MemoryControl(MemoryCluster cluster) : IClusterControl
     /// <summary>The Raft groups that acknowledge no write.</summary>
     public HashSet<int> StuckGroups { get; } = [];
 
+    public bool WasWritten { get; private set; }
     public Task<INode?> FindLeaderAsync(TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult<INode?>(cluster.Leader);
 
     public async Task<LogPosition> GetPositionAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
@@ -191,8 +192,11 @@ internal sealed class MemoryControl(MemoryCluster cluster) : IClusterControl
         return hasTrouble ? throw trouble.Error : Task.CompletedTask;
     }
 
-    Task<bool> IClusterControl.TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) =>
-        Task.FromResult(node.State == NodeState.Running && !StuckGroups.Contains(group));
+    Task<bool> IClusterControl.TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        WasWritten = true;
+        return Task.FromResult(node.State == NodeState.Running && !StuckGroups.Contains(group));
+    }
 
     Task<bool> IClusterControl.SplitRangeAsync(INode leader, string key, TimeSpan limit, CancellationToken cancellationToken) =>
         Task.FromResult(true);

@@ -31,6 +31,7 @@ public sealed class PlanGuardTests
     private readonly ClientGate _clients = new();
     private readonly MemoryControl _control;
     private EventList _events = new(new FastTime(40));
+    private PlanSettings _settings = PlanSample.Settings;
     private bool _overlap;
     private INode? _lost;
 
@@ -276,6 +277,17 @@ public sealed class PlanGuardTests
         Assert.That(Data<RolloutEnded>().Single().Attempts, Is.GreaterThan(1));
     }
 
+    [TestCase(1, false)]
+    [TestCase(3, true)]
+    public async Task A_dense_run_fills_the_awaited_log_if_it_has_several_groups(int groups, bool fills)
+    {
+        _settings = _settings with { Dense = true, Groups = groups };
+
+        await RunAsync(null, PlanSample.Rollout(RolloutAction.ConfirmCapability, new Trigger { Entries = 3 }));
+
+        Assert.That(_control.WasWritten, Is.EqualTo(fills));
+    }
+
     [Test]
     public async Task A_follower_that_will_get_a_snapshot_is_paused_for_its_capture_and_resumed()
     {
@@ -406,7 +418,7 @@ public sealed class PlanGuardTests
         using var captures = new CaptureDriver(faults, _cluster, timeline, time);
         var plan = PlanSample.Of(steps) with
         {
-            Settings = PlanSample.Settings with
+            Settings = _settings with
             { Overlap = _overlap, EveryPhase = _overlap, Avoid = rule is null ? [] : [new Avoidance { Faults = [rule] }] },
         };
         var rollout = new RolloutDriver(_control, calls, timeline, new PhaseLog(timeline), time) { Lifecycle = new LifecycleCalls(_cluster, _control) };
