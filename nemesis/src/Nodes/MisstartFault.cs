@@ -38,7 +38,8 @@ public abstract record MisstartFault : NodeFault, IHasWays
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Misstarted(Reason)];
 
-    public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()], Way = chance.Random.Pick(DrawnWays) }, TimeSpan.Zero, RebuildTime);
+    public override Episode PlanEpisode(Chance chance) => Episode.Of(
+        this with { Targets = [chance.AnyNode()], Way = chance.Random.Pick(DrawnWays) }, TimeSpan.Zero, RebuildTime);
 
     protected sealed override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
