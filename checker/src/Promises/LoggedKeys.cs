@@ -38,7 +38,18 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
         where entry.Value?.Kind == reply.Change && entry.Value.KeyId == reply.Key
         select reply with { Index = entry.Key });
 
-    public ProbeAnswered Compare(KeysReported reply) => Choose(reply.Probe, reply, Replay(reply));
+    /// <summary>A node reads each epoch by itself, so each may be from another moment of the call than the keys.</summary>
+    public ProbeAnswered Compare(KeysReported reply)
+    {
+        var states = Replay(reply).ToList();
+        var hasRightEpochs = reply.Keys.Concat(reply.Epochs?.Keys ?? [])
+            .All(key => states.Exists(state => FindEpoch(state, key) == FindEpoch(reply, key)));
+        return Choose(
+            reply.Probe, reply, states.Select(state => hasRightEpochs ? state with { Epochs = reply.Epochs } : state));
+    }
+
+    private static uint? FindEpoch(KeysReported state, uint key) =>
+        state.Epochs is { } epochs && epochs.TryGetValue(key, out var epoch) ? epoch : null;
 
     private static ProbeAnswered Choose(string probe, EventData reply, IEnumerable<EventData> right)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
@@ -57,6 +58,26 @@ public sealed class LoggedKeysTests
         Assert.That(Agrees(Log.Compare(empty)), Is.True);
         Assert.That(Agrees(Log.Compare(empty with { StorageEnvelope = true })), Is.False);
         Assert.That(Agrees(Log.Compare(empty with { From = Own.StorageCutover })), Is.False);
+    }
+
+    /// <summary>Entry 2 adds key 3 with epoch 4, and entry 3 raises that to 5.</summary>
+    [TestCase(1UL, null, ExpectedResult = true)]
+    [TestCase(2UL, null, ExpectedResult = false)]
+    [TestCase(2UL, 4U, ExpectedResult = true)]
+    [TestCase(3UL, 4U, ExpectedResult = false)]
+    [TestCase(1UL, 6U, ExpectedResult = false)]
+    public bool? An_epoch_must_be_that_of_some_moment_during_the_resync(ulong from, uint? epoch)
+    {
+        var log = new LoggedKeys(new()
+        {
+            [1] = new(EncryptionEntryKind.Bootstrap, KeyPurpose.Unspecified, 1, [new(2, 8, 0)]),
+            [2] = new(EncryptionEntryKind.Rotation, KeyPurpose.Storage, 3, [new(3, 7, 4)]),
+            [3] = new(EncryptionEntryKind.Registration, KeyPurpose.Unspecified, 3, [new(3, 7, 5)]),
+        });
+        var none = ImmutableSortedDictionary<uint, uint>.Empty;
+        var reply = new KeysReported("", 3, 2, [1, 2, 3]) { From = from, Until = 3, Writer = 7 };
+
+        return Agrees(log.Compare(reply with { Epochs = epoch is { } known ? none.Add(3, known) : none }));
     }
 
     [Test]

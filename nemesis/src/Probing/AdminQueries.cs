@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Promises;
@@ -105,12 +104,7 @@ internal sealed record AdminQueries : ProbeFault
     {
         var reply = await new EncryptionAdmin(leader.Admin).ResyncSidecarAsync(writer, prober.Timeout, prober.Stop);
         await CompareKeysAsync(prober, leader, reply.WrappedDeksById);
-        return new KeysReported(
-            Probes.ResyncReply.Name, reply.ActiveStorageId, reply.ActiveRaftId, [.. reply.WrappedDeksById.Keys])
-        {
-            Writer = writer,
-            Epochs = reply.WriterRegistryForCaller.ToImmutableSortedDictionary(),
-        };
+        return reply.Describe(Probes.ResyncReply, writer);
     }
 
     private static async Task RecordAsync(Prober prober, INode node, Func<Task<EventData>> ask)

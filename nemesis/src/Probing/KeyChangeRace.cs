@@ -55,8 +55,8 @@ internal sealed record KeyChangeRace : ProbeFault
                 // Before the bootstrap, there is no state to read.
                 for (var read = 0; read < ReadsPerPort && Action != RolloutAction.Bootstrap; read++)
                 {
-                    var resyncs = node == leader && read % 2 == 0;
-                    race.Add(node, OperatorProbes.Keys, () => ReadAsync(prober, admin, resyncs));
+                    var caller = node == leader ? prober.Scene.Cluster.Nodes.ElementAtOrDefault(read - 1) : null;
+                    race.Add(node, OperatorProbes.Keys, () => ReadAsync(prober, admin, caller));
                 }
             }
         }
@@ -64,15 +64,14 @@ internal sealed record KeyChangeRace : ProbeFault
         await race.RunAsync();
     }
 
-    /// <summary>A resync reads the epochs after the keys, so only <see cref="AdminQueries"/> can check both.</summary>
-    private static async Task<EventData> ReadAsync(Prober prober, EncryptionAdmin admin, bool resyncs)
+    /// <param name="caller">The node for which a resync is asked; null to read the state.</param>
+    private static async Task<EventData> ReadAsync(Prober prober, EncryptionAdmin admin, INode? caller)
     {
-        if (!resyncs)
+        if (caller is null)
             return (await admin.GetSidecarStateAsync(prober.Timeout, prober.Stop)).Describe(OperatorProbes.Keys);
-
-        var reply = await admin.ResyncSidecarAsync(FullNodeId.Of(prober.Target.Id), prober.Timeout, prober.Stop);
-        return new KeysReported(
-            OperatorProbes.Keys.Name, reply.ActiveStorageId, reply.ActiveRaftId, [.. reply.WrappedDeksById.Keys]);
+        var writer = FullNodeId.Of(caller.Id);
+        var reply = await admin.ResyncSidecarAsync(writer, prober.Timeout, prober.Stop);
+        return reply.Describe(OperatorProbes.Keys, writer);
     }
 
     /// <summary>A rotation races with the cutover that came just before it, which must answer as it did then.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Proto;
@@ -12,5 +13,12 @@ internal static class StateReplies
         {
             StorageEnvelope = state.StorageEnvelopeActive,
             RaftCutover = state.RaftEnvelopeCutoverIndex,
+        };
+
+    public static KeysReported Describe(this ResyncSidecarResponse reply, Probe probe, ulong writer) =>
+        new(probe.Name, reply.ActiveStorageId, reply.ActiveRaftId, [.. reply.WrappedDeksById.Keys])
+        {
+            Writer = writer,
+            Epochs = reply.WriterRegistryForCaller.ToImmutableSortedDictionary(),
         };
 }
