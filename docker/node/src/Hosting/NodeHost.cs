@@ -235,7 +235,7 @@ public sealed class NodeHost : IAsyncDisposable
     /// </summary>
     private void MapAdminServices(GroupHost group, EncryptionView view, TimeProvider time)
     {
-        var gate = _encryptionAdmin.Membership;
+        var gate = _encryptionAdmin.Membership.ForGroup(group.Consensus);
         gate.NewcomersChooseEpochs = group.Options.Tuning.SnapshotsMembershipChanges;
         if (group.Options.Profile == NodeProfile.Upstream)
         {

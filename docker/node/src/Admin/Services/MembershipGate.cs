@@ -22,9 +22,14 @@ internal sealed class MembershipGate(
     /// </summary>
     public bool NewcomersChooseEpochs { get; set; }
 
+    /// <summary>The group whose members change. The writer registry is in the default group's log.</summary>
+    private IConsensus Group { get => field ?? consensus; init; }
+
+    public MembershipGate ForGroup(IConsensus group) => new(consensus, state, gate, proposer, ask) { Group = group };
+
     /// <summary>Removes a member: nobody needs to be asked.</summary>
     public Task<ulong> ChangeAsync(MembershipChange change, CancellationToken cancellationToken) =>
-        gate.RunBesideAsync(_ => consensus.ChangeMembershipAsync(change, CancellationToken.None), cancellationToken);
+        gate.RunBesideAsync(_ => Group.ChangeMembershipAsync(change, CancellationToken.None), cancellationToken);
 
     /// <summary>Adds or promotes a member.</summary>
     /// <exception cref="RpcException">
@@ -34,10 +39,10 @@ internal sealed class MembershipGate(
     public Task<ulong> AdmitAsync(MembershipChange change, CancellationToken cancellationToken) => gate.RunBesideAsync(
         async token =>
         {
-            ulong term = await Leadership.RequireAsync(consensus, token);
+            await Leadership.RequireAsync(Group, token);
             if (state.HasSidecarPath && state.Find() is { IsBootstrapped: true } sidecar)
-                await RegisterAsync(change.Member, sidecar, term, token);
-            return await consensus.ChangeMembershipAsync(change, CancellationToken.None);
+                await RegisterAsync(change.Member, sidecar, await Leadership.RequireAsync(consensus, token), token);
+            return await Group.ChangeMembershipAsync(change, CancellationToken.None);
         },
         cancellationToken);
 
