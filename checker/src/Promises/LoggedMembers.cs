@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -14,24 +15,28 @@ internal sealed class LoggedMembers
     /// <summary>Numbers of etcd's <c>EntryType</c>, <c>ConfChangeType</c> and <c>ConfChange</c>.</summary>
     private const int ConfChange = 1, RemoveNode = 1, AddLearnerNode = 3, TypeField = 2, NodeField = 3;
 
-    private readonly Dictionary<ulong, (ulong Type, ulong Node)> _entries = [];
+    private readonly Dictionary<(int Group, ulong Index), (ulong Type, ulong Node)> _entries = [];
 
     public static LoggedMembers Read(RunRecord run)
     {
-        var (log, committed) = (new LoggedMembers(), CommittedLog.Of(run));
-        foreach (var image in run.Disks)
+        var log = new LoggedMembers();
+        foreach (var group in new RaftGroups(run).All)
         {
-            DiskWalk.Entries(image, new AuditNotes(), entry =>
+            var committed = CommittedLog.Of(group.Run);
+            foreach (var image in group.Run.Disks)
             {
-                if (committed.IsCommitted(entry))
-                    log.Add(entry);
-            });
+                DiskWalk.Entries(image, new AuditNotes(), entry =>
+                {
+                    if (committed.IsCommitted(entry))
+                        log.Add((int)(group.Id ?? 1), entry);
+                });
+            }
         }
 
         return log;
     }
 
-    public void Add(WalEntry entry)
+    public void Add(int group, WalEntry entry)
     {
         var (type, node) = (0UL, 0UL);
         var cursor = new ByteCursor(entry.Data.Span);
@@ -41,15 +46,16 @@ internal sealed class LoggedMembers
             node = field.Number == NodeField ? field.Value : node;
         }
 
-        _entries[entry.Index] = (type, node);
+        _entries[(group, entry.Index)] = (type, node);
     }
 
     public ProbeAnswered Compare(MemberChangeAcknowledged reply)
     {
         var probe = OperatorProbes.MemberChange.Name;
         var wanted = ((ulong)(reply.IsRemoval ? RemoveNode : AddLearnerNode), FullNodeId.Of(reply.Member));
-        var indexes = _entries.Where(entry => entry.Value == wanted).Select(entry => entry.Key).ToList();
-        if (indexes.Count == 0 && !_entries.ContainsKey(reply.Index))
+        var indexes = _entries.Where(entry => entry.Key.Group == reply.Group && entry.Value == wanted)
+            .Select(entry => entry.Key.Index).ToList();
+        if (indexes.Count == 0 && !_entries.ContainsKey((reply.Group, reply.Index)))
             return new(ProbeResult.Inconclusive, "the captured logs lack that entry") { Probe = probe };
 
         var expected = indexes.Count == 0

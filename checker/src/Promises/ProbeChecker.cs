@@ -95,7 +95,7 @@ public sealed class ProbeChecker : IChecker
     private static IEnumerable<(RunEvent, ProbeAnswered)> ListAnswers(RunRecord run)
     {
         var log = new Lazy<LoggedKeys>(() => LoggedKeys.Read(new RaftGroups(run).DefaultRun));
-        var members = new Lazy<LoggedMembers>(() => LoggedMembers.Read(new RaftGroups(run).DefaultRun));
+        var members = new Lazy<LoggedMembers>(() => LoggedMembers.Read(run));
         foreach (var entry in run.Timeline)
         {
             var answer = entry.Data switch

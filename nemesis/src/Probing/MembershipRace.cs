@@ -18,19 +18,20 @@ internal sealed record MembershipRace : ProbeFault
     public override string Name => "membership-race";
 
     public override string Summary =>
-        "Before the bootstrap, asks all nodes at once to add three learners, and then to remove them. Followers must "
-        + "refuse, each of the leader's replies must name its own log entry, and all must list the same members.";
+        "Before the bootstrap, asks all nodes at once to add three learners to each Raft group, and then to remove "
+        + "them. Followers must refuse, each of a leader's replies must name its own log entry, and all must list the "
+        + "same members.";
 
     internal override FaultProof Proof => new("stale-member-index");
-
-    public override Obstacle? ObstacleWith(PlanSettings settings) =>
-        settings.GroupCount > 1 ? new Obstacle("it needs one Raft group", "leave out the fault or --groups") : null;
 
     public override Episode PlanEpisode(Chance chance) =>
         base.PlanEpisode(chance) with { Behind = RolloutAction.ConfirmCapability };
 
     /// <summary>Each change compacts elastickv's log. Under load, followers would need snapshots (U-25).</summary>
-    protected override Task ProbeAsync(Prober prober) => prober.WithoutClientsAsync(async () =>
+    protected override Task ProbeAsync(Prober prober) => prober.WithoutClientsAsync(() =>
+        Task.WhenAll(Enumerable.Range(1, prober.Scene.Cluster.Groups).Select(prober.ForGroup).Select(RaceAsync)));
+
+    private static async Task RaceAsync(Prober prober)
     {
         var leader = await prober.FindLeaderAsync();
         if (await leader.ReadSidecarAsync(prober.Stop) is not null)
@@ -47,7 +48,7 @@ internal sealed record MembershipRace : ProbeFault
             // A learner that stayed would block the rollout.
             await prober.RepeatAsync(() => RemoveRestAsync(prober), isDone => isDone);
         }
-    });
+    }
 
     private static async Task ChangeAsync(Prober prober, INode leader, bool isRemoval, Member[] expected)
     {
@@ -72,11 +73,11 @@ internal sealed record MembershipRace : ProbeFault
 
     private static async Task<EventData> SendAsync(Prober prober, INode node, Member learner, bool isRemoval)
     {
-        var admin = new RaftAdmin(node.Admin);
+        var admin = new RaftAdmin(node.GroupAdmins[prober.Group - 1]);
         var reply = isRemoval
             ? await admin.RemoveServerAsync(learner.Id, prober.Timeout, prober.Stop)
             : await admin.AddLearnerAsync(learner.Id, learner.Address, prober.Timeout, prober.Stop);
-        return new MemberChangeAcknowledged(learner.Id, isRemoval, reply.Index);
+        return new MemberChangeAcknowledged(learner.Id, isRemoval, reply.Index) { Group = prober.Group };
     }
 
     private static async Task<bool> RemoveRestAsync(Prober prober)

@@ -24,6 +24,9 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
             ? Observation.Seen($"probes: {count}")
             : Observation.Missing("no probe was sent"));
 
+    /// <summary>The Raft group whose leader and log it asks about, counted from 1.</summary>
+    public int Group { get; private init; } = 1;
+
     /// <summary>Well above the 5 s for which a leader waits for its members before a cutover.</summary>
     public TimeSpan Timeout => Scene.Profile.ScaleTimeout(TimeSpan.FromSeconds(15));
 
@@ -58,6 +61,9 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
 
         return null;
     }
+
+    public Prober ForGroup(int group) =>
+        this with { Group = group, Scene = Scene with { Control = Scene.Control.ForGroup(group) } };
 
     /// <summary>Runs something while all clients wait.</summary>
     public async Task WithoutClientsAsync(Func<Task> work)

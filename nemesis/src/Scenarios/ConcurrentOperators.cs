@@ -12,9 +12,9 @@ internal sealed class ConcurrentOperators(bool hasGroups) : ProbeScenario
 {
     public override string Name => hasGroups ? "concurrent-operators-groups" : "concurrent-operators";
 
-    public override string Summary => hasGroups
-        ? "Sends key changes, cutovers and reads of the keys at once, to every node and each of three Raft groups."
-        : "Sends membership changes to every node at once, and then key changes, cutovers and reads of the keys.";
+    public override string Summary =>
+        $"Sends membership changes to every node {(hasGroups ? "and each of three Raft groups " : "")}at once, and "
+        + "then key changes, cutovers and reads of the keys.";
 
     public override ImmutableArray<string> Ids => [];
 
@@ -30,8 +30,7 @@ internal sealed class ConcurrentOperators(bool hasGroups) : ProbeScenario
     public override void Write(Script script)
     {
         script.RollOut(RolloutAction.ConfirmCapability);
-        if (!hasGroups)
-            script.Do(new MembershipRace(), 0, FaultTarget.Leader).Grow(20);
+        script.Do(new MembershipRace(), 0, FaultTarget.Leader).Grow(20);
 
         // Several groups have no raft cutover.
         var last = hasGroups ? RolloutAction.RotateStorage : RolloutAction.RotateRaft;

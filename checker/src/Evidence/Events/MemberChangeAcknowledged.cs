@@ -4,5 +4,9 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 [EventType("member-change-acknowledged")]
 internal sealed record MemberChangeAcknowledged(string Member, bool IsRemoval, ulong Index) : EventData
 {
-    public override string Describe() => $"{Member} {(IsRemoval ? "removed" : "added as a learner")} at entry {Index}";
+    /// <summary>The Raft group, counted from 1.</summary>
+    public int Group { get; init; } = 1;
+
+    public override string Describe() => $"{Member} {(IsRemoval ? "removed" : "added as a learner")} at entry {Index}"
+        + (Group > 1 ? $" of group {Group}" : "");
 }
