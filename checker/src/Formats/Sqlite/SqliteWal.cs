@@ -65,7 +65,11 @@ internal sealed class SqliteWal
         var end = End;
         while (end + FrameHeaderSize + PageSize <= _file.Length && _file.TryRead(end, FrameHeaderSize, out var head) && BinaryPrimitives.ReadUInt32BigEndian(head) is > 0 and <= MostPages)
             end += FrameHeaderSize + PageSize;
-        return end;
+
+        // A kill can cut the last frame short. Its salts show that it belongs to this log.
+        var isCut = _file.Length - end < FrameHeaderSize + PageSize
+            && _file.TryRead(end, FrameHeaderSize, out var last) && HasOwnSalts(last);
+        return isCut ? _file.Length : end;
     }
 
     private IEnumerable<(long Offset, byte[] Frame)> Frames()
@@ -75,11 +79,13 @@ internal sealed class SqliteWal
         for (long offset = HeaderSize; _file.TryRead(offset, size, out var frame); offset += size)
         {
             sum = Checksum(Checksum(sum, frame.AsSpan(0, 8)), frame.AsSpan(FrameHeaderSize));
-            if (!frame.AsSpan(8, 8).SequenceEqual(_header.AsSpan(16, 8)) || sum != Stored(frame.AsSpan(16)))
+            if (!HasOwnSalts(frame) || sum != Stored(frame.AsSpan(16)))
                 yield break;
             yield return (offset, frame);
         }
     }
+
+    private bool HasOwnSalts(byte[] frame) => frame.AsSpan(8, 8).SequenceEqual(_header.AsSpan(16, 8));
 
     private static (uint, uint) Stored(ReadOnlySpan<byte> bytes) =>
         (BinaryPrimitives.ReadUInt32BigEndian(bytes), BinaryPrimitives.ReadUInt32BigEndian(bytes[4..]));

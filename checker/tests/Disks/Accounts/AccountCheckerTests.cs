@@ -35,6 +35,17 @@ public sealed class AccountCheckerTests
         Assert.That(Check(disk.Image).Looked.GetValueOrDefault("unexplained"), Is.Zero);
     }
 
+    [Test]
+    public void A_frame_that_a_kill_cut_short_is_explained_by_its_salts([Values(24, 100)] int length, [Values] bool isOwn)
+    {
+        var log = Upstream.Read("sqlite/keyed.db-wal.gz");
+        var disk = new Disk("n1")
+            .With("data/n1/fsm.db/rows.sqlite", Upstream.Read("sqlite/keyed.db.gz"))
+            .With("data/n1/fsm.db/rows.sqlite-wal", [.. log, .. log.AsSpan(isOwn ? 32 : 33, length)]);
+
+        Assert.That(Check(disk.Image).Looked.GetValueOrDefault("unexplained"), isOwn ? Is.Zero : Is.Positive);
+    }
+
     [TestCase("snap/0000000000000002-000000000000119b.snap")]
     [TestCase("snap/0000000000000002-000000000000119b.snap.tmp")]
     public void A_snapshot_s_token_is_explained_also_where_a_killed_node_left_it_under_its_temporary_name(string name)
