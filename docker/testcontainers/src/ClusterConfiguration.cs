@@ -48,6 +48,9 @@ internal sealed record ClusterConfiguration
     /// <summary>By node id, a folder of the Docker host that holds its volumes; those of other nodes are the Engine's own.</summary>
     public ImmutableDictionary<string, string> Disks { get; init; } = ImmutableDictionary<string, string>.Empty;
 
+    /// <summary>Whether the other nodes' volumes are on tmpfs. They last while the node's toolbox runs.</summary>
+    public bool InMemory { get; init; }
+
     /// <summary>The one node of this cluster that is made here, if every node has a Docker host of its own; null for a cluster on one host.</summary>
     public NodePlace? OnlyNode { get; init; }
 

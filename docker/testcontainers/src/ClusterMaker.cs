@@ -38,8 +38,11 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
         var network = await networking;
         ImmutableArray<(string Id, IPAddress Address)> members = [.. cluster.NodeIds.Select((id, index) => (id, network.Addresses.Node(index)))];
         ImmutableArray<NodePlace> places = cluster.OnlyNode is { } only ? [only] : [.. members.Select(member => new NodePlace(member.Id, member.Address, members))];
-        var filling = _volumes.FillAsync();
         var toolboxes = places.Select((place, index) => StartToolboxAsync(place, network, index)).ToList();
+        // A tmpfs keeps its files only while a running container has it mounted.
+        if (cluster.InMemory)
+            await Task.WhenAll(toolboxes);
+        var filling = _volumes.FillAsync();
         await Task.WhenAll([filling, .. toolboxes]);
         cancellationToken.ThrowIfCancellationRequested();
         // Filling the volumes has pulled the image.

@@ -93,6 +93,9 @@ public sealed class ElastickvClusterBuilder
     /// </summary>
     internal ElastickvClusterBuilder WithDisk(string node, string folder) => new(_configuration with { Disks = _configuration.Disks.SetItem(node, folder) });
 
+    /// <inheritdoc cref="ClusterConfiguration.InMemory"/>
+    internal ElastickvClusterBuilder WithMemoryDisks(bool inMemory) => new(_configuration with { InMemory = inMemory });
+
     /// <summary>
     /// Makes one node only, whose peers are on other Docker hosts. The nodes know each other by the addresses of the hosts, which publish a node's ports under the same
     /// numbers. Needs a toolbox.

@@ -12,8 +12,8 @@ internal sealed class NodeVolumes(DockerClient docker, ClusterConfiguration clus
 
     public IEnumerable<string> Names => Places.Select(volume => volume.Name);
 
-    /// <summary>Every volume, with the folder of the Docker host that it is; null where the Engine chooses one.</summary>
-    private IEnumerable<(string Name, string? Folder)> Places =>
+    /// <summary>Every volume, with the options of its driver; null for the Engine's defaults.</summary>
+    private IEnumerable<(string Name, Dictionary<string, string>? Options)> Places =>
         [(Kek, null), .. cluster.NodeIds.Select(node => (Data(node), On(node, NodePaths.DataDisk))), .. cluster.NodeIds.Select(node => (Keys(node), On(node, NodePaths.SidecarDisk)))];
 
     private string Kek => $"{cluster.Name}-kek";
@@ -33,7 +33,7 @@ internal sealed class NodeVolumes(DockerClient docker, ClusterConfiguration clus
         .WithLogger(cluster.Logger)
         .WithCleanUp(cluster.CleansUp)
         .WithLabel(cluster.Labels)
-        .WithCreateParameterModifier(created => created.DriverOpts = volume.Folder is { } folder ? Bind(folder) : created.DriverOpts)
+        .WithCreateParameterModifier(created => created.DriverOpts = volume.Options ?? created.DriverOpts)
         .Build()
         .CreateAsync(CancellationToken.None)));
 
@@ -67,10 +67,14 @@ internal sealed class NodeVolumes(DockerClient docker, ClusterConfiguration clus
         }
     }
 
-    /// <summary>What the Engine's own driver of volumes is told to show a folder.</summary>
-    private static Dictionary<string, string> Bind(string folder) => new(StringComparer.Ordinal) { ["type"] = "none", ["o"] = "bind", ["device"] = folder };
+    /// <summary>The arguments of mount(8), as the Engine's own driver of volumes takes them.</summary>
+    private static Dictionary<string, string> Mount(string type, string options, string device) =>
+        new(StringComparer.Ordinal) { ["type"] = type, ["o"] = options, ["device"] = device };
 
-    private string? On(string node, string part) => cluster.Disks.TryGetValue(node, out var disk) ? $"{disk}/{part}" : null;
+    private Dictionary<string, string>? On(string node, string part) =>
+        cluster.Disks.TryGetValue(node, out var disk) ? Mount("none", "bind", $"{disk}/{part}")
+        : cluster.InMemory ? Mount("tmpfs", "mode=755", "tmpfs")
+        : null;
 
     private string Data(string node) => $"{cluster.Name}-{node}-data";
 

@@ -92,6 +92,7 @@ internal static class ClusterFactory
         Defect = request.Plan.Settings.Defect,
         BasePort = request.BasePort,
         HasVolumes = NeedsVolumes(request),
+        InMemory = request.Plan.Settings.Dense,
         SavesDeadDisks = !request.DiscardsDisks,
         Say = say,
     };

@@ -1,6 +1,7 @@
 using Docker.DotNet.Models;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Harness.Clusters.Volumes;
 using Testcontainers.Elastickv;
 
@@ -17,6 +18,9 @@ internal sealed class ContainerDisks : IAsyncDisposable
     /// <summary>Why there are none; null if there are.</summary>
     public string? Obstacle { get; private set; } = "the nodes' files are on the Engine's own file system";
 
+    /// <summary>Whether the Engine keeps the nodes' files on tmpfs instead.</summary>
+    public bool InMemory { get; private init; }
+
     /// <summary>By node id, where each is mounted.</summary>
     public IEnumerable<KeyValuePair<string, string>> Folders => _volumes.Select(volume => KeyValuePair.Create(volume.Key, volume.Value.Root));
 
@@ -26,7 +30,12 @@ internal sealed class ContainerDisks : IAsyncDisposable
     /// <summary>Where they cannot be made or the Engine does not see them there are none, and a run goes on without.</summary>
     public static async Task<ContainerDisks> CreateAsync(EngineClient engine, RunLabels labels, DockerClusterOptions options, TimeProvider time, CancellationToken cancellationToken)
     {
-        var disks = new ContainerDisks();
+        // A fault may reboot the host of a single node. A tmpfs can take half of the memory.
+        var disks = new ContainerDisks
+        {
+            InMemory = options is { InMemory: true, HasVolumes: false, OnlyNode: null }
+                && (await engine.MachineAsync(cancellationToken)).Memory / 2 >= MemoryFolder.LeastFreeBytes,
+        };
         if (!options.HasVolumes)
             return disks;
         try

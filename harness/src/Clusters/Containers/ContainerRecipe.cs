@@ -31,6 +31,7 @@ internal sealed class ContainerRecipe(
             .WithKek(keks.First)
             .WithNextKek(keks.Next)
             .WithToolbox(options.Toolbox)
+            .WithMemoryDisks(disks.InMemory)
             .WithCommand(command);
         builder = labels.Of().Aggregate(builder, (all, label) => all.WithLabel(label.Key, label.Value));
         builder = image.Environment.Aggregate(builder, (all, variable) => all.WithEnvironment(variable.Key, variable.Value));

@@ -65,6 +65,9 @@ public sealed record DockerClusterOptions
     /// <summary>Whether each node's files are on a file system of their own, whose power can be cut. Needs root, loop devices and an Engine on this machine.</summary>
     public bool HasVolumes { get; init; }
 
+    /// <summary>Whether the nodes' files are on tmpfs, if there is room. <see cref="HasVolumes"/> takes precedence.</summary>
+    internal bool InMemory { get; init; }
+
     /// <summary>The ids of the nodes that are made.</summary>
     internal IEnumerable<string> Nodes => OnlyNode is { } only ? [only.Id] : NodeIds.All(NodeCount);
 

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Local;
 internal sealed class MemoryFolder : IAsyncDisposable
 {
     /// <summary>A node that fills the file system would be blamed for it.</summary>
-    private const long LeastFreeBytes = 3L << 30;
+    public const long LeastFreeBytes = 3L << 30;
 
     private readonly TemporaryFolder _folder;
     private readonly string _link;

@@ -62,6 +62,20 @@ public sealed class DockerClusterTests
         { ReplacesKek = true, KillsItself = true, RotatesOnStartup = true, TakesKekUri = true }));
 
     [Test]
+    public async Task Files_in_memory_outlast_a_kill_of_their_node()
+    {
+        var options = Options(_folder.At("memory")) with { NodeCount = 1, InMemory = true };
+        await using var cluster = await DockerCluster.CreateAsync(options, TimeProvider.System, default);
+        await cluster.StartAsync(default);
+
+        await cluster.Nodes[0].KillAsync(default);
+
+        var types = await cluster.Toolboxes[0].RunAsync(["stat", "-f", "-c", "%T", $"{NodePaths.Data}/n1"], default);
+        Assert.That(types.Trim(), Is.EqualTo("tmpfs"));
+        Assert.That((await cluster.Nodes[0].StartAsync(Limit, default)).Ready, Is.True);
+    }
+
+    [Test]
     public async Task A_killed_node_says_so_and_comes_back_at_the_same_address()
     {
         var node = _cluster.Nodes[0];
